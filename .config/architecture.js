@@ -59,7 +59,7 @@ export const packages = {
       'dashboard',
     ],
     libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
-    core: 'src/instance',
+    core: 'src/embedded/join/core',
   },
   service: {
     kind: 'node',
@@ -92,7 +92,10 @@ export const folders = {
   // testkit
   // connect
   // dashboard
-  // node
+  'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
+  'node/src/net': ['tls', 'http', 'peers', 'members'],
+  'node/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
+  'node/src/embedded': ['threads', 'join', 'places'],
   // service
   // coordinator
   // cli

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const CHANGELOG = 'CHANGELOG.md';
-const SERVER_VERSION = 'packages/node/src/monitoring/server-version.ts';
+const SERVER_VERSION = 'packages/node/src/server/reports/server-version.ts';
 const IN_MANIFEST = /(?<="version": ")[^"]+/;
 
 /** The newest note of the changelog: its version, its mark, and its text. */

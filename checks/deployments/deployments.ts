@@ -2,7 +2,7 @@
 import type { Random } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol';
 import { between, chance, millis, pick } from '@quorate/testkit';
-import { PROBATION_TICKS } from '../../packages/node/src/instance/autopilot.ts';
+import { PROBATION_TICKS } from '../../packages/node/src/embedded/join/core/autopilot.ts';
 import { shuffled } from '../../packages/testkit/src/world/random-streams.ts';
 import type { Pod } from './pod.ts';
 import { Service } from './service.ts';

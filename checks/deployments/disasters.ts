@@ -5,8 +5,8 @@
 import type { Random } from '@quorate/ports';
 import type { Server, Snapshot } from '@quorate/server';
 import { between, chance, millis, pick } from '@quorate/testkit';
-import { randomId } from '../../packages/node/src/instance/identity.ts';
-import { TERMS_MAX } from '../../packages/node/src/instance/timeline.ts';
+import { randomId } from '../../packages/node/src/embedded/join/core/identity.ts';
+import { TERMS_MAX } from '../../packages/node/src/embedded/join/core/timeline.ts';
 import { shuffled } from '../../packages/testkit/src/world/random-streams.ts';
 import { gap, ONE_AT_A_TIME, type Operation } from './deployments.ts';
 import type { Pod } from './pod.ts';

@@ -2,7 +2,11 @@
 import type { Edit, Mutant } from '../harness/mutant.ts';
 
 function mutant(id: string, title: string, ...edits: readonly (readonly [file: string, find: string, replace: string])[]): Mutant {
-  const edit = ([file, find, replace]: (typeof edits)[number]): Edit => ({ file: `packages/node/src/instance/${file}.ts`, find, replace });
+  const edit = ([file, find, replace]: (typeof edits)[number]): Edit => ({
+    file: `packages/node/src/embedded/join/core/${file}.ts`,
+    find,
+    replace,
+  });
   return { id, title, origin: 'this code', level: 'server', edits: edits.map(edit) };
 }
 

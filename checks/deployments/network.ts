@@ -1,8 +1,7 @@
 /** TCP between pods: latency, split bytes, refused and silent addresses, and partitions. */
 import type { Clock, Random } from '@quorate/ports';
 import { between, chance, millis } from '@quorate/testkit';
-import type { ByteChannel } from '@quorate/zab';
-import type { SocketHandler } from '../../packages/node/src/instance/host.ts';
+import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
 import type { SimProcess } from '../../packages/testkit/src/world/sim-process.ts';
 
 /** A process with an address. */

@@ -2,10 +2,10 @@
 import type { Random } from '@quorate/ports';
 import { Server, type Status } from '@quorate/server';
 import { millis } from '@quorate/testkit';
-import type { ByteChannel } from '@quorate/zab';
-import type { Host, LocalServer, LocalServerOptions, Settings, SocketHandler } from '../../packages/node/src/instance/host.ts';
-import { randomId } from '../../packages/node/src/instance/identity.ts';
-import { Instance } from '../../packages/node/src/instance/instance.ts';
+import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
+import type { Host, LocalServer, LocalServerOptions, Settings } from '../../packages/node/src/embedded/join/core/host.ts';
+import { randomId } from '../../packages/node/src/embedded/join/core/identity.ts';
+import { Instance } from '../../packages/node/src/embedded/join/core/instance.ts';
 import { EXIT_TIMEOUT_MS, STEP_SHARE } from '../../packages/service/src/places/exit-listener.ts';
 import { HostClock, SimProcess } from '../../packages/testkit/src/world/sim-process.ts';
 import type { Station } from './network.ts';

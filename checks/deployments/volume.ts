@@ -2,9 +2,9 @@
 import { type Clock, VirtualClock } from '@quorate/ports';
 import { epochOf } from '@quorate/protocol';
 import { type Completion, MemoryStorage, type Snapshot, type Storage, type StoredImage } from '@quorate/server';
-import type { Files } from '../../packages/node/src/instance/host.ts';
-import { type Identity, parseIdentity } from '../../packages/node/src/instance/identity.ts';
-import { detachedImage } from '../../packages/node/src/store/recorded-config.ts';
+import type { Files } from '../../packages/node/src/embedded/join/core/host.ts';
+import { type Identity, parseIdentity } from '../../packages/node/src/embedded/join/core/identity.ts';
+import { detachedImage } from '../../packages/node/src/server/store/recorded-config.ts';
 
 const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, runs: [], mark: undefined };
 

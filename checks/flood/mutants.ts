@@ -5,9 +5,9 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
   return { id, title, origin: 'this code: malicious clients', level: 'server', edits };
 }
 
-const LISTEN = 'packages/node/src/clients/listen.ts';
-const LINK = 'packages/node/src/clients/stream-link.ts';
-const MEMORY = 'packages/node/src/clients/link-memory.ts';
+const LISTEN = 'packages/node/src/server/clients/listen.ts';
+const LINK = 'packages/node/src/server/clients/stream-link.ts';
+const MEMORY = 'packages/node/src/server/clients/link-memory.ts';
 
 export const MUTANTS: readonly Mutant[] = [
   mutant('any-number-of-an-address', 'an address may have any number of connections', {

@@ -20,7 +20,7 @@ import { wordsOf } from '../../packages/cli/src/shell-words.ts';
 import { parseConnectString } from '../../packages/client/src/connection/connect-string.ts';
 import { decodeManifest, EMPTY_MANIFEST, encodeManifest } from '../../packages/log/src/manifest.ts';
 import { apacheSnapshot } from '../../packages/node/src/apache/snapshot-writer.ts';
-import { parseProperties } from '../../packages/node/src/config/java-properties.ts';
+import { parseProperties } from '../../packages/node/src/server/config/java-properties.ts';
 import { readBackup, writeBackup } from '../../packages/node/src/store/backup-file.ts';
 import { decodeSessionMessage, decodeTouches } from '../../packages/server/src/messages/session-messages.ts';
 import { Database } from '../../packages/server/src/state/database.ts';

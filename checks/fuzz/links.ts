@@ -2,12 +2,12 @@
 import { Duplex } from 'node:stream';
 import { encodeClientMessage } from '@quorate/protocol';
 import fc from 'fast-check';
-import { EventFrames } from '../../packages/node/src/clients/event-frames.ts';
-import { FlushScheduler } from '../../packages/node/src/clients/flush-scheduler.ts';
-import { LinkMemory } from '../../packages/node/src/clients/link-memory.ts';
-import { noCounts } from '../../packages/node/src/clients/listener-counts.ts';
-import { ReadTurns } from '../../packages/node/src/clients/read-turns.ts';
-import { StreamLink } from '../../packages/node/src/clients/stream-link.ts';
+import { noCounts } from '../../packages/node/src/net/listener-counts.ts';
+import { EventFrames } from '../../packages/node/src/server/clients/event-frames.ts';
+import { FlushScheduler } from '../../packages/node/src/server/clients/flush-scheduler.ts';
+import { LinkMemory } from '../../packages/node/src/server/clients/link-memory.ts';
+import { ReadTurns } from '../../packages/node/src/server/clients/read-turns.ts';
+import { StreamLink } from '../../packages/node/src/server/clients/stream-link.ts';
 import * as client from '../../packages/protocol/test/arbitraries.ts';
 import type { FuzzTarget } from './target.ts';
 

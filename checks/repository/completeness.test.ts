@@ -56,14 +56,17 @@ test('every recipe is exported, documented and tested', () => {
 
 test('every counter is incremented, published and documented', () => {
   const counters = namesIn('packages/server/src/monitoring/server-counts.ts', /(?<=^ {2})\w+(?= = 0;)/gm).map((name) => `counts.${name}`);
-  const table = 'packages/node/src/monitoring/server-counters.ts';
+  const table = 'packages/node/src/server/monitoring/server-counters.ts';
   expectIn('packages/server/src', counters);
   expectIn(table, counters);
   expectIn('docs/operating/monitoring.md', namesIn(table, /(?<=(ofServer\(\s*|name: )')\w+/g));
 });
 
 test('every network transport is exported and runs transportSuite', () => {
-  const factories = namesIn('packages/node/src/peers', /(?<=^export (async )?function )\w+(?=\([^)]*\): (Promise<)?(Byte)?Transport\b)/gm);
+  const factories = namesIn(
+    'packages/node/src/net/peers',
+    /(?<=^export (async )?function )\w+(?=\([^)]*\): (Promise<)?(Byte)?Transport\b)/gm,
+  );
   expectIn('packages/node/src/index.ts', factories);
   const suites = read('packages/node/test').filter((text) => text.includes('transportSuite('));
   expectIn('a test in packages/node/test that calls transportSuite', factories, suites);

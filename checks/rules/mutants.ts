@@ -18,7 +18,7 @@ export const MUTANTS: readonly Mutant[] = [
     test: { file: 'checks/repository/deployments.test.ts', name: 'a spare that answers, but cannot synchronize' },
     edits: [
       {
-        file: 'packages/node/src/instance/autopilot.ts',
+        file: 'packages/node/src/embedded/join/core/autopilot.ts',
         find: "if (directory.isPresent(id)) return 'JOINING';",
         replace: "if (directory.isPresent(id)) return this.#server.config.voters.includes(sid) ? 'JOINING' : 'READY';",
       },

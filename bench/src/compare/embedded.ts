@@ -31,7 +31,7 @@ export async function compareEmbeddedReads(contest: Contest): Promise<void> {
 
 export async function compareIdleness(contest: Contest): Promise<void> {
   const { contestants } = contest.options;
-  const joining = contestants.filter(({ build }) => build?.has('packages/node/src/join'));
+  const joining = contestants.filter(({ build }) => build?.has('packages/node/src/embedded/join'));
   await withPrograms(joining, membersOf, (members) =>
     withPrograms(contestants, ensembleOf, async (ensembles) => {
       await sleep(contest.options.warmupMs);

@@ -21,8 +21,8 @@ import { startFileServer } from '@quorate/node/internal';
 import { encodeTxn, OpCode, type Zxid } from '@quorate/protocol';
 import { Client, inProcessConnector } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { silent } from '../../../packages/node/src/monitoring/server-log.ts';
-import { completed, recovered, withStore } from '../../../packages/node/src/server-parts.ts';
+import { silent } from '../../../packages/node/src/logging/logger.ts';
+import { completed, recovered, withStore } from '../../../packages/node/src/store/store-calls.ts';
 import { fetched } from '../../harness/http.ts';
 import { Command, run } from './command.ts';
 

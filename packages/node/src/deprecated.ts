@@ -9,7 +9,7 @@ export {
   /** @deprecated */ statsPathOf,
 } from '@quorate/tree';
 export { /** @deprecated */ hasUnimportedData } from './apache/unimported-data.js';
-export { /** @deprecated */ CLIENT_PORT } from './clients/listen.js';
-export type { /** @deprecated */ AuditEntry } from './monitoring/audit-log.js';
-export { /** @deprecated */ FULL_VERSION } from './monitoring/server-version.js';
-export { /** @deprecated */ ensureFormatted } from './server-parts.js';
+export { /** @deprecated */ CLIENT_PORT } from './server/clients/listen.js';
+export type { /** @deprecated */ AuditEntry } from './server/monitoring/audit-log.js';
+export { /** @deprecated */ FULL_VERSION } from './server/reports/server-version.js';
+export { /** @deprecated */ ensureFormatted } from './server/store/format-store.js';

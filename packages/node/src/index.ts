@@ -16,46 +16,47 @@ export type { ApacheDirectory, ApacheDirectoryOptions, ApacheLog } from './apach
 export { type Exported, type ExportOptions, exportApache } from './apache/export.js';
 export { ApacheFileError, type ApacheFileErrorCode } from './apache/file-error.js';
 export { type Imported, type ImportOptions, importApache } from './apache/import.js';
-export type { ClientTls } from './clients/client-tls.js';
-export { type Acceptor, Listener, type ListenOptions, listen } from './clients/listen.js';
-export { listenWebSocket, type WebsocketListenOptions } from './clients/listen-websocket.js';
-export type { ListenerCounts } from './clients/listener-counts.js';
-export { acceptDigestMd5, acceptJaas, acceptKerberos, type KerberosKey } from './clients/sasl-acceptors.js';
-export type { JavaSettings } from './config/java-settings.js';
+export * from './deprecated.js';
+export { backupEnsemble, restoreEnsemble } from './embedded/join/ensemble-backup.js';
+export type { EnsembleMember, MemberInfo } from './embedded/join/ensemble-member.js';
+export { type RecoveredEnsemble, recoverEnsemble } from './embedded/join/ensemble-recovery.js';
+export { type JoinedEnsemble, joinEnsemble } from './embedded/join/join-ensemble.js';
+export type { InstanceAccess, JoinOptions, MemberClientOptions } from './embedded/join/join-options.js';
+export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './embedded/open-ensemble.js';
+export { type Examination, examineDataDirectory, type Finding, type Verdict } from './examine-directory.js';
+export type { Logger } from './logging/logger.js';
+export type { ExaminedMachine } from './machines/examine-machine.js';
+export { readMachine } from './machines/read-machine.js';
+export { startMachine } from './machines/start-machine.js';
+export type { StartMachineOptions } from './machines/start-machine-options.js';
+export type { HttpPort } from './net/http/http-port.js';
+export { ListenError, type ListenErrorCode } from './net/listen-error.js';
+export type { ListenerCounts } from './net/listener-counts.js';
+export type { PeerAddress } from './net/peers/peer-address.js';
+export type { PeerSasl } from './net/peers/peer-sasl.js';
+export type { PeerStreamsOptions } from './net/peers/peer-streams.js';
+export type { PeerTls, QuorumTls } from './net/peers/peer-tls.js';
+export { type PeerTransportOptions, peerTransport } from './net/peers/peer-transport.js';
+export { type UdpPeersOptions, udpPeers } from './net/peers/udp-peers.js';
+export { type WebsocketPeersOptions, websocketPeers } from './net/peers/websocket-peers.js';
+export type { ClientTls } from './net/tls/client-tls.js';
+export { type Acceptor, Listener, type ListenOptions, listen } from './server/clients/listen.js';
+export { listenWebSocket, type WebsocketListenOptions } from './server/clients/listen-websocket.js';
+export { acceptDigestMd5, acceptJaas, acceptKerberos, type KerberosKey } from './server/clients/sasl-acceptors.js';
+export type { JavaSettings } from './server/config/java-settings.js';
 export type {
   AdminConfig,
-  HttpPort,
   JoinConfig,
   MetricsConfig,
   OwnTransportConfig,
   ServerAddress,
   ServerConfig,
-} from './config/server-config.js';
-export { readZooCfg, type ZooCfg, ZooCfgError } from './config/zoo-cfg.js';
-export * from './deprecated.js';
-export { backupEnsemble, restoreEnsemble } from './join/ensemble-backup.js';
-export type { EnsembleMember, MemberInfo } from './join/ensemble-member.js';
-export { type RecoveredEnsemble, recoverEnsemble } from './join/ensemble-recovery.js';
-export { type JoinedEnsemble, joinEnsemble } from './join/join-ensemble.js';
-export type { InstanceAccess, JoinOptions, MemberClientOptions } from './join/join-options.js';
-export type { ExaminedMachine } from './machines/examine-machine.js';
-export { readMachine } from './machines/read-machine.js';
-export { startMachine } from './machines/start-machine.js';
-export type { StartMachineOptions } from './machines/start-machine-options.js';
-export type { Logger } from './monitoring/server-log.js';
-export type { Mode } from './monitoring/server-report.js';
-export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './open-ensemble.js';
-export type { PeerAddress } from './peers/peer-address.js';
-export type { PeerSasl } from './peers/peer-sasl.js';
-export type { PeerStreamsOptions } from './peers/peer-streams.js';
-export type { PeerTls, QuorumTls } from './peers/peer-tls.js';
-export { type PeerTransportOptions, peerTransport } from './peers/peer-transport.js';
-export { type UdpPeersOptions, udpPeers } from './peers/udp-peers.js';
-export { type WebsocketPeersOptions, websocketPeers } from './peers/websocket-peers.js';
-export { RunningServer, type RunningStatus } from './running-server.js';
-export { formatStore } from './server-parts.js';
-export { ListenError, type ListenErrorCode } from './sockets/listen-error.js';
-export { startServer } from './start-server.js';
-export { type Examination, type ExaminedState, examineDataDirectory, type Finding, type Verdict } from './store/data-directory.js';
+} from './server/config/server-config.js';
+export { readZooCfg, type ZooCfg, ZooCfgError } from './server/config/zoo-cfg.js';
+export type { Mode } from './server/reports/server-report.js';
+export { RunningServer, type RunningStatus } from './server/running-server.js';
+export { startServer } from './server/start-server.js';
+export { formatStore } from './server/store/format-store.js';
+export { type ExaminedState } from './store/examined-state.js';
 export { FileDisk, type FileDiskOptions } from './store/file-disk.js';
 export type { OnProgress, WorkProgress } from './store/work-progress.js';

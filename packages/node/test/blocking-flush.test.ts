@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { type DiskFile, realClock, VirtualClock } from '@quorate/ports';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { PeerSocket } from '../src/peers/peer-socket.js';
+import { PeerSocket } from '../src/net/peers/peer-socket.js';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
 

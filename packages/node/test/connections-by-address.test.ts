@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConnectionsByAddress } from '../src/clients/connections-by-address.js';
+import { ConnectionsByAddress } from '../src/server/clients/connections-by-address.js';
 
 const entered = (connections: ConnectionsByAddress, address: string, times: number): number =>
   Array.from({ length: times }, () => connections.enter(address)).filter(Boolean).length;

@@ -4,8 +4,8 @@ import { connect } from 'node:net';
 import { realRandom, VirtualClock } from '@quorate/ports';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
-import { EARLY_PEER_MS_MAX } from '../src/clients/limits.js';
-import { bindPeerStreams } from '../src/peers/peer-streams.js';
+import { EARLY_PEER_MS_MAX } from '../src/net/limits.js';
+import { bindPeerStreams } from '../src/net/peers/peer-streams.js';
 import { addresses, until } from './support/peer-world.js';
 
 async function earlyConnection() {

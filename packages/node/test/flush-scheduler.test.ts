@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { FLUSH_MS_MAX, FlushScheduler } from '../src/clients/flush-scheduler.js';
+import { FLUSH_MS_MAX, FlushScheduler } from '../src/server/clients/flush-scheduler.js';
 
 let nowMs = 0;
 beforeEach(() => {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ignoreInGit } from '../src/places/git-ignore.js';
+import { ignoreInGit } from '../src/store/git-ignore.js';
 
 /** Returns the folders that are ignored in a directory that has had these empty files. */
 function ignoredAmong(files: readonly string[], cwd = '../elsewhere'): string[] {

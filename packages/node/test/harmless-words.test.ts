@@ -3,7 +3,7 @@ import { Ensemble, type EnsembleOptions } from 'quorate';
 import { expect, onTestFinished, test } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { type ListenOptions, listen } from '../src/index.js';
-import { WORD_NAMES } from '../src/monitoring/word-names.js';
+import { WORD_NAMES } from '../src/server/reports/word-names.js';
 
 async function listening(options: EnsembleOptions = {}, words?: ListenOptions['words']) {
   const ensemble = await Ensemble.start({ servers: 3, ...options });

@@ -9,7 +9,7 @@ import { Ensemble } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { connect, type Listener, listen, type ServerConfig, startServer } from '../src/index.js';
-import { ownNameKnown } from '../src/peers/own-name.js';
+import { ownNameKnown } from '../src/net/peers/own-name.js';
 
 /** The records of the mocked DNS. */
 const names = new Map<string, readonly string[]>();

@@ -4,7 +4,7 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, test } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
-import { type Answerer, type Mount, type OpenHttpPort, openHttpPort } from '../src/sockets/http-port.js';
+import { type Answerer, type Mount, type OpenHttpPort, openHttpPort } from '../src/net/http/http-port.js';
 
 let port: OpenHttpPort | undefined;
 afterEach(() => port?.close());

@@ -2,10 +2,10 @@ import { VirtualClock } from '@quorate/ports';
 import { encodeUtf8, frame } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Call } from '../src/instance/call.js';
-import { Channels } from '../src/instance/channels.js';
-import type { Greeting } from '../src/instance/greeting.js';
-import { foundingConfig } from '../src/instance/roster.js';
+import { Call } from '../src/embedded/join/core/call.js';
+import { Channels } from '../src/embedded/join/core/channels.js';
+import type { Greeting } from '../src/embedded/join/core/greeting.js';
+import { foundingConfig } from '../src/embedded/join/core/roster.js';
 
 const NOWHERE = { send() {}, awaitRoom() {}, close() {} };
 

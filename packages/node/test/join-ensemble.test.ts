@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { VirtualClock } from '@quorate/ports';
 import { ErrorCode } from '@quorate/protocol';
 import { describe, expect, test, vi } from 'vitest';
+import { settingsOf } from '../src/embedded/join/join-options.js';
+import { MemberLog } from '../src/embedded/join/member-log.js';
 import type { JoinOptions, RunningServer } from '../src/index.js';
-import { settingsOf } from '../src/join/join-options.js';
-import { MemberLog } from '../src/join/member-log.js';
-import { silent } from '../src/monitoring/server-log.js';
+import { silent } from '../src/logging/logger.js';
 import { CertificateAuthority } from './support/client-certificates.js';
 import { Service } from './support/service.js';
 

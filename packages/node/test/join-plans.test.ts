@@ -1,16 +1,16 @@
 import { membersOf } from '@quorate/protocol';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Entrant, planEntry, type Survey } from '../src/instance/entry-plan.js';
-import { costOfLoss, whyUnadmitted } from '../src/instance/explanations.js';
+import { type Entrant, planEntry, type Survey } from '../src/embedded/join/core/entry-plan.js';
+import { costOfLoss, whyUnadmitted } from '../src/embedded/join/core/explanations.js';
 import {
   ABSENT_OBSERVERS_MAX,
   type Health,
   type MemberState,
   type MembershipPlan,
   planMembership,
-} from '../src/instance/membership-plan.js';
-import { foundingConfig, holdsSid, plannedConfig } from '../src/instance/roster.js';
+} from '../src/embedded/join/core/membership-plan.js';
+import { foundingConfig, holdsSid, plannedConfig } from '../src/embedded/join/core/roster.js';
 
 const LIMITS = { votersMin: 1, votersMax: 5 };
 const NOTHING: MembershipPlan = { admit: [], promote: [], demote: [], remove: [] };

@@ -2,10 +2,10 @@ import { makeZxid } from '@quorate/protocol';
 import type { Server } from '@quorate/server';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Greeting } from '../src/instance/greeting.js';
-import type { Host } from '../src/instance/host.js';
-import { Lineage } from '../src/instance/lineage.js';
-import { forkOf, TERMS_MAX, type Timeline, withTerms } from '../src/instance/timeline.js';
+import type { Greeting } from '../src/embedded/join/core/greeting.js';
+import type { Host } from '../src/embedded/join/core/host.js';
+import { Lineage } from '../src/embedded/join/core/lineage.js';
+import { forkOf, TERMS_MAX, type Timeline, withTerms } from '../src/embedded/join/core/timeline.js';
 
 /** Epochs, each with the number of failed epochs before it, and the number of its txns. */
 const epochs = fc.array(fc.record({ skipped: fc.nat(2), txns: fc.integer({ min: 1, max: 3 }) }), { minLength: 1, maxLength: 6 });

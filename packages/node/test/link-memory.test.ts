@@ -1,7 +1,7 @@
 import { randomBelow, SeededRandom } from '@quorate/ports';
 import { expect, test } from 'vitest';
-import { OUTBOX_PAUSE_BYTES } from '../src/clients/limits.js';
-import { LinkMemory } from '../src/clients/link-memory.js';
+import { OUTBOX_PAUSE_BYTES } from '../src/server/clients/limits.js';
+import { LinkMemory } from '../src/server/clients/link-memory.js';
 
 function newHolders(count: number) {
   return Array.from({ length: count }, () => ({

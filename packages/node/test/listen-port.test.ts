@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { listenAt } from '../src/sockets/listen-port.js';
+import { listenAt } from '../src/net/listen-port.js';
 
 test('a port and a directory belong to one worker of node:cluster', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-cluster-'));

@@ -7,14 +7,14 @@ import { MemoryNetwork, MemoryStorage, Server, type ServerOptions, type Storage 
 import { Registry } from 'prom-client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listen } from '../src/index.js';
-import { meteredDisk } from '../src/monitoring/metered-disk.js';
-import { meteredStorage } from '../src/monitoring/metered-storage.js';
-import { MetricRegistry } from '../src/monitoring/metric-registry.js';
-import { promExporter } from '../src/monitoring/prom-exporter.js';
-import { QuorumTimings, type ReplicaEffect, type ReplicaInput } from '../src/monitoring/quorum-timings.js';
-import { ServerTimings } from '../src/monitoring/server-timings.js';
-import { StatusTimings } from '../src/monitoring/status-timings.js';
-import { CountedSummary } from '../src/monitoring/summaries.js';
+import { MetricRegistry } from '../src/server/exporter/metric-registry.js';
+import { promExporter } from '../src/server/exporter/prom-exporter.js';
+import { CountedSummary } from '../src/server/exporter/summaries.js';
+import { QuorumTimings, type ReplicaEffect, type ReplicaInput } from '../src/server/monitoring/quorum-timings.js';
+import { ServerTimings } from '../src/server/monitoring/server-timings.js';
+import { StatusTimings } from '../src/server/monitoring/status-timings.js';
+import { meteredStorage } from '../src/server/store/metered-storage.js';
+import { meteredDisk } from '../src/store/metered-disk.js';
 
 /** Returns an exporter without the metrics of the process, which could not be stopped again. */
 const newExporter = () => promExporter(new Registry());

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
-import { isBeyond, openFilesMax, openForClients } from '../src/clients/open-files.js';
+import { isBeyond, openFilesMax, openForClients } from '../src/server/clients/open-files.js';
 
 test.runIf(process.platform === 'linux')('the limit matches ulimit -n', () => {
   const said = execFileSync('sh', ['-c', 'ulimit -n'], { encoding: 'utf8' }).trim();

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
 import { connect, type PeerSasl, type RunningServer, readZooCfg, type ServerConfig, startServer } from '../src/index.js';
-import { checkExposure } from '../src/peers/peer-ports.js';
+import { checkExposure } from '../src/net/peers/peer-ports.js';
 import { CertificateAuthority } from './support/client-certificates.ts';
 import { addresses, until, VOTERS } from './support/peer-world.ts';
 

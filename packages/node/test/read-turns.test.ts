@@ -1,5 +1,5 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { READ_MS_MAX, ReadTurns } from '../src/clients/read-turns.js';
+import { READ_MS_MAX, ReadTurns } from '../src/server/clients/read-turns.js';
 
 const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
 

@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { acceptDigestMd5, examineDataDirectory, exportApache, formatStore, type ServerConfig } from '../src/index.js';
-import { ServerJoin } from '../src/server-join.js';
+import { ServerJoin } from '../src/server/server-join.js';
 import { addressOf, ChangingEnsemble, clientOf } from './support/changing-ensemble.ts';
 import { until } from './support/peer-world.ts';
 

@@ -8,7 +8,7 @@ import { FileDisk, type RunningServer, startServer } from '@quorate/node';
 import { DiskError, type DiskFile } from '@quorate/ports';
 import { inProcessConnector } from 'quorate';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { InstanceFiles } from '../src/join/instance-files.ts';
+import { InstanceFiles } from '../src/embedded/join/instance-files.ts';
 
 function newDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-replaced-'));

@@ -5,8 +5,8 @@ import { type AddressInfo, createServer, Socket } from 'node:net';
 import { HostResolver } from '@quorate/connect';
 import { realClock, realRandom } from '@quorate/ports';
 import { afterEach, expect, test, vi } from 'vitest';
-import { dial } from '../src/peers/peer-dial.js';
-import { PeerSocket } from '../src/peers/peer-socket.js';
+import { dial } from '../src/net/peers/peer-dial.js';
+import { PeerSocket } from '../src/net/peers/peer-socket.js';
 
 /** The time after which TCP sends a lost SYN again (RFC 6298). */
 const SYN_RETRY_MS = 1_000;

@@ -10,8 +10,8 @@ import { MemoryNetwork, MemoryStorage, realClock } from 'quorate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { GOODBYE_MS } from '../src/clients/limits.js';
 import { connect, formatStore, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
+import { GOODBYE_MS } from '../src/server/clients/limits.js';
 import { failedConnect } from './support/failed-connect.ts';
 
 const closers: (() => unknown)[] = [];

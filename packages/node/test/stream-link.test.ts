@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode, type ServerMessage } from '@quorate/protocol';
 import { expect, onTestFinished, test } from 'vitest';
-import { type LinkPort, type LinkShare, originOf, StreamLink } from '../src/clients/stream-link.js';
+import { type LinkPort, type LinkShare, originOf, StreamLink } from '../src/server/clients/stream-link.js';
 import { linkShare } from './support/link-share.js';
 
 const MB = 1_000_000;

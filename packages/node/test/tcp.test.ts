@@ -7,8 +7,8 @@ import { CreateMode, Ensemble, isZooKeeperError, Permission } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { CONNECT_REQUEST } from '../../../checks/harness/admission.ts';
 import { ask } from '../../../checks/harness/ask.ts';
-import { ReadingWatch } from '../src/clients/reading-watch.js';
 import { connect, ListenError, type Listener, type ListenOptions, listen, tcpConnector } from '../src/index.js';
+import { ReadingWatch } from '../src/server/clients/reading-watch.js';
 
 /** With these options, the timeout of the handshake cannot be what closes a connection. */
 const PATIENT = { handshakeTimeoutMs: 0x7fff_ffff };

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { MetricRegistry } from '../src/monitoring/metric-registry.js';
-import { ownLibraries, type ServerLibraries } from '../src/server-libraries.js';
-import { borrowLibraries, lendLibraries, WAITING_OBSERVATIONS_MAX } from '../src/threads/lent-libraries.js';
-import { portStream } from '../src/threads/port-stream.js';
-import { librariesPath, threadLibraries } from '../src/threads/thread-libraries.js';
+import { borrowLibraries, lendLibraries, WAITING_OBSERVATIONS_MAX } from '../src/embedded/threads/lent-libraries.js';
+import { portStream } from '../src/embedded/threads/port-stream.js';
+import { librariesPath, threadLibraries } from '../src/embedded/threads/thread-libraries.js';
+import { MetricRegistry } from '../src/server/exporter/metric-registry.js';
+import { ownLibraries, type ServerLibraries } from '../src/server/server-libraries.js';
 
 function newChannel(): MessageChannel {
   const channel = new MessageChannel();

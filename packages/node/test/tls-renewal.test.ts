@@ -13,10 +13,10 @@ import { CLIENT_GREETING, CONNECT_REQUEST, isAdmitted } from '../../../checks/ha
 import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { stride } from '../../../checks/harness/runs.ts';
+import type { JoinOptions } from '../src/embedded/join/join-options.js';
 import { connect, listen, type PeerTls, tcpConnector, tlsFiles } from '../src/index.js';
-import { instanceSockets } from '../src/join/instance-sockets.js';
-import type { JoinOptions } from '../src/join/join-options.js';
-import { bindPeerStreams } from '../src/peers/peer-streams.js';
+import { memberSockets } from '../src/net/members/member-sockets.js';
+import { bindPeerStreams } from '../src/net/peers/peer-streams.js';
 import { addresses } from './support/peer-world.ts';
 
 type Name = keyof Issued;
@@ -122,7 +122,7 @@ const ENDS: Readonly<Record<string, (tls: PeerTls) => Promise<Meet>>> = {
   },
   async 'an instance that dials'(tls) {
     const [port = 0] = await freePorts(1);
-    const sockets = instanceSockets({ tls } as JoinOptions);
+    const sockets = memberSockets({ tls } as JoinOptions);
     return answering(port, () => {
       const socket = sockets.connect({ host: '127.0.0.1', port }, () => socket.write('?')).on('error', () => {});
       socket.resume();
@@ -229,5 +229,5 @@ test('an empty ca is refused at the start, and never means the authorities of th
   const tls = { ...generations[0], ca: '' };
   await expect(connect('127.0.0.1:1', { tls })).rejects.toThrow('ca holds no certificate');
   await expect(peerStreams(tls)).rejects.toThrow('ca holds no certificate');
-  expect(() => instanceSockets({ tls } as JoinOptions)).toThrow('ca holds no certificate');
+  expect(() => memberSockets({ tls } as JoinOptions)).toThrow('ca holds no certificate');
 });

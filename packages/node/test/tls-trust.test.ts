@@ -10,11 +10,11 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { CLIENT_GREETING, electionGreeting, isAdmitted } from '../../../checks/harness/admission.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import type { JoinOptions } from '../src/embedded/join/join-options.js';
 import { connect, type QuorumTls, type RunningServer, readZooCfg, startServer } from '../src/index.js';
-import { instanceSockets } from '../src/join/instance-sockets.js';
-import type { JoinOptions } from '../src/join/join-options.js';
-import { checkExposure } from '../src/peers/peer-ports.js';
-import { bindPeerStreams } from '../src/peers/peer-streams.js';
+import { memberSockets } from '../src/net/members/member-sockets.js';
+import { checkExposure } from '../src/net/peers/peer-ports.js';
+import { bindPeerStreams } from '../src/net/peers/peer-streams.js';
 import { addresses, until } from './support/peer-world.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -68,7 +68,7 @@ test('an IPv6 address is compared with the addresses in a certificate, in any sp
 
 test('a secret is refused at once by a runtime without pre-shared keys', () => {
   vi.spyOn(tls, 'getCiphers').mockReturnValue(['tls_aes_256_gcm_sha384']);
-  expect(() => instanceSockets({ secret: 'a long enough secret' } as JoinOptions)).toThrow('this runtime lacks');
+  expect(() => memberSockets({ secret: 'a long enough secret' } as JoinOptions)).toThrow('this runtime lacks');
 });
 
 test.each<[NonNullable<QuorumTls['verifyHosts']>, object]>([

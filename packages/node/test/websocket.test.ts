@@ -12,9 +12,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { listenWebSocketWith } from '../src/clients/listen-websocket.js';
+import { borrowLibraries, lendLibraries } from '../src/embedded/threads/lent-libraries.js';
 import { type Listener, listenWebSocket, type PeerTls, startServer, type WebsocketListenOptions, websocketPeers } from '../src/index.js';
-import { borrowLibraries, lendLibraries } from '../src/threads/lent-libraries.js';
+import { listenWebSocketWith } from '../src/server/clients/listen-websocket.js';
 import { PeerWorld, until, VOTERS } from './support/peer-world.js';
 import { live, ServerTrio } from './support/server-trio.js';
 

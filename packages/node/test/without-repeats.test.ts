@@ -1,6 +1,6 @@
 import { VirtualClock } from '@quorate/ports';
 import { expect, test, vi } from 'vitest';
-import { withoutRepeats } from '../src/monitoring/without-repeats.js';
+import { withoutRepeats } from '../src/logging/without-repeats.js';
 
 function limited() {
   const clock = new VirtualClock();

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { KEY_TABLE, type KeyGroup, keysOf } from '../src/config/zoo-cfg-table.js';
 import { readZooCfg } from '../src/index.js';
+import { KEY_TABLE, type KeyGroup, keysOf } from '../src/server/config/zoo-cfg-table.js';
 
 const PAGE = join(import.meta.dirname, '../../../docs/operating/zoo-cfg.md');
 

@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { parseProperties } from '../src/config/java-properties.js';
 import { readZooCfg, startServer, type ZooCfg, ZooCfgError } from '../src/index.js';
+import { parseProperties } from '../src/server/config/java-properties.js';
 import { CertificateAuthority } from './support/client-certificates.ts';
 
 const authority = new CertificateAuthority();

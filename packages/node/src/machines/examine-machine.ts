@@ -2,7 +2,7 @@
 import { examineMachine, hasMachineHistory, isMachineError, machineOfMark } from '@quorate/machine/internal';
 import { formatConfig } from '@quorate/protocol/internal';
 import type { StoredImage } from '@quorate/server';
-import type { ExaminedContents } from '../store/data-directory.js';
+import type { ExaminedContents } from '../store/examined-state.js';
 
 /** The directory of a machine, as far as it can be examined without the machine's code. */
 export interface ExaminedMachine {
@@ -28,7 +28,11 @@ export function examineMachineStore(
   try {
     const { snapshotVersion, entries, lastZxid, config, pendingConfig } = examineMachine(image);
     const contents: ExaminedContents = {
-      ...{ lastZxid, voters: config?.voters ?? image.mark?.voters, znodes: 0, sessions: 0, digest: '' },
+      lastZxid,
+      voters: config?.voters ?? image.mark?.voters,
+      znodes: 0,
+      sessions: 0,
+      digest: '',
       ...(config !== undefined && { config: formatConfig(config) }),
       ...(pendingConfig !== undefined && { pendingConfig: formatConfig(pendingConfig) }),
     };

@@ -1,8 +1,8 @@
 /** Tells the operator what a replica does. Without a logger, troubles become process warnings. */
 import type { MachineError, MachineMember } from '@quorate/machine';
 import { realClock, type Timer } from '@quorate/ports';
-import type { Logger } from '../monitoring/server-log.js';
-import { WAITING_REPEAT_MS } from '../monitoring/waiting-text.js';
+import type { Logger } from '../logging/logger.js';
+import { WAITING_REPEAT_MS } from '../logging/waiting-text.js';
 
 const LOOK_EVERY_MS = 1_000;
 /** The time without a leader after which that is reported. Elections take less. */

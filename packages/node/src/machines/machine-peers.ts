@@ -6,9 +6,9 @@ import { realClock } from '@quorate/ports';
 import { SID_MAX } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from '@quorate/zab';
-import type { SocketHandler } from '../instance/host.js';
-import { InstancePort } from '../join/instance-port.js';
-import type { Logger } from '../monitoring/server-log.js';
+import type { SocketHandler } from '@quorate/zab/internal';
+import type { Logger } from '../logging/logger.js';
+import { MemberPort } from '../net/members/member-port.js';
 import { AddressBook } from './address-book.js';
 import { isDialable, type StartMachineOptions } from './start-machine-options.js';
 
@@ -20,7 +20,7 @@ const ADDRESS_AT = LENGTH_AT + 1;
 
 export class MachinePeers implements ByteTransport {
   readonly addresses: AddressBook;
-  readonly #port: InstancePort;
+  readonly #port: MemberPort;
   readonly #log: Logger;
   readonly #introduction: Uint8Array;
   /** The outcome of the last call to each replica, if that call failed. */
@@ -33,7 +33,7 @@ export class MachinePeers implements ByteTransport {
     this.addresses = new AddressBook(peers);
     this.#log = log;
     this.#introduction = Buffer.concat([MAGIC, Uint8Array.of(options.sid, listen.length), Buffer.from(listen, 'latin1')]);
-    this.#port = new InstancePort({ ...options, listen }, (channel) => this.#onCall(channel));
+    this.#port = new MemberPort({ ...options, listen }, (channel) => this.#onCall(channel));
   }
 
   /** @throws ListenError if the port cannot be bound. */

@@ -15,7 +15,7 @@ import {
 } from '@quorate/machine/internal';
 import { realClock } from '@quorate/ports';
 import { checkOption } from '@quorate/protocol/internal';
-import { shellWord } from '../places/file-advice.js';
+import { shellWord } from '../logging/shell-word.js';
 import { readStore } from '../store/read-store.js';
 
 /**

@@ -2,10 +2,10 @@
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
 import { checkBoolean, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
-import { checkProtection, checkSharedOption } from '../join/join-options.js';
-import { type Logger, silent } from '../monitoring/server-log.js';
-import { isLoopback, isWildcard, parseEndpoint } from '../peers/peer-address.js';
-import type { PeerTls } from '../peers/peer-tls.js';
+import { type Logger, silent } from '../logging/logger.js';
+import { checkProtection, checkSecret, checkTls } from '../net/members/port-options.js';
+import { isLoopback, isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
+import type { PeerTls } from '../net/peers/peer-tls.js';
 
 export interface StartMachineOptions extends MachineOptions, MemberSettings {
   /** This replica's own directory. It is created if it is missing. */
@@ -56,7 +56,12 @@ export function checkedPeers(options: StartMachineOptions): ReadonlyMap<Sid, str
       throw new TypeError(`${name} is not an option of startMachine`);
   const { sid, blockingFlush = false } = options;
   checkWhole('sid', sid, 1, SID_MAX);
-  for (const name of SHARED) if (name === 'dataDir' || options[name] !== undefined) checkSharedOption(name, options[name]);
+  for (const name of ['dataDir', 'bindHost'] as const)
+    if (name === 'dataDir' || options[name] !== undefined)
+      checkOption(typeof options[name] === 'string' && options[name] !== '', name, 'a string that is not empty', options[name]);
+  if (options.secret !== undefined) checkSecret('secret', options.secret);
+  if (options.tls !== undefined) checkTls('tls', options.tls);
+  checkBoolean('insecurePeers', options.insecurePeers ?? false);
   checkBoolean('blockingFlush', blockingFlush);
   const { log = silent } = options;
   if (!(['info', 'warn', 'error'] as const).every((level) => typeof log[level] === 'function'))

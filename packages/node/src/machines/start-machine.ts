@@ -2,10 +2,10 @@
 import { LOG_BYTES, type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { framed, paced } from '@quorate/zab/internal';
-import { silent } from '../monitoring/server-log.js';
-import { withoutRepeats } from '../monitoring/without-repeats.js';
-import { parseEndpoint } from '../peers/peer-address.js';
-import { openDirectoryStore } from '../store/server-store.js';
+import { silent } from '../logging/logger.js';
+import { withoutRepeats } from '../logging/without-repeats.js';
+import { parseEndpoint } from '../net/peers/peer-address.js';
+import { openDirectoryStore } from '../store/directory-store.js';
 import { MachineLog } from './machine-log.js';
 import { MachinePeers } from './machine-peers.js';
 import { checkedPeers, type StartMachineOptions } from './start-machine-options.js';

@@ -13,7 +13,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DiskError } from '@quorate/ports';
-import { listenOwned, type OwnSocket } from '../sockets/own-socket.js';
+import { listenOwned, type OwnSocket } from '../net/own-socket.js';
 
 /** The name of a lock. Up to 0.3.0, another file that began like one led to `lock-NaN`. */
 const LOCK = /^lock-(?:(\d{1,15})|NaN)$/;

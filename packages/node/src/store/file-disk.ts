@@ -2,7 +2,7 @@
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Answered, type Disk, type DiskError, type DiskFile, type Finished, nextTick, realClock } from '@quorate/ports/internal';
-import { betweenPeerFlushes } from '../sockets/peer-flushes.js';
+import { betweenPeerFlushes } from '../net/peer-flushes.js';
 import { BlockingBudget } from './blocking-budget.js';
 import { DirectoryGuard } from './directory-guard.js';
 import { isLockName } from './directory-lock.js';

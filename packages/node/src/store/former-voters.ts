@@ -1,104 +1,25 @@
-/**
- * Keeps the data of several voters from silently becoming several ensembles of one
- * (docs/decisions/backups-found-ensembles.md). The options of a member may name only that member,
- * because its store has recorded the others. Data that founds a new ensemble loses that record.
- */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:net';
 import { join } from 'node:path';
-import { HostResolver } from '@quorate/connect';
-import { hostPort, type MemberAddress } from '@quorate/protocol/internal';
-import type { Config, Sid, StoredImage } from '@quorate/server';
-import { PEER_CONNECT_TIMEOUT_MS } from '../clients/limits.js';
-import { isStandalone, type ServerConfig } from '../config/server-config.js';
-import type { Logger } from '../monitoring/server-log.js';
+import type { Sid } from '@quorate/server';
 
 /** The file with the voters that restored or imported data had, until its server has a vote. */
 const FORMER_VOTERS_FILE = 'former-voters';
 
-const JOIN_ADVICE = 'start the others with empty directories and with join, or --join';
-
 /** Notes the voters of the data that a directory is about to get. */
 export function saveFormerVoters(dataDir: string, voters: readonly Sid[]): void {
-  if (voters.length < 2) removeFormerVoters({ dataDir });
+  if (voters.length < 2) removeFormerVoters(dataDir);
   else writeFileSync(join(dataDir, FORMER_VOTERS_FILE), `${voters.join(' ')}\n`, { flush: true });
 }
 
-export function removeFormerVoters({ dataDir }: ServerConfig): void {
-  if (dataDir !== undefined) rmSync(join(dataDir, FORMER_VOTERS_FILE), { force: true });
+export function removeFormerVoters(dataDir: string): void {
+  rmSync(join(dataDir, FORMER_VOTERS_FILE), { force: true });
 }
 
-/**
- * Checks a server that is about to found an ensemble from restored or imported data. Of the servers
- * that name only themselves, just one may do that: the former voter with the lowest sid.
- *
- * @throws Error if this server is another one, and does not abandon the voters.
- */
-export function checkFounder({ mark }: StoredImage, config: ServerConfig, log: Logger): void {
-  const { sid = 1, dataDir, servers, abandonVoters = false } = config;
-  if (dataDir === undefined || mark?.isPending !== true || !foundsAlone(config)) return;
-  const voters = readFormerVoters(dataDir);
-  if (voters.length < 2) return;
-  const first = Math.min(...voters);
-  const origin = `${dataDir} has the data of an ensemble with the voters ${voters.join(', ')}`;
-  if (servers !== undefined && sid !== first && !abandonVoters)
-    throw new Error(
-      `${origin}, but server ${sid} names no other voter, and would become an ensemble of its own. ` +
-        `Name all voters in every zoo.cfg; or let server ${first} begin with this data, and start this one with join, or --join. ` +
-        `Only if there is no server ${first}, start one single server with abandonVoters, or --abandon-voters`,
-    );
-  log.warn({ sid }, `${origin}, and now founds an ensemble of one: ${JOIN_ADVICE}`);
-}
-
-/**
- * Checks a member that is about to abandon all other recorded voters. A voter that still listens is
- * not lost, and may have done the same.
- *
- * @throws Error if such a voter accepts a connection.
- */
-export async function checkAbandoned(recorded: readonly Config[], config: ServerConfig, log: Logger): Promise<void> {
-  if (!foundsAlone(config)) return;
-  const { sid = 1, servers = [] } = config;
-  const own = servers.filter((server) => server.sid === sid).map(electionAddress);
-  const others = new Map(
-    recorded.flatMap(({ voters, addresses = [] }) =>
-      [...addresses].filter(([voter, address]) => voter !== sid && voters.includes(voter) && !own.includes(electionAddress(address))),
-    ),
-  );
-  // A standalone start is the way out if something else listens at a lost voter's address.
-  const asked = isStandalone(config) ? [] : [...others];
-  const [listening] = (await Promise.all(asked.map(async (voter) => ((await listens(voter[1])) ? [voter] : [])))).flat();
-  if (listening !== undefined)
-    throw new Error(
-      `server ${sid} would become an ensemble of its own, but server ${listening[0]} is not lost: ${electionAddress(listening[1])} answers. ` +
-        'Name all surviving voters in every zoo.cfg; or abandon the voters on one server while the others are stopped, and ' +
-        JOIN_ADVICE,
-    );
-  log.warn({ sid }, `this server abandons the other voters, and founds an ensemble of one: ${JOIN_ADVICE}`);
-}
-
-/** Returns true if the options make this server the only voter. A custom transport knows better. */
-function foundsAlone({ sid = 1, servers = [], join: joins, transport }: ServerConfig): boolean {
-  return joins === undefined && transport === undefined && servers.every((server) => server.sid === sid || server.observer === true);
-}
-
-function readFormerVoters(dataDir: string): Sid[] {
+export function readFormerVoters(dataDir: string): Sid[] {
   try {
     return (readFileSync(join(dataDir, FORMER_VOTERS_FILE), 'latin1').match(/\d+/g) ?? []).map(Number);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
     throw error;
   }
-}
-
-function electionAddress({ host, electionPort }: MemberAddress): string {
-  return hostPort(host, electionPort);
-}
-
-function listens({ host, electionPort: port }: MemberAddress): Promise<boolean> {
-  const socket = connect({ host, port, lookup: new HostResolver().lookup, timeout: PEER_CONNECT_TIMEOUT_MS });
-  return new Promise<boolean>((resolve) => {
-    socket.once('connect', () => resolve(true));
-    for (const event of ['error', 'timeout']) socket.on(event, () => resolve(false));
-  }).finally(() => socket.destroy());
 }

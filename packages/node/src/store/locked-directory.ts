@@ -6,7 +6,7 @@ import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { DiskError } from '@quorate/ports';
-import { isSameFile } from '../sockets/own-socket.js';
+import { isSameFile } from '../net/own-socket.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
 import { diskError, tampered } from './disk-errors.js';
 

@@ -1,7 +1,7 @@
 /** Reads a store, whether its server runs or not. It creates, changes and locks nothing. */
 import { type Inspection, inspect } from '@quorate/log';
-import { meteredDisk } from '../monitoring/metered-disk.js';
 import { isLocked } from './lock-probe.js';
+import { meteredDisk } from './metered-disk.js';
 import { PinnedDisk } from './pinned-disk.js';
 import type { OnProgress } from './work-progress.js';
 

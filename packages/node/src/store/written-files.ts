@@ -4,7 +4,7 @@
  * are coarse and archives set them.
  */
 import { readSync, type Stats } from 'node:fs';
-import { isSameFile } from '../sockets/own-socket.js';
+import { isSameFile } from '../net/own-socket.js';
 
 /** The bytes that are kept of a write. A store begins each write with a checksum or a number. */
 const SAMPLE_BYTES = 64;

@@ -6,7 +6,7 @@ import { ErrorCode } from '@quorate/protocol';
 import { onTestFinished } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { connect, type RunningServer, type ServerAddress, type ServerConfig, startServer } from '../../src/index.js';
-import { ensembleConfigOf } from '../../src/server-parts.js';
+import { ensembleConfigOf } from '../../src/server/config/ensemble-config.js';
 import { until } from './peer-world.ts';
 
 export async function addressOf(sid: number): Promise<ServerAddress> {

@@ -2,7 +2,7 @@
 import cluster from 'node:cluster';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { listenAt } from '../../src/sockets/listen-port.ts';
+import { listenAt } from '../../src/net/listen-port.ts';
 import { FileDisk } from '../../src/store/file-disk.ts';
 
 const [port, directory] = process.argv.slice(2) as [string, string];

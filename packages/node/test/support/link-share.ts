@@ -1,8 +1,8 @@
-import { EventFrames } from '../../src/clients/event-frames.js';
-import { FlushScheduler } from '../../src/clients/flush-scheduler.js';
-import { LinkMemory } from '../../src/clients/link-memory.js';
-import { noCounts } from '../../src/clients/listener-counts.js';
-import type { LinkShare } from '../../src/clients/stream-link.js';
+import { noCounts } from '../../src/net/listener-counts.js';
+import { EventFrames } from '../../src/server/clients/event-frames.js';
+import { FlushScheduler } from '../../src/server/clients/flush-scheduler.js';
+import { LinkMemory } from '../../src/server/clients/link-memory.js';
+import type { LinkShare } from '../../src/server/clients/stream-link.js';
 
 /** Returns the state that a listener shares among its links. Its turns have no time limit. */
 export function linkShare(linksBytesMax: number): LinkShare {

@@ -8,9 +8,11 @@
 import { VirtualClock } from '@quorate/ports';
 import { type Mark, MemoryStorage, type Storage } from '@quorate/server';
 import { type Application, type Completion, MemoryNetwork, Replica, type Run, type Sid } from '@quorate/zab';
-import type { ServerConfig } from '../../src/config/server-config.js';
-import { isReady } from '../../src/monitoring/server-view.js';
-import { ensembleConfigOf, foundingOf, prepareStore } from '../../src/server-parts.js';
+import { ensembleConfigOf } from '../../src/server/config/ensemble-config.js';
+import type { ServerConfig } from '../../src/server/config/server-config.js';
+import { isReady } from '../../src/server/monitoring/server-view.js';
+import { prepareStore } from '../../src/server/store/format-store.js';
+import { foundingOf } from '../../src/server/store/founding.js';
 import { writeBackup } from '../../src/store/backup-file.js';
 
 export const ACTIONS = ['stop', 'start', 'replace', 'format', 'restore', 'serveAlone', 'addServers'] as const;

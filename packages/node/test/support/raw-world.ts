@@ -16,7 +16,7 @@ import {
 } from '@quorate/protocol';
 import { MemoryNetwork, MemoryStorage, Server } from '@quorate/server';
 import { VirtualClock } from 'quorate';
-import { StreamLink } from '../../src/clients/stream-link.js';
+import { StreamLink } from '../../src/server/clients/stream-link.js';
 import { linkShare } from './link-share.js';
 
 /** The header of a reply, or the reply to a handshake. */

@@ -1,7 +1,7 @@
 /** A process with two members and the listener that its argument names. It prints what happens. */
 import { writeSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { onSignals } from '../../src/join/signals.js';
+import { onSignals } from '../../src/embedded/join/signals.js';
 
 const [signal, listener] = process.argv.slice(2) as [NodeJS.Signals, string];
 const print = (event: string): void => void writeSync(1, `${event} `);

@@ -20,7 +20,7 @@ vi.mock('../../src/places/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });
-vi.mock('../../../node/src/places/life-sign.js', { spy: true });
+vi.mock('../../../node/src/embedded/places/life-sign.js', { spy: true });
 vi.setConfig({ testTimeout: 180_000 });
 
 const PATIENCE = { timeout: 60_000 };

@@ -47,3 +47,8 @@ export interface ByteChannelHandler {
   onBytes(bytes: Uint8Array): void;
   onClose(): void;
 }
+
+/** The callbacks of a channel whose carrier can say why it has closed. */
+export interface SocketHandler extends Pick<ByteChannelHandler, 'onBytes'> {
+  onClose(reason: string): void;
+}

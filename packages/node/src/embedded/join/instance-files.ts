@@ -1,0 +1,144 @@
+/** The data directory of an instance (docs/reference/data-formats.md). */
+import { existsSync } from 'node:fs';
+import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { realClock, realRandom } from '@quorate/ports';
+import { formatStore } from '../../server/store/format-store.js';
+import { detachedImage } from '../../server/store/recorded-config.js';
+import { tampered } from '../../store/disk-errors.js';
+import { ignoreInGit } from '../../store/git-ignore.js';
+import { LockedDirectory, sync } from '../../store/locked-directory.js';
+import { completed, recovered, withStore } from '../../store/store-calls.js';
+import { type Identity, parseIdentity, randomId } from './core/identity.js';
+
+export const IDENTITY_FILE = 'instance.json';
+export const STORE = 'store';
+export const OUTDATED_STORE = 'outdated-store-';
+const BACKUP = 'backup';
+
+/** The files that indicate the store of an instance, of a plain server, or of Apache ZooKeeper. */
+const DATA = /^(?:store|manifest-.|version-2)$/;
+
+export class InstanceFiles {
+  readonly storeDir: string;
+  readonly #directory: LockedDirectory;
+  #identity: Identity;
+  /** The text of the identity's file, as this process has read or written it. */
+  #stored: string | undefined;
+
+  private constructor(directory: LockedDirectory, name: string) {
+    this.#directory = directory;
+    this.storeDir = join(directory.path, STORE);
+    this.#identity = { name, id: randomId(realRandom) };
+  }
+
+  /**
+   * Locks a directory, and reads or creates its identity.
+   *
+   * @throws DiskError LOCKED if it is in use, or TypeError if it holds other data.
+   */
+  static async open({ dataDir, name }: { readonly dataDir: string; readonly name: string }): Promise<InstanceFiles> {
+    const files = new InstanceFiles(await LockedDirectory.open(resolve(dataDir)), name);
+    try {
+      await files.#load();
+      ignoreInGit(dataDir);
+      return files;
+    } catch (error) {
+      await files.close();
+      throw error;
+    }
+  }
+
+  /** The identity that is durable. */
+  get identity(): Identity {
+    return this.#identity;
+  }
+
+  async saveIdentity(identity: Identity): Promise<void> {
+    const text = `${JSON.stringify(identity, undefined, 2)}\n`;
+    await this.#change(async (directory) => {
+      const path = join(directory, IDENTITY_FILE);
+      await writeFile(`${path}.new`, text, { flush: true });
+      await rename(`${path}.new`, path);
+    });
+    this.#stored = text;
+    this.#identity = identity;
+  }
+
+  deleteStore(): Promise<void> {
+    return this.#change((directory) => rm(join(directory, STORE), { recursive: true, force: true }));
+  }
+
+  setStoreAside(id: string): Promise<void> {
+    return this.#change(async (directory) => {
+      if (existsSync(join(directory, STORE))) await rename(join(directory, STORE), join(directory, OUTDATED_STORE + id));
+    });
+  }
+
+  /** Of a damaged store, the readable part remains. The mark comes last, so it proves the rest. */
+  async detachStore(): Promise<void> {
+    await this.check();
+    await withStore(this.storeDir, async (storage) => {
+      const { snapshot, mark, acceptedEpoch, currentEpoch } = detachedImage(await recovered(storage), realClock.wallNow());
+      await completed((done) => storage.saveMark(undefined, done));
+      await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
+      await completed((done) => storage.installSnapshot(snapshot, [], done));
+      await completed((done) => storage.saveCurrentEpoch(currentEpoch, done));
+      await completed((done) => storage.saveMark(mark, done));
+    });
+  }
+
+  /** Keeps a copy of a backup, under the name that the founders compare. */
+  async saveBackup(bytes: Iterable<Uint8Array>, name: string): Promise<void> {
+    await this.#change((directory) => writeFile(join(directory, BACKUP), bytes, { mode: 0o600, flush: true }));
+    await this.saveIdentity({ name: this.#identity.name, id: randomId(realRandom), backup: name });
+  }
+
+  restoreStore(): Promise<void> {
+    return this.#change(() => formatStore(this.storeDir, this.#identity.name, join(this.#directory.path, BACKUP)));
+  }
+
+  deleteBackup(): Promise<void> {
+    return this.#change((directory) => rm(join(directory, BACKUP), { force: true }));
+  }
+
+  /** @throws DiskError if somebody has replaced the directory or its identity. */
+  async check(): Promise<void> {
+    const path = join(this.#directory.path, IDENTITY_FILE);
+    const found = await readFile(path, 'utf8').catch((error) => (error.code === 'ENOENT' ? undefined : this.#stored));
+    const loss = this.#directory.loss() ?? (found === this.#stored ? undefined : tampered(`${path} was removed or overwritten`));
+    if (loss !== undefined) throw loss;
+  }
+
+  close(): Promise<void> {
+    return this.#directory.release();
+  }
+
+  /** Makes a durable change, unless the directory is no longer the one that was opened. */
+  async #change(work: (directory: string) => Promise<unknown>): Promise<void> {
+    const { anchor, path } = this.#directory;
+    await this.check();
+    try {
+      await work(anchor);
+      await sync(anchor);
+    } catch (error) {
+      throw Object.assign(error as Error, { message: (error as Error).message.replaceAll(anchor, () => path) });
+    }
+  }
+
+  async #load(): Promise<void> {
+    const { path } = this.#directory;
+    const refusal = (fault: string): TypeError => new TypeError(`dataDir ${path} ${fault}: give this instance an empty directory`);
+    const names = await readdir(path);
+    if (!names.includes(IDENTITY_FILE)) {
+      if (names.some((name) => DATA.test(name))) throw refusal(`has a server's data, but no ${IDENTITY_FILE}`);
+      await this.#directory.syncParents();
+      return this.saveIdentity(this.#identity);
+    }
+    this.#stored = await readFile(join(path, IDENTITY_FILE), 'utf8');
+    const stored = parseIdentity(this.#stored);
+    if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
+    if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);
+    this.#identity = stored;
+  }
+}

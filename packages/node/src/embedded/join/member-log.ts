@@ -1,0 +1,47 @@
+/** The log of an instance. Without a logger, errors and long waits become process warnings. */
+import type { Clock } from '@quorate/ports';
+import { type Logger, silent } from '../../logging/logger.js';
+import { WAITING_REPEAT_MS } from '../../logging/waiting-text.js';
+import type { JoinSettings } from './join-options.js';
+
+/** The wait after which an instance without a logger emits a process warning. */
+const WARNING_AFTER_MS = 10_000;
+
+export class MemberLog implements Logger {
+  readonly #log: Logger;
+  readonly #clock: Clock;
+  /** The time before the first line about a wait, and between lines with different reasons. */
+  readonly #delayMs: number;
+  /** The last reason that was logged in the present wait, and the time of that or of its start. */
+  #waiting: { readonly reason?: string; readonly sinceMs: number } | undefined;
+
+  constructor({ log, tickTimeMs }: Pick<JoinSettings, 'log' | 'tickTimeMs'>, clock: Clock) {
+    this.#log = log;
+    this.#clock = clock;
+    this.#delayMs = log === silent ? WARNING_AFTER_MS : 4 * tickTimeMs;
+  }
+
+  info(fields: object, message: string): void {
+    this.#log.info(fields, message);
+  }
+
+  warn(fields: object, message: string): void {
+    this.#log.warn(fields, message);
+  }
+
+  error(fields: object, message: string): void {
+    if (this.#log === silent) process.emitWarning(`joinEnsemble: ${message}`);
+    else this.#log.error(fields, message);
+  }
+
+  /** Receives, at each step, the reason why the instance waits; undefined if it does not. */
+  noteWaiting(reason: string | undefined): void {
+    const nowMs = this.#clock.now();
+    this.#waiting = reason === undefined ? undefined : (this.#waiting ?? { sinceMs: nowMs });
+    if (reason === undefined || this.#waiting === undefined) return;
+    if (nowMs - this.#waiting.sinceMs < (reason === this.#waiting.reason ? WAITING_REPEAT_MS : this.#delayMs)) return;
+    this.#waiting = { reason, sinceMs: nowMs };
+    if (this.#log === silent) process.emitWarning(`joinEnsemble is waiting: ${reason}`);
+    else this.#log.warn({}, `waiting: ${reason}`);
+  }
+}

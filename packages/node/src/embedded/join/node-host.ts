@@ -1,0 +1,123 @@
+/** Connects the core of an instance to the operating system. It decides nothing. */
+import { lookup } from 'node:dns/promises';
+import { hostname } from 'node:os';
+import { realClock, realRandom, TickClock } from '@quorate/ports/internal';
+import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
+import type { Completion, DiskSpace, Server, Surroundings } from '@quorate/server/internal';
+import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
+import { isAddress, parseAddress } from '../../net/members/member-address.js';
+import { MemberPort, reasonOf } from '../../net/members/member-port.js';
+import type { RunningServer } from '../../server/running-server.js';
+import { startWatchedServer } from '../../server/start-server.js';
+import { Volume } from '../../store/volume.js';
+import type { Files, Host, LocalServer, LocalServerOptions } from './core/host.js';
+import type { InstanceFiles } from './instance-files.js';
+import type { JoinSettings } from './join-options.js';
+
+const SESSION_TIMEOUT_TICKS_MAX = 120;
+
+const RESTORE = 'This instance was the only voter: if its data is lost for good, go on from a backup by quorate restore';
+
+interface HostParts {
+  readonly files: InstanceFiles;
+  readonly log: Host['log'];
+  /** Returns the handler of an authenticated connection. */
+  accept(channel: ByteChannel): SocketHandler;
+  /** Returns what the instance knows of the members, for the reports of its server. */
+  surroundings(): Surroundings;
+}
+
+export class NodeHost implements Host {
+  readonly name = hostname();
+  readonly clock = new TickClock(realClock);
+  readonly random = realRandom;
+  readonly log: Host['log'];
+  readonly files: Files;
+  /** The server that was started last. */
+  running: RunningServer | undefined;
+  readonly #settings: JoinSettings;
+  readonly #directory: InstanceFiles;
+  readonly #volume: Volume;
+  readonly #port: MemberPort;
+  readonly #surroundings: HostParts['surroundings'];
+
+  constructor(settings: JoinSettings, { files: directory, log, accept, surroundings }: HostParts) {
+    this.#surroundings = surroundings;
+    this.log = log;
+    this.#settings = settings;
+    this.#directory = directory;
+    this.#volume = new Volume(settings.dataDir);
+    this.#port = new MemberPort(settings, accept);
+    const report = (work: Promise<void>, done: Completion): void => void work.then(() => done(), done);
+    this.files = {
+      saveIdentity: (identity, done) => report(directory.saveIdentity(identity), done),
+      deleteStore: (done) => report(directory.deleteStore(), done),
+      setStoreAside: (id, done) => report(directory.setStoreAside(id), done),
+      detachStore: (done) => report(directory.detachStore(), done),
+      restoreStore: (done) => report(directory.restoreStore(), done),
+      deleteBackup: (done) => report(directory.deleteBackup(), done),
+    };
+  }
+
+  /** @throws ListenError if the port cannot be bound. */
+  open(): Promise<void> {
+    return this.#port.open();
+  }
+
+  async close(): Promise<void> {
+    await this.#port.close();
+    await this.#directory.close();
+  }
+
+  connect(address: string, handler: SocketHandler): ByteChannel {
+    return this.#port.connect(address, handler);
+  }
+
+  resolve(name: string, done: (result: readonly string[] | Error) => void): void {
+    this.#addressesOf(name).then(done, (error) => done(new Error(reasonOf(error))));
+  }
+
+  disk(): DiskSpace | undefined {
+    return this.#volume.space();
+  }
+
+  startServer(options: LocalServerOptions, done: (result: LocalServer | Error) => void): void {
+    this.#startServer(options).then(done, done);
+  }
+
+  async #addressesOf(name: string): Promise<string[]> {
+    const { listen, resolve } = this.#settings;
+    const found = await (resolve?.(name) ??
+      lookup(name, { all: true, family: this.#port.family }).then((all) => all.map(({ address }) => address)));
+    return found.map((entry: string) => (isAddress(entry) ? entry : hostPort(entry, parseAddress(listen).port)));
+  }
+
+  async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
+    const { server: chosen = {}, tickTimeMs, log, libraries } = this.#settings;
+    await this.#directory.check();
+    const servers = membersOf(config).map((member) => ({
+      ...(config.addresses?.get(member) as MemberAddress),
+      sid: member,
+      observer: !config.voters.includes(member),
+    }));
+    let server!: Server;
+    const watch = (watched: Server): void => {
+      server = watched;
+      onStatus(watched);
+    };
+    const running = await startWatchedServer(
+      {
+        ...chosen,
+        ...{ sid, servers, autocreate, tickTimeMs, log, dataDir: this.#directory.storeDir, reconfigEnabled: true },
+        client: chosen.client ?? false,
+        maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
+        transport: () => transport,
+      },
+      { watch, tokens, surroundings: this.#surroundings, adviceIfLost: RESTORE },
+      libraries,
+    );
+    this.running = running;
+    void running.ended.then((error) => onEnd(error ?? new Error('the server was closed directly: use member.close()')));
+    return { server, close: (done) => void running.close().then(done) };
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * The requests of an operator at the port of an instance. A request takes the place of a greeting,
+ * so it needs the same secret or certificate as a member.
+ */
+import type { Connector } from '@quorate/client';
+import { realClock } from '@quorate/ports';
+import { formatZxid } from '@quorate/protocol';
+import type { Outlook } from '@quorate/server/internal';
+import type { ByteChannelHandler } from '@quorate/zab';
+import { dial } from '../../net/members/member-port.js';
+import { memberSockets } from '../../net/members/member-sockets.js';
+import { writeBackup } from '../../store/backup-file.js';
+import { CALL_TIMEOUT_MS, Call } from './core/call.js';
+import type { Instance, RecoveryAnswer } from './core/instance.js';
+import { isString, listOf, oneOf, optional, parsed, recordOf, type Shape } from './core/shape.js';
+import { checkAccess, type InstanceAccess } from './join-options.js';
+import { callConnector, serveSession } from './operator-sessions.js';
+
+interface Request {
+  readonly name: string;
+  readonly request: 'backup' | 'recover' | 'session' | 'outlook';
+}
+
+interface Answer extends RecoveryAnswer, Partial<Pick<Outlook, 'problem' | 'report'>> {
+  /** The zxid of the backup that follows. */
+  readonly backup?: string;
+}
+
+const REQUEST: Shape<Request> = { name: isString, request: oneOf('backup', 'recover', 'session', 'outlook') };
+
+const ANSWER: Shape<Answer> = {
+  refusal: optional(isString),
+  redirect: optional(isString),
+  heir: optional(recordOf<NonNullable<Answer['heir']>>({ address: isString, lastZxid: isString, lostVoters: listOf(isString) })),
+  backup: optional(isString),
+  problem: optional(isString),
+  report: optional(recordOf({})),
+};
+
+/** The longest silence of either end. A recovery first waits for the survivors. */
+export const SILENCE_MS_MAX = 120_000;
+
+interface Asked {
+  readonly name: string;
+  readonly instance: Instance;
+  outlook(): Outlook;
+}
+
+/** Answers a request, or closes a call that has none. */
+export function answerRequest(text: string, call: Call, { name, instance, outlook }: Asked): void {
+  const answer = (message: Answer): void => {
+    call.say(message);
+    call.close();
+  };
+  const request = parsed(text, REQUEST);
+  const { server } = instance;
+  if (request === undefined) call.close();
+  else if (request.name !== name) answer({ refusal: `it belongs to the service "${name}"` });
+  else if (request.request === 'recover') instance.recover(answer);
+  else if (request.request === 'outlook') answer(outlook());
+  else if (request.request === 'session') openSession(instance, call);
+  else if (server?.status.serving !== true) answer({ refusal: 'it does not serve. If a majority is lost for good, run quorate recover' });
+  else {
+    call.say({ backup: formatZxid(server.lastZxid) });
+    stream(writeBackup(server.lastZxid, server.snapshot()), call);
+  }
+}
+
+/** A server without a leader takes the connection too, as its client port would. */
+function openSession({ server }: Instance, call: Call): void {
+  call.say(server === undefined ? ({ refusal: 'it is not a member yet, or is stopping' } satisfies Answer) : {});
+  if (server === undefined) call.close();
+  else serveSession(server, call);
+}
+
+/** Returns a connector to the server of an instance. */
+export function instanceConnector(access: InstanceAccess): Connector {
+  return callConnector(async (handler, signal) => (await ask({ ...access, signal }, 'session', handler))[1]);
+}
+
+/** Returns what an instance knows, with or without a quorum. @throws the errors of `ask`. */
+export async function instanceOutlook(access: InstanceAccess): Promise<Outlook> {
+  const [{ problem, report }] = await ask(access, 'outlook');
+  return { service: access.name, isRunning: true, problem, report };
+}
+
+/** Sends each piece when there is room. A stalled reader is cut off, because it holds memory. */
+function stream(pieces: Generator<Uint8Array>, call: Call): void {
+  const stalled = setTimeout(() => call.fail('timeout'), SILENCE_MS_MAX).unref();
+  const end = (): void => {
+    clearTimeout(stalled);
+    pieces.return(undefined);
+    call.close();
+  };
+  const next = (): void => {
+    const piece = pieces.next();
+    if (piece.done === true) return end();
+    stalled.refresh();
+    call.send(piece.value);
+    // The server keeps serving between two pieces.
+    call.awaitRoom(() => setImmediate(next));
+  };
+  call.carry({ onBytes() {}, onClose: end });
+  next();
+}
+
+/**
+ * Sends a request to an instance.
+ *
+ * @param rest receives the bytes after the answer. Without it, the answer ends the connection.
+ * @throws Error if the instance cannot be reached or refuses; the reason of `signal`.
+ */
+export function ask(access: InstanceAccess, request: Request['request'], rest?: ByteChannelHandler): Promise<[Answer, Call]> {
+  checkAccess(access);
+  const { name, address, signal } = access;
+  signal?.throwIfAborted();
+  const { connect } = memberSockets(access);
+  return new Promise((resolve, reject) => {
+    const abort = (): void => call.fail('aborted');
+    const fail = (reason: string): void => {
+      signal?.removeEventListener('abort', abort);
+      reject(
+        signal?.aborted === true
+          ? signal.reason
+          : new Error(`${request === 'outlook' ? 'the call' : request} at ${address} failed: ${reason}`),
+      );
+    };
+    const call = new Call({
+      clock: realClock,
+      timeoutMs: request === 'backup' || request === 'recover' ? SILENCE_MS_MAX : CALL_TIMEOUT_MS,
+      open: (handler) => dial(address, handler, connect),
+      onFailure: fail,
+      onMessage(text) {
+        const answer = parsed(text, ANSWER) ?? { refusal: 'the reply is not an answer' };
+        if (answer.refusal !== undefined) return call.fail(answer.refusal);
+        signal?.removeEventListener('abort', abort);
+        if (rest === undefined) call.close();
+        else call.carry(rest);
+        resolve([answer, call]);
+      },
+    });
+    signal?.addEventListener('abort', abort);
+    call.say({ name, request } satisfies Request);
+  });
+}

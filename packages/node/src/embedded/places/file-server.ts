@@ -1,0 +1,76 @@
+/** Starts the single server of `file:`, for a service or for a command. */
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ChosenOptions, TokenPolicy } from '@quorate/server/internal';
+import type { Logger } from '../../logging/logger.js';
+import type { EarlyParts, RunningServer } from '../../server/running-server.js';
+import { startWatchedServer } from '../../server/start-server.js';
+import { ignoreInGit } from '../../store/git-ignore.js';
+import { readStore } from '../../store/read-store.js';
+import { IDENTITY_FILE, STORE } from '../join/instance-files.js';
+import { interruptedCommand } from './directory-place.js';
+import { damageAdvice, interruptionAdvice } from './file-advice.js';
+import { readablePart } from './readable-part.js';
+
+/** Sessions expire at a tick, so a short one frees the locks of a frozen process on time. */
+const TICK_TIME_MS = 50;
+const SESSION_TIMEOUT_MAX_MS = 3_600_000;
+
+/** The settings of fencing tokens. By default, no client is of an earlier release. */
+export interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
+
+/**
+ * @throws TypeError if the directory is a member's, whose history a write would fork.
+ * @throws Error that names the way on if the store is damaged, or a command has left it unfinished.
+ */
+export async function startFileServer(
+  directory: string,
+  log: Logger,
+  signal: AbortSignal,
+  { minFencingToken, hasPlainUsers = () => false, watch }: FileTokens & Pick<EarlyParts, 'watch'> = {},
+): Promise<RunningServer> {
+  if (existsSync(join(directory, IDENTITY_FILE)))
+    throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);
+  const interrupted = interruptedCommand(directory);
+  if (interrupted !== undefined) throw new Error(interruptionAdvice(directory, interrupted));
+  const dataDir = join(directory, STORE);
+  // The data is as private as the socket, even in a directory that other users can enter.
+  mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+  ignoreInGit(directory);
+  let hasServed = false;
+  const config = {
+    dataDir,
+    minFencingToken,
+    autocreate: true,
+    client: false,
+    tickTimeMs: TICK_TIME_MS,
+    maxSessionTimeoutMs: SESSION_TIMEOUT_MAX_MS,
+    // This thread has nothing else to do, whereas the service may keep the thread pool busy.
+    blockingFlush: true,
+    // The error of a start advises options of a separate server. The caller gets a better one.
+    log: {
+      info: log.info.bind(log),
+      warn: log.warn.bind(log),
+      error: (fields: object, message: string) => hasServed && log.error(fields, message),
+    },
+  } as const;
+  // Any start may be that of an old copy of the directory.
+  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers }, hasVolatileTxns: true, watch });
+  try {
+    await server.ready({ signal });
+  } catch (error) {
+    await server.close();
+    throw (signal.aborted ? undefined : await damageOf(directory, dataDir)) ?? error;
+  }
+  hasServed = true;
+  return server;
+}
+
+/** Returns the error for a damaged store; undefined if a start has failed for another reason. */
+async function damageOf(directory: string, dataDir: string): Promise<Error | undefined> {
+  const fault = await readStore(dataDir).then(
+    (reading) => readablePart(reading).fault,
+    () => undefined,
+  );
+  return fault === undefined ? undefined : new Error(`${dataDir} is damaged, ${fault}. ${damageAdvice(directory)}`);
+}

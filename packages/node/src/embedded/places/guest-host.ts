@@ -1,0 +1,62 @@
+/**
+ * Runs the server of `file:` for a command while the service is stopped. It gives way as soon as a
+ * process of the service stands by, so no service depends on a terminal. Sessions survive that.
+ */
+import { createServer, type Socket } from 'node:net';
+import { silent } from '../../logging/logger.js';
+import { listenOwned } from '../../net/own-socket.js';
+import { listenUnix } from '../../server/clients/listen-unix.js';
+import { hostFile } from './file-host.js';
+import { type HostLock, takeHostLock } from './host-lock.js';
+import { screeningPlainUsers } from './plain-users.js';
+
+export interface GuestHost {
+  /** Resolves when the directory is free again, with the error if the server has failed. */
+  readonly ended: Promise<Error | undefined>;
+  stop(): void;
+}
+
+/**
+ * Resolves when the socket for clients is open; with undefined if another process is the host.
+ *
+ * @throws any error of `hostFile`.
+ */
+export async function hostAsGuest(directory: string, signal: AbortSignal): Promise<GuestHost | undefined> {
+  const lock = await takeHostLock(directory);
+  if (lock === undefined) return undefined;
+  return new Promise((resolve, reject) => {
+    const ended: GuestHost['ended'] = serve(directory, lock, signal, (stop) => resolve({ ended, stop })).catch((error: Error) => {
+      reject(error);
+      return error;
+    });
+  });
+}
+
+async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): GuestHost['ended'] {
+  await using held = lock;
+  const { clients, reports, guest } = held.sockets;
+  await using server = await hostFile(directory, silent, signal);
+  // A service of 0.3.0 would take other fencing tokens. It is served once it is the host itself.
+  await using _listener = await listenUnix(
+    screeningPlainUsers({ accept: (link) => server.accept(link), admitPlainUser: () => false }),
+    clients,
+  );
+  await using _reporter = await listen(guest, (socket) => socket.end(`${JSON.stringify({ isServing: true })}\n`, () => socket.destroy()));
+  let end!: (error?: Error) => void;
+  const ended = new Promise<Error | undefined>((resolve) => (end = resolve));
+  await using _door = await listen(reports, (socket) => {
+    socket.destroy();
+    end();
+  });
+  void server.ended.then(end);
+  onOpen(() => end());
+  return await ended;
+}
+
+async function listen(path: string, onSocket: (socket: Socket) => void): Promise<AsyncDisposable> {
+  const own = await listenOwned(
+    createServer((socket) => onSocket(socket.on('error', () => {}))),
+    path,
+  );
+  return { [Symbol.asyncDispose]: () => own.close() };
+}

@@ -1,0 +1,128 @@
+/**
+ * The socket by which the host of `file:` knows that the holder of a session lives. The system
+ * closes it when the process or its thread ends. Unlike a pid, it means the same in each container.
+ *
+ * A note beside it says which file it is, because a copy of a socket looks like a dead one.
+ */
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { connect, createServer, type Socket } from 'node:net';
+import type { ProbeEnd } from '@quorate/server/internal';
+import { listenOwned } from '../../net/own-socket.js';
+import { isCount, isString, parsed } from '../join/core/shape.js';
+import { attempt } from './attempt.js';
+import { SocketDirectory } from './socket-directory.js';
+
+const FORMAT = 1;
+
+/** The name of a socket or of its note. The first group is the name of the socket. */
+const NAME = /^(s[0-9a-z]{11})(?:\.json)?$/;
+
+interface Note {
+  readonly format: typeof FORMAT;
+  readonly pid: number;
+  /** The device and the inode of the socket. */
+  readonly file: string;
+}
+
+const NOTE = { format: (value: unknown) => value === FORMAT, pid: isCount, file: isString };
+
+/**
+ * Shows that this thread lives, until the returned function is called. It does not keep the process
+ * alive, and needs no turn of the event loop.
+ *
+ * @throws any error of the file system.
+ */
+export async function showLifeSign(directory: string, session: bigint): Promise<() => void> {
+  const sockets = new SocketDirectory(directory);
+  const path = sockets.pathOf(nameOf(session));
+  const probes = new Set<Socket>();
+  const server = createServer((socket) => {
+    probes.add(socket.on('error', () => {}).on('close', () => probes.delete(socket)));
+    socket.resume().unref();
+  }).unref();
+  const own = await listenOwned(server, path).catch((error) => {
+    sockets.close();
+    throw error;
+  });
+  const withdraw = (): void => {
+    removeQuietly(`${path}.json`);
+    void own.close();
+    for (const socket of probes) socket.destroy();
+    sockets.close();
+  };
+  try {
+    writeFileSync(`${path}.json`, JSON.stringify({ format: FORMAT, pid: process.pid, file: fileAt(path) } satisfies Note));
+  } catch (error) {
+    withdraw();
+    throw error;
+  }
+  return withdraw;
+}
+
+/** One connection to the socket of a session. It lasts as long as the holder lets it. */
+export class Probe {
+  /** The holder's pid in its own container; undefined if it shows no sign, as in 0.3.0. */
+  readonly pid: number | undefined;
+  readonly ended: Promise<ProbeEnd>;
+  /** Resolves when the connection stands, or after `ended`. */
+  readonly answered: Promise<unknown>;
+  readonly #socket: Socket | undefined;
+
+  constructor(sockets: SocketDirectory, session: bigint) {
+    const path = sockets.pathOf(nameOf(session));
+    const note = attempt(() => parsed<Note>(readFileSync(`${path}.json`, 'utf8'), NOTE));
+    if (note === undefined) {
+      this.answered = this.ended = Promise.resolve({ wasRefused: false, isOriginal: false, mayBeBusy: false });
+      return;
+    }
+    const socket = connect(path).resume();
+    let wasRefused = false;
+    socket.on('error', ({ code }: NodeJS.ErrnoException) => {
+      wasRefused = code === 'ECONNREFUSED';
+    });
+    this.pid = note.pid;
+    this.#socket = socket;
+    this.ended = new Promise((resolve) => socket.on('close', resolve)).then(() => ({
+      wasRefused,
+      isOriginal: attempt(() => fileAt(path)) === note.file,
+      // If the queue of a socket is full, Linux says EAGAIN, but macOS says ECONNREFUSED.
+      mayBeBusy: process.platform !== 'linux' && exists(note.pid),
+    }));
+    this.answered = Promise.race([this.ended, new Promise((resolve) => socket.on('connect', resolve))]);
+  }
+
+  cancel(): void {
+    this.#socket?.destroy();
+  }
+}
+
+/** Removes the signs of all sessions but these. A holder that is killed leaves its sign behind. */
+export function removeLifeSigns(sockets: SocketDirectory, open: Iterable<bigint>): void {
+  const kept = new Set(Array.from(open, nameOf));
+  for (const name of attempt(() => readdirSync(sockets.pathOf('.'))) ?? []) {
+    const socket = NAME.exec(name)?.[1];
+    if (socket !== undefined && !kept.has(socket)) removeQuietly(sockets.pathOf(name));
+  }
+}
+
+/** A socket's name may have 12 bytes. The first byte of an id is the same for all sessions. */
+function nameOf(session: bigint): string {
+  return `s${BigInt.asUintN(56, session).toString(36).padStart(11, '0')}`;
+}
+
+function fileAt(path: string): string {
+  const { dev, ino } = statSync(path, { bigint: true });
+  return `${dev}:${ino}`;
+}
+
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
+  }
+}
+
+function removeQuietly(path: string): void {
+  attempt(() => rmSync(path, { force: true }));
+}

@@ -1,0 +1,72 @@
+/** Lets a command know what a server's own process knows, even while it takes no client. */
+import { connect } from 'node:net';
+import { createInterface } from 'node:readline';
+import type { Outlook } from '@quorate/server/internal';
+import { isBoolean, isString, optional, parsed, recordOf } from '../join/core/shape.js';
+import { SocketDirectory } from './socket-directory.js';
+
+/** The time between two questions. */
+const ASK_EVERY_MS = 1_000;
+
+/** The time after which a host counts as stopped. It reports to each new connection at once. */
+const SILENT_MS = 2_000;
+
+/** The fields of a host's report (packages/service/src/places/host-view.ts) that matter. */
+const REPORT = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})) };
+
+type HostReport = Pick<Outlook, 'problem' | 'report'> & { readonly isServing: boolean };
+
+export interface FollowedOutlook extends Disposable {
+  current(): Outlook;
+}
+
+/** Asks again and again until disposal. A question that fails becomes the problem. */
+export function followOutlook(first: Outlook, ask: () => Promise<Outlook>): FollowedOutlook {
+  let current = first;
+  let isDisposed = false;
+  const refresh = async (): Promise<void> => {
+    current = await ask().catch(({ message }: Error) => ({
+      service: first.service,
+      isRunning: false,
+      problem: message,
+      report: undefined,
+    }));
+    if (!isDisposed) timer.refresh();
+  };
+  const timer = setTimeout(() => void refresh(), ASK_EVERY_MS).unref();
+  return {
+    current: () => current,
+    [Symbol.dispose]() {
+      isDisposed = true;
+      clearTimeout(timer);
+    },
+  };
+}
+
+/** Asks the host of a directory, of any release. @throws any error of the file system. */
+export async function hostOutlook(directory: string, service: string | undefined): Promise<Outlook> {
+  const sockets = new SocketDirectory(directory, { isVisitor: true });
+  try {
+    // A command that is the host would take a connection to `reports` for the service's start.
+    const heard = (await firstReport(sockets.guest)) ?? (await firstReport(sockets.reports));
+    const { isServing, problem, report } = heard ?? {
+      isServing: false,
+      problem: `no process runs the server of ${directory}: start the service`,
+    };
+    return { service, isRunning: isServing || report !== undefined, problem, report };
+  } finally {
+    sockets.close();
+  }
+}
+
+/** Returns undefined if nobody listens. */
+function firstReport(path: string): Promise<HostReport | undefined> {
+  const socket = connect({ path, timeout: SILENT_MS });
+  const problem = 'the process that runs the server does not answer: if it is stopped, continue it or end it';
+  return new Promise<HostReport | undefined>((resolve) => {
+    socket.on('error', () => {}).on('close', () => resolve(undefined));
+    socket.on('timeout', () => resolve({ isServing: false, problem, report: undefined }));
+    const lines = createInterface({ input: socket }).on('error', () => {});
+    lines.once('line', (line) => resolve(parsed<HostReport>(line, REPORT)));
+  }).finally(() => socket.destroy());
+}

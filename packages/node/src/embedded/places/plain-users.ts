@@ -1,0 +1,38 @@
+/**
+ * Finds the processes of 0.3.0 among the clients of a machine's server. They take zxids for fencing
+ * tokens, so everybody must do so before they are served (docs/decisions/fencing-tokens.md).
+ */
+import type { ClientMessage } from '@quorate/protocol';
+import type { Acceptor } from '../../server/clients/listen.js';
+
+/** The `protocolVersion` of a later release's handshake. Servers ignore that field. */
+const READS_TOKEN_SPANS = 1;
+
+export interface PlainUserHost extends Acceptor {
+  /** Notes a process that takes zxids for tokens. Returns true once it may be served. */
+  admitPlainUser(): boolean;
+}
+
+/** Marks a handshake as that of a client which knows the spans of tokens. */
+export function asSpanReader(message: ClientMessage): ClientMessage {
+  return message.kind === 'connect' ? { ...message, protocolVersion: READS_TOKEN_SPANS } : message;
+}
+
+/** Returns an acceptor that closes an unmarked client until the host admits it. It dials again. */
+export function screeningPlainUsers(host: PlainUserHost): Acceptor {
+  return {
+    accept(link) {
+      const port = host.accept(link);
+      let isRefused = false;
+      return {
+        receive(message) {
+          isRefused ||= message.kind === 'connect' && message.protocolVersion < READS_TOKEN_SPANS && !host.admitPlainUser();
+          if (isRefused) link.close();
+          else port.receive(message);
+        },
+        heard: () => port.heard(),
+        closed: () => port.closed(),
+      };
+    },
+  };
+}

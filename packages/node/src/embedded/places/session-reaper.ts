@@ -1,0 +1,138 @@
+/** Performs a `RollCall` on the server of `file:`, which ends the sessions of dead processes. */
+import { uptime } from 'node:os';
+import { formatSessionId } from '@quorate/protocol';
+import type { ClientLink, Server } from '@quorate/server';
+import { type MachineTime, RollCall, type SilenceRecord } from '@quorate/server/internal';
+import type { Logger } from '../../logging/logger.js';
+import type { Acceptor } from '../../server/clients/listen.js';
+import { Probe, removeLifeSigns } from './life-sign.js';
+import { readSilences, storeSilences } from './silence-file.js';
+import { SocketDirectory } from './socket-directory.js';
+
+/** The time between two looks at the sessions, until they are settled. */
+const LOOK_MS = 50;
+
+/** The time between two removals of the files of ended sessions. Each comes with a look. */
+const TIDY_MS = 5_000;
+
+const SILENCE_FILE = 'silent.json';
+
+export class SessionReaper implements Acceptor, Disposable {
+  readonly #server: Server;
+  readonly #log: Logger;
+  readonly #sockets: SocketDirectory;
+  readonly #rollCall: RollCall;
+  readonly #probes = new Map<bigint, Probe>();
+  readonly #tidying: NodeJS.Timeout;
+  #nextLook: NodeJS.Timeout | undefined;
+  /** The machine's uptime is costly to read, so the monotonic clock continues it. */
+  readonly #uptimeOffsetMs = uptime() * 1_000 - performance.now();
+  /** The record that must replace the stored one before the next handshake is answered. */
+  #unstored: SilenceRecord | undefined;
+  #hasComplained = false;
+  #isDisposed = false;
+
+  /** @param server a server that is ready, and has answered nobody. */
+  constructor(server: Server, directory: string, log: Logger) {
+    this.#server = server;
+    this.#log = log;
+    this.#sockets = new SocketDirectory(directory);
+    const inherited = readSilences(this.#sockets.pathOf(SILENCE_FILE));
+    this.#rollCall = new RollCall({ epoch: server.status.epoch, sessions: server.sessions, inherited, now: this.#now });
+    this.#tidying = setInterval(() => {
+      this.#look();
+      this.#tidy();
+    }, TIDY_MS);
+    this.#look();
+  }
+
+  /** Resolves when each probe is answered. A later client finds the holds of the dead free. */
+  async answered(): Promise<void> {
+    await Promise.all([...this.#probes.values()].map(({ answered }) => answered));
+  }
+
+  accept(link: ClientLink): ReturnType<Acceptor['accept']> {
+    const port = this.#server.accept(link);
+    let isRefused = false;
+    return {
+      receive: (message) => {
+        isRefused ||= message.kind === 'connect' && !this.#admit(message.sessionId);
+        if (isRefused) link.close();
+        else port.receive(message);
+      },
+      heard: () => port.heard(),
+      closed: () => port.closed(),
+    };
+  }
+
+  [Symbol.dispose](): void {
+    if (this.#isDisposed) return;
+    this.#isDisposed = true;
+    clearInterval(this.#tidying);
+    clearTimeout(this.#nextLook);
+    for (const probe of this.#probes.values()) probe.cancel();
+    this.#tidy();
+    this.#sockets.close();
+  }
+
+  get #now(): MachineTime {
+    return { wallMs: Date.now(), uptimeMs: this.#uptimeOffsetMs + performance.now() };
+  }
+
+  #look(): void {
+    clearTimeout(this.#nextLook);
+    this.#nextLook = undefined;
+    this.#rollCall.look(this.#server.sessions, this.#now);
+    this.#perform();
+  }
+
+  /** Returns true if the server may answer a handshake. */
+  #admit(session: bigint): boolean {
+    if (this.#isDisposed) return false;
+    this.#rollCall.heard(session);
+    this.#perform();
+    try {
+      if (this.#unstored !== undefined) storeSilences(this.#sockets.pathOf(SILENCE_FILE), this.#unstored);
+      this.#unstored = undefined;
+    } catch (err) {
+      if (!this.#hasComplained)
+        this.#log.error({ err }, `no process can connect until you remove ${SILENCE_FILE} from ${this.#sockets.path}`);
+      this.#hasComplained = true;
+    }
+    return this.#unstored === undefined;
+  }
+
+  #perform(): void {
+    for (const effect of this.#rollCall.drain()) {
+      if (effect.type === 'store') this.#unstored = effect.record;
+      else if (effect.type === 'probe') this.#probe(effect.session);
+      else this.#expire(effect.session, effect.reason);
+    }
+    if (!this.#rollCall.isSettled) this.#nextLook ??= setTimeout(() => this.#look(), LOOK_MS);
+  }
+
+  #probe(session: bigint): void {
+    const probe = new Probe(this.#sockets, session);
+    this.#probes.set(session, probe);
+    void probe.ended.then((end) => {
+      if (this.#isDisposed) return;
+      this.#rollCall.probeEnded(session, end);
+      this.#perform();
+      if (this.#probes.get(session) === probe) this.#probes.delete(session);
+    });
+  }
+
+  #expire(session: bigint, reason: 'gone' | 'silent'): void {
+    if (!this.#server.expireSession(session)) return;
+    const message =
+      reason === 'gone'
+        ? 'a process has ended without closing its coordinator, so all that it held is free'
+        : 'a session has been silent for its whole timeout, so all that it held is free';
+    this.#log.info({ sessionId: formatSessionId(session), holderPid: this.#probes.get(session)?.pid }, message);
+  }
+
+  #tidy(): void {
+    // A server that has stopped may not know all sessions.
+    if (this.#server.status.serving) removeLifeSigns(this.#sockets, new Map(this.#server.sessions).keys());
+  }
+}

@@ -1,0 +1,83 @@
+/** The folder in which the processes of a machine meet. Only their user can enter it. */
+import { chmodSync, closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { ignoreInGit } from '../../store/git-ignore.js';
+import { LockedDirectory } from '../../store/locked-directory.js';
+
+/** The longest path of a folder that leaves room for a socket's name, on Linux and on macOS. */
+const PATH_BYTES_MAX = 90;
+
+/** The name of the folder. */
+export const SOCKETS = 'local';
+
+export interface SocketOptions {
+  /** True for a command that only connects. It creates nothing, and root may be such a visitor. */
+  readonly isVisitor?: boolean;
+}
+
+export class SocketDirectory {
+  readonly path: string;
+  /** The socket for ZooKeeper clients. */
+  readonly clients: string;
+  /** The socket on which the host reports to the processes that stand by. */
+  readonly reports: string;
+  /** The socket on which a command that is the host reports to other commands. */
+  readonly guest: string;
+  readonly #short: string;
+  #descriptor: number | undefined;
+
+  /**
+   * Creates the folder if it is missing. The paths of the sockets are valid until `close`.
+   *
+   * @throws TypeError if this system or this user cannot use it; any error of the file system.
+   */
+  constructor(directory: string, { isVisitor = false }: SocketOptions = {}) {
+    if (process.platform === 'win32') throw new TypeError('file: and join need Unix sockets: on Windows, use WSL or a connect string');
+    this.path = join(directory, SOCKETS);
+    const isLong = Buffer.byteLength(this.path) > PATH_BYTES_MAX;
+    if (isLong && process.platform !== 'linux')
+      throw new TypeError(`${this.path} is too long for a socket: choose a directory that keeps it within ${PATH_BYTES_MAX} bytes`);
+    if (!isVisitor) makePrivate(this.path);
+    this.#descriptor = isLong ? openSync(this.path, 'r') : undefined;
+    this.#short = isLong ? `/proc/self/fd/${this.#descriptor}` : this.path;
+    this.clients = this.pathOf('clients');
+    this.reports = this.pathOf('reports');
+    this.guest = this.pathOf('guest');
+  }
+
+  /** Returns the path of a file in the folder. A socket's name may have 12 bytes. */
+  pathOf(name: string): string {
+    return join(this.#short, name);
+  }
+
+  /**
+   * Makes this process the host, and removes the sockets that a killed host has left behind.
+   * Returns undefined if another process has the lock.
+   */
+  async lock(): Promise<LockedDirectory | undefined> {
+    ignoreInGit(dirname(this.path));
+    let lock: LockedDirectory | undefined;
+    try {
+      lock = await LockedDirectory.open(this.path);
+      for (const path of [this.clients, this.reports, this.guest]) rmSync(path, { force: true });
+      return lock;
+    } catch (error) {
+      await lock?.release();
+      if ((error as NodeJS.ErrnoException).code === 'LOCKED') return undefined;
+      throw error;
+    }
+  }
+
+  close(): void {
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
+    this.#descriptor = undefined;
+  }
+}
+
+function makePrivate(path: string): void {
+  mkdirSync(path, { recursive: true, mode: 0o700 });
+  const { uid, mode } = statSync(path);
+  if (uid !== process.geteuid?.())
+    throw new TypeError(`${path} belongs to user ${uid}: run all processes as that user, or choose another directory`);
+  if ((mode & 0o077) !== 0) chmodSync(path, 0o700);
+}

@@ -1,0 +1,169 @@
+/** A small HTTP or HTTPS server that routes by method and path, with short timeouts. */
+
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import type { AddressInfo, Server, Socket } from 'node:net';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { hostPort } from '@quorate/protocol/internal';
+import type { Logger } from '../../logging/logger.js';
+import { listenAt } from '../listen-port.js';
+import type { ClientTls } from '../tls/client-tls.js';
+import { httpsFront } from './https-front.js';
+
+/** A port for HTTP or HTTPS. */
+export interface HttpPort {
+  /** The address to bind; `127.0.0.1` by default. */
+  readonly host?: string | undefined;
+  /** The port, 0 to 65,535; 0 picks a free one. */
+  readonly port: number;
+  /** The settings for HTTPS, which are those of a client port; plain HTTP by default. */
+  readonly tls?: ClientTls | undefined;
+}
+
+export interface HttpAnswer {
+  readonly status: number;
+  readonly type: string;
+  /** The whole body, or pieces that are pulled as fast as the client reads. */
+  readonly body: string | Iterable<Uint8Array>;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface HttpRequest {
+  readonly method: string;
+  readonly path: string;
+  /** A client can forge these, so they prove nothing but a secret in them (CVE-2024-51504). */
+  readonly headers: IncomingHttpHeaders;
+  /** The body as text; undefined if it is too long. */
+  readonly body: string | undefined;
+  /** The connection, which knows the address and the certificate of the client. */
+  readonly socket: Socket;
+}
+
+export type Answerer = (request: HttpRequest) => HttpAnswer | Promise<HttpAnswer>;
+
+/** A handler that reads and answers the requests at and below a path itself. */
+export interface Mount {
+  readonly path: string;
+  handler(request: IncomingMessage, response: ServerResponse): void;
+}
+
+const CONNECTIONS_MAX = 64;
+const REQUEST_MS_MAX = 5_000;
+/** The time for a request whose body a mount reads. The dashboard takes imports of 48 MiB. */
+const MOUNTED_REQUEST_MS_MAX = 600_000;
+const BODY_BYTES_MAX = 4_096;
+
+/** The interval between checks for timed-out requests, in milliseconds. */
+const CHECK_MS = 1_000;
+
+/** The time a client may stall while it sends or reads a body, in milliseconds. */
+const STALL_MS_MAX = 30_000;
+
+export interface OpenHttpPort {
+  /** The bound address, such as `127.0.0.1:8080`. */
+  readonly address: string;
+  close(): Promise<void>;
+}
+
+/** @throws ListenError if the port cannot be bound, TypeError if `tls` cannot be used. */
+export async function openHttpPort(
+  { host = '127.0.0.1', port, tls }: HttpPort,
+  answer: Answerer,
+  log?: Logger,
+  mount?: Mount,
+): Promise<OpenHttpPort> {
+  const { createServer } = await import('node:http');
+  const times = { requestTimeout: MOUNTED_REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
+  const http = createServer(times, (request, response) => {
+    const isMounted = mount !== undefined && `${pathOf(request.url ?? '')}/`.startsWith(`${mount.path}/`);
+    // Between the request and the answer, the silence is this server's own.
+    response.setTimeout(STALL_MS_MAX, () => (!request.complete || response.headersSent) && response.destroy());
+    if (isMounted) {
+      // A caller that the mount has refused gets no more time for its body than any other.
+      response.once('finish', () => limitBody(request, response));
+      return mount.handler(request, response);
+    }
+    limitBody(request, response);
+    // Nothing awaits this promise, so a failure must not become an unhandled rejection.
+    respond(request, response, answer).catch(() => response.destroy());
+  });
+  const server: Server = tls === undefined ? http : httpsFront(http, tls, log);
+  const sockets = new Set<Socket>();
+  server.maxConnections = CONNECTIONS_MAX;
+  server.on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))));
+  await listenAt(server, host, port);
+  return { address: addressOf(server), close: () => closed(server, sockets) };
+}
+
+/** Ends the connection unless the rest of the request arrives soon. */
+function limitBody(request: IncomingMessage, response: ServerResponse): void {
+  if (request.complete) return;
+  const { socket } = request;
+  const timer = setTimeout(() => {
+    if (request.complete) return;
+    if (!response.headersSent) response.writeHead(408, { connection: 'close' }).end();
+    socket.destroySoon();
+  }, REQUEST_MS_MAX).unref();
+  request.once('close', () => request.complete && clearTimeout(timer));
+}
+
+async function respond(request: IncomingMessage, response: ServerResponse, answer: Answerer): Promise<void> {
+  const { status, type, body, headers } = await answerTo(request, answer);
+  const described = { 'content-type': type, 'cache-control': 'no-store', ...headers };
+  if (typeof body !== 'string') {
+    response.writeHead(status, described);
+    // An aborted response lacks its final chunk, so the client can tell that it is incomplete.
+    await pipeline(Readable.from(body, { highWaterMark: 1 }), response).catch(() => response.destroy());
+    return;
+  }
+  response.writeHead(status, { ...described, 'content-length': Buffer.byteLength(body) });
+  response.end(request.method === 'HEAD' ? undefined : body);
+}
+
+async function answerTo(request: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {
+  const { method = '', url = '', headers, socket } = request;
+  const body = await bodyOf(request);
+  const path = pathOf(url);
+  if (path === undefined) return { status: 400, type: 'text/plain', body: 'invalid path\n' };
+  try {
+    return await answer({ method, path, headers, body, socket });
+  } catch {
+    return { status: 500, type: 'text/plain', body: 'internal error\n' };
+  }
+}
+
+/** Reads the body. Resolves to undefined as soon as it is too long, and discards the rest. */
+function bodyOf(request: IncomingMessage): Promise<string | undefined> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    request.on('data', (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes > BODY_BYTES_MAX) resolve(undefined);
+      else chunks.push(chunk);
+    });
+    request.once('end', () => resolve(Buffer.concat(chunks).toString()));
+    request.once('error', reject);
+  });
+}
+
+/**
+ * Returns the path of a request target, or undefined if it is invalid. The target is a path or,
+ * from a proxy, an absolute URL (RFC 9112, 3.2).
+ */
+function pathOf(target: string): string | undefined {
+  const url = target.startsWith('/') ? `http://localhost${target}` : target;
+  return URL.canParse(url) ? new URL(url).pathname : undefined;
+}
+
+function addressOf(server: Server): string {
+  const { address, port } = server.address() as AddressInfo;
+  return hostPort(address, port);
+}
+
+function closed(server: Server, sockets: ReadonlySet<Socket>): Promise<void> {
+  return new Promise((resolve) => {
+    server.close(() => resolve());
+    for (const socket of sockets) socket.destroy();
+  });
+}

@@ -1,0 +1,104 @@
+/** The one port of an instance, and the connections to the ports of others. */
+import type { AddressInfo, Server, Socket } from 'node:net';
+import { realClock } from '@quorate/ports';
+import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
+import { listenAt } from '../listen-port.js';
+import { ownNameKnown } from '../peers/own-name.js';
+import { PeerSocket, tuned } from '../peers/peer-socket.js';
+import { parseAddress } from './member-address.js';
+import { type MemberSockets, memberSockets } from './member-sockets.js';
+import type { PortOptions } from './port-options.js';
+
+const CONNECTIONS_MAX = 2_048;
+const SAME_PROTECTION = 'is secret or tls the same on all instances?';
+
+export class MemberPort {
+  readonly #options: PortOptions;
+  readonly #factory: MemberSockets;
+  readonly #server: Server;
+  readonly #sockets = new Set<Socket>();
+
+  /** @param accept returns the handler of an authenticated connection. */
+  constructor(options: PortOptions, accept: (channel: ByteChannel) => SocketHandler) {
+    this.#options = options;
+    this.#factory = memberSockets(options);
+    this.#server = this.#factory.createServer((socket) => {
+      const channel = new PeerSocket(() => {});
+      const handler = accept(channel);
+      channel.handle({ onBytes: (bytes) => handler.onBytes(bytes), onClose: () => handler.onClose('it closed the connection') });
+      channel.carry(tuned(socket));
+    });
+    this.#server.maxConnections = CONNECTIONS_MAX;
+    this.#server.on('connection', (socket) => this.#track(socket));
+    // Node reports a handshake timeout, but leaves the socket open.
+    this.#server.on('tlsClientError', (_, socket: Socket) => socket.destroy());
+  }
+
+  /** @throws ListenError if the port cannot be bound. */
+  async open(): Promise<void> {
+    const { host, port } = parseAddress(this.#options.listen);
+    const { bindHost = host } = this.#options;
+    await ownNameKnown(bindHost, realClock);
+    await listenAt(this.#server, bindHost, port);
+  }
+
+  /** The IP version on which this port listens; 0 for both. */
+  get family(): number {
+    const { address, family } = this.#server.address() as AddressInfo;
+    if (address === '::') return 0;
+    return family === 'IPv6' ? 6 : 4;
+  }
+
+  connect(address: string, handler: SocketHandler): ByteChannel {
+    return dial(address, handler, (to, onOpen) => {
+      if (!this.#server.listening) throw new Error('the port is closed');
+      return this.#track(this.#factory.connect(to, onOpen));
+    });
+  }
+
+  close(): Promise<void> {
+    for (const socket of this.#sockets) socket.destroy();
+    return new Promise((resolve) => this.#server.close(() => resolve()));
+  }
+
+  #track(socket: Socket): Socket {
+    this.#sockets.add(socket);
+    return socket.once('close', () => this.#sockets.delete(socket));
+  }
+}
+
+/** Connects to an instance. Bytes are held back until the other end is authenticated. */
+export function dial(address: string, handler: SocketHandler, connect: MemberSockets['connect']): ByteChannel {
+  const channel = new PeerSocket(() => {});
+  let reason = `it closed the connection: ${SAME_PROTECTION}`;
+  /** The socket, until it carries the channel. */
+  let connecting: Socket | undefined;
+  const noteError = (error: unknown): void => {
+    reason = reasonOf(error);
+  };
+  channel.handle({ onBytes: (bytes) => handler.onBytes(bytes), onClose: () => handler.onClose(reason) });
+  try {
+    const socket = connect(parseAddress(address), () => {
+      connecting = undefined;
+      channel.carry(tuned(socket));
+    });
+    connecting = socket.on('error', noteError).once('close', () => channel.giveUp());
+  } catch (error) {
+    noteError(error);
+    channel.destroy();
+  }
+  return {
+    send: (bytes) => channel.send(bytes),
+    awaitRoom: (ready) => channel.awaitRoom(ready),
+    close() {
+      channel.close();
+      connecting?.destroy();
+    },
+  };
+}
+
+/** Describes a failed connection or lookup in a few words. */
+export function reasonOf(error: unknown): string {
+  const { code, message = String(error) } = Object(error) as Partial<NodeJS.ErrnoException>;
+  return /^ERR_SSL|^ECONNRESET/.test(code ?? '') ? `${code}: ${SAME_PROTECTION}` : (code ?? message);
+}

@@ -1,0 +1,71 @@
+/**
+ * Authenticates the connections between instances, by certificates or by a shared secret. Both use
+ * TLS, so no byte from a stranger reaches a parser of ours. With neither, the connections are plain
+ * TCP.
+ */
+import { hkdfSync } from 'node:crypto';
+import net, { type Server, type Socket } from 'node:net';
+import tls from 'node:tls';
+import type { ServerAddress } from '@quorate/client/internal';
+import { HostResolver } from '@quorate/connect';
+import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
+import { isLoopback } from '../peers/peer-address.js';
+import { PeerContext, type PeerTls } from '../peers/peer-tls.js';
+import type { Protection } from './port-options.js';
+
+export interface MemberSockets {
+  /** Creates a server that reports authenticated connections. */
+  createServer(onSocket: (socket: Socket) => void): Server;
+  /** Connects, and calls `onOpen` once the other end is authenticated. */
+  connect(address: ServerAddress & Pick<net.TcpNetConnectOpts, 'lookup'>, onOpen: () => void): Socket;
+}
+
+/**
+ * TLS with a pre-shared key and forward secrecy (RFC 7905). The version is 1.2, because in 1.3 a
+ * server could ignore the key and present a certificate instead.
+ */
+const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const;
+
+/** The addresses of instances change, so their host names prove nothing. */
+const ANY_HOST = { checkServerIdentity: () => undefined };
+
+/** @throws TypeError if the certificates cannot be used, or this runtime cannot use a secret. */
+export function memberSockets(options: Protection): MemberSockets {
+  const { createServer, connect } = authenticatedSockets(options);
+  const { lookup } = new HostResolver();
+  return { createServer, connect: (address, onOpen) => connect({ ...address, lookup }, onOpen) };
+}
+
+function authenticatedSockets({ tls: certificates, secret, insecurePeers = false }: Protection): MemberSockets {
+  if (certificates !== undefined) return withCertificates(certificates);
+  if (secret !== undefined) return withSecret(secret);
+  return {
+    createServer: (onSocket) => net.createServer(onSocket),
+    connect(address, onOpen) {
+      if (!insecurePeers && !isLoopback(address.host)) throw new Error('other machines need secret, tls or insecurePeers');
+      return net.connect(address, onOpen);
+    },
+  };
+}
+
+function withCertificates(certificates: PeerTls): MemberSockets {
+  const context = new PeerContext(certificates);
+  return {
+    createServer: (onSocket) => context.server((options) => tls.createServer(options, onSocket)),
+    connect: (address, onOpen) => tls.connect({ ...address, ...context.dialOptions(), ...ANY_HOST }, onOpen),
+  };
+}
+
+function withSecret(secret: string): MemberSockets {
+  if (!tls.getCiphers().includes(PSK_ONLY.ciphers.toLowerCase()))
+    throw new TypeError(
+      'secret needs TLS with pre-shared keys, which this runtime lacks (as Deno and Bun 1.3 do): give tls instead, or run on Node',
+    );
+  const psk = Buffer.from(hkdfSync('sha256', secret, '', 'quorate joinEnsemble', 32));
+  const client = { secureContext: tls.createSecureContext({ ...PSK_ONLY, ca: [] }), pskCallback: () => ({ psk, identity: 'quorate' }) };
+  return {
+    createServer: (onSocket) =>
+      tls.createServer({ ...PSK_ONLY, pskCallback: () => psk, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, onSocket),
+    connect: (address, onOpen) => tls.connect({ ...address, ...client, ...ANY_HOST }, onOpen),
+  };
+}

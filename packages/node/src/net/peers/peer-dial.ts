@@ -1,0 +1,68 @@
+/** Connects to a peer with a few retries, because a new leader may not be listening yet. */
+import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
+import type { Clock, Random } from '@quorate/ports';
+import { ADDRESS_ATTEMPT_SHARE, PEER_CONNECT_TIMEOUT_MS, PEER_RETRY_MS_MAX, PEER_RETRY_MS_MIN } from '../limits.js';
+import type { Endpoint } from './peer-address.js';
+import { type PeerSocket, tuned } from './peer-socket.js';
+
+export interface DialOptions {
+  readonly address: Endpoint;
+  /** Returns the current TLS options; undefined for a plain connection. */
+  readonly tls: (() => ConnectionOptions) | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** The maximum number of attempts. */
+  readonly tries: number;
+  readonly lookup: LookupFunction;
+  /** Called with the reason if the last attempt has failed. */
+  readonly onFailure: (error: Error) => void;
+}
+
+/** Connects a socket and attaches it to the stream. Closes the stream if all attempts fail. */
+export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void {
+  const socket = open(options);
+  let failure: NodeJS.ErrnoException | undefined;
+  let awaited = isIP(options.address.host) === 0 ? 'DNS' : 'the host';
+  let isInHandshake = false;
+  const onError = (error: NodeJS.ErrnoException): void => {
+    failure = isInHandshake ? new Error(`the TLS handshake failed: ${error.message}`, { cause: error }) : error;
+  };
+  const onClose = (): void => {
+    // A quick retry helps only if the connection was refused.
+    if (stream.isClosed || failure?.code !== 'ECONNREFUSED' || tried + 1 >= options.tries) {
+      options.onFailure(failure ?? new Error('the connection was closed'));
+      return stream.giveUp();
+    }
+    options.clock.setTimer(backOffMs(options.random, tried), () => (stream.isClosed ? stream.giveUp() : dial(stream, options, tried + 1)));
+  };
+  socket.on('error', onError);
+  socket.once('close', onClose);
+  socket.once('lookup', () => {
+    awaited = 'the host';
+  });
+  socket.once('connect', () => {
+    isInHandshake = options.tls !== undefined;
+  });
+  socket.setTimeout(PEER_CONNECT_TIMEOUT_MS, () =>
+    socket.destroy(new Error(`${awaited} has not answered within ${PEER_CONNECT_TIMEOUT_MS / 1_000} s`)),
+  );
+  socket.once(options.tls === undefined ? 'connect' : 'secureConnect', () => {
+    socket.setTimeout(0);
+    socket.off('error', onError);
+    socket.off('close', onClose);
+    stream.carry(tuned(socket));
+  });
+}
+
+function open({ address, tls, lookup }: DialOptions): Socket {
+  const { host, port } = address;
+  const place = { host, port, lookup, autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE };
+  if (tls === undefined) return connect(place);
+  return connectTls({ ...tls(), ...place, servername: isIP(host) === 0 ? host : '' });
+}
+
+/** Returns an exponential backoff with jitter. */
+function backOffMs(random: Random, tried: number): number {
+  return Math.min(PEER_RETRY_MS_MAX, PEER_RETRY_MS_MIN * 2 ** tried) * (0.5 + random.uint32() / 2 ** 33);
+}

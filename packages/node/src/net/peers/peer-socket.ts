@@ -1,0 +1,148 @@
+/**
+ * A stream to a peer over TCP, TLS or WebSocket. The small messages of one event loop turn go out
+ * in one system call.
+ *
+ * A peer that stops reading costs at most `PEER_OUTBOX_BYTES_MAX`. Zab's heartbeats detect a
+ * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
+ */
+
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { FrameWriter } from '@quorate/connect/internal';
+import { nextTick } from '@quorate/ports/internal';
+import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
+import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../limits.js';
+import { schedulePeerFlush } from '../peer-flushes.js';
+
+/** The size from which bytes are worth a system call of their own. */
+const GATHERED_BYTES_MAX = 32 * 1024;
+
+/** Disables Nagle's algorithm and enables keep-alive. Returns the socket. */
+export function tuned(socket: Socket): Socket {
+  return socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_MS);
+}
+
+export class PeerSocket implements ByteChannel {
+  #socket: Duplex | undefined;
+  #handler: ByteChannelHandler | undefined;
+  /** The bytes sent before a socket was attached. */
+  #early: Uint8Array[] = [];
+  #earlyBytes = 0;
+  #writer: FrameWriter | undefined;
+  #waitingForRoom: (() => void)[] = [];
+  /** True once either end has closed the stream. */
+  #closed = false;
+  readonly #onEnd: (socket: PeerSocket) => void;
+
+  /** @param onEnd called once, when the stream is fully closed. */
+  constructor(onEnd: (socket: PeerSocket) => void) {
+    this.#onEnd = onEnd;
+  }
+
+  /** Sets the handler for incoming bytes. */
+  handle(handler: ByteChannelHandler): void {
+    this.#handler = handler;
+  }
+
+  get isClosed(): boolean {
+    return this.#closed;
+  }
+
+  /** Attaches a connected socket and writes the buffered bytes. */
+  carry(socket: Duplex): void {
+    this.#socket = socket;
+    socket.on('data', (chunk) => {
+      if (!this.#closed) this.#handler?.onBytes(chunk);
+    });
+    // Errors need no handling, because 'close' follows.
+    socket.on('error', () => {});
+    socket.once('close', () => this.#finishClose());
+    const early = this.#early;
+    this.#early = [];
+    this.#earlyBytes = 0;
+    for (const bytes of early) this.#write(socket, bytes);
+    if (this.#closed) this.#linger(socket);
+    else this.#notifyRoom();
+  }
+
+  send(bytes: Uint8Array): void {
+    if (this.#closed) return;
+    if (this.#socket !== undefined) {
+      this.#write(this.#socket, bytes);
+    } else {
+      this.#early.push(bytes);
+      this.#earlyBytes += bytes.length;
+    }
+    if (this.#waitingBytes > PEER_OUTBOX_BYTES_MAX) this.destroy();
+  }
+
+  awaitRoom(ready: () => void): void {
+    if (this.#closed) return;
+    this.#waitingForRoom.push(ready);
+    nextTick(() => this.#notifyRoom());
+  }
+
+  close(): void {
+    if (this.#closed) return;
+    this.#closed = true;
+    this.#waitingForRoom = [];
+    if (this.#socket !== undefined) this.#linger(this.#socket);
+  }
+
+  /** Closes the stream immediately. Notifies the handler unless `close` was called before. */
+  destroy(): void {
+    if (this.#socket === undefined) nextTick(() => this.#finishClose());
+    else this.#socket.destroy();
+  }
+
+  /** Closes a stream for which no socket could be connected. */
+  giveUp(): void {
+    this.#finishClose();
+  }
+
+  get #waitingBytes(): number {
+    return this.#earlyBytes + (this.#writer?.waitingBytes ?? 0);
+  }
+
+  #write(socket: Duplex, bytes: Uint8Array): void {
+    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: schedulePeerFlush });
+    if (bytes.length < GATHERED_BYTES_MAX) {
+      const { frames } = this.#writer;
+      frames.raw(bytes);
+      if (frames.length >= GATHERED_BYTES_MAX) this.#writer.flush();
+    } else {
+      this.#writer.flush();
+      socket.write(bytes, this.#notifyRoom);
+    }
+  }
+
+  readonly #notifyRoom = (): void => {
+    if (this.#closed || this.#socket === undefined || this.#waitingBytes >= PEER_ROOM_BYTES) return;
+    const waiting = this.#waitingForRoom;
+    this.#waitingForRoom = [];
+    for (const ready of waiting) if (!this.#closed) ready();
+  };
+
+  /**
+   * Lets pending output drain while discarding the input. Closing a socket with unread input resets
+   * the connection, which can lose what we have sent.
+   */
+  #linger(socket: Duplex): void {
+    this.#writer?.flush();
+    socket.end();
+    socket.resume();
+    const timer = setTimeout(() => socket.destroy(), LINGER_MS);
+    timer.unref();
+    socket.once('close', () => clearTimeout(timer));
+  }
+
+  #finishClose(): void {
+    const handler = this.#handler;
+    const wasClosed = this.#closed;
+    this.#closed = true;
+    this.#handler = undefined;
+    this.#waitingForRoom = [];
+    this.#onEnd(this);
+    if (!wasClosed) handler?.onClose();
+  }
+}

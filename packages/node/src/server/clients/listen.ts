@@ -1,0 +1,248 @@
+/** ZooKeeper's client port over TCP, for an ensemble or a server in this process. */
+
+import { createServer, type Server, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
+import { checkWhole, hostPort } from '@quorate/protocol/internal';
+import { type ClientLink, Server as QuorateServer } from '@quorate/server';
+import type { Logger } from '../../logging/logger.js';
+import { onFirstByte, TLS_HANDSHAKE } from '../../net/first-byte.js';
+import { listenAt } from '../../net/listen-port.js';
+import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';
+import { plainAddress } from '../../net/plain-address.js';
+import { type ClientTls, certificateFault, checkClientTls, tlsServer } from '../../net/tls/client-tls.js';
+import { TlsFailures } from '../../net/tls/tls-failures.js';
+import { answerHarmlessWord } from '../reports/harmless-words.js';
+import { ConnectionsByAddress } from './connections-by-address.js';
+import { EventFrames } from './event-frames.js';
+import { FlushScheduler } from './flush-scheduler.js';
+import { CONNECTIONS_MAX, HANDSHAKE_TIMEOUT_MS, LINKS_BYTES_MAX, OUTBOX_BYTES_MAX } from './limits.js';
+import { LinkMemory } from './link-memory.js';
+import { isBeyond, openFilesMax, openForClients } from './open-files.js';
+import { ReadTurns } from './read-turns.js';
+import { refusals } from './refusals.js';
+import { type LinkOrigin, type LinkPort, originOf, StreamLink } from './stream-link.js';
+
+/** ZooKeeper's client port. */
+export const CLIENT_PORT = 2181;
+
+export interface ListenOptions {
+  /**
+   * The address to bind. The default, `127.0.0.1`, is reachable only from this machine. `*` binds
+   * all IPv4 and IPv6 addresses.
+   */
+  readonly host?: string | undefined;
+  /** The port, 0 to 65,535; 2181 by default. 0 picks a free port, which `Listener.port` reports. */
+  readonly port?: number | undefined;
+  /** The time a client has for its handshake, in milliseconds; 10,000 by default. */
+  readonly handshakeTimeoutMs?: number | undefined;
+  /**
+   * The limit on buffered replies and events per client, in bytes; 64 MiB by default. A slower
+   * client is disconnected.
+   */
+  readonly outboxBytesMax?: number | undefined;
+  /**
+   * The limit on unread replies, unread events and partial requests across all clients, in bytes;
+   * 256 MiB by default. Above a quarter of it, the listener buffers less per client. At the limit
+   * it disconnects the clients that have held memory longest.
+   */
+  readonly linksBytesMax?: number | undefined;
+  /**
+   * The limit on open connections; 10,000 by default, or fewer if the process runs short of file
+   * descriptors. Further connections are closed immediately.
+   */
+  readonly connectionsMax?: number | undefined;
+  /**
+   * The limit on open connections per address (ZooKeeper: `maxClientCnxns`). The default is 60, and
+   * unlimited for loopback addresses. Further connections are closed immediately.
+   */
+  readonly connectionsPerAddressMax?: number | undefined;
+  /** The TLS settings; no TLS by default. */
+  readonly tls?: ClientTls | undefined;
+  /** The logger for refused connections and failed TLS handshakes: a line a minute per cause. */
+  readonly log?: Logger | undefined;
+  /**
+   * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
+   * unknown word. By default `ruok`, `envi`, `isro`, `srvr` and `mntr` are answered.
+   */
+  readonly words?: ((word: string) => string | undefined) | undefined;
+}
+
+/** Anything that accepts clients, such as an `Ensemble` or a `Server`. */
+export interface Acceptor {
+  accept(link: ClientLink): LinkPort;
+  /** @internal The server that the four-letter words describe. */
+  readonly reportingServer?: QuorateServer | undefined;
+}
+
+/**
+ * Opens a port on which ZooKeeper clients in any language can reach an ensemble or a server.
+ *
+ * One port serves a whole ensemble. Each connection belongs to one server and closes if that server
+ * crashes; the client then reconnects and gets another.
+ *
+ * @throws ListenError PORT_IN_USE, PORT_FORBIDDEN, ADDRESS_NOT_HERE or LISTEN_FAILED.
+ * @throws TypeError if an option is invalid.
+ *
+ * @example
+ * const listener = await listen(ensemble, { port: 0 });
+ * console.log(`zkCli.sh -server ${listener.address}`);
+ */
+export async function listen(acceptor: Acceptor, options: ListenOptions = {}): Promise<Listener> {
+  checkListenOptions(options);
+  const share = newListenerShare(options);
+  const { words = (word) => answerHarmlessWord(word, acceptor instanceof QuorateServer ? acceptor : acceptor.reportingServer) } = options;
+  return await bind(createServer(newSockets(acceptor, { ...options, words }, share)), options, share);
+}
+
+/** The state shared by all connections of a listener. */
+export interface ListenerShare {
+  readonly turns: ReadTurns;
+  readonly counts: ListenerCounts;
+  readonly memory: LinkMemory;
+}
+
+export function newListenerShare({ linksBytesMax = LINKS_BYTES_MAX }: ListenOptions): ListenerShare {
+  return { turns: new ReadTurns(), counts: noCounts(), memory: new LinkMemory(linksBytesMax) };
+}
+
+/** Binds a socket server to its port and enforces the connection limits. */
+export async function bind(server: Server, options: ListenOptions, { turns, counts }: ListenerShare): Promise<Listener> {
+  const { host = '127.0.0.1', port = CLIENT_PORT, connectionsMax = CONNECTIONS_MAX, connectionsPerAddressMax } = options;
+  const sockets = new Set<Socket>();
+  const addresses = new ConnectionsByAddress(connectionsPerAddressMax);
+  const numbers = openForClients(openFilesMax());
+  const refuse = refusals(options, counts);
+  // This runs first, so the other listeners find an excess socket already destroyed.
+  server.prependListener('connection', (socket: Socket) => {
+    turns.onNewcomer();
+    const address = plainAddress(socket.remoteAddress);
+    sockets.add(socket);
+    socket.once('close', () => sockets.delete(socket));
+    const isOutOfFiles = isBeyond(socket, numbers);
+    if (isOutOfFiles || !addresses.enter(address)) {
+      refuse(address, isOutOfFiles ? 'files' : 'address');
+      socket.destroy();
+    } else socket.once('close', () => addresses.leave(address));
+  });
+  server.on('drop', (dropped) => {
+    refuse(plainAddress(dropped?.remoteAddress), 'total');
+    turns.onNewcomer();
+  });
+  server.maxConnections = connectionsMax;
+  await listenAt(server, host, port);
+  return new Listener(server, sockets, counts);
+}
+
+const wholeNumbers = {
+  port: [0, 65_535],
+  handshakeTimeoutMs: [1, 0x7fff_ffff],
+  outboxBytesMax: [1, Number.MAX_SAFE_INTEGER],
+  linksBytesMax: [1, Number.MAX_SAFE_INTEGER],
+  connectionsMax: [1, 0x7fff_ffff],
+  connectionsPerAddressMax: [1, 0x7fff_ffff],
+} as const;
+
+/** @throws TypeError that names the option and its rule. */
+export function checkListenOptions(options: ListenOptions): void {
+  const { host, tls } = options;
+  if (host !== undefined && (typeof host !== 'string' || host === '')) throw new TypeError('host must be an address or a name');
+  for (const [name, [min, max]] of Object.entries(wholeNumbers)) {
+    const value = options[name as keyof typeof wholeNumbers];
+    if (value !== undefined) checkWhole(name, value, min, max);
+  }
+  if (tls !== undefined) checkClientTls(tls);
+}
+
+/** Returns the handler that turns a client's byte stream into a link. */
+export function newLinks(
+  acceptor: Acceptor,
+  options: ListenOptions,
+  listener: ListenerShare,
+): (stream: Duplex, origin: LinkOrigin) => void {
+  const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, outboxBytesMax = OUTBOX_BYTES_MAX, words = () => undefined } = options;
+  const share = { flushes: new FlushScheduler(), events: new EventFrames(), answerWord: words, ...listener };
+  const accept = (link: ClientLink): LinkPort => acceptor.accept(link);
+  return (stream, origin) => void new StreamLink(stream, accept, { handshakeTimeoutMs, outboxBytesMax }, share, origin);
+}
+
+/** Returns the handler for new sockets. */
+function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerShare): (socket: Socket) => void {
+  const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, tls } = options;
+  const begin = newLinks(acceptor, options, share);
+  const link = (socket: Socket): void => {
+    socket.setNoDelay(true);
+    begin(socket, originOf(socket));
+  };
+  if (tls === undefined) return (socket) => socket.destroyed || link(socket);
+  const secure = tlsServer((tlsOptions) => createTlsServer(tlsOptions), tls, handshakeTimeoutMs);
+  const failures = new TlsFailures(share.counts, options.log);
+  const refuse = (socket: TLSSocket, error: Error): void => {
+    failures.record(socket, error);
+    socket.destroy();
+  };
+  secure.on('secureConnection', (socket) => {
+    const fault = certificateFault(socket, tls);
+    if (fault === undefined) link(socket);
+    else refuse(socket, fault);
+  });
+  secure.on('tlsClientError', (error, socket) => refuse(socket, error));
+  const wait = { timeoutMs: handshakeTimeoutMs, onTimeout: () => void share.counts.handshakesExpired++ };
+  return (socket) => {
+    if (socket.destroyed) return;
+    if (tls.alsoPlain !== true) secure.emit('connection', socket);
+    else onFirstByte(socket, wait, (byte) => (byte === TLS_HANDSHAKE ? secure.emit('connection', socket) : link(socket)));
+  };
+}
+
+/** A bound port. */
+export class Listener {
+  /** The address that was bound. */
+  readonly host: string;
+  /** The port that was bound. It is the actual port even if the option was 0. */
+  readonly port: number;
+  readonly #server: Server;
+  readonly #sockets: Set<Socket>;
+  /** The counters since the port was bound. */
+  readonly counts: Readonly<ListenerCounts>;
+  #closed: Promise<void> | undefined;
+
+  /** Made by `listen`. */
+  constructor(server: Server, sockets: Set<Socket>, counts: Readonly<ListenerCounts>) {
+    const bound = server.address();
+    if (bound === null || typeof bound === 'string') throw new TypeError('a listener is bound to a port');
+    this.host = bound.address;
+    this.port = bound.port;
+    this.#server = server;
+    this.#sockets = sockets;
+    this.counts = counts;
+  }
+
+  /** The address for a connect string: `127.0.0.1:2181`, `[::1]:2181`. */
+  get address(): string {
+    return hostPort(this.host, this.port);
+  }
+
+  /** The number of open connections. */
+  get connectionCount(): number {
+    return this.#sockets.size;
+  }
+
+  /** Releases the port and closes every connection. The ensemble keeps running. */
+  close(): Promise<void> {
+    void this.stopListening();
+    for (const socket of this.#sockets) socket.destroy();
+    this.#sockets.clear();
+    return this.#closed as Promise<void>;
+  }
+
+  /** Releases the port but leaves the connections open. Resolves when the last one has closed. */
+  stopListening(): Promise<void> {
+    this.#closed ??= new Promise((resolve) => this.#server.close(() => resolve()));
+    return this.#closed;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}

@@ -1,0 +1,28 @@
+/** Counts and logs the connections that a limit refuses. The client sees only that they close. */
+import { type Logger, silent } from '../../logging/logger.js';
+import { withoutRepeats } from '../../logging/without-repeats.js';
+import type { ListenerCounts } from '../../net/listener-counts.js';
+import { CONNECTIONS_MAX, CONNECTIONS_PER_ADDRESS_MAX } from './limits.js';
+
+type Limit = 'address' | 'total' | 'files';
+
+interface Limits {
+  readonly connectionsMax?: number | undefined;
+  readonly connectionsPerAddressMax?: number | undefined;
+  readonly log?: Logger | undefined;
+}
+
+/** Returns the function that records a refused connection. */
+export function refusals(options: Limits, counts: ListenerCounts): (address: string, limit: Limit) => void {
+  const { connectionsMax = CONNECTIONS_MAX, connectionsPerAddressMax = CONNECTIONS_PER_ADDRESS_MAX } = options;
+  const log = withoutRepeats(options.log ?? silent, { keyOf: (_, message) => message });
+  return (address, limit) => {
+    counts.rejected++;
+    const reasons = {
+      address: `too many connections from ${address}: maxClientCnxns (connectionsPerAddressMax) is ${connectionsPerAddressMax}`,
+      total: `too many connections: maxCnxns (connectionsMax) is ${connectionsMax}`,
+      files: 'too many connections for the limit on open files: raise it, with ulimit -n or LimitNOFILE',
+    };
+    log.warn({ address }, reasons[limit]);
+  };
+}

@@ -1,0 +1,314 @@
+/**
+ * One client connection of a listener (ZooKeeper: `NIOServerCnxn`).
+ *
+ * A client can harm only itself. A stream with invalid framing is closed, and a malformed request
+ * gets an error reply. If a client stops reading, the link first stops reading from it and later
+ * disconnects it.
+ */
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { FrameWriter } from '@quorate/connect/internal';
+import {
+  type ConnectResponse,
+  decodeConnectRequest,
+  encodeConnectResponse,
+  FRAME_BYTES_MAX,
+  FrameSplitter,
+  type Id,
+  isProtocolError,
+  readClientMessage,
+  type ServerMessage,
+  writeServerMessage,
+} from '@quorate/protocol/internal';
+import type { ClientLink, ClientPort } from '@quorate/server';
+import { LINGER_MS } from '../../net/limits.js';
+import type { ListenerCounts } from '../../net/listener-counts.js';
+import { plainAddress } from '../../net/plain-address.js';
+import { certificateIds } from '../../net/tls/client-tls.js';
+import type { EventFrames } from './event-frames.js';
+import type { FlushScheduler } from './flush-scheduler.js';
+import {
+  ANSWER_BYTES_PER_TURN,
+  HANDSHAKE_BYTES_MAX,
+  OUTBOX_PAUSE_BYTES,
+  PART_BYTES_MIN,
+  REQUESTS_PER_CHECK,
+  UNREAD_MS_MAX,
+  UNREAD_SHARE_MAX,
+} from './limits.js';
+import type { LinkMemory } from './link-memory.js';
+import type { ReadTurns } from './read-turns.js';
+import { ReadingWatch, type WatchedSocket } from './reading-watch.js';
+
+/** Gives a link to a server. */
+export type Accept = (link: ClientLink) => LinkPort;
+
+/** The server's end of a link. */
+export type LinkPort = Pick<ClientPort, 'receive' | 'heard' | 'closed'>;
+
+/** The limits for one client. */
+export interface LinkLimits {
+  readonly handshakeTimeoutMs: number;
+  readonly outboxBytesMax: number;
+}
+
+/** The state shared by the links of one listener. */
+export interface LinkShare {
+  readonly flushes: FlushScheduler;
+  readonly events: EventFrames;
+  readonly memory: LinkMemory;
+  readonly counts: ListenerCounts;
+  readonly turns: Pick<ReadTurns, 'isOver' | 'wait'>;
+  /** Returns the reply to a four-letter word, or undefined for an unknown word. */
+  readonly answerWord: (word: string) => string | undefined;
+}
+
+/** The remote end of a link. */
+export interface LinkOrigin {
+  readonly address: string;
+  readonly remotePort: number;
+  readonly isLocal?: boolean;
+  /** The ids that the connection itself proves, such as that of a certificate. */
+  readonly ids: readonly Id[];
+  /** The underlying socket. */
+  readonly socket: WatchedSocket;
+}
+
+const WORD_BYTES = 4;
+
+export class StreamLink implements ClientLink {
+  readonly address: string;
+  readonly remotePort: number;
+  readonly isLocal: boolean;
+  readonly ids: readonly Id[];
+  readonly #socket: Duplex;
+  readonly #reading: ReadingWatch;
+  readonly #accept: Accept;
+  readonly #splitter = new FrameSplitter(HANDSHAKE_BYTES_MAX);
+  readonly #writer: FrameWriter;
+  readonly #share: LinkShare;
+  /** The first bytes, kept until it is clear whether they are a four-letter word. */
+  #opening: Uint8Array | undefined = new Uint8Array(0);
+  readonly #outboxBytesMax: number;
+  readonly #handshakeTimer: NodeJS.Timeout;
+  /** The server, after the handshake. */
+  #port: LinkPort | undefined;
+  /** True if the client's handshake included the optional `readOnly` byte. */
+  #withReadOnly = true;
+  #pausedByServer = false;
+  #pausedByOutbox = false;
+  /** True if this client has used up its share of the turn. */
+  #pausedByTurn = false;
+  /** The bytes last reported to the shared `LinkMemory`. */
+  #keptBytes = 0;
+  /** The time the client may leave buffered bytes unread. It runs while `#isUnread` is true. */
+  #unreadMsMax = UNREAD_MS_MAX;
+  #isUnread = false;
+  #ended = false;
+
+  constructor(socket: Duplex, accept: Accept, limits: LinkLimits, share: LinkShare, origin: LinkOrigin) {
+    const { address, remotePort, ids } = origin;
+    this.#socket = socket;
+    this.#reading = new ReadingWatch(origin.socket, () => this.destroy());
+    this.#accept = accept;
+    this.#outboxBytesMax = limits.outboxBytesMax;
+    this.#share = share;
+    const { schedule } = share.flushes;
+    this.#writer = new FrameWriter(socket, { onWritten: () => this.#onWritten(), onUnread: () => this.#reportMemory(), schedule });
+    this.address = address;
+    this.remotePort = remotePort;
+    this.isLocal = origin.isLocal === true;
+    this.ids = ids;
+    this.#handshakeTimer = setTimeout(() => {
+      share.counts.handshakesExpired++;
+      this.destroy();
+    }, limits.handshakeTimeoutMs);
+    socket.on('data', (chunk) => {
+      share.counts.bytesReceived += chunk.length;
+      if (this.#ended) return;
+      const bytes = this.#opening === undefined ? chunk : this.#handleOpening(this.#opening, chunk);
+      if (bytes === undefined) return;
+      this.#splitter.push(bytes);
+      this.#read();
+    });
+    // Errors need no handling, because 'close' follows.
+    socket.on('error', () => {});
+    socket.on('close', () => this.#onClose());
+  }
+
+  send(message: ServerMessage): void {
+    if (this.#ended) return;
+    const { frames } = this.#writer;
+    if (message.kind === 'connected') this.#sendConnected(message);
+    else if (message.kind === 'event') frames.raw(this.#share.events.of(message));
+    else writeServerMessage(frames, message);
+    const { waitingBytes } = this.#writer;
+    if (waitingBytes > this.#outboxBytesMax) this.destroy();
+    else if (waitingBytes > this.#share.memory.pauseBytes) this.#pausedByOutbox = true;
+  }
+
+  close(): void {
+    if (this.#ended) return;
+    this.#ended = true;
+    clearTimeout(this.#handshakeTimer);
+    this.#writer.flush();
+    this.#socket.end();
+    // Keep reading and discard the input. Closing a socket with unread input resets the connection,
+    // which can lose what we have sent.
+    this.#socket.resume();
+    const linger = setTimeout(() => this.destroy(), LINGER_MS);
+    linger.unref();
+    this.#socket.once('close', () => clearTimeout(linger));
+  }
+
+  pause(): void {
+    this.#pausedByServer = true;
+  }
+
+  resume(): void {
+    this.#pausedByServer = false;
+    this.#read();
+  }
+
+  /** Closes the connection immediately. */
+  destroy(): void {
+    // Write callbacks still run before 'close'. They must not report the memory as held again.
+    this.#ended = true;
+    this.#socket.destroy();
+  }
+
+  get #paused(): boolean {
+    return this.#pausedByServer || this.#pausedByOutbox || this.#pausedByTurn;
+  }
+
+  /**
+   * Sends the handshake reply. Also shortens the read timeout, so that a disconnected slow reader
+   * can reconnect before its session expires.
+   */
+  #sendConnected(message: ConnectResponse): void {
+    this.#writer.frames.raw(encodeConnectResponse(message, { withReadOnly: this.#withReadOnly }));
+    this.#unreadMsMax = Math.min(UNREAD_MS_MAX, Math.max(1, message.timeOut * UNREAD_SHARE_MAX));
+  }
+
+  /**
+   * Answers a four-letter word if the stream starts with one. Returns the bytes to read as frames,
+   * or undefined after a word or if more bytes are needed.
+   */
+  #handleOpening(before: Uint8Array, chunk: Uint8Array): Uint8Array | undefined {
+    const bytes = before.length === 0 ? chunk : Buffer.concat([before, chunk]);
+    this.#opening = bytes.length < WORD_BYTES ? bytes : undefined;
+    if (bytes.length < WORD_BYTES) return undefined;
+    const answer = this.#answerWord(String.fromCharCode(...bytes.subarray(0, WORD_BYTES)));
+    if (answer === undefined) return bytes;
+    this.#socket.write(answer);
+    this.close();
+    return undefined;
+  }
+
+  /**
+   * Returns the reply to a word. The reply is empty if building it fails, for example because it
+   * exceeds the maximum string length.
+   */
+  #answerWord(word: string): string | undefined {
+    try {
+      return this.#share.answerWord(word);
+    } catch {
+      return '';
+    }
+  }
+
+  /** Handles the complete frames, now or in this client's next turn. */
+  #read(): void {
+    if (this.#share.turns.isOver) this.#waitForTurn();
+    else this.#handleFrames();
+  }
+
+  /** Handles complete frames until the link is paused. */
+  #handleFrames(): void {
+    try {
+      for (let taken = 1; !this.#ended && !this.#paused && this.#handleNextFrame(); taken++)
+        if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_CHECK === 0 && this.#share.turns.isOver))
+          this.#waitForTurn();
+    } catch (error) {
+      // The framing of the rest of the stream cannot be trusted.
+      this.destroy();
+      if (!isProtocolError(error)) throw error;
+      return;
+    }
+    if (this.#ended) return;
+    if (this.#keptBytes > 0 || this.#splitter.length >= PART_BYTES_MIN) this.#reportMemory();
+    if (this.#paused) this.#socket.pause();
+    else this.#socket.resume();
+  }
+
+  /** Pauses until this client's next turn. */
+  #waitForTurn(): void {
+    if (this.#pausedByTurn) return;
+    this.#pausedByTurn = true;
+    this.#socket.pause();
+    this.#share.turns.wait(this.#onTurn);
+  }
+
+  readonly #onTurn = (): void => {
+    this.#pausedByTurn = false;
+    this.#handleFrames();
+  };
+
+  /** Handles the next frame. Returns false if it is incomplete. */
+  #handleNextFrame(): boolean {
+    if (this.#port === undefined) return this.#handleHandshake();
+    const reader = this.#splitter.nextReader();
+    if (reader === undefined) return false;
+    this.#port.receive(readClientMessage(reader));
+    return true;
+  }
+
+  #handleHandshake(): boolean {
+    const body = this.#splitter.next();
+    if (body === undefined) return false;
+    const { hasReadOnly, ...request } = decodeConnectRequest(body);
+    clearTimeout(this.#handshakeTimer);
+    this.#splitter.bytesMax = FRAME_BYTES_MAX;
+    this.#withReadOnly = hasReadOnly;
+    this.#port = this.#accept(this);
+    this.#port.receive(request);
+    return true;
+  }
+
+  /**
+   * Reports the memory that this client holds, and runs the read timeout while bytes are unread.
+   */
+  #reportMemory(): void {
+    if (this.#ended) return;
+    const unread = this.#socket.writableLength;
+    const part = this.#splitter.length;
+    this.#keptBytes = unread + (part < PART_BYTES_MIN ? 0 : part);
+    if (this.#isUnread !== unread > 0) {
+      this.#isUnread = unread > 0;
+      if (this.#isUnread) this.#reading.begin(this.#unreadMsMax);
+      else this.#reading.end();
+    }
+    this.#share.memory.keep(this, this.#keptBytes);
+  }
+
+  #onWritten(): void {
+    if (this.#keptBytes > 0) this.#reportMemory();
+    // A client that reads is alive, even though we have stopped reading its pings.
+    if (this.#pausedByOutbox) this.#port?.heard();
+    if (!this.#pausedByOutbox || this.#writer.waitingBytes > OUTBOX_PAUSE_BYTES / 2) return;
+    this.#pausedByOutbox = false;
+    this.#read();
+  }
+
+  #onClose(): void {
+    this.#ended = true;
+    clearTimeout(this.#handshakeTimer);
+    this.#reading.end();
+    this.#share.memory.keep(this, 0);
+    this.#port?.closed();
+  }
+}
+
+export function originOf(socket: Socket): LinkOrigin {
+  return { address: plainAddress(socket.remoteAddress), remotePort: socket.remotePort ?? 0, ids: certificateIds(socket), socket };
+}

@@ -1,0 +1,325 @@
+/** The options of `startServer`, and their validation. */
+
+import type { ConnectorTls, SaslLogin } from '@quorate/connect';
+import {
+  checkBoolean,
+  checkFunction,
+  checkOption,
+  checkWhole,
+  formatServerLine,
+  type MemberAddress,
+  parseServerLine,
+  SID_MAX,
+} from '@quorate/protocol/internal';
+import {
+  type ChosenOptions,
+  type Config,
+  checkChosenOption,
+  type Group,
+  type Sid,
+  type Storage,
+  type Transport,
+} from '@quorate/server/internal';
+import type { Logger } from '../../logging/logger.js';
+import type { HttpPort } from '../../net/http/http-port.js';
+import { isWildcard, type PeerAddress } from '../../net/peers/peer-address.js';
+import { checkPeerSasl, type PeerSasl } from '../../net/peers/peer-sasl.js';
+import type { QuorumTls } from '../../net/peers/peer-tls.js';
+import type { ClientTls } from '../../net/tls/client-tls.js';
+import type { ListenOptions } from '../clients/listen.js';
+import type { WebsocketListenOptions } from '../clients/listen-websocket.js';
+import { isWordName, WORD_NAMES } from '../reports/word-names.js';
+
+/** One server of an ensemble and its address (`server.N=host:quorumPort:electionPort`). */
+export interface ServerAddress extends PeerAddress {
+  readonly sid: Sid;
+  /** True if the server follows without voting; false by default. */
+  readonly observer?: boolean | undefined;
+  /** The address that `/zookeeper/config` gives to clients; none by default. */
+  readonly client?: MemberAddress['client'];
+  /** The address that `/zookeeper/config` gives to TLS clients; none by default. */
+  readonly secureClient?: MemberAddress['client'];
+}
+
+/** The port for Prometheus. */
+export interface MetricsConfig extends HttpPort {
+  /** A second port on the same host, which serves plain HTTP beside `tls`; none by default. */
+  readonly plainPort?: number | undefined;
+}
+
+/** The admin port (ZooKeeper: `AdminServer`). */
+export interface AdminConfig extends HttpPort {
+  /**
+   * True to allow every command without authentication; false by default. Only operators must then
+   * be able to reach the port.
+   */
+  readonly unrestricted?: boolean | undefined;
+  /**
+   * True if an id with all permissions on `/` is an administrator (`admin.snapshot.enabled`). It
+   * may then take snapshots, see all sessions and ask for a hand-over, also on the client port. By
+   * default only the superuser may. False closes `snapshot` to everybody.
+   */
+  readonly snapshot?: boolean | undefined;
+  /**
+   * Further names under which those commands are served. A request must name the port by one of
+   * these, an IP address, `localhost`, `host`, the machine's name or this server's in `servers`.
+   */
+  readonly hosts?: readonly string[] | undefined;
+  /**
+   * True to let the dashboard make changes; false by default. Its caller must be the superuser or
+   * an owner of `/`, unless the port is unrestricted.
+   */
+  readonly allowChanges?: boolean | undefined;
+}
+
+/** The running ensemble that a server joins. */
+export interface JoinConfig {
+  /** The client addresses of one or more members: `zk1:2181,zk2:2181`. */
+  readonly hosts: string;
+  /** The `user:password` of a digest id that may write `/zookeeper/config`; none by default. */
+  readonly auth?: string | undefined;
+  /** The login by SASL at `hosts`; none by default. */
+  readonly sasl?: SaslLogin | undefined;
+  /** The TLS settings, if `hosts` are secure client ports. */
+  readonly tls?: ConnectorTls | undefined;
+  /** A signal that ends a new server's wait for a first answer. It waits at most a minute. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface ServerConfig extends ChosenOptions {
+  /** The id of this server (`myid`), 1 to 254; 1 by default. */
+  readonly sid?: Sid | undefined;
+  /**
+   * Every server of the ensemble, including this one. By default the server is standalone. A
+   * configuration that the store has recorded overrides this list.
+   */
+  readonly servers?: readonly ServerAddress[] | undefined;
+  /**
+   * The ensemble to which this server adds itself, unless it is a member already. Only this
+   * server's entry in `servers` is used. Implies `reconfigEnabled`. A string is short for `hosts`.
+   */
+  readonly join?: JoinConfig | string | undefined;
+  /** Weighted groups of voters. By default a simple majority is a quorum. */
+  readonly groups?: readonly Group[] | undefined;
+  /** The directory for durable data. Either this or `memory` is required. */
+  readonly dataDir?: string | undefined;
+  /** False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default. */
+  readonly createDataDir?: boolean | undefined;
+  /**
+   * True to run small writes and their flushes in the event loop for as long as the disk is fast.
+   * Single writes complete sooner, but a disk that stalls blocks the whole process. False by
+   * default; `quorate serve` sets it.
+   */
+  readonly blockingFlush?: boolean | undefined;
+  /** True to keep all data in memory. It is lost when the process exits. */
+  readonly memory?: boolean | undefined;
+  /**
+   * True if an empty data directory may start a new ensemble (`db.autocreate`). All voters must
+   * then be reachable and empty. Defaults to true with several voters. Defaults to false for a
+   * standalone server, because an unmounted directory also looks empty.
+   */
+  readonly autocreate?: boolean | undefined;
+  /**
+   * True to start although `servers` omits voters that the store knows and that could have formed a
+   * quorum without this server. Use it only if they are lost for good: writes that only they have
+   * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
+   * A recorded configuration is dropped if `servers` omits any of its voters, so set this once.
+   */
+  readonly abandonVoters?: boolean | undefined;
+  /**
+   * The client port; 127.0.0.1:2181 by default, or false for none. With `tls.alsoPlain` it accepts
+   * both TLS and plain clients (`client.portUnification`).
+   */
+  readonly client?: Omit<ListenOptions, 'words'> | false | undefined;
+  /** A TLS client port (`secureClientPort`); none by default. */
+  readonly secureClient?: (Omit<ListenOptions, 'words'> & { readonly tls: ClientTls }) | undefined;
+  /** A WebSocket client port for browsers; none by default. */
+  readonly webSocket?: WebsocketListenOptions | undefined;
+  /**
+   * The four-letter words to answer (`4lw.commands.whitelist`), or `['*']` for all. `srvr` is
+   * always answered, and so is `isro` with `readOnlyMode`.
+   */
+  readonly words?: readonly string[] | undefined;
+  /** The admin port; none by default. */
+  readonly admin?: AdminConfig | undefined;
+  /** A port for Prometheus; none by default. */
+  readonly metrics?: MetricsConfig | undefined;
+  /** True to log every change and the client that made it (`audit.enable`); false by default. */
+  readonly audit?: boolean | undefined;
+  /** The logger. By default nothing is logged. */
+  readonly log?: Logger | undefined;
+  /**
+   * The address that the peer ports bind, or `'*'` for all (`quorumListenOnAllIPs`). Defaults to
+   * this server's host in `servers`.
+   */
+  readonly peerHost?: string | undefined;
+  /** TLS between the servers (`sslQuorum`); none by default. */
+  readonly peerTls?: QuorumTls | undefined;
+  /** Logins between the servers (`quorum.auth.*`); none by default. */
+  readonly peerSasl?: PeerSasl | undefined;
+  /** True to allow peer ports without TLS or a required login beyond loopback; false by default. */
+  readonly insecurePeers?: boolean | undefined;
+  /** Called when a configuration is applied. A server that catches up may report old ones first. */
+  readonly onConfig?: ((config: Config) => void) | undefined;
+  /** Creates a custom transport to the peers, instead of TCP. See `OwnTransportConfig`. */
+  readonly transport?: (() => Transport) | undefined;
+  /** Creates a custom store, instead of `dataDir` or `memory`. */
+  readonly storage?: (() => Storage) | undefined;
+}
+
+/** The options of a server whose own transport needs no hosts and ports. */
+export interface OwnTransportConfig extends Omit<ServerConfig, 'servers' | 'join'> {
+  readonly transport: () => Transport;
+  /** Every server of the ensemble, including this one. */
+  readonly servers: readonly Pick<ServerAddress, 'sid' | 'observer'>[];
+}
+
+/** The address of a server that its transport reaches by the sid alone. */
+export const NO_ADDRESS: PeerAddress = { host: '', quorumPort: 0, electionPort: 0 };
+
+/**
+ * Returns the options with an address in each entry of `servers`, which may be `NO_ADDRESS`.
+ *
+ * @throws the errors of `checkServerConfig`.
+ */
+export function checkedServerConfig(given: ServerConfig | OwnTransportConfig): ServerConfig {
+  const config = given as ServerConfig;
+  checkServerConfig(config);
+  return needsAddresses(config) ? config : { ...config, servers: config.servers?.map((server) => ({ ...server, ...NO_ADDRESS })) };
+}
+
+/** Returns false for an own transport whose servers name no address. Either all do, or none. */
+function needsAddresses({ transport, servers, join }: ServerConfig): boolean {
+  if (transport === undefined || join !== undefined || !Array.isArray(servers)) return true;
+  return servers.some(
+    (server) => (server.host ?? server.quorumPort ?? server.electionPort ?? server.client ?? server.secureClient) !== undefined,
+  );
+}
+
+const booleans: ReadonlySet<string> = new Set([
+  'memory',
+  'blockingFlush',
+  'audit',
+  'insecurePeers',
+  'createDataDir',
+  'autocreate',
+  'abandonVoters',
+]);
+const functions: ReadonlySet<string> = new Set(['transport', 'storage', 'onConfig']);
+/** Options whose fields are validated by the code that uses them. */
+const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peerTls', 'admin', 'metrics', 'log', 'groups']);
+
+/** @throws TypeError that names an unknown option, or an invalid option and its rule. */
+export function checkServerConfig(config: ServerConfig): void {
+  for (const [name, value] of Object.entries(config)) {
+    if (value === undefined || checkChosenOption(name, value)) continue;
+    if (name === 'sid') checkWhole(name, value, 1, SID_MAX);
+    else if (booleans.has(name)) checkBoolean(name, value);
+    else if (functions.has(name)) checkFunction(name, value);
+    else if (objects.has(name)) checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
+    else if (name === 'client')
+      checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value);
+    else if (name === 'dataDir') checkOption(typeof value === 'string' && value !== '', name, 'the path of a directory', value);
+    else if (name === 'peerHost') checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value);
+    else if (name === 'peerSasl') checkPeerLogins(config);
+    else if (name === 'join') checkJoin(config);
+    else if (name === 'words') checkWords(value);
+    else if (name === 'servers') checkServers(value as readonly ServerAddress[], config.sid ?? 1, needsAddresses(config));
+    else throw new TypeError(`${name} is not an option of a server`);
+  }
+  checkStore(config);
+  if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
+    throw new TypeError('servers: at least one must vote');
+  if ((config.reconfigEnabled === true || config.join !== undefined) && !isStandalone(config) && needsAddresses(config))
+    checkRecordable(config);
+  checkHttpPorts(config);
+}
+
+function checkHttpPorts({ admin, metrics }: ServerConfig): void {
+  for (const [name, port] of [['admin', admin] as const, ['metrics', metrics] as const]) {
+    if (port !== undefined) checkWhole(`${name}.port`, port.port, 0, 65_535);
+    // The message must not repeat a key that was given in the wrong place.
+    if (port?.tls !== undefined && !(typeof port.tls === 'object' && port.tls !== null))
+      throw new TypeError(`${name}.tls must be an object with key and cert`);
+  }
+  if (metrics?.plainPort !== undefined) checkWhole('metrics.plainPort', metrics.plainPort, 1, 65_535);
+  if (admin?.snapshot !== undefined) checkBoolean('admin.snapshot', admin.snapshot);
+  if (admin?.allowChanges !== undefined) checkBoolean('admin.allowChanges', admin.allowChanges);
+  const { hosts = [] } = admin ?? {};
+  checkOption(Array.isArray(hosts) && hosts.every((host) => /^[\w.-]+$/.test(host)), 'admin.hosts', 'host names without ports', hosts);
+}
+
+/** Returns true for a server that has no peers and cannot get any while it runs. */
+export function isStandalone({ servers = [], join, reconfigEnabled = false, standaloneEnabled = false }: ServerConfig): boolean {
+  return join === undefined && servers.length <= 1 && (standaloneEnabled || !reconfigEnabled);
+}
+
+/** Checks that the addresses can be recorded. Every server will then dial them as they are. */
+function checkRecordable({ servers }: ServerConfig): void {
+  if (servers === undefined) throw new TypeError('reconfigEnabled needs servers, with the address at which others reach this server');
+  for (const server of servers) {
+    const line = parseServerLine(formatServerLine({ ...server, observer: false }));
+    if (typeof line === 'string') throw new TypeError(`servers: server ${server.sid} ${line}`);
+    if (isWildcard(server.host))
+      throw new TypeError(
+        `servers: with reconfigEnabled, server ${server.sid} needs a host that others can reach, not ${server.host}; peerHost (quorumListenOnAllIPs) binds all addresses`,
+      );
+  }
+}
+
+/** Returns the `join` option in its long form. */
+export function joinOf({ join }: ServerConfig): JoinConfig | undefined {
+  return typeof join === 'string' ? { hosts: join } : join;
+}
+
+function checkJoin(config: ServerConfig): void {
+  const { hosts, auth } = joinOf(config) ?? {};
+  checkOption(typeof hosts === 'string' && hosts !== '', 'join.hosts', 'the client address of a member', hosts);
+  // The message must not repeat the secret.
+  if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError('join.auth must be user:password');
+  if (config.servers === undefined) throw new TypeError("join needs this server's own address: in servers, or as server.N in zoo.cfg");
+  if (config.abandonVoters === true || config.reconfigEnabled === false)
+    throw new TypeError('join excludes abandonVoters and reconfigEnabled: false');
+  if (config.client === false && config.secureClient === undefined)
+    throw new TypeError('join needs a client port, which the configuration names');
+}
+
+function checkPeerLogins({ peerSasl, transport }: ServerConfig): void {
+  if (typeof peerSasl !== 'object' || peerSasl === null) throw new TypeError('peerSasl must be an object with accept and login');
+  if (transport !== undefined) throw new TypeError('peerSasl and transport exclude each other: an own transport checks its peers itself');
+  checkPeerSasl(peerSasl);
+}
+
+function checkStore({ dataDir, memory = false, storage }: ServerConfig): void {
+  const given = [dataDir !== undefined, memory, storage !== undefined].filter(Boolean).length;
+  if (given === 0)
+    throw new TypeError('dataDir must be given, a directory for durable data; or memory: true, to lose everything with the process');
+  if (given > 1) throw new TypeError('dataDir, memory and storage exclude each other: a server has one store');
+}
+
+function checkWords(value: unknown): void {
+  if (!Array.isArray(value)) throw new TypeError("words must be an array, like ['srvr', 'mntr'] or ['*']");
+  for (const word of value) checkOption(word === '*' || isWordName(word), 'words', `made of ${WORD_NAMES.join(', ')} or *`, word);
+}
+
+function checkServers(servers: readonly ServerAddress[], sid: Sid, hasAddresses: boolean): void {
+  checkOption(Array.isArray(servers) && servers.length > 0, 'servers', 'an array with every server of the ensemble', servers);
+  const seen = new Set<Sid>();
+  for (const server of servers) {
+    checkWhole('servers: sid', server.sid, 1, SID_MAX);
+    if (seen.has(server.sid)) throw new TypeError(`servers: server ${server.sid} is named twice`);
+    seen.add(server.sid);
+    if (!hasAddresses) continue;
+    checkOption(
+      typeof server.host === 'string' && server.host !== '',
+      `servers: host of server ${server.sid}`,
+      'an address or a name',
+      server.host,
+    );
+    checkWhole(`servers: quorumPort of server ${server.sid}`, server.quorumPort, 1, 65_535);
+    checkWhole(`servers: electionPort of server ${server.sid}`, server.electionPort, 1, 65_535);
+    for (const name of ['client', 'secureClient'] as const)
+      if (server[name] !== undefined) checkWhole(`servers: ${name}.port of server ${server.sid}`, server[name].port, 1, 65_535);
+  }
+  if (!seen.has(sid)) throw new TypeError(`servers: server ${sid}, which is this one, is missing`);
+}

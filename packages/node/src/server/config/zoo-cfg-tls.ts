@@ -1,0 +1,139 @@
+/** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
+
+import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, type TlsProtocols, tlsOptionsOf } from '@quorate/connect/internal';
+import type { PeerTls, QuorumTls } from '../../net/peers/peer-tls.js';
+import type { ClientTls } from '../../net/tls/client-tls.js';
+import { readKeyStore, readTrustStore } from './key-store.js';
+import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { takeProtocols } from './zoo-cfg-protocols.js';
+
+const CLIENT_AUTH = new Map<string, ClientTls['clientCertificates']>([
+  ['need', 'REQUIRED'],
+  ['want', 'OPTIONAL'],
+  ['none', 'NONE'],
+]);
+
+/**
+ * Returns the TLS settings for clients, or undefined if there is no usable key store.
+ *
+ * @param needed the line that opens a port for TLS, if there is one.
+ */
+export function takeClientTls(keys: ZooCfgKeys, needed: Entry | undefined): ClientTls | undefined {
+  const stores = takeStores(keys, 'ssl');
+  const protocols = takeProtocols(keys, 'ssl');
+  const auth = keys.take('ssl.clientAuth');
+  const clientCertificates = CLIENT_AUTH.get(auth?.value.toLowerCase() || 'need');
+  if (clientCertificates === undefined) keys.refuse(auth as Entry, 'must be need, want or none');
+  const verifyClientAddress = takeClientVerification(keys);
+  if (stores.keyStore === undefined && needed !== undefined)
+    keys.refuse(needed, 'needs ssl.keyStore.location, a file with a key and its certificates: PEM, PKCS12 or JKS');
+  const identity = readIdentity(keys, stores, needed === undefined ? {} : protocols());
+  return identity && { ...identity, clientCertificates, ...(verifyClientAddress && { verifyClientAddress }) };
+}
+
+/** Returns true if clients must come from a host that their certificate names. */
+function takeClientVerification(keys: ZooCfgKeys): boolean {
+  const isAllowed = keys.flag('ssl.hostnameVerification') !== false;
+  const isAsked = keys.flag('ssl.clientHostnameVerification') === true;
+  const reverse = keys.take('ssl.allowReverseDnsLookup');
+  if (isAsked && !isAllowed) keys.notes.push('ssl.clientHostnameVerification changes nothing: ssl.hostnameVerification is false');
+  if (keys.flagIn(reverse) === true && isAsked && isAllowed)
+    keys.refuse(
+      reverse as Entry,
+      'addresses are never looked up: leave this out, and list the IP address of each client in its certificate',
+    );
+  return isAsked && isAllowed;
+}
+
+/** Returns the TLS settings for peers, or undefined if they do not use TLS. */
+export function takePeerTls(keys: ZooCfgKeys, stores: TlsKeys): QuorumTls | undefined {
+  const enabled = keys.take('sslQuorum');
+  const dialsTls = keys.flagIn(enabled) === true;
+  const alsoPlain = keys.flag('portUnification') === true;
+  const verification = takePeerVerification(keys);
+  if (!dialsTls && !alsoPlain) return undefined;
+  if (!stores.hasKeyStore || !stores.hasTrustStore) {
+    const needs = 'needs ssl.quorum.keyStore.location and ssl.quorum.trustStore.location';
+    if (dialsTls) keys.refuse(enabled as Entry, needs);
+    else keys.notes.push(`portUnification changes nothing: it ${needs}`);
+    return undefined;
+  }
+  const identity = stores.read();
+  return identity && { ...identity, ...verification, ...(alsoPlain && { alsoPlain, dialPlain: !dialsTls }) };
+}
+
+function takePeerVerification(keys: ZooCfgKeys): Pick<QuorumTls, 'verifyHosts'> {
+  const ofDialled = keys.flag('ssl.quorum.hostnameVerification');
+  const ofCallers = keys.flag('ssl.quorum.clientHostnameVerification');
+  if (ofDialled === false) return { verifyHosts: 'NONE' };
+  return ofCallers === false ? { verifyHosts: 'DIALLED' } : {};
+}
+
+/** The stores and protocols under one prefix, such as `ssl.quorum`. Ports may share them. */
+export interface TlsKeys {
+  readonly hasKeyStore: boolean;
+  readonly hasTrustStore: boolean;
+  /** Reads the files. If one is unusable, records an error and returns undefined. */
+  read(): PeerTls | undefined;
+}
+
+export function takeTlsKeys(keys: ZooCfgKeys, prefix: string): TlsKeys {
+  const stores = takeStores(keys, prefix);
+  const protocols = takeProtocols(keys, prefix);
+  return {
+    hasKeyStore: stores.keyStore !== undefined,
+    hasTrustStore: stores.trustStore !== undefined,
+    read: () => readIdentity(keys, stores, protocols()),
+  };
+}
+
+/** A file of keys or certificates. */
+interface Store {
+  readonly location: Entry;
+  readonly password: string | undefined;
+}
+
+interface Stores {
+  readonly keyStore: Store | undefined;
+  readonly trustStore: Store | undefined;
+}
+
+function takeStores(keys: ZooCfgKeys, prefix: string): Stores {
+  return { keyStore: takeStore(keys, `${prefix}.keyStore`), trustStore: takeStore(keys, `${prefix}.trustStore`) };
+}
+
+function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
+  const location = keys.take(`${name}.location`);
+  // The type is detected from the content.
+  keys.take(`${name}.type`);
+  const password = keys.take(`${name}.password`)?.value;
+  const passwordPath = keys.take(`${name}.passwordPath`);
+  if (location === undefined) return undefined;
+  const file = passwordPath && keys.bytes(passwordPath.value, passwordPath);
+  return { location, password: (file === undefined ? password : fileText(file).trim()) || undefined };
+}
+
+/** Reads both stores. If one is unusable, records an error and returns undefined. */
+function readIdentity(keys: ZooCfgKeys, { keyStore, trustStore }: Stores, protocols: TlsProtocols): PeerTls | undefined {
+  if (keyStore === undefined) return undefined;
+  const parts = [
+    readPart(keys, keyStore, (bytes) => readKeyStore(bytes, keyStore.password)),
+    ...(trustStore ? [readPart(keys, trustStore, (bytes) => ({ ca: readTrustStore(bytes, trustStore.password) }))] : []),
+  ];
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  const files = [keyStore, trustStore].flatMap((store) => store?.location.value ?? []);
+  return { ...(identityOf(parts, files.join(', ')) as PeerTls), ...protocols };
+}
+
+function readPart(keys: ZooCfgKeys, { location }: Store, parse: (bytes: Uint8Array) => TlsIdentity): TlsPart | undefined {
+  try {
+    const part = renewed(location.value, parse, (path) => keys.bytesNow(path));
+    tlsOptionsOf(part());
+    return part;
+  } catch (error) {
+    // The cause lacks the advice about the option `tls`, which zoo.cfg does not have.
+    const { message } = (error instanceof TypeError ? (error.cause ?? error) : error) as Error;
+    keys.refuse(location, `${location.value} cannot be used: ${message}`);
+    return undefined;
+  }
+}

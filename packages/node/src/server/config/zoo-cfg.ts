@@ -1,0 +1,186 @@
+/**
+ * Reads ZooKeeper's configuration file (`QuorumPeerConfig`).
+ *
+ * `zoo-cfg-table.ts` says what becomes of each key.
+ */
+
+import { readFileSync } from 'node:fs';
+import type { RequestThrottle } from '@quorate/server';
+import { isWildcard } from '../../net/peers/peer-address.js';
+import { addProperties, type JavaSettings, takeJaas } from './java-settings.js';
+import { isStandalone, type ServerConfig } from './server-config.js';
+import { takeEnsemble } from './zoo-cfg-ensemble.js';
+import { takeFixed } from './zoo-cfg-fixed.js';
+import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
+import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { takeLogins } from './zoo-cfg-logins.js';
+import { NO_RECONFIG } from './zoo-cfg-notes.js';
+import { takePeerSasl } from './zoo-cfg-peer-sasl.js';
+import { takePorts } from './zoo-cfg-ports.js';
+import { type TlsKeys, takePeerTls, takeTlsKeys } from './zoo-cfg-tls.js';
+
+export { ZooCfgError } from './zoo-cfg-keys.js';
+
+export interface ZooCfg {
+  readonly config: ServerConfig;
+  /**
+   * Apache's log directory (`dataLogDir`), if it differs from `dataDir`. Quorate stores nothing
+   * there.
+   */
+  readonly apacheLogDir?: string;
+  /** One line for each setting that has no effect or differs from ZooKeeper, with the reason. */
+  readonly notes: readonly string[];
+}
+
+const ANY_NUMBER = 0x7fff_ffff;
+const TICKS_MAX = 10_000;
+
+/**
+ * Reads a server's configuration from `zoo.cfg`. In an ensemble, also reads the sid from `myid` in
+ * the data directory.
+ *
+ * @param read reads `zoo.cfg` and the files that it names. Defaults to the file system.
+ * @param java the path of `jaas.conf`, which is always read from the file system, and properties.
+ * @throws ZooCfgError that lists every problem with its line and what to do.
+ *
+ * @example
+ * const server = await startServer(readZooCfg('/etc/quorate/zoo.cfg').config);
+ */
+export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file), java: JavaSettings = {}): ZooCfg {
+  const keys = new ZooCfgKeys(path, read);
+  keys.add(path);
+  const dynamic = keys.take('dynamicConfigFile');
+  if (dynamic !== undefined) keys.add(dynamic.value);
+  keys.take('version');
+  addProperties(keys, java, ['datadir.autocreate', 'db.autocreate']);
+  const jaas = takeJaas(keys, java);
+  const dataDir = keys.take('dataDir')?.value;
+  if (dataDir === undefined) keys.refuseFile(undefined, 'dataDir is missing: the directory for durable data');
+  const dataLogDir = keys.take('dataLogDir')?.value;
+  const isElsewhere = dataLogDir !== undefined && dataLogDir !== dataDir;
+  if (isElsewhere) keys.notes.push('dataLogDir changes nothing: log and snapshots are in dataDir, so put that on the fast disk');
+  const ensemble = takeEnsemble(keys, dataDir);
+  const quorumTls = takeTlsKeys(keys, 'ssl.quorum');
+  const config: ServerConfig = {
+    ...takeTimes(keys),
+    dataDir,
+    ...ensemble.config,
+    ...takeReconfig(keys, ensemble.config),
+    ...takePeers(keys, quorumTls),
+    ...takePeerSasl(keys, jaas, ensemble.config),
+    ...takePorts(keys, ensemble),
+    ...takeAdmin(keys, quorumTls),
+    ...takeMetrics(keys),
+    ...takeRules(keys),
+    ...takeLogins(keys, jaas, java),
+  };
+  takeFixed(keys);
+  keys.finish();
+  return { config, ...(isElsewhere && { apacheLogDir: dataLogDir }), notes: keys.notes };
+}
+
+/**
+ * Reads the settings for logins of a server that has no zoo.cfg.
+ *
+ * @throws ZooCfgError that lists every problem.
+ */
+export function readJavaSettings(java: JavaSettings): ZooCfg {
+  const keys = new ZooCfgKeys('serve', (file) => readFileSync(file));
+  addProperties(keys, java);
+  const config = takeLogins(keys, takeJaas(keys, java), java);
+  keys.finish();
+  return { config, notes: keys.notes };
+}
+
+function takeTimes(keys: ZooCfgKeys): ServerConfig {
+  return {
+    tickTimeMs: keys.number('tickTime', 1, 60_000),
+    initLimit: takeTicks(keys, 'initLimit'),
+    syncLimit: takeTicks(keys, 'syncLimit'),
+    snapshotEvery: keys.number('snapCount', 2, Number.MAX_SAFE_INTEGER),
+    // In ZooKeeper, −1 selects the default.
+    minSessionTimeoutMs: positive(keys.number('minSessionTimeout', -1, ANY_NUMBER)),
+    maxSessionTimeoutMs: positive(keys.number('maxSessionTimeout', -1, ANY_NUMBER)),
+    containerCheckIntervalMs: keys.number('znode.container.checkIntervalMs', 1, ANY_NUMBER),
+    containersPerMinuteMax: keys.number('znode.container.maxPerMinute', 1, ANY_NUMBER),
+    containerNeverUsedMaxMs: keys.number('znode.container.maxNeverUsedIntervalMs', 0, Number.MAX_SAFE_INTEGER),
+  };
+}
+
+/** Reads a tick count and caps it. ClickHouse's guide once advised 30,000, most of a day. */
+function takeTicks(keys: ZooCfgKeys, key: string): number | undefined {
+  const ticks = keys.number(key, 1, ANY_NUMBER);
+  if (ticks === undefined || ticks <= TICKS_MAX) return ticks;
+  keys.notes.push(`${key} is ${TICKS_MAX} here, which is the maximum`);
+  return TICKS_MAX;
+}
+
+function takeReconfig(keys: ZooCfgKeys, { servers }: ServerConfig): ServerConfig {
+  const standaloneEnabled = keys.flag('standaloneEnabled') ?? true;
+  if (keys.flag('reconfigEnabled') !== true) return {};
+  const wildcard = servers?.find(({ host }) => isWildcard(host));
+  if (wildcard !== undefined) {
+    keys.notes.push(`${NO_RECONFIG}: server.${wildcard.sid} needs a host that others can reach, not ${wildcard.host}`);
+    return {};
+  }
+  const config = { reconfigEnabled: true, standaloneEnabled: standaloneEnabled || servers === undefined };
+  if (isStandalone({ ...config, servers }))
+    keys.notes.push(`${NO_RECONFIG}: a single server needs its server.N line and standaloneEnabled=false`);
+  return config;
+}
+
+function takePeers(keys: ZooCfgKeys, quorumTls: TlsKeys): ServerConfig {
+  return {
+    peerTls: takePeerTls(keys, quorumTls),
+    peerHost: keys.flag('quorumListenOnAllIPs') === true ? '*' : undefined,
+    insecurePeers: keys.flag('quorate.insecurePeers'),
+  };
+}
+
+function takeRules(keys: ZooCfgKeys): ServerConfig {
+  return {
+    autocreate: keys.flag('db.autocreate'),
+    // ZooKeeper takes every value but true for false.
+    ...(/^true$/i.test(keys.take('datadir.autocreate')?.value ?? 'true') ? {} : { createDataDir: false }),
+    localSessions: keys.flag('localSessionsEnabled'),
+    localSessionsUpgrading: keys.flag('localSessionsUpgradingEnabled'),
+    readOnlyMode: keys.flag('readonlymode.enabled'),
+    enforceQuota: keys.flag('enforceQuota'),
+    digest: keys.flag('digest.enabled'),
+    audit: keys.flag('audit.enable'),
+    requestThrottle: takeRequestThrottle(keys),
+    connectionThrottle: takeConnectionThrottle(keys),
+  };
+}
+
+function takeRequestThrottle(keys: ZooCfgKeys): RequestThrottle | undefined {
+  const takeLimit = (...names: readonly string[]): number | undefined =>
+    names.map((name) => positive(keys.number(name, -1, ANY_NUMBER))).find((limit) => limit !== undefined);
+  const throttle = {
+    requestsMax: takeLimit('globalOutstandingLimit', 'requestThrottleLimit', 'request_throttle_max_requests'),
+    waitMsMax: takeLimit('throttledOpWaitTime', 'throttled_op_wait_time'),
+    largeRequestBytes: takeLimit('largeRequestThreshold'),
+    largeRequestsBytesMax: takeLimit('largeRequestMaxBytes'),
+  };
+  const given = Object.entries(throttle).filter(([, limit]) => limit !== undefined);
+  return given.length === 0 ? undefined : Object.fromEntries(given);
+}
+
+function takeConnectionThrottle(keys: ZooCfgKeys): ServerConfig['connectionThrottle'] {
+  const takeTokens = (...names: readonly string[]): number | undefined =>
+    names.map((name) => keys.number(name, 0, ANY_NUMBER)).find((number) => number !== undefined);
+  const tokensMax = takeTokens('connectionMaxTokens', 'connection_throttle_tokens') ?? 0;
+  const fillTimeMs = takeTokens('connectionTokenFillTime', 'connection_throttle_fill_time') || 1;
+  const fillCount = takeTokens('connectionTokenFillCount', 'connection_throttle_fill_count') || 1;
+  const weights = {
+    newSessionTokens: takeTokens('connection_throttle_global_session_weight') || undefined,
+    localSessionTokens: takeTokens('connection_throttle_local_session_weight') || undefined,
+    renewTokens: takeTokens('connection_throttle_renew_session_weight') || undefined,
+  };
+  // In ZooKeeper, 0 disables the throttle.
+  return tokensMax === 0 ? undefined : { tokensMax, tokensPerSecond: (fillCount * 1_000) / fillTimeMs, ...weights };
+}
+
+function positive(value: number | undefined): number | undefined {
+  return value !== undefined && value > 0 ? value : undefined;
+}

@@ -1,0 +1,250 @@
+/**
+ * The four-letter words (`FourLetterCommands`). A client sends one instead of a handshake; the
+ * server replies with text and closes the connection.
+ *
+ * The replies have the formats that ZooKeeper's tools parse. Long lists are truncated at
+ * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
+ */
+import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
+import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
+import type { ConnectionInfo, WatchEntry } from '@quorate/server';
+import { formatDigest } from '@quorate/tree/internal';
+import { enviText, isroText, mntrText, NOT_RUNNING, notAllowedText, srvrText } from '../reports/server-report.js';
+import { FULL_VERSION } from '../reports/server-version.js';
+import { isWordName, type WordName } from '../reports/word-names.js';
+import { operationName } from './operation-names.js';
+import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from './server-view.js';
+
+/** The maximum number of connections, watches or ephemerals in a reply. */
+export const WORD_LINES_MAX = 10_000;
+
+type Answer = (view: ServerView) => string;
+
+/** Words that are answered even while the server is not serving. */
+const always: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
+  ['ruok', () => 'imok'],
+  ['envi', () => enviText(environmentOf())],
+  ['isro', (view) => isroText(modeOf(view))],
+  // Quorate has no trace mask.
+  ['gtmk', () => '0'],
+  ['stmk', () => '0'],
+]);
+
+const whileRunning: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
+  ['conf', confText],
+  ['cons', ({ server }) => `${server.connections.slice(0, WORD_LINES_MAX).map(fullConnectionLine).join('')}\n`],
+  ['crst', crst],
+  ['dirs', dirs],
+  ['dump', dump],
+  ['hash', hash],
+  ['mntr', (view) => mntrText(monitorValues(view))],
+  ['srst', srst],
+  ['srvr', (view) => srvrText(view.server, modeOf(view))],
+  ['stat', (view) => srvrText(view.server, modeOf(view), clientsText(view))],
+  [
+    'wchc',
+    (view: ServerView) =>
+      watchText(
+        view,
+        ({ session }) => formatSessionId(session),
+        ({ path }) => path,
+      ),
+  ],
+  [
+    'wchp',
+    (view: ServerView) =>
+      watchText(
+        view,
+        ({ path }) => path,
+        ({ session }) => formatSessionId(session),
+      ),
+  ],
+  ['wchs', wchs],
+]);
+
+/** Returns the reply to a word, or undefined for an unknown word. */
+export function answerWord(word: string, view: ServerView): string | undefined {
+  if (!isWordName(word)) return undefined;
+  if (!isAllowed(word, view)) return notAllowedText(word);
+  const answer = always.get(word);
+  if (answer !== undefined) return answer(view);
+  return isRunning(view) ? (whileRunning.get(word) as Answer)(view) : NOT_RUNNING;
+}
+
+function isAllowed(word: WordName, { config: { words = [], readOnlyMode = false } }: ServerView): boolean {
+  // `zkServer.sh status` needs `srvr`. Read-only clients use `isro` to find a read-write server.
+  return word === 'srvr' || words.includes(word) || words.includes('*') || (word === 'isro' && readOnlyMode);
+}
+
+function clientsText({ server }: ServerView): string {
+  return `Clients:\n${server.connections
+    .slice(0, WORD_LINES_MAX)
+    .map((info) => ` ${connectionText(info)})\n`)
+    .join('')}\n`;
+}
+
+function connectionText({ address = 'in-process', remotePort = 0, outstanding, received, sent }: ConnectionInfo): string {
+  return `/${hostPort(address, remotePort)}[1](queued=${outstanding},recved=${received},sent=${sent}`;
+}
+
+function fullConnectionLine(info: ConnectionInfo): string {
+  const { session, since, timeoutMs, last, latencyMinMs, latencyAverageMs, latencyMaxMs } = info;
+  if (session === 0n) return ` ${connectionText(info)})\n`;
+  const fields = [
+    `sid=${formatSessionId(session)}`,
+    `lop=${last === undefined ? 'NA' : operationName(last.type)}`,
+    `est=${since}`,
+    `to=${timeoutMs}`,
+    ...(last === undefined ? [] : [`lcxid=0x${(last.xid >>> 0).toString(16)}`]),
+    `lzxid=${last === undefined ? '0xffffffffffffffff' : formatZxid(last.zxid)}`,
+    `lresp=${Math.round(last?.atMs ?? 0)}`,
+    `llat=${Math.round(last?.latencyMs ?? 0)}`,
+    `minlat=${Math.round(latencyMinMs)}`,
+    `avglat=${Math.round(latencyAverageMs)}`,
+    `maxlat=${Math.round(latencyMaxMs)}`,
+  ];
+  return ` ${connectionText(info)},${fields.join(',')})\n`;
+}
+
+/** Returns the text of `conf`. For `initial_configuration`, pass the initial members. */
+export function confText(view: ServerView, members = view.server.config): string {
+  const lines = configurationOf(view).map(([name, value]) => `${name}=${value}\n`);
+  const membership = isEnsemble(view) ? [`membership: \n${formatConfig(members)}\n`] : [];
+  return [...lines, ...membership].join('');
+}
+
+/** Returns the settings for `conf` and `configuration`. They include no secrets. */
+export function configurationOf(view: ServerView): readonly (readonly [name: string, value: string | number])[] {
+  const { config, ports } = view;
+  const { sid = 1, tickTimeMs = 2_000, initLimit = 10, syncLimit = 5, client, dataDir = '' } = config;
+  const { snapshots, log } = view.sizes();
+  const perAddress = client === false ? undefined : client?.connectionsPerAddressMax;
+  const { addresses, voters } = view.server.config;
+  const own = addresses?.get(sid) ?? config.servers?.find((server) => server.sid === sid);
+  return [
+    ['clientPort', ports.client ?? -1],
+    ['secureClientPort', ports.secureClient ?? -1],
+    ['dataDir', dataDir],
+    ['dataDirSize', snapshots],
+    ['dataLogDir', dataDir],
+    ['dataLogSize', log],
+    ['tickTime', tickTimeMs],
+    ['maxClientCnxns', perAddress ?? 60],
+    ['minSessionTimeout', config.minSessionTimeoutMs ?? 2 * tickTimeMs],
+    ['maxSessionTimeout', config.maxSessionTimeoutMs ?? 20 * tickTimeMs],
+    ['serverId', sid],
+    ...(own === undefined || !isEnsemble(view)
+      ? []
+      : ([
+          ['initLimit', initLimit],
+          ['syncLimit', syncLimit],
+          ['electionPort', own.electionPort],
+          ['quorumPort', own.quorumPort],
+          ['peerType', voters.includes(sid) ? 0 : 1],
+        ] as const)),
+  ];
+}
+
+/** Returns the values for `envi` and `environment`, with Node's version instead of Java's. */
+export function environmentOf(): readonly (readonly [name: string, value: string])[] {
+  const inMiB = (bytes: number): string => `${Math.floor(bytes / 1024 / 1024)}MB`;
+  return [
+    ['zookeeper.version', FULL_VERSION],
+    ['host.name', hostname()],
+    ['node.version', process.versions.node],
+    ['os.name', platform()],
+    ['os.arch', arch()],
+    ['os.version', release()],
+    ['user.name', userName()],
+    ['user.home', homedir()],
+    ['user.dir', process.cwd()],
+    ['os.memory.free', inMiB(freemem())],
+    ['os.memory.total', inMiB(totalmem())],
+  ];
+}
+
+function userName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    // The user has no passwd entry, which is common in containers.
+    return String(process.getuid?.() ?? '?');
+  }
+}
+
+function crst({ server }: ServerView): string {
+  server.resetConnections();
+  return 'Connection stats reset.\n';
+}
+
+function srst({ server }: ServerView): string {
+  server.resetTraffic();
+  return 'Server stats reset.\n';
+}
+
+function dirs(view: ServerView): string {
+  const { snapshots, log } = view.sizes();
+  return `datadir_size: ${snapshots}\nlogdir_size: ${log}\n`;
+}
+
+function hash({ server }: ServerView): string {
+  const { digest } = server.tree;
+  return digest === undefined ? '' : `${formatZxid(server.lastZxid)}: ${formatDigest(digest)}\n`;
+}
+
+function wchs({ server }: ServerView): string {
+  const { connections, paths, watches } = server.watchSummary;
+  return `${connections} connections watching ${paths} paths\nTotal watches:${watches}\n`;
+}
+
+function watchText({ server }: ServerView, keyOf: (entry: WatchEntry) => string, valueOf: (entry: WatchEntry) => string): string {
+  const groups = grouped(server.watches(), (entry) => [keyOf(entry), valueOf(entry)]);
+  return `${groupText(groups, '')}${cutText(server.watchCount, 'watches')}\n`;
+}
+
+/** Lists sessions, ephemerals and connections. Omits expiry times, which only the leader knows. */
+function dump({ server }: ServerView): string {
+  const sessions = [...server.sessions];
+  const { tree } = server;
+  const ephemerals = grouped(tree.ephemerals(), ([session, path]) => [formatSessionId(session), path]);
+  const connections = server.connections.slice(0, WORD_LINES_MAX);
+  return [
+    `SessionTracker dump:\nGlobal Sessions(${sessions.length}):\n`,
+    ...sessions.slice(0, WORD_LINES_MAX).map(([id, timeoutMs]) => `${formatSessionId(id)}\t${timeoutMs}ms\n`),
+    cutText(sessions.length, 'sessions'),
+    `ephemeral nodes dump:\nSessions with Ephemerals (${tree.ephemeralSessionCount}):\n`,
+    groupText(ephemerals, ':'),
+    cutText(tree.ephemeralCount, 'ephemerals'),
+    `Connections dump:\nConnections Sets (1)/(${server.connectionCount}):\n`,
+    ...connections.map(
+      ({ address = 'in-process', remotePort = 0, session }) => `\tip: /${address}:${remotePort} sessionId: ${formatSessionId(session)}\n`,
+    ),
+  ].join('');
+}
+
+/** Groups the first `WORD_LINES_MAX` entries by key, without duplicate values. */
+export function grouped<T>(
+  entries: Iterable<T>,
+  split: (entry: T) => readonly [key: string, value: string],
+): ReadonlyMap<string, ReadonlySet<string>> {
+  const groups = new Map<string, Set<string>>();
+  let count = 0;
+  for (const entry of entries) {
+    if (count++ === WORD_LINES_MAX) break;
+    const [key, value] = split(entry);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, new Set([value]));
+    else group.add(value);
+  }
+  return groups;
+}
+
+function groupText(groups: ReadonlyMap<string, ReadonlySet<string>>, behindKey: string): string {
+  let text = '';
+  for (const [key, values] of groups) text += `${key}${behindKey}\n${[...values].map((value) => `\t${value}\n`).join('')}`;
+  return text;
+}
+
+function cutText(count: number, what: string): string {
+  return count > WORD_LINES_MAX ? `(the first ${WORD_LINES_MAX} of ${count} ${what})\n` : '';
+}

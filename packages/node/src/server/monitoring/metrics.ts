@@ -1,0 +1,38 @@
+/**
+ * Prometheus metrics. Server metrics have ZooKeeper's names, and process metrics have those of
+ * prom-client.
+ */
+import type { Answerer } from '../../net/http/http-port.js';
+import { type MetricFamily, type MetricRegistry, singleValue } from '../exporter/metric-registry.js';
+import { totalsOf } from '../exporter/summaries.js';
+import { FIRED_WATCHES, SERVER_COUNTERS } from './server-counters.js';
+import { monitorValues, type ServerView } from './server-view.js';
+
+const COUNTER_NAMES: ReadonlySet<string> = new Set(SERVER_COUNTERS.map(({ name }) => name));
+
+/** Adds the numbers of a server to a registry, and returns what answers on its metrics port. */
+export function metricsAnswerer(view: ServerView, registry: MetricRegistry): Answerer {
+  registry.add(() => SERVER_COUNTERS.map(({ name, help, read }) => singleValue('counter', name, help, read(view))));
+  registry.add(() => gaugesOf(view));
+  for (const [name, of] of FIRED_WATCHES)
+    registry.add(() => ({
+      name,
+      help: 'connections notified of an event',
+      type: 'summary',
+      values: totalsOf(name, view.server.counts[of]),
+    }));
+  return async ({ method, path }) => {
+    if (path !== '/metrics') return { status: 404, type: 'text/plain', body: 'the metrics are at /metrics\n' };
+    if (method !== 'GET' && method !== 'HEAD') return { status: 405, type: 'text/plain', body: 'metrics require GET\n' };
+    return { status: 200, ...(await registry.expose()) };
+  };
+}
+
+function gaugesOf(view: ServerView): MetricFamily[] {
+  const deficit = view.server.connectionThrottling?.deficit ?? 0;
+  const gauges = [singleValue('gauge', 'connection_token_deficit', 'tokens missing from the bucket of the connection throttle', deficit)];
+  for (const [name, value] of monitorValues(view))
+    if (typeof value === 'number' && !COUNTER_NAMES.has(name))
+      gauges.push(singleValue('gauge', name, `zk_${name} of the four-letter word mntr`, value));
+  return gauges;
+}

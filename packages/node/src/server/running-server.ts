@@ -1,0 +1,491 @@
+/** A server that runs in this process: its core, its store and its ports, and what it logs. */
+import { type Clock, realClock, realRandom, setTick, TickClock, type Timer } from '@quorate/ports/internal';
+import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf, type Zxid } from '@quorate/protocol/internal';
+import {
+  type ClientLink,
+  type ClientPort,
+  type Config,
+  chosenOptions,
+  type FoundingOptions,
+  Server,
+  type ServerOptions,
+  type Sid,
+  type Surroundings,
+  type TokenPolicy,
+  type Transport,
+  VotersAbandonedError,
+} from '@quorate/server/internal';
+import { channels, type Logger, silent } from '../logging/logger.js';
+import { WAITING_REPEAT_MS, waitingText } from '../logging/waiting-text.js';
+import { withoutRepeats } from '../logging/without-repeats.js';
+import { sumOf } from '../net/listener-counts.js';
+import { removeFormerVoters } from '../store/former-voters.js';
+import { Volume } from '../store/volume.js';
+import { authFailureLog } from './client-logins.js';
+import { HAND_OVER_TICKS_MAX } from './clients/limits.js';
+import { ensembleConfigOf, membersZnodeOf } from './config/ensemble-config.js';
+import { isStandalone, type ServerConfig } from './config/server-config.js';
+import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
+import type { ServerTimings } from './monitoring/server-timings.js';
+import { isReady, modeOf, type ServerView } from './monitoring/server-view.js';
+import type { Mode } from './reports/server-report.js';
+import { FULL_VERSION } from './reports/server-version.js';
+import type { ServerJoin } from './server-join.js';
+import { ownLibraries, type ServerLibraries } from './server-libraries.js';
+import { ServerPorts } from './server-ports.js';
+import { foundingOf, removeInitializeFile } from './store/founding.js';
+import { ServerStore } from './store/server-store.js';
+import { sizesOf } from './store/store-files.js';
+
+/** The status of a server. */
+export interface RunningStatus {
+  readonly sid: Sid;
+  /** The mode; undefined if the server is not answering clients. */
+  readonly mode: Mode | undefined;
+  /** The leader that this server knows; undefined if it knows none. */
+  readonly leader: Sid | undefined;
+  readonly epoch: number;
+  /** True if this server accepts requests. */
+  readonly serving: boolean;
+  /**
+   * The reason why this server finds no leader: which servers are unreachable or cannot vote.
+   * Absent if it has a leader or has only just started looking.
+   */
+  readonly waitingFor?: string;
+  /** True if a reconfiguration has removed this server; otherwise absent. It still follows. */
+  readonly removed?: boolean;
+}
+
+const TICK_TIME_MS = 2_000;
+
+const BEGIN_ANEW = 'If a new server is to begin in an empty directory, say so by autocreate: true, or by --create';
+
+/** The parts that `startServer` needs before it can create the server. */
+export interface EarlyParts {
+  readonly timings?: ServerTimings | undefined;
+  readonly store?: ServerStore;
+  /** Called before the server starts, and with each change of its status. */
+  readonly watch?: ((server: Server) => void) | undefined;
+  /** Returns what the server's reports add; by default its own disk. */
+  readonly surroundings?: () => Surroundings;
+  /** The advice if the only voter has lost its store; by default that for a separate server. */
+  readonly adviceIfLost?: string;
+  readonly tokens?: TokenPolicy;
+  readonly hasVolatileTxns?: boolean;
+}
+
+/** A running server. */
+export class RunningServer {
+  readonly sid: Sid;
+  readonly #config: ServerConfig;
+  readonly #clock: Clock = new TickClock(realClock);
+  readonly #log: Logger;
+  /** Undefined if the server has no port for metrics. */
+  readonly #timings: ServerTimings | undefined;
+  readonly #store: ServerStore;
+  readonly #founding: FoundingOptions;
+  readonly #adviceIfLost: string;
+  readonly #server: Server;
+  readonly #view: ServerView;
+  readonly #waiting = new Set<() => void>();
+  readonly #ports = new ServerPorts();
+  #closed: Promise<void> | undefined;
+  #failure: Error | undefined;
+  #leadingSinceMs: number | undefined;
+  /** The last reported reason for having no leader, and when it was reported. */
+  #reported: { readonly text: string | undefined; readonly sinceMs: number } = { text: undefined, sinceMs: 0 };
+  /** The version of the last configuration that was logged. */
+  #configVersion = 0;
+  /** True if a recorded configuration has listed this server since it started. */
+  #wasMember = false;
+  /** Defined until the `join` option has made this server a member. */
+  #joining: AbortController | undefined;
+  #waitingTimer: Timer | undefined;
+  /**
+   * Resolves when the server has stopped: with undefined after `close`, or with the fatal error.
+   */
+  readonly ended: Promise<Error | undefined>;
+  #resolveEnded!: (error: Error | undefined) => void;
+
+  /** Made by `startServer`. */
+  constructor(
+    config: ServerConfig,
+    transport: Transport,
+    { timings, store, watch, surroundings, adviceIfLost = BEGIN_ANEW, tokens, hasVolatileTxns }: EarlyParts = {},
+  ) {
+    const { sid = 1, log = silent } = config;
+    this.sid = sid;
+    this.#config = config;
+    this.#log = log;
+    this.ended = new Promise((resolve) => {
+      this.#resolveEnded = resolve;
+    });
+    this.#timings = timings;
+    this.#adviceIfLost = adviceIfLost;
+    this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
+    this.#founding = foundingOf(config, realRandom);
+    this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens, hasVolatileTxns });
+    const volume = config.dataDir === undefined ? undefined : new Volume(config.dataDir);
+    this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: volume?.space() } }));
+    watch?.(this.#server);
+    this.#timings?.countsOf(this.#server);
+    const ports = this.#ports;
+    this.#view = {
+      server: this.#server,
+      config,
+      startedMs: performance.now(),
+      get ports() {
+        return { client: ports.client?.current.port, secureClient: ports.secureClient?.current.port };
+      },
+      isReady: () => this.#joining === undefined && isReady(this.#server, sid),
+      sizes: () => sizesOf(config),
+      lastSnapshot: () => this.#store.lastSnapshot,
+      leadingSinceMs: () => this.#leadingSinceMs,
+      links: () => sumOf(this.#ports.listeners.map(({ counts }) => counts)),
+    };
+  }
+
+  /** Opens the ports and starts the server. `startServer` calls it once. */
+  async open(join?: ServerJoin, libraries: ServerLibraries = ownLibraries): Promise<void> {
+    await this.#ports.open(this.#view, this.#timings, libraries);
+    const { sid, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress } = this;
+    this.#log.info(
+      { sid, version: FULL_VERSION, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress },
+      'listening',
+    );
+    this.#audit([{ operation: 'serverStart', result: 'success' }]);
+    if (join !== undefined) void this.#join(join);
+    this.#server.start();
+    this.#watchWaiting();
+  }
+
+  get status(): RunningStatus {
+    const { leader, epoch, serving } = this.#server.status;
+    const { noLeaderReasons } = this.#server;
+    const waitingFor = noLeaderReasons && waitingText(noLeaderReasons, this.config.voters.length);
+    return {
+      sid: this.sid,
+      mode: modeOf(this.#view),
+      leader,
+      epoch,
+      serving,
+      ...(waitingFor !== undefined && { waitingFor }),
+      ...(this.#isRemoved && { removed: true }),
+    };
+  }
+
+  /** The newest configuration that this server knows to be committed. */
+  get config(): Config {
+    return this.#server.config;
+  }
+
+  /** The servers that could vote in a new configuration. Empty except on the serving leader. */
+  get readyServers(): readonly Sid[] {
+    return this.#server.readyServers;
+  }
+
+  /** The last txn that is applied here. */
+  get lastZxid(): Zxid {
+    return this.#server.lastZxid;
+  }
+
+  /** Accepts a client's connection without a socket, as from `inProcessConnector`. */
+  accept(link: ClientLink): ClientPort {
+    return this.#server.accept(link);
+  }
+
+  /**
+   * Proposes a configuration, regardless of ACLs. `onConfig` reports it once it is committed. Like
+   * any proposal, it may be lost if the leader fails.
+   *
+   * @param config the new members, with the `version` of the configuration that they replace.
+   * @returns `ErrorCode.OK`, the code that would refuse a reconfig request, or CONNECTION_LOSS if
+   * this server does not lead.
+   */
+  reconfigure(config: Config): number {
+    if (this.#config.reconfigEnabled !== true) return ErrorCode.RECONFIG_DISABLED;
+    return isStandalone(this.#config) ? ErrorCode.UNIMPLEMENTED : this.#server.reconfigure(config);
+  }
+
+  /** Starts to hand the leadership to `to`, or to any voter. Returns false if it cannot. */
+  handOver(to?: Sid): boolean {
+    return this.#server.handOver(to);
+  }
+
+  /** The client port as `host:port`, for a connect string; undefined if there is none. */
+  get clientAddress(): string | undefined {
+    return this.#ports.client?.current.address;
+  }
+
+  get secureClientAddress(): string | undefined {
+    return this.#ports.secureClient?.current.address;
+  }
+
+  get webSocketAddress(): string | undefined {
+    return this.#ports.webSocket?.address;
+  }
+
+  get adminAddress(): string | undefined {
+    return this.#ports.admin?.address;
+  }
+
+  get metricsAddress(): string | undefined {
+    return this.#ports.metrics?.address;
+  }
+
+  /**
+   * Waits until the server accepts requests and, unless it is an observer, can vote. It is then
+   * safe to stop the next server. A voter that lost its store serves briefly before it regains its
+   * vote. With `join`, it also waits until the server is a member.
+   *
+   * @throws the signal's reason, or the error that stopped the server.
+   */
+  async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
+    await this.#waitUntil(() => this.#view.isReady(), options.signal);
+  }
+
+  /**
+   * Stops the server gracefully and closes its client connections. A leader first hands over to a
+   * follower, if it has one.
+   */
+  close(): Promise<void> {
+    this.#closed ??= this.#close();
+    return this.#closed;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(): Promise<void> {
+    this.#waitingTimer?.cancel();
+    this.#joining?.abort();
+    await this.#ports.closeDashboard();
+    if (this.#failure === undefined) await this.#handOver();
+    if (this.#config.memory !== true) await this.#saveSnapshot();
+    // Each connection sends its pending replies and then closes.
+    await this.#ports.closeClientPorts(() => this.#server.stop());
+    await this.#store.released;
+    await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);
+    this.#audit([{ operation: 'serverStop', result: 'success' }]);
+    this.#log.info({ sid: this.sid }, 'closed');
+    this.#checkWaiters();
+    this.#resolveEnded(this.#failure);
+  }
+
+  #saveSnapshot(): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.#failure !== undefined || !this.#server.snapshotBeforeStop(resolve)) resolve();
+    });
+  }
+
+  /**
+   * Hands leadership to a follower, if there is one. Gives up if the follower fails or is too slow;
+   * the remaining servers then hold an election.
+   */
+  async #handOver(): Promise<void> {
+    const { epoch } = this.#server.status;
+    if (!this.#server.handOver()) return;
+    this.#log.info({ sid: this.sid }, 'handing over the leadership');
+    const timeout = new AbortController();
+    const { tickTimeMs = TICK_TIME_MS } = this.#config;
+    const timer = this.#clock.setTimer(HAND_OVER_TICKS_MAX * tickTimeMs, () => timeout.abort());
+    const isOver = (): boolean => {
+      const { status } = this.#server;
+      return status.state === 'LOOKING' || (status.epoch > epoch && status.serving);
+    };
+    await this.#waitUntil(isOver, timeout.signal).catch(() => {});
+    if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'no server took over the leadership');
+    timer.cancel();
+  }
+
+  #serverOptions(transport: Transport, watch: EarlyParts['watch']): ServerOptions {
+    const limited = withoutRepeats(this.#log);
+    return {
+      sid: this.sid,
+      config: ensembleConfigOf(this.#config),
+      transport,
+      storage: this.#store.storage,
+      clock: this.#clock,
+      // Clients choose the names of znodes, and must not know how they are hashed.
+      hashSeed: realRandom.uint32(),
+      founding: this.#founding,
+      ...membersZnodeOf(this.#config),
+      ...chosenOptions(this.#config, realRandom),
+      trustsRootOwners: this.#config.admin?.snapshot,
+      onAuthFailure: authFailureLog(this.#config, this.#log),
+      onStatus: () => {
+        watch?.(this.#server);
+        this.#onStatus();
+      },
+      onConfig: (config) => {
+        this.#noteConfig();
+        this.#config.onConfig?.(config);
+      },
+      onReadOnly: () => this.#onStatus(),
+      onPassedOver: (zxid, err) =>
+        this.#log.warn(
+          { sid: this.sid, err },
+          `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`,
+        ),
+      onRejection: (rejection) => limited.warn({ sid: this.sid, ...rejection }, "a peer's message was rejected"),
+      onFailure: (error) => this.#onFailure(error),
+      ...(this.#timings !== undefined && { onInput: this.#timings.onInput, onEffect: this.#timings.onEffect }),
+      ...(this.#isAudited && {
+        onWrite: (outcome) => this.#audit(auditWrite(outcome)),
+        onSessionEnd: (end) => this.#audit(auditSessionEnd(end)),
+      }),
+    };
+  }
+
+  /**
+   * True if writes are audited. It is read only at startup, so a later subscriber receives this
+   * server's writes only if `audit` is set.
+   */
+  get #isAudited(): boolean {
+    return this.#config.audit === true || channels.audit.hasSubscribers;
+  }
+
+  #audit(entries: readonly AuditEntry[]): void {
+    for (const entry of entries) {
+      if (this.#config.audit === true) this.#log.info({ sid: this.sid, audit: entry }, 'audit');
+      if (channels.audit.hasSubscribers) channels.audit.publish({ sid: this.sid, entry });
+    }
+  }
+
+  async #join(join: ServerJoin): Promise<void> {
+    this.#joining = new AbortController();
+    const { signal } = this.#joining;
+    const { client, secureClient } = this.#view.ports;
+    try {
+      await this.#waitUntil(() => this.#server.status.serving, signal);
+      await join.add(this.config, (client ?? secureClient) as number, signal);
+      await this.#waitUntil(() => this.#isMember, signal);
+      this.#joining = undefined;
+      this.#checkWaiters();
+    } catch (error) {
+      if (!signal.aborted) this.#onFailure(error as Error);
+    }
+  }
+
+  /** True if a recorded configuration is in force and lists this server. */
+  get #isMember(): boolean {
+    return this.config.version > 0 && membersOf(this.config).includes(this.sid);
+  }
+
+  /**
+   * True for a non-member that has been a member. A store with data at startup is taken as a sign
+   * of that, because a joining server starts with an empty one.
+   */
+  get #isRemoved(): boolean {
+    if (this.config.version === 0 || this.#isMember || this.#joining !== undefined) return false;
+    return this.#wasMember || this.#store.found?.isEmpty === false;
+  }
+
+  /** Reports the configuration if it is new. It may come from the log or from another server. */
+  #noteConfig(): void {
+    const { sid, config } = this;
+    if (config.version === this.#configVersion) return;
+    this.#configVersion = config.version;
+    this.#watchWaiting();
+    this.#wasMember ||= this.#isMember;
+    for (const kind of ['client', 'secureClient'] as const) {
+      const port = config.addresses?.get(sid)?.[kind]?.port;
+      if (port !== undefined && this.#closed === undefined)
+        this.#ports
+          .advertised(this.#config, kind)
+          ?.moveTo(port, (err) => this.#log.warn({ sid, err }, 'this server cannot move its client port, and keeps the old one'));
+    }
+    this.#log.info({ sid, config: formatConfig(config).split('\n') }, 'configuration');
+    if (this.#isRemoved)
+      this.#log.warn({ sid }, 'this server was removed from the ensemble: it has no vote, and follows until it is stopped');
+    if (channels.status.hasSubscribers) channels.status.publish({ sid, status: this.status });
+    this.#checkWaiters();
+  }
+
+  #onStatus(): void {
+    this.#watchWaiting();
+    this.#noteConfig();
+    const { status } = this;
+    this.#log.info(status, 'status');
+    this.#leadingSinceMs = status.mode === 'leader' ? (this.#leadingSinceMs ?? performance.now()) : undefined;
+    if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
+    this.#checkWaiters();
+    if (!this.#server.status.votes) return this.#checkVote();
+    removeInitializeFile(this.#config);
+    if (status.serving) if (this.#config.dataDir !== undefined) removeFormerVoters(this.#config.dataDir);
+  }
+
+  /** Logs why there is no leader: at each change, and every `WAITING_REPEAT_MS`. */
+  #watchWaiting(): void {
+    const { tickTimeMs = TICK_TIME_MS } = this.#config;
+    if (this.#closed !== undefined) return;
+    this.#waitingTimer ??= setTick(this.#clock, tickTimeMs, () => {
+      this.#waitingTimer = undefined;
+      // A lone server that serves has nothing to wait for until its status or its members change.
+      if (!this.#server.status.serving || membersOf(this.config).length > 1) this.#watchWaiting();
+      this.#noteConfig();
+      const { status } = this;
+      const { waitingFor: text } = status;
+      const nowMs = this.#clock.now();
+      if (text === this.#reported.text && (text === undefined || nowMs - this.#reported.sinceMs < WAITING_REPEAT_MS)) return;
+      this.#reported = { text, sinceMs: nowMs };
+      if (text !== undefined) this.#log.warn({ sid: this.sid }, `no leader: ${text}`);
+      if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
+    });
+  }
+
+  /** Stops a sole voter that cannot vote, because no other server could ever give it its vote. */
+  #checkVote(): void {
+    const { found } = this.#store;
+    if (found === undefined || this.config.voters.some((voter) => voter !== this.sid)) return;
+    // This server has filled its store from its peers, and is now the only voter left.
+    if (found.isEmpty && this.config.version > 0) return;
+    const begins = found.mark !== undefined || (found.isEmpty && this.#founding.fromNothing !== false);
+    if (begins && found.damage === undefined) return;
+    const { dataDir = 'the store' } = this.#config;
+    this.#onFailure(
+      new Error(
+        `${dataDir} cannot be served alone: it is empty (is it mounted?) or damaged; quorate doctor ${dataDir} says more. ${this.#adviceIfLost}`,
+      ),
+    );
+  }
+
+  #onFailure(error: Error): void {
+    if (this.#failure !== undefined) return;
+    if (error instanceof VotersAbandonedError)
+      error.message +=
+        '. Name them in its zoo.cfg; only if they are lost for ever, go on without them by abandonVoters, or --abandon-voters';
+    const { dataDir } = this.#config;
+    // If a txn in the log is the cause, every restart will fail here too.
+    if (error instanceof InvariantError && dataDir !== undefined) error.message += `: quorate doctor ${dataDir} says what to do`;
+    this.#failure = error;
+    this.#log.error({ sid: this.sid, err: error }, 'the server has failed');
+    if (channels.failure.hasSubscribers) channels.failure.publish({ sid: this.sid, error });
+    this.#checkWaiters();
+    void this.close();
+  }
+
+  #waitUntil(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+    return new Promise((resolve, reject) => {
+      signal?.throwIfAborted();
+      const settle = (end: () => void): void => {
+        this.#waiting.delete(check);
+        signal?.removeEventListener('abort', abort);
+        end();
+      };
+      const abort = (): void => settle(() => reject(signal?.reason));
+      const check = (): void => {
+        if (this.#failure !== undefined) settle(() => reject(this.#failure));
+        else if (condition()) settle(resolve);
+      };
+      this.#waiting.add(check);
+      signal?.addEventListener('abort', abort);
+      check();
+    });
+  }
+
+  #checkWaiters(): void {
+    for (const check of [...this.#waiting]) check();
+  }
+}

@@ -1,0 +1,67 @@
+/** Starts one server in this process (ZooKeeper: `ZooKeeperServerMain`, `QuorumPeerMain`). */
+import { existsSync } from 'node:fs';
+import { realClock } from '@quorate/ports';
+import type { Transport } from '@quorate/server/internal';
+import { checkImported } from '../apache/unimported-data.js';
+import { silent } from '../logging/logger.js';
+import { withLogins } from './client-logins.js';
+import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
+import { type EarlyParts, RunningServer } from './running-server.js';
+import { ServerJoin } from './server-join.js';
+import { ownLibraries, type ServerLibraries } from './server-libraries.js';
+import { transportOf } from './server-transport.js';
+import { ServerStore } from './store/server-store.js';
+
+/**
+ * Starts a server and resolves when its ports are open. It may still be waiting for its peers then;
+ * use `ready` to wait until it serves.
+ *
+ * @throws TypeError if an option is invalid, or the directory has Apache ZooKeeper data that was
+ * not imported.
+ * @throws Error if `dataDir` is missing, and `createDataDir` is false.
+ * @throws Error if the mechanism in `sasl` lacks its library or its key.
+ * @throws ListenError if a port cannot be opened.
+ * @throws Error if the ensemble in `join` does not answer, or another member has this sid.
+ *
+ * @example
+ * const server = await startServer({ memory: true, client: { port: 0 } });
+ * await server.ready();
+ * console.log(`zkCli.sh -server ${server.clientAddress}`);
+ */
+export function startServer(config: ServerConfig | OwnTransportConfig): Promise<RunningServer> {
+  return startWatchedServer(config, {});
+}
+
+/** Starts a server like `startServer`, and shows its core to `watcher`. */
+export async function startWatchedServer(
+  given: ServerConfig | OwnTransportConfig,
+  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'hasVolatileTxns'>,
+  libraries: ServerLibraries = ownLibraries,
+): Promise<RunningServer> {
+  const config = await withLogins(checkedServerConfig(given));
+  if (config.createDataDir === false && config.dataDir !== undefined && !existsSync(config.dataDir))
+    throw new Error(`there is no directory ${config.dataDir}, and createDataDir (datadir.autocreate) is false: mount it, or make it`);
+  if (config.dataDir !== undefined) await checkImported(config.dataDir);
+  // Optional parts are loaded on demand, because loading takes most of a server's start.
+  const timings =
+    config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock, await libraries.exporter());
+  const join = config.join === undefined ? undefined : new ServerJoin(config);
+  const { log = silent } = config;
+  const store = new ServerStore(config, { log, clock: realClock, meter: timings });
+  let transport: Transport | undefined;
+  let running: RunningServer | undefined;
+  try {
+    const resolved = join === undefined ? config : await join.resolve(await store.read());
+    transport = await transportOf(resolved, log);
+    running = new RunningServer(resolved, transport, { timings, store, ...watcher });
+    await running.open(join, libraries);
+    return running;
+  } catch (error) {
+    await running?.close();
+    // The transport has already bound its ports, and a server that never started does not stop it.
+    transport?.stop();
+    store.storage.close();
+    await store.released;
+    throw error;
+  }
+}

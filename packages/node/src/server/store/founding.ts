@@ -1,0 +1,34 @@
+/** Decides whether an empty store may found an ensemble. */
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Random } from '@quorate/ports';
+import type { FoundingOptions } from '@quorate/server/internal';
+import { ensembleConfigOf } from '../config/ensemble-config.js';
+import type { ServerConfig } from '../config/server-config.js';
+
+/**
+ * The file with which an operator marks a directory as intentionally empty
+ * (`zkServer-initialize.sh`).
+ */
+const INITIALIZE_FILE = 'initialize';
+
+/**
+ * Returns the options for founding an ensemble. As in ZooKeeper, a file named `initialize` marks
+ * the directory as intentionally empty.
+ */
+export function foundingOf(config: ServerConfig, random: Random): FoundingOptions {
+  const { autocreate, memory = false, dataDir, abandonVoters = false } = config;
+  const isAlone = ensembleConfigOf(config).voters.length === 1;
+  const isMeant = dataDir !== undefined && existsSync(join(dataDir, INITIALIZE_FILE));
+  const digits = (): string => random.uint32().toString(16).padStart(8, '0');
+  return {
+    id: (digits() + digits()).slice(0, 12),
+    fromNothing: memory || isMeant || (autocreate ?? !isAlone),
+    abandonsVoters: abandonVoters,
+  };
+}
+
+/** Removes the `initialize` file once the directory is no longer empty. */
+export function removeInitializeFile({ dataDir }: ServerConfig): void {
+  if (dataDir !== undefined) rmSync(join(dataDir, INITIALIZE_FILE), { force: true });
+}

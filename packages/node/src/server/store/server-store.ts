@@ -1,0 +1,119 @@
+/**
+ * The store of a server: a directory, memory or a custom store. Tracks the last snapshot and
+ * reports timings.
+ */
+import { type Clock, type Disk, realClock } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
+import type { Logger } from '../../logging/logger.js';
+import { openDirectoryStore } from '../../store/directory-store.js';
+import { recovered } from '../../store/store-calls.js';
+import type { ServerConfig } from '../config/server-config.js';
+import { meteredStorage } from './metered-storage.js';
+import { imageAtStart } from './recorded-config.js';
+import { snapshotTimeOf } from './store-files.js';
+
+/** Receives the timings of a store. */
+export interface StoreMeter {
+  /** Wraps the disk to measure it. */
+  disk(disk: Disk): Disk;
+  /** Called when the store has been recovered at startup. */
+  onRecovered(image: StoredImage, tookMs: number): void;
+  /** Called when a snapshot taken by this server is durable. */
+  onSaved(tookMs: number): void;
+}
+
+export interface LastSnapshot {
+  readonly zxid: Zxid;
+  /** The wall-clock time at which it was written. */
+  readonly wallMs: number;
+}
+
+export class ServerStore {
+  readonly storage: Storage;
+  /** Resolves when the store is closed, and another process may open its files. */
+  readonly released: Promise<void>;
+  /** A summary of the store at startup; undefined until it has been recovered. */
+  found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
+  readonly #config: ServerConfig;
+  readonly #log: Logger;
+  readonly #metered: Storage;
+  /** The result of `read`, until the server takes it. */
+  #image: Promise<StoredImage> | undefined;
+  #closed = false;
+  #lastSnapshot: LastSnapshot | undefined;
+  /** The last snapshot that was not written because the disk is nearly full. */
+  #skipped: Zxid | undefined;
+
+  /** @param meter undefined if nothing is measured. */
+  constructor(
+    config: ServerConfig,
+    { log, clock, meter }: { readonly log: Logger; readonly clock: Clock; readonly meter: StoreMeter | undefined },
+  ) {
+    const [storage, released] = this.#open(config, log, meter);
+    this.released = released;
+    this.#config = config;
+    this.#log = log;
+    this.#metered = meteredStorage(storage, clock, {
+      onRecovered: (image, tookMs) => {
+        meter?.onRecovered(image, tookMs);
+        if (image.snapshot !== undefined)
+          this.#lastSnapshot = { zxid: image.snapshot.zxid, wallMs: snapshotTimeOf(config) ?? clock.wallNow() };
+      },
+      onSaved: (zxid, tookMs) => {
+        if (zxid === this.#skipped) return;
+        meter?.onSaved(tookMs);
+        this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
+      },
+      onInstalled: (zxid) => {
+        this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
+      },
+    });
+    this.storage = {
+      ...this.#metered,
+      recover: (done) => {
+        const finish = (result: StoredImage | Error): void => {
+          this.#image = undefined;
+          if (!this.#closed) done(result);
+        };
+        this.read().then(finish, finish);
+      },
+      close: () => {
+        if (!this.#closed) storage.close();
+        this.#closed = true;
+      },
+    };
+  }
+
+  /** Recovers the store. A server that starts after this call gets the same image. */
+  read(): Promise<StoredImage> {
+    this.#image ??= this.#recover();
+    return this.#image;
+  }
+
+  async #recover(): Promise<StoredImage> {
+    const image = await imageAtStart(this.#metered, await recovered(this.#metered), this.#config, this.#log);
+    const { mark, damage, snapshot, runs } = image;
+    this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
+    return image;
+  }
+
+  /** The last snapshot; undefined if there is none yet. */
+  get lastSnapshot(): LastSnapshot | undefined {
+    return this.#lastSnapshot;
+  }
+
+  #open(
+    { dataDir, storage, blockingFlush, sid = 1 }: ServerConfig,
+    log: Logger,
+    meter: StoreMeter | undefined,
+  ): readonly [Storage, Promise<void>] {
+    if (storage !== undefined) return [storage(), Promise.resolve()];
+    if (dataDir === undefined) return [new MemoryStorage({ clock: realClock }), Promise.resolve()];
+    const onSkipped = (zxid: Zxid): void => {
+      this.#skipped = zxid;
+    };
+    const opened = openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped });
+    return [opened.storage, opened.released];
+  }
+}

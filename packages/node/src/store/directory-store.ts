@@ -1,0 +1,48 @@
+/** Opens the store in a directory, for a server or for a replica of a machine. */
+import { describeDamage, LogStorage, type Notice } from '@quorate/log';
+import { type Disk, realClock } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import type { Storage } from '@quorate/server';
+import type { Logger } from '../logging/logger.js';
+import { withoutRepeats } from '../logging/without-repeats.js';
+import { FileDisk } from './file-disk.js';
+
+/** The time for which a server with a full disk waits for commits that let it free its log. */
+const ROOM_WAIT_MS = 5_000;
+
+interface DirectoryStoreOptions {
+  readonly meter?: { disk(disk: Disk): Disk } | undefined;
+  readonly onSkipped?: (zxid: Zxid) => void;
+  readonly intervalBytesMin?: number;
+  readonly roomWaitMs?: number;
+}
+
+/** Returns the store in a directory, which logs its notices. Recovering it takes the lock. */
+export function openDirectoryStore(
+  { sid, dataDir, blockingFlush }: { readonly sid: number; readonly dataDir: string; readonly blockingFlush?: boolean | undefined },
+  log: Logger,
+  { meter, onSkipped, intervalBytesMin, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions = {},
+): { readonly storage: Storage; readonly released: Promise<void> } {
+  const disk = FileDisk.open(dataDir, { blockingFlush });
+  const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
+  const onNotice = (notice: Notice): void => {
+    if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);
+    limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
+  };
+  const storage = new LogStorage({
+    disk: meter?.disk(disk) ?? disk,
+    clock: realClock,
+    roomWaitMs,
+    intervalBytesMin,
+    onNotice,
+  });
+  return { storage, released: disk.released };
+}
+
+function noticeFields(notice: Notice): object {
+  return notice.type === 'spared'
+    ? { damage: describeDamage(notice.damage) }
+    : notice.type === 'snapshotSkipped'
+      ? { zxid: notice.zxid }
+      : {};
+}

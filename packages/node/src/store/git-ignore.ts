@@ -1,0 +1,59 @@
+/**
+ * Keeps the directory of a service out of Git. Tools that read a whole project, such as Tailwind,
+ * obey the same file, and would fail at the sockets.
+ *
+ * Only a folder without foreign files is ignored. So if a project has files in the directory, its
+ * parts are ignored instead.
+ */
+import { type Dirent, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { isStoreFile } from './pinned-disk.js';
+
+const FILE = '.gitignore';
+
+/** The text by which the file is recognized as ours. */
+const TEXT = '# Written by Quorate, and removed if this folder gets other files.\n*\n';
+
+/** The folders of a directory (docs/reference/data-formats.md). */
+const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged|outdated)-store-.+)$/;
+
+/** The files that are neither sockets nor those of a store, and those that a system adds. */
+const FILES = /^(?:instance\.json|backup|former-voters|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|lost\+found)(?:\.new)?$/;
+
+/** Never throws: a directory that cannot be written fails with a better error elsewhere. */
+export function ignoreInGit(directory: string): void {
+  const entries = entriesOf(directory);
+  const parts = entries.filter((entry) => entry.isDirectory() && PARTS.test(entry.name));
+  const ownParts = parts.filter(({ name }) => entriesOf(join(directory, name)).every(isOwnFile));
+  // A project may still be empty.
+  const isProject = join(process.cwd(), sep).startsWith(join(resolve(directory), sep));
+  if (setIgnored(directory, !isProject && entries.every((entry) => ownParts.includes(entry) || isOwnFile(entry)))) return;
+  for (const part of parts) setIgnored(join(directory, part.name), ownParts.includes(part));
+}
+
+function isOwnFile(entry: Dirent): boolean {
+  if (entry.isDirectory()) return entry.name === 'lost+found';
+  return entry.isSocket() || isStoreFile(entry.name) || FILES.test(entry.name);
+}
+
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch {
+    return [];
+  }
+}
+
+/** Returns true if the folder has our file afterwards. A user's file is left as it is. */
+function setIgnored(folder: string, isIgnored: boolean): boolean {
+  const path = join(folder, FILE);
+  try {
+    const found = entriesOf(folder).some(({ name }) => name === FILE) ? readFileSync(path, 'utf8') : undefined;
+    // A crash or a full disk may have left the file empty.
+    if (isIgnored && !found) writeFileSync(path, TEXT);
+    if (!isIgnored && found === TEXT) rmSync(path);
+    return isIgnored && (!found || found === TEXT);
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,39 @@
+/** Uses a store outside a server, with promises. */
+import { LogStorage, type Notice } from '@quorate/log';
+import { realClock } from '@quorate/ports';
+import type { Zxid } from '@quorate/protocol';
+import type { Completion, Mark, Storage, StoredImage } from '@quorate/server/internal';
+import { FileDisk } from './file-disk.js';
+
+/** Opens the store of a directory, runs `work`, and waits until the lock is released. */
+export async function withStore<T>(
+  dataDir: string,
+  work: (storage: LogStorage) => Promise<T>,
+  onNotice: (notice: Notice) => void = () => {},
+): Promise<T> {
+  const disk = FileDisk.open(dataDir);
+  const storage = new LogStorage({ disk, clock: realClock, onNotice });
+  try {
+    return await work(storage);
+  } finally {
+    storage.close();
+    await disk.released;
+  }
+}
+
+/**
+ * Returns the mark of a store prepared for a new ensemble.
+ *
+ * @param begins the last zxid of its initial data.
+ */
+export function founderMark(ensembleId: string, begins: Zxid): Mark {
+  return { ensembleId, begins, isPending: true };
+}
+
+export function recovered(storage: Storage): Promise<StoredImage> {
+  return new Promise((resolve, reject) => storage.recover((result) => (result instanceof Error ? reject(result) : resolve(result))));
+}
+
+export function completed(start: (done: Completion) => void): Promise<void> {
+  return new Promise((resolve, reject) => start((error) => (error === undefined ? resolve() : reject(error))));
+}

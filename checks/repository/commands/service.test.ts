@@ -5,17 +5,20 @@ import { Service } from '../../../packages/node/test/support/service.ts';
 import { run } from './command.ts';
 
 const SECRET = '0123456789abcdef'.repeat(2);
+const ACCESS = ['--name', 'shop'];
 
 /** A short syncLimit, because a recovery waits for twice that. */
-const OPTIONS = { secret: SECRET, server: { tickTimeMs: 250, syncLimit: 16, initLimit: 60, maxSessionTimeoutMs: 60_000 } };
+const SERVER = { tickTimeMs: 250, syncLimit: 16, initLimit: 60, maxSessionTimeoutMs: 60_000 };
 
-async function founded(): Promise<{ readonly service: Service; readonly access: readonly string[] }> {
-  const service = await Service.create(OPTIONS);
+/**
+ * Only one test gives a secret. With it, each probe of another instance is a TLS handshake. On a
+ * busy computer, the handshakes of all these instances would take the whole of their one thread.
+ */
+async function founded(secret?: string): Promise<Service> {
+  const service = await Service.create({ secret, server: SERVER });
   await service.start([1, 2, 3]);
   await service.at(1).client.create('/data', 'kept');
-  const secretFile = `${service.dataDir(0)}.secret`;
-  writeFileSync(secretFile, `${SECRET}\n`);
-  return { service, access: ['--name', 'shop', '--secret-file', secretFile] };
+  return service;
 }
 
 async function childrenAt(service: Service, host: number): Promise<readonly string[]> {
@@ -26,8 +29,7 @@ async function childrenAt(service: Service, host: number): Promise<readonly stri
 
 describe.concurrent('the commands for an ensemble inside a service', () => {
   test('recover takes the most complete history, and an abandoned voter joins it', async () => {
-    const made = await founded();
-    await using service = made.service;
+    await using service = await founded();
     await service.stop(1);
     await service.at(2).client.create('/later');
     await Promise.all([service.crash(2), service.crash(3)]);
@@ -35,7 +37,7 @@ describe.concurrent('the commands for an ensemble inside a service', () => {
     rmSync(join(service.dataDir(1), 'store'), { recursive: true });
     const survivors = service.start([1, 2]);
     await service.logs(/^1: waiting: no quorum/);
-    const { code, text } = await run('recover', service.address(1), ...made.access);
+    const { code, text } = await run('recover', service.address(1), ...ACCESS);
     expect([code, text]).toEqual([
       0,
       expect.stringMatching(/history of 127.0.0.2:\d+, which ends at txn 0x\w+\ngiven up: voter .*are lost/),
@@ -49,24 +51,25 @@ describe.concurrent('the commands for an ensemble inside a service', () => {
     expect((await run('doctor', service.dataDir(3))).text).toMatch(/set aside {2}.*outdated-store-/);
   });
 
-  test('recover and backup are refused where they would do harm, or to a stranger', async () => {
-    const made = await founded();
-    await using service = made.service;
-    const [address, file] = [service.address(1), join(service.dataDir(1), '../backup')];
-    expect(await run('recover', address, ...made.access)).toEqual({ code: 1, text: expect.stringContaining('needs no recovery') });
-    expect(await run('backup', address, file, '--name', 'shop')).toEqual({ code: 1, text: expect.stringContaining('is secret or tls') });
-    expect((await run('backup', address, file, ...made.access, '--name', 'bank')).text).toContain('belongs to the service "shop"');
-    expect((await run('backup', service.address(9), file, ...made.access)).text).toContain('ECONNREFUSED');
+  test('recover and backup are refused where they would do harm, or without the secret', async () => {
+    await using service = await founded(SECRET);
+    const [address, file, secretFile] = [service.address(1), join(service.dataDir(1), '../backup'), `${service.dataDir(0)}.secret`];
+    writeFileSync(secretFile, `${SECRET}\n`);
+    const access = [...ACCESS, '--secret-file', secretFile];
+    expect(await run('recover', address, ...access)).toEqual({ code: 1, text: expect.stringContaining('needs no recovery') });
+    expect(await run('backup', address, file, ...ACCESS)).toEqual({ code: 1, text: expect.stringContaining('is secret or tls') });
+    expect((await run('backup', address, file, ...access, '--name', 'bank')).text).toContain('belongs to the service "shop"');
+    expect((await run('backup', service.address(9), file, ...access)).text).toContain('ECONNREFUSED');
     expect([(await run('recover', address)).code, existsSync(file)]).toEqual([2, false]);
+    expect((await run('backup', address, file, ...access)).code).toBe(0);
   });
 
   test.each([[[2]], [[1, 2, 3]]])('a backup that is restored at %j founds one ensemble', async (hosts) => {
-    const made = await founded();
-    await using service = made.service;
+    await using service = await founded();
     const file = join(service.dataDir(1), '../backup');
     const restore = (host: number) => run('restore', file, '--data', service.dataDir(host), '--name', 'shop');
     for (let index = 0; index < 3; index++) await service.at(1).client.create(`/data/${index}`, new Uint8Array(500_000).fill(index));
-    expect(await run('backup', service.address(1), file, ...made.access)).toEqual({ code: 0, text: expect.stringContaining('as of txn') });
+    expect(await run('backup', service.address(1), file, ...ACCESS)).toEqual({ code: 0, text: expect.stringContaining('as of txn') });
     await service.at(1).client.create('/later');
     await service.stop(1, 2, 3);
     expect(await restore(1)).toEqual({ code: 2, text: expect.stringContaining('has been in use') });

@@ -1,7 +1,7 @@
 // `npm run check` lists the checks, `npm run check NAME -- OPTIONS` runs one, and
 // `npm run check help NAME` shows its options.
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
@@ -24,12 +24,12 @@ const GROUPS = {
   'While you work': {
     changed: { shows: 'the tests nearest to your change still pass' },
   },
-  'In virtual time': {
+  'Simulated, in virtual time': {
     sim: { shows: 'the guarantees hold under random faults', hasHelp: true },
-    deployments: { shows: 'a service with joinEnsemble survives deployments and disasters' },
+    'join-faults': { shows: 'a service with joinEnsemble survives deployments and disasters' },
     'machine-faults': { shows: 'a replicated machine stays correct under faults' },
     recipes: { shows: 'every recipe keeps its guarantees', needs: `for --apache: ${APACHE}` },
-    coordinator: { shows: 'a service runs no job twice, loses no task, has no two holders, and recovers' },
+    'coordinator-faults': { shows: 'a service runs no job twice, loses no task, has no two holders, and recovers' },
     lives: { shows: 'jobs, values and queues live through years of releases, outages, summer time and wrong clocks' },
     'gone-back': { shows: 'no call resolves without its effect if the store goes back or is replaced' },
     model: { shows: 'Zab is safe in every interleaving of small ensembles' },
@@ -40,8 +40,8 @@ const GROUPS = {
     engines: {
       shows: 'a seed gives the same trace on another version of Node',
       needs: 'the npm registry',
-      file: 'checks/engines/main.mjs',
-      command: [NODE, 'checks/engines/main.mjs'],
+      file: 'checks/simulated/engines/main.mjs',
+      command: [NODE, 'checks/simulated/engines/main.mjs'],
     },
   },
   'With real processes, sockets and files': {
@@ -52,18 +52,21 @@ const GROUPS = {
     network: { shows: 'five servers recover from cut and stalled connections', needs: 'for --netns: root, iproute2' },
     flood: { shows: 'misbehaving connections do not harm other clients', needs: 'Linux' },
     abandoned: { shows: 'abandoned waits leave no znode, watch or heap behind', needs: `for --apache: ${APACHE}` },
-    rollouts: {
+    'join-processes': {
       shows: 'deployments of a service lose no write, and no token falls',
       needs: 'Linux; for --upgrade and --beside: the git history, the npm registry',
     },
-    machines: {
+    'machine-processes': {
       shows: 'machines keep their word under kill -9, and beside the last release',
       needs: `Linux; for --place apache: ${APACHE}`,
     },
-    service: { shows: 'one service works in every place and under process managers', needs: `Linux, the npm registry, ${APACHE}` },
-    deploy: { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },
+    'coordinator-processes': {
+      shows: 'one service works in every place and under process managers',
+      needs: `Linux, the npm registry, ${APACHE}`,
+    },
+    'server-guide': { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },
   },
-  'Beside Apache ZooKeeper': {
+  "Beside Apache ZooKeeper and other makers' clients": {
     differential: { shows: "random histories get Apache's answers", needs: `unless --model: ${APACHE}` },
     mixed: { shows: 'a Quorate server works among Apache servers', needs: APACHE },
     moves: { shows: 'a tree moves from Apache to Quorate and back unchanged', needs: APACHE },
@@ -79,8 +82,8 @@ const GROUPS = {
     clients: {
       shows: "other makers' clients work with our servers",
       needs: 'the packages that .ci/run installs',
-      file: 'checks/clients/vitest.config.ts',
-      command: ['node_modules/.bin/vitest', 'run', '--config', 'checks/clients/vitest.config.ts'],
+      file: 'checks/peers/clients/vitest.config.ts',
+      command: ['node_modules/.bin/vitest', 'run', '--config', 'checks/peers/clients/vitest.config.ts'],
     },
     others: { shows: 'the tests of the C and Go clients pass as they do against Apache', needs: 'root, the packages that its help names' },
   },
@@ -104,23 +107,38 @@ const GROUPS = {
   },
 };
 
+/** The folders of `checks` that hold the checks of a group. */
+const FOLDERS = ['simulated/', 'real/', 'peers/'];
+
+/** @type {Readonly<Record<string, string>>} */
+const ALIASES = {
+  deployments: 'join-faults',
+  coordinator: 'coordinator-faults',
+  rollouts: 'join-processes',
+  machines: 'machine-processes',
+  service: 'coordinator-processes',
+  deploy: 'server-guide',
+};
+
 const checks = new Map(Object.values(GROUPS).flatMap((group) => Object.entries(group)));
 
 function list() {
   const lines = ['npm run check NAME -- OPTIONS   runs a check', 'npm run check help NAME         shows its options and what it needs'];
   for (const [title, group] of Object.entries(GROUPS))
-    lines.push('', title, ...Object.entries(group).map(([name, { shows }]) => `  ${name.padEnd(16)}${shows}`));
+    lines.push('', title, ...Object.entries(group).map(([name, { shows }]) => `  ${name.padEnd(23)}${shows}`));
   return lines.join('\n');
 }
 
-/** @param {string} name */
-function find(name) {
+/** @param {string} given */
+function find(given) {
+  const name = ALIASES[given] ?? given;
   const check = checks.get(name);
   if (check === undefined) {
     console.error(`There is no check "${name}".\n\n${list()}`);
     process.exit(2);
   }
-  const file = check.file ?? `checks/${name}/main.ts`;
+  const folder = FOLDERS.find((each) => existsSync(`${root}checks/${each}${name}`)) ?? '';
+  const file = check.file ?? `checks/${folder}${name}/main.ts`;
   return { file, command: /** @type {const} */ ([NODE, ...FROM_SOURCE, file]), ...check };
 }
 

@@ -11,7 +11,7 @@ import { parseArgs, promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
-import { mutantOf } from '../mutants/catalogue.ts';
+import { mutantOf } from '../simulated/mutants/catalogue.ts';
 import { VIEWER_MODULE, viewerModule } from './bundles.ts';
 import { checkEarlyCommit, checkMarkupStaysText } from './check-picture.ts';
 import { checkPlayground } from './check-playground.ts';

@@ -32,7 +32,7 @@ test('every opcode has a request type, a client call and tests', () => {
   for (const file of ['src/requests.ts', 'test/golden.test.ts']) expectIn(`packages/protocol/${file}`, opcodesExcept());
   expectIn('packages/testkit/src/fast-check/client-requests.ts', opcodesExcept());
   // Apache ZooKeeper does not have this operation.
-  expectIn('checks/differential/arbitrary.ts', opcodesExcept('getChildrenPage'));
+  expectIn('checks/peers/differential/arbitrary.ts', opcodesExcept('getChildrenPage'));
   // The client lists children with getChildren2.
   // A `case` only classifies an opcode, so it does not count.
   const client = read('packages/client/src').map((text) => text.replaceAll(/case OpCode\.\w+/g, ''));

@@ -5,12 +5,12 @@
 import { type ReplyMessage, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
 import { VirtualClock } from 'quorate';
 import { describe, expect, test } from 'vitest';
-import { columns } from '../differential/columns.ts';
-import { compare, ZxidPairs } from '../differential/compare.ts';
-import { differential, type Result } from '../differential/differential.ts';
-import { KNOWN } from '../differential/known-differences.ts';
-import { startVirtual } from '../differential/ours.ts';
 import type { Accept } from '../harness/way.ts';
+import { columns } from '../peers/differential/columns.ts';
+import { compare, ZxidPairs } from '../peers/differential/compare.ts';
+import { differential, type Result } from '../peers/differential/differential.ts';
+import { KNOWN } from '../peers/differential/known-differences.ts';
+import { startVirtual } from '../peers/differential/ours.ts';
 
 /** Returns the message to send instead, or undefined to withhold it. */
 type Tamper = (message: ServerMessage) => ServerMessage | undefined;

@@ -4,11 +4,11 @@
  */
 import { VirtualClock } from 'quorate';
 import { expect, test } from 'vitest';
-import { columns } from '../differential/columns.ts';
-import { differential } from '../differential/differential.ts';
-import { startModel } from '../differential/model.ts';
-import { startVirtual } from '../differential/ours.ts';
 import { runs } from '../harness/runs.ts';
+import { columns } from '../peers/differential/columns.ts';
+import { differential } from '../peers/differential/differential.ts';
+import { startModel } from '../peers/differential/model.ts';
+import { startVirtual } from '../peers/differential/ours.ts';
 
 // The long form is `npm run check differential -- --model --runs N`.
 test.each([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkThatAllFit } from '../harness/patch.ts';
-import { MUTANTS, mutantOf } from '../mutants/catalogue.ts';
-import { MUTANTS_OF_ALL_CHECKS, typeErrors } from '../mutants/stale.ts';
+import { MUTANTS, mutantOf } from '../simulated/mutants/catalogue.ts';
+import { MUTANTS_OF_ALL_CHECKS, typeErrors } from '../simulated/mutants/stale.ts';
 
 test('the find text of every mutant occurs exactly once in its file', () => {
   expect(() => checkThatAllFit(MUTANTS_OF_ALL_CHECKS)).not.toThrow();

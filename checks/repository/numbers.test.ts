@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Check, checks } from '../numbers/checks.ts';
+import { type Check, checks } from '../simulated/numbers/checks.ts';
 
 // The short form of `npm run check numbers`.
 test('each formula of docs/operating/numbers.md agrees with what is simulated or counted', async () => {

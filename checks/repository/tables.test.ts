@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { KNOWN, NOT_GENERATED } from '../differential/known-differences.ts';
-import { withTables } from '../numbers/tables.ts';
+import { KNOWN, NOT_GENERATED } from '../peers/differential/known-differences.ts';
+import { withTables } from '../simulated/numbers/tables.ts';
 
 test('the tables of docs/operating/numbers.md are what the formulas give: npm run check numbers -- --tables', () => {
   const page = readFileSync(new URL('../../docs/operating/numbers.md', import.meta.url), 'utf8');

@@ -4,8 +4,8 @@
  */
 import { runSimulated } from '@quorate/testkit';
 import { expect, test } from 'vitest';
-import { messagingScenario } from '../../recipes/messaging/messaging-scenario.ts';
-import { turn } from '../../recipes/turn.ts';
+import { messagingScenario } from '../../simulated/recipes/messaging/messaging-scenario.ts';
+import { turn } from '../../simulated/recipes/turn.ts';
 
 test('messaging keeps its guarantees under random faults', async () => {
   const { violation } = await runSimulated(messagingScenario, { seed: 2, turn });

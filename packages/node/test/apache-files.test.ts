@@ -1,6 +1,6 @@
 /**
  * Intact and damaged data directories written by Apache ZooKeeper 3.8.0, and stores imported from
- * them. checks/clients/apache-content.ts describes their content.
+ * them. checks/peers/clients/apache-content.ts describes their content.
  */
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';

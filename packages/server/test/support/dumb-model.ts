@@ -2,7 +2,7 @@
  * An obviously correct model of ZooKeeper's tree: one map, updated at once and copied for a multi.
  *
  * It is the reference for `prepare` and the tree. It also backs the stand-in for Apache ZooKeeper
- * in checks/differential/model.ts.
+ * in checks/peers/differential/model.ts.
  */
 import {
   type Acl,

@@ -1,6 +1,6 @@
 /**
  * One instance of a service, from its start to its end. This folder is a core: it knows only its
- * `Host`, and checks/deployments runs it unchanged in virtual time.
+ * `Host`, and checks/simulated/join-faults runs it unchanged in virtual time.
  *
  * This file paces the steps, answers calls, and serves the service and its operator.
  */

@@ -1,0 +1,31 @@
+/** The example transport over a real `nats-server`, which is killed in some of the tests. */
+import { randomUUID } from 'node:crypto';
+import { connect, type NatsConnection } from '@nats-io/transport-node';
+import { realClock, realRandom } from '@quorate/ports';
+import { transportSuite } from '@quorate/testkit';
+import { framed, type Sid } from '@quorate/zab';
+import { afterAll, describe, test, vi } from 'vitest';
+import { NatsServer } from '../../../examples/src/messaging/nats-server.ts';
+import { NatsTransport } from '../../../examples/src/own-transport/nats-transport.ts';
+
+const server = await NatsServer.start();
+afterAll(() => server[Symbol.asyncDispose]());
+
+const CONNECTION = { servers: server.address, maxReconnectAttempts: -1, reconnectTimeWait: 20, reconnectJitter: 0 };
+
+async function world() {
+  const ensemble = randomUUID();
+  const connections = await Promise.all([1, 2, 3].map(() => connect(CONNECTION)));
+  const natsOf = (sid: Sid) => connections[sid - 1] as NatsConnection;
+  return {
+    transport: (sid: Sid) =>
+      framed(new NatsTransport(natsOf(sid), ensemble, sid), { sid, clock: realClock, random: realRandom, answerTimeoutMs: 2_000 }),
+    // A round trip to the broker proves that it has the subscription.
+    ready: (sid: Sid) => vi.waitFor(() => natsOf(sid).flush(), 20_000),
+    breakMedium: () => server.kill(),
+    mendMedium: () => server.restart(),
+    close: async () => void (await Promise.all(connections.map((nats) => nats.close()))),
+  };
+}
+
+transportSuite({ describe, test, world, runs: 1, timeoutMs: 20_000 });

@@ -1,0 +1,51 @@
+/**
+ * Tests the contract suites: broken implementations must fail with the right rule, and correct ones
+ * must never fail.
+ *
+ *     npm run check contracts
+ *     npm run check contracts -- --runs 10000 --real-runs 300 [--seed 7] [--only REGEXP]
+ */
+import { parseArgs } from 'node:util';
+import { firstFailure, type Suite } from '../../../packages/testkit/test/support/run-suite.ts';
+import { BROKEN_STORES, CORRECT_STORES } from '../../../packages/testkit/test/support/sample-stores.ts';
+import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS } from '../../../packages/testkit/test/support/sample-transports.ts';
+import { command, whole } from '../../harness/command-line.ts';
+import { REAL_SUITES } from './real-worlds.ts';
+
+/** A flush can take seconds on a busy machine, and no test runner limits the time here. */
+const TIMEOUT_MS = 60_000;
+
+await command(async () => {
+  const { values } = parseArgs({
+    options: {
+      runs: { type: 'string', default: '10' },
+      'real-runs': { type: 'string', default: '1' },
+      seed: { type: 'string', default: '1' },
+      only: { type: 'string', default: '' },
+    },
+  });
+  const seed = whole('seed', values.seed, 0);
+  const correct: [suites: Record<string, Suite>, runs: number][] = [
+    [{ ...CORRECT_TRANSPORTS, ...CORRECT_STORES }, whole('runs', values.runs, 1)],
+    [REAL_SUITES, whole('real-runs', values['real-runs'], 1)],
+  ];
+  const select = <T>(all: Record<string, T>): [string, T][] => Object.entries(all).filter(([name]) => new RegExp(values.only).test(name));
+  const verdicts: boolean[] = [];
+  const report = (isRight: boolean, text: string): void => {
+    verdicts.push(isRight);
+    console.log(`${isRight ? 'ok   ' : 'WRONG'} ${text}`);
+  };
+
+  for (const [name, [suite, expected]] of select({ ...BROKEN_TRANSPORTS, ...BROKEN_STORES })) {
+    const [message = 'not caught'] = (await firstFailure(suite, { seed }))?.message.split('\n') ?? [];
+    report(expected.test(message), `${name}: ${message}`);
+  }
+  for (const [suites, runs] of correct) {
+    for (const [name, suite] of select(suites)) {
+      const failure = await firstFailure(suite, { seed, runs, timeoutMs: TIMEOUT_MS });
+      report(failure === undefined, `${name}: ${failure?.message ?? `${runs} runs pass`}`);
+    }
+  }
+  if (verdicts.length === 0) throw new RangeError(`--only "${values.only}" matches no implementation; omit it to see their names`);
+  return !verdicts.includes(false);
+});

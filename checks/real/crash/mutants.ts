@@ -1,0 +1,71 @@
+/** The bugs that `npm run check crash -- --mutants` must find. */
+import type { Edit, Mutant } from '../../harness/mutant.ts';
+
+function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
+  return { id, title, origin: 'this code: crashes', level: 'server', edits };
+}
+
+const DISK = 'packages/node/src/store/file-disk.ts';
+const FLUSH = `this.#flush((error) => callback(error ?? this.#owner.lostPlace(), undefined))`;
+const RECOVERY = 'packages/log/src/recovery.ts';
+
+/** Bugs that only `--trace` can find, because the page cache survives a killed process. */
+export const FLUSH_MUTANTS: readonly Mutant[] = [
+  mutant('flush-nothing', 'a flush flushes nothing', {
+    file: DISK,
+    find: FLUSH,
+    replace: `setImmediate(() => callback(null, undefined))`,
+  }),
+  mutant('blocking-flush-left-out', 'a flush in the event loop is left out', {
+    file: DISK,
+    find: `fs.fdatasyncSync(this.#descriptor)`,
+    replace: `{}`,
+  }),
+  mutant('pool-flush-left-out', 'a flush in the thread pool is left out', {
+    file: DISK,
+    find: `fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    replace: `void setImmediate(() => callback(null, undefined))`,
+  }),
+  mutant('flush-late', 'a flush completes before it has run', {
+    file: DISK,
+    find: FLUSH,
+    replace: `setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20) && callback(null, undefined)`,
+  }),
+];
+
+/** Bugs that SIGKILL reveals. */
+export const MUTANTS: readonly Mutant[] = [
+  mutant('write-behind', 'a write of records completes before it reaches the kernel', {
+    file: DISK,
+    find: `    this.#unflushedBytes += bytes.length;`,
+    replace: `    this.#unflushedBytes += bytes.length;
+    // A server reads a snapshot back, and would stop before it could lose anything.
+    if (String.fromCharCode(...bytes.subarray(0, 4)) === 'QREC') {
+      setTimeout(() => this.#writeFrom(bytes, 0, offset, () => {}), 50);
+      // The store would miss these bytes, and take that for somebody else's change.
+      return process.nextTick(() => {
+        callback(null, undefined);
+        this.#owner.onWriting();
+      });
+    }`,
+  }),
+  // All servers start and agree, and no reader sees a counter decrease. Only the record of
+  // acknowledged writes reveals this bug.
+  mutant(
+    'short-memory',
+    'recovery drops the last eight records of the log',
+    {
+      file: RECOVERY,
+      find: `      const read = yield* reader.next(place);`,
+      replace: `      const there = yield* reader.next(place);
+      let ahead = there;
+      for (let i = 0; i < 8 && ahead !== undefined; i++) ahead = yield* reader.next(placeAfter(ahead));
+      const read = end === undefined && ahead === undefined ? undefined : there;`,
+    },
+    {
+      file: RECOVERY,
+      find: `const wasSafe = end !== undefined || (note !== undefined && note.offset > place.offset) || (yield* reader.wasDurable(place.offset));`,
+      replace: `const wasSafe = end !== undefined;`,
+    },
+  ),
+];

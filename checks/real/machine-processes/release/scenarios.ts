@@ -1,0 +1,189 @@
+/** The ways in which the release meets today's code. Each scenario has a fleet of its own. */
+import assert from 'node:assert/strict';
+import { until } from '../../../harness/until.ts';
+import { type Code, Fleet, type FleetOptions, type Ground, SIDS } from './fleet.ts';
+import { NOVELTIES, type Novelty, type Traits } from './journal.ts';
+import { Writers } from './writers.ts';
+
+type Codes = readonly [Code, Code, Code];
+type Play = (fleet: Fleet, writers: Writers) => Promise<void>;
+
+export interface Scenario {
+  readonly name: string;
+  /** True if the short form of the check has it. */
+  readonly isEssential: boolean;
+  run(ground: Ground): Promise<void>;
+}
+
+const OLD: Codes = ['old', 'old', 'old'];
+const NEW: Codes = ['new', 'new', 'new'];
+
+export const SCENARIOS: readonly Scenario[] = [
+  scenario('a rolling update, with a rollback in the middle', rollingUpdate, { isEssential: true }),
+  scenario('a rolling update with a codec', rollingUpdate, { hasCodec: true }),
+  scenario('a full rollback from formatMax: 1', fullRollback),
+  ...[true, false].flatMap((takesSnapshots) => {
+    const stored = takesSnapshots ? 'a snapshot' : 'a log';
+    return [
+      scenario(`${stored} opens whole`, reopening(), { takesSnapshots }),
+      scenario(`${stored} of a codec opens whole`, reopening(), { takesSnapshots, hasCodec: true }),
+      ...(['hole', 'depth'] as const).map((novelty) =>
+        scenario(`${stored} that the release has stopped on opens whole: ${novelty}`, reopening(novelty), {
+          takesSnapshots,
+          isEssential: takesSnapshots && novelty === 'hole',
+        }),
+      ),
+    ];
+  }),
+  ...(['result', 'state'] as const).flatMap((slips) => [
+    scenario(`a new replica among old ones has another ${slips}`, divergence(['old', 'old', 'new'], slips), {
+      isEssential: slips === 'state',
+    }),
+    scenario(`an old replica among new ones has another ${slips}`, divergence(['new', 'new', 'old'], slips)),
+  ]),
+  scenario('a hole stops only the old replica', holeInMixedGroup),
+];
+
+function scenario(name: string, play: Play, { isEssential = false, ...options }: FleetOptions & { isEssential?: boolean } = {}): Scenario {
+  const run = async (ground: Ground): Promise<void> => {
+    await using fleet = await Fleet.prepare(ground, options);
+    using writers = new Writers(fleet);
+    await play(fleet, writers);
+    await writers.audit();
+  };
+  return { name, isEssential, run };
+}
+
+async function rollingUpdate(fleet: Fleet, writers: Writers): Promise<void> {
+  const restart = async (sid: number, code: Code, { snapshotFrom = 0 } = {}): Promise<void> => {
+    await fleet.stop(sid, { wipes: snapshotFrom > 0 });
+    if (snapshotFrom > 0) await fleet.lead(snapshotFrom);
+    await fleet.start(sid, code);
+    await writers.progress();
+    assert(fleet.hasRestored(sid), `replica ${sid} has got no snapshot`);
+  };
+  await fleet.startAll(OLD);
+  await fleet.outgrowLog();
+  await writers.progress();
+  await restart(1, 'new', { snapshotFrom: 3 });
+  await behaveAsReleased(fleet);
+  await restart(2, 'new');
+  await restart(2, 'old', { snapshotFrom: 1 });
+  await restart(1, 'old');
+  await restart(1, 'new');
+  await restart(2, 'new');
+  await behaveAsReleased(fleet);
+  await restart(3, 'new');
+  await act(fleet);
+  await writers.progress();
+  for (const wipes of [false, true]) {
+    await fleet.stop(3, { wipes });
+    await assert.rejects(fleet.start(3, 'old'), { code: 'WRONG_VERSION', message: /upgrade Quorate/ });
+    await fleet.start(3, 'new');
+  }
+  await writers.progress();
+}
+
+/** New replicas found the machine, and write all of its snapshots. */
+async function fullRollback(fleet: Fleet, writers: Writers): Promise<void> {
+  await fleet.startAll(['held', 'held', 'held']);
+  await fleet.outgrowLog();
+  await writers.progress();
+  await behaveAsReleased(fleet);
+  for (const sid of SIDS) {
+    await fleet.stop(sid, { wipes: sid === 1 });
+    await fleet.start(sid, 'old');
+    await writers.progress();
+    assert(fleet.hasRestored(sid), `replica ${sid} has got no snapshot`);
+  }
+}
+
+function reopening(novelty?: Novelty): Play {
+  return async (fleet, writers) => {
+    await fleet.startAll(OLD);
+    await fleet.outgrowLog();
+    await writers.progress();
+    await writers.pause();
+    if (novelty !== undefined) {
+      // The replica may stop before it answers.
+      fleet
+        .at(1)
+        .submit('store', novelty)
+        .catch(() => {});
+      assert.equal((await fleet.firstFailure()).code, 'BAD_VALUE');
+    }
+    await fleet.stopAll();
+    fleet.forgetFailures();
+    await fleet.startAll(NEW);
+    await writers.audit();
+    await act(fleet);
+    await writers.progress();
+    assert.equal(fleet.hasRestored(1), fleet.takesSnapshots);
+    await assertStored(fleet, novelty);
+  };
+}
+
+/** The replicas found the machine together, and the third one differs. */
+function divergence(codes: Codes, slips: NonNullable<Traits['slips']>): Play {
+  return async (fleet, writers) => {
+    await fleet.startAll(codes, [{}, {}, { slips }]);
+    await writers.progress();
+    await behaveAsReleased(fleet);
+    await writers.pause();
+    await fleet.at(1).submit('slip');
+    const { sid, code, message } = await fleet.firstFailure();
+    assert.deepEqual({ sid, code }, { sid: 3, code: 'DIVERGED' });
+    assert.match(message, slips === 'result' ? /the result of .*command/ : /state/);
+    await writers.progress();
+  };
+}
+
+async function holeInMixedGroup(fleet: Fleet, writers: Writers): Promise<void> {
+  await fleet.startAll(['new', 'new', 'old']);
+  await writers.progress();
+  await writers.pause();
+  await fleet.at(1).submit('store', 'hole');
+  const { sid, code } = await fleet.firstFailure();
+  assert.deepEqual({ sid, code }, { sid: 3, code: 'BAD_VALUE' });
+  await writers.progress();
+  await fleet.start(3, 'new');
+  await act(fleet);
+  await assertStored(fleet, 'hole');
+}
+
+/** Checks that every replica answers as the release does, whatever its own code can do. */
+async function behaveAsReleased(fleet: Fleet): Promise<void> {
+  for (const { replica, code } of fleet.running.values()) {
+    if (code !== 'old') assert.equal(replica.status.format, 1);
+    const refusals = (Object.keys(NOVELTIES) as Novelty[]).flatMap((novelty) => [
+      assert.rejects(replica.submit('give', novelty), { code: 'BAD_VALUE' }),
+      assert.rejects(replica.submit('write', { entry: -1, value: NOVELTIES[novelty]() }), { mayHaveBeenApplied: false }),
+    ]);
+    const failures = (['fail', 'remind', 'ring'] as const).map((name) => assert.rejects(replica.submit(name), { code: 'COMMAND_FAILED' }));
+    await Promise.all([...refusals, ...failures]);
+    assert.equal(await replica.submit('submitter'), undefined);
+  }
+}
+
+/** Waits for format 2, and checks that a timer fires and that its effect is handled. */
+async function act(fleet: Fleet): Promise<void> {
+  await until('format 2 begins', () => SIDS.every((sid) => fleet.at(sid).status.format === 2));
+  const expected = (await fleet.at(1).read(({ rung }) => rung)) + 1;
+  const handled: unknown[] = [];
+  fleet.at(2).handle('rung', (rung) => void handled.push(rung));
+  await fleet.at(1).submit('remind');
+  await until('an effect is handled', () => handled.length > 0);
+  assert.equal(handled[0], expected);
+}
+
+async function assertStored(fleet: Fleet, novelty: Novelty | undefined): Promise<void> {
+  const expected = novelty === undefined ? [] : [shapeOf(NOVELTIES[novelty]())];
+  for (const sid of SIDS) assert.deepEqual(await fleet.at(sid).read(({ novelties }) => novelties.map(shapeOf)), expected);
+}
+
+/** Returns the keys and the length of a chain, which is too deep for `deepEqual`. */
+function shapeOf(value: unknown): unknown {
+  let links = 0;
+  for (let link = Object(value); link.next !== undefined; link = Object(link.next)) links++;
+  return { keys: Object.keys(Object(value)), links };
+}

@@ -1,0 +1,156 @@
+import type { Server, Storage } from '@quorate/server';
+import { picture } from '@quorate/testkit';
+import { expect, test, vi } from 'vitest';
+import type { ONE_AT_A_TIME } from '../simulated/join-faults/deployments.ts';
+import { CALM, drawHistory, OPERATIONS, type OperationName, play, shrink } from '../simulated/join-faults/history.ts';
+import type { Pod } from '../simulated/join-faults/pod.ts';
+import { Service } from '../simulated/join-faults/service.ts';
+import { Volume } from '../simulated/join-faults/volume.ts';
+import { World } from '../simulated/join-faults/world.ts';
+
+test.each(Object.keys(OPERATIONS) as OperationName[])('a service gets through: %s', (name) => {
+  expect(play({ seed: name.length, steps: [[name, 0]], knobs: { instances: 3 } }).violation).toBeUndefined();
+});
+
+test("an instance does not take its predecessor's last call for a twin", () => {
+  const world = new World(1, { ...CALM, latencyMsMax: 25, diskMsMax: 1 });
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  world.play(service.joined(...[1, 2, 3].map(() => service.start(random))));
+  for (let restarts = 0; restarts < 5; restarts++) {
+    const [pod, address] = [service.pods[0] as Pod, world.newAddress()];
+    pod.instance.directory.probe(address);
+    pod.kill();
+    world.play(service.joined(service.start(random, { volume: pod.volume, address })));
+  }
+  expect(service.failed).toEqual([]);
+});
+
+test('nobody is ready while a slow spare has yet to take an absent vote', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const voters = [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...voters));
+  const spare = service.start(random);
+  world.play(service.joined(spare));
+  const leader = voters.find(({ isLeading }) => isLeading) as Pod;
+  spare.block(3_000);
+  leader.kill();
+  const asked = service.pods[0] as Pod;
+  world.play(service.ask(asked));
+  expect(asked.instance.config.voters).toContain(spare.instance.server?.sid);
+});
+
+test("a spare that answers, but cannot synchronize, gets no absent voter's vote until it has", () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const voters = [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...voters));
+  const volume = new Volume();
+  let isStalled = true;
+  const open = volume.storage.bind(volume);
+  volume.storage = (clock, latencyMs) => {
+    const store = open(clock, latencyMs);
+    const saveCurrentEpoch: Storage['saveCurrentEpoch'] = (epoch, done) =>
+      isStalled ? void clock.setTimer(100, () => saveCurrentEpoch(epoch, done)) : store.saveCurrentEpoch(epoch, done);
+    return { ...store, saveCurrentEpoch };
+  };
+  const spare = service.start(random, { volume });
+  const { instance: leader } = voters.find(({ isLeading }) => isLeading) as Pod;
+  voters.find(({ isLeading }) => !isLeading)?.kill();
+  const before = leader.config.voters;
+  world.clock.advance(20_000);
+  const { sid } = spare.instance.server as Server;
+  expect(leader.directory.isPresent(volume.identity?.id ?? '')).toBe(true);
+  expect(leader.config).toMatchObject({ voters: before, observers: [sid] });
+  isStalled = false;
+  world.play(service.joined(spare));
+  expect(leader.config.voters).toContain(sid);
+});
+
+test('the leader closes the channel of a removed instance that does not close it', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const voters = [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...voters));
+  const spare = service.start(random);
+  world.play(service.joined(spare));
+  const { process, instance } = voters.find(({ isLeading }) => isLeading) as Pod;
+  const leader = instance.server as Server;
+  expect(leader.synchronizedLearners).toEqual({ followers: 2, observers: 1 });
+  spare.block(10_000);
+  process.enter(() => leader.reconfigure({ ...leader.config, observers: [] }));
+  world.play(service.until(() => leader.config.observers?.length !== 1, 'the spare is removed'));
+  // This is far less than the time after which the leader drops a silent learner.
+  world.clock.advance(10);
+  expect(leader.synchronizedLearners).toEqual({ followers: 2, observers: 0 });
+});
+
+test('settled instances seldom call each other, unless an address is silent', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  world.play(service.joined(...[1, 2, 3].map(() => service.start(random))));
+  const connect = vi.spyOn(world.network, 'connect');
+  const callsInAMinute = (): number => {
+    world.clock.advance(15_000);
+    connect.mockClear();
+    world.clock.advance(60_000);
+    return connect.mock.calls.length;
+  };
+  expect(callsInAMinute()).toBeLessThanOrEqual(3 * 2);
+  service.foreignAddresses.add(world.newAddress());
+  service.publish();
+  expect(callsInAMinute()).toBeGreaterThan(3 * 2 * 8);
+});
+
+test.each([
+  ['leader', 'are killed'],
+  ['follower', 'are killed'],
+  ['leader', 'die in silence'],
+  ['follower', 'die in silence'],
+])("a %s closes well within Docker's 10 s if the others %s", (role, fate) => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  world.play(service.joined(...[1, 2, 3].map(() => service.start(random))));
+  const last = service.pods.find(({ isLeading }) => isLeading === (role === 'leader')) as Pod;
+  for (const pod of service.pods.filter((each) => each !== last)) pod.kill(fate === 'die in silence');
+  // The replacement stays, so the last voter has somebody to wait for.
+  service.start(random);
+  last.terminate();
+  world.clock.advance(6_500);
+  expect(last.isAlive).toBe(false);
+  expect(world.events.map(({ text }) => text)).toContain('stopping without a leader, although others may need this instance');
+});
+
+test('new members take the majority by one change, and keep it under another leader', () => {
+  const world = new World(1, CALM);
+  const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+  const deploy = (): Pod[] => [1, 2, 3].map(() => service.start(random));
+  world.play(service.joined(...deploy()));
+  const green = deploy();
+  world.play(service.joined(...green));
+  const since = world.events.length;
+  for (let leaders = 0; leaders < 4; leaders++) {
+    world.clock.advance(20_000);
+    const { process, instance } = service.pods.find(({ isLeading }) => isLeading) as Pod;
+    process.enter(() => instance.server?.handOver());
+  }
+  const changes = world.events.slice(since).filter(({ text }) => text.startsWith('changing the members'));
+  expect(changes.map(({ text }) => text)).toEqual([expect.stringMatching(/: promote \d, demote \d \(older\)$/)]);
+  for (const { instance } of green) expect(instance.config.voters).toContain(instance.server?.sid);
+});
+
+test('a seed always gives the same history', () => {
+  expect(play(drawHistory(2)).record).toEqual(play(drawHistory(2)).record);
+});
+
+test('a failure shrinks to the operation that causes it, and has a picture', () => {
+  const broken = vi.spyOn(OPERATIONS, 'long absence').mockImplementation(function* (service) {
+    service.promised.add('/never-written');
+    yield 0;
+  });
+  const names: (keyof typeof ONE_AT_A_TIME)[] = ['crash loop', 'long absence', 'crash loop'];
+  const small = shrink(play({ seed: 1, steps: names.map((name, index) => [name, index]), knobs: { instances: 3 } }));
+  broken.mockRestore();
+  expect([small.violation?.property, small.history.steps]).toEqual(['NoLostWrite', [['long absence', 1]]]);
+  expect(picture(small.record)).toContain('/never-written');
+});

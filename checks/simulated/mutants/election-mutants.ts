@@ -1,0 +1,543 @@
+/** Section B: election, discovery and epochs. */
+import type { Edit, Mutant } from '../../harness/mutant.ts';
+
+const FOLLOWING = 'packages/zab/src/learner/following.ts';
+const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
+const LEADING = 'packages/zab/src/leader/leading.ts';
+const LEARNERS = 'packages/zab/src/leader/learners.ts';
+const CANDIDATES = 'packages/zab/src/election/candidates.ts';
+const LOOKING = 'packages/zab/src/election/looking.ts';
+const REPLICA = 'packages/zab/src/driver/replica.ts';
+const VOTE = 'packages/zab/src/election/vote.ts';
+
+const NO_RECENCY_CHECK: Edit = {
+  file: ESTABLISHMENT,
+  find: "    if (state.stage !== 'BROADCAST' && moreRecent && learner.counts) return false;\n",
+  replace: '    void moreRecent;\n',
+};
+
+/** Disables the leader's way to bring back a voter that has promised a later epoch. */
+const NEVER_GIVES_WAY: Edit = {
+  file: ESTABLISHMENT,
+  find: "return stage === 'INFORMED' && counts && acceptedEpoch > this.#term.state.epoch && !this.#isBystander(learner);",
+  replace: "return stage === 'INFORMED' && counts && acceptedEpoch < 0;",
+};
+
+/** Makes the leader ignore the epochs that its learners have promised. */
+const LOW_EPOCH: Edit = {
+  file: ESTABLISHMENT,
+  find: 'Math.max(peer.state.acceptedEpoch, peer.state.highestEpochSeen) + 1;',
+  replace: 'peer.state.acceptedEpoch + 1;',
+};
+
+/** Makes a learner conceal that it has promised this epoch before, possibly to another leader. */
+const PROMISES_AGAIN: Edit = {
+  file: FOLLOWING,
+  find: 'currentEpoch: current.isFirstPromise ? this.#peer.state.currentEpoch : -1,',
+  replace: 'currentEpoch: this.#peer.state.currentEpoch,',
+};
+
+export const ELECTION_MUTANTS: readonly Mutant[] = [
+  // Discovery and epochs
+  {
+    id: 'promise-undurable',
+    title: 'ACKEPOCH before acceptedEpoch is on disk',
+    origin: 'Zab 1.0, phase 1',
+    level: 'zab',
+    rule: 6,
+    edits: [
+      { file: FOLLOWING, find: 'if (durable.acceptedEpoch < current.epoch) return;', replace: 'if (durable.acceptedEpoch < 0) return;' },
+    ],
+    expects: 'AckHonesty',
+  },
+  {
+    id: 'ZK-1387',
+    title: 'acceptedEpoch is kept in memory only',
+    origin: 'ZOOKEEPER-1387, 1653, 4269',
+    level: 'zab',
+    edits: [
+      {
+        file: FOLLOWING,
+        find: 'if (current.isFirstPromise && acceptedEpoch < current.epoch) this.#peer.saveAcceptedEpoch(current.epoch);',
+        replace:
+          'if (current.isFirstPromise && acceptedEpoch < current.epoch) this.#peer.state.acceptedEpoch = durable.acceptedEpoch = current.epoch;',
+      },
+    ],
+    expects: 'AckHonesty',
+  },
+  {
+    id: 'ZK-335',
+    title: 'a leader picks too low an epoch, and a server follows it despite a later promise',
+    origin: 'ZOOKEEPER-335, 1081, 1343',
+    level: 'zab',
+    rule: 7,
+    edits: [
+      {
+        file: FOLLOWING,
+        find: 'participates ? state.acceptedEpoch : state.currentEpoch',
+        replace: 'participates ? 0 : -1',
+      },
+      LOW_EPOCH,
+    ],
+    survives: 'rare: two leaders that are not established must propose the same epoch to the same server',
+  },
+  {
+    id: 'ZK-1282',
+    title: 'a repeated promise counts again',
+    origin: 'ZOOKEEPER-1282, 1343; ACKEPOCH to two leaders of one epoch',
+    level: 'zab',
+    rule: 7,
+    edits: [PROMISES_AGAIN],
+    expects: 'PromiseUniqueness',
+    survives: 'rare: two leaders that are not established must propose the same epoch to the same server',
+  },
+  {
+    id: 'counts-all-promises',
+    title: 'a leader picks too low an epoch, and counts a learner that says it has promised that epoch before',
+    origin: 'ZOOKEEPER-1343',
+    level: 'zab',
+    rule: 7,
+    edits: [LOW_EPOCH, { file: ESTABLISHMENT, find: 'learner.promised = currentEpoch !== -1;', replace: 'learner.promised = true;' }],
+  },
+  {
+    id: 'invite-undurable',
+    title: 'a leader proposes an epoch before its own acceptedEpoch is on disk',
+    origin: 'Zab 1.0, phase 1',
+    level: 'zab',
+    rule: 6,
+    edits: [
+      {
+        file: ESTABLISHMENT,
+        find: "state.stage === 'PROMISING' && peer.state.durable.acceptedEpoch === state.epoch",
+        replace: "state.stage === 'PROMISING'",
+      },
+    ],
+  },
+  {
+    id: 'own-epoch-plus-one',
+    title: 'the new epoch exceeds only the leader’s own promise, and a repeated promise counts again',
+    origin: 'Zab paper, step d.1',
+    level: 'zab',
+    rule: 7,
+    edits: [LOW_EPOCH, PROMISES_AGAIN],
+  },
+  {
+    id: 'epoch-not-raised',
+    title: 'the new epoch equals the highest known promise, and a repeated promise counts again',
+    origin: 'ZOOKEEPER-1282: >= for >',
+    level: 'zab',
+    rule: 7,
+    edits: [
+      {
+        file: ESTABLISHMENT,
+        find: 'Math.max(peer.state.acceptedEpoch, peer.state.highestEpochSeen) + 1;',
+        replace: 'Math.max(peer.state.acceptedEpoch + 1, peer.state.highestEpochSeen);',
+      },
+      PROMISES_AGAIN,
+    ],
+  },
+  {
+    id: 'opened-counts',
+    title: 'a learner counts for the new epoch before it has sent its acceptedEpoch, and a repeated promise counts again',
+    origin: 'ZOOKEEPER-2959: who counts for an epoch',
+    level: 'zab',
+    edits: [
+      PROMISES_AGAIN,
+      {
+        file: ESTABLISHMENT,
+        find: "learners.quorumOf(({ stage }) => stage === 'INFORMED')) this.beginEpoch();",
+        replace: 'learners.quorumOf(() => true)) this.beginEpoch();',
+      },
+      { file: LEARNERS, find: '      counts: false,\n', replace: '      counts: true,\n' },
+      {
+        file: LEADING,
+        find: '    if (this.state.rests) this.#scheduleHalfTick();\n  }\n',
+        replace: '    if (this.state.rests) this.#scheduleHalfTick();\n    this.#advance();\n  }\n',
+      },
+    ],
+  },
+  {
+    id: 'no-promise-quorum',
+    title: 'a leader synchronizes without a quorum of promises',
+    origin: 'ZOOKEEPER-1191, 1192: waitForEpochAck',
+    level: 'zab',
+    edits: [{ file: ESTABLISHMENT, find: '    if (!learners.quorumOf(({ promised }) => promised)) return;\n', replace: '' }],
+  },
+  {
+    id: 'ZK-1191',
+    title: 'a leader does not step down for a learner whose history is ahead of its own',
+    origin: 'ZOOKEEPER-1191, 1192',
+    level: 'zab',
+    rule: 8,
+    edits: [NO_RECENCY_CHECK],
+    survives:
+      'the order of votes suffices if votes arrive in time; the guard matters if the order is wrong (vote-sid-first-unguarded, vote-accepted-epoch)',
+  },
+  {
+    id: 'never-gives-way',
+    title: 'a leader does not give way to a voter that has promised a later epoch',
+    origin: 'docs/internals/zab.md: where we differ',
+    level: 'zab',
+    rule: 23,
+    edits: [NEVER_GIVES_WAY],
+    expects: 'Liveness',
+    survives: 'a promise two epochs ahead needs two failed discoveries in a row, which 300 seeds do not produce',
+  },
+  {
+    id: 'ZK-2247',
+    title: 'a server keeps running after its storage has failed',
+    origin: 'ZOOKEEPER-2247, 4203',
+    level: 'zab',
+    rule: 30,
+    edits: [
+      {
+        file: REPLICA,
+        find: '    if (error !== undefined) {\n      this.#fail(error);\n      return;\n    }\n    this.#inbox.complete();',
+        replace: '    void error;\n    this.#inbox.complete();',
+      },
+    ],
+  },
+  // Election
+  {
+    id: 'vote-zxid-first',
+    title: 'votes are ordered by zxid before epoch, and the leader does not check for newer histories',
+    origin: 'class FastLeaderElection.totalOrderPredicate',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: VOTE,
+        find: 'return a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader;',
+        replace: 'return a.zxid - b.zxid || a.peerEpoch - b.peerEpoch || a.leader - b.leader;',
+      },
+      NO_RECENCY_CHECK,
+    ],
+  },
+  {
+    id: 'vote-sid-first',
+    title: 'votes are ordered by sid before history',
+    origin: 'class FastLeaderElection.totalOrderPredicate',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: VOTE,
+        find: 'return a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader;',
+        replace: 'return a.leader - b.leader || a.peerEpoch - b.peerEpoch || a.zxid - b.zxid;',
+      },
+    ],
+  },
+  {
+    id: 'vote-sid-first-unguarded',
+    title: 'votes are ordered by sid before history, and the leader does not check for newer histories',
+    origin: 'class FastLeaderElection.totalOrderPredicate; ZOOKEEPER-1191',
+    level: 'zab',
+    edits: [
+      {
+        file: VOTE,
+        find: 'return a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader;',
+        replace: 'return a.leader - b.leader || a.peerEpoch - b.peerEpoch || a.zxid - b.zxid;',
+      },
+      NO_RECENCY_CHECK,
+    ],
+  },
+  {
+    id: 'vote-accepted-epoch',
+    title: 'a server votes with acceptedEpoch instead of currentEpoch',
+    origin: 'ZOOKEEPER-2354, 2307: which epoch file',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: CANDIDATES,
+        find: 'zxid: state.log.lastZxid, peerEpoch: state.currentEpoch',
+        replace: 'zxid: state.log.lastZxid, peerEpoch: state.acceptedEpoch',
+      },
+      NO_RECENCY_CHECK,
+    ],
+  },
+  {
+    id: 'elect-without-quorum',
+    title: 'a server that has heard one vote decides',
+    origin: 'class FastLeaderElection',
+    level: 'zab',
+    edits: [
+      {
+        file: LOOKING,
+        find: '    if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();\n',
+        replace: '',
+      },
+    ],
+    expects: 'ElectionQuorum',
+  },
+  {
+    id: 'finalize-kept',
+    title: 'a better vote during finalizeWait does not restart the wait',
+    origin: 'class FastLeaderElection, finalizeWait',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: LOOKING,
+        find: '      this.#unfinalize();\n      this.state.vote = notification.vote;\n',
+        replace: '      this.state.vote = notification.vote;\n',
+      },
+    ],
+  },
+  {
+    id: 'round-kept',
+    title: 'votes of an earlier round count in the next',
+    origin: 'class FastLeaderElection: recvset not cleared',
+    level: 'zab',
+    rule: 1,
+    edits: [{ file: LOOKING, find: '    this.state.received.clear();\n', replace: '' }],
+  },
+  {
+    id: 'quorum-gone',
+    title: 'finalizeWait continues after the quorum is lost',
+    origin: 'class FastLeaderElection; found in this code by the simulator',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: LOOKING,
+        find: 'if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();',
+        replace: 'if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return;',
+      },
+    ],
+    expects: 'ElectionQuorum',
+  },
+  {
+    id: 'decision-unheard',
+    title: 'a server that has decided for another leader still counts towards the quorum',
+    origin: 'found in this code by the simulator',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: LOOKING,
+        find: 'if (!this.#isLeaderConfirmed(notification)) return this.#decide();',
+        replace: 'if (!this.#isLeaderConfirmed(notification)) return;',
+      },
+    ],
+    expects: 'ElectionQuorum',
+  },
+  {
+    id: 'old-round-counts',
+    title: 'a vote of an earlier round counts',
+    origin: 'class FastLeaderElection',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      {
+        file: LOOKING,
+        find: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n      return;\n",
+        replace: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n",
+      },
+    ],
+  },
+  {
+    id: 'old-round-unanswered',
+    title: 'a server of an earlier round is not told of the later one',
+    origin: 'class FastLeaderElection',
+    level: 'zab',
+    rule: 1,
+    edits: [
+      { file: LOOKING, find: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n      return;\n", replace: '      return;\n' },
+    ],
+    survives: 'votes are resent, so the server in the earlier round soon hears of the later one',
+  },
+  {
+    id: 'checkLeader',
+    title: 'a server follows a leader that does not itself claim to lead',
+    origin: 'class FastLeaderElection.checkLeader',
+    level: 'zab',
+    rule: 3,
+    edits: [
+      {
+        file: LOOKING,
+        find: "    if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;\n",
+        replace: '',
+      },
+    ],
+  },
+  {
+    id: 'ZK-1419',
+    title: 'a server joins a leader that only one other server reports',
+    origin: 'ZOOKEEPER-1419, 975',
+    level: 'zab',
+    rule: 3,
+    edits: [
+      {
+        file: LOOKING,
+        find: '    return hasElectionQuorum(this.#peer, leader, supporters);\n',
+        replace: '    return supporters.size > 0;\n',
+      },
+    ],
+  },
+  {
+    id: 'leader-unsupported',
+    title: 'a server does not count itself for a leader of its round that it would vote for',
+    origin: 'found in this code by the simulator',
+    level: 'zab',
+    rule: 3,
+    edits: [{ file: LOOKING, find: '(leader === own.leader || this.#isBetter(vote, own))', replace: 'leader === own.leader' }],
+    survives: 'it only costs time, and seldom more than the liveness check allows',
+  },
+  {
+    id: 'told-that-it-leads',
+    title: 'a server believes that it leads if others say so, even in another round',
+    origin: 'class FastLeaderElection.checkLeader',
+    level: 'zab',
+    rule: 3,
+    edits: [{ file: LOOKING, find: '    if (leader === sid && !isInRound) return false;\n', replace: '' }],
+  },
+  {
+    id: 'ZK-1732',
+    title: 'a server that has decided reports its election vote instead of the leader’s epoch',
+    origin: 'ZOOKEEPER-1732, 1818; found in this code by the simulator',
+    level: 'zab',
+    rule: 4,
+    edits: [
+      {
+        file: VOTE,
+        find: 'return epoch === 0 ? elected : { ...elected, peerEpoch: epoch };',
+        replace: 'return epoch < 0 ? { ...elected } : elected;',
+      },
+    ],
+    expects: 'Liveness',
+  },
+  {
+    id: 'ZK-1805',
+    title: 'servers that have decided agree only if their votes also have the same zxid',
+    origin: 'ZOOKEEPER-1732, 1805',
+    level: 'zab',
+    rule: 4,
+    edits: [
+      {
+        file: VOTE,
+        find: 'return a.leader === b.leader && a.peerEpoch === b.peerEpoch;',
+        replace: 'return a.leader === b.leader && a.peerEpoch === b.peerEpoch && a.zxid === b.zxid;',
+      },
+    ],
+    expects: 'Liveness',
+  },
+  {
+    id: 'votes-said-once',
+    title: 'a LOOKING server never resends its vote',
+    origin: 'class FastLeaderElection: lost notifications',
+    level: 'zab',
+    edits: [
+      {
+        file: LOOKING,
+        find: '    if (this.state.announced) this.state.resends++;\n    this.#announce();\n',
+        replace: '    if (!this.state.announced) this.#announce();\n',
+      },
+    ],
+    expects: 'Availability',
+  },
+  {
+    id: 'follower-silent',
+    title: 'a follower does not answer LOOKING servers',
+    origin: 'class FastLeaderElection.WorkerReceiver',
+    level: 'zab',
+    edits: [
+      {
+        file: FOLLOWING,
+        find: "if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);",
+        replace: 'void from, notification;',
+      },
+    ],
+    expects: 'Liveness',
+  },
+  {
+    id: 'leader-silent',
+    title: 'a leader does not answer LOOKING servers',
+    origin: 'class FastLeaderElection.WorkerReceiver',
+    level: 'zab',
+    edits: [
+      {
+        file: LEADING,
+        find: "if (notification.state === 'LOOKING') this.#peer.notify(from, 'LEADING', this.vote);",
+        replace: 'void from, notification;',
+      },
+    ],
+    expects: 'Liveness',
+  },
+  {
+    id: 'early-learners-lost',
+    title: 'a new leader forgets learners that connected before it knew it was elected',
+    origin: 'this code',
+    level: 'zab',
+    edits: [
+      { file: LOOKING, find: 'const early = new Map(this.state.early);', replace: 'const early = new Map<ChannelId, EarlyLearner>();' },
+    ],
+  },
+  {
+    id: 'round-not-joined',
+    title: 'a server that joins an established leader keeps its own round',
+    origin: 'ZOOKEEPER-1732',
+    level: 'zab',
+    edits: [
+      {
+        file: LOOKING,
+        find: '    state.electionEpoch = notification.electionEpoch;\n    this.state.vote = notification.vote;\n',
+        replace: '    this.state.vote = notification.vote;\n',
+      },
+    ],
+  },
+  {
+    id: 'late-vote',
+    title: 'a server keeps LOOKING although others already follow it',
+    origin: 'found in this code by a busy machine',
+    level: 'zab',
+    rule: 32,
+    edits: [{ file: LOOKING, find: '    if (this.#isFollowed()) return this.#lead();\n', replace: '' }],
+    survives: 'none of 1,200 seeds shows a violation',
+  },
+  {
+    id: 'led-by-ours',
+    title: 'Apache servers elect a Quorate server, which they cannot follow',
+    origin: 'docs/decisions/peers-in-zookeepers-bytes.md',
+    level: 'zab',
+    rule: 9,
+    edits: [{ file: 'packages/zab/src/apache-policy.ts', find: 'apaches.size === 0 || ', replace: 'apaches.size >= 0 || ' }],
+    survives: 'the simulator has no Apache server',
+  },
+  {
+    id: 'decides-too-early',
+    title: 'after a crash, a quorum decides without waiting for the other living voters',
+    origin: 'docs/decisions/the-next-leader.md',
+    level: 'zab',
+    rule: 43,
+    edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader ||', replace: 'this.state.lostLeader !== undefined ||' }],
+    survives: 'discovery deposes a leader that is behind, so it costs only an election',
+  },
+  {
+    id: 'waits-for-the-dead',
+    title: 'a quorum waits for the vote of the leader that has just crashed',
+    origin: 'docs/decisions/the-next-leader.md',
+    level: 'zab',
+    rule: 43,
+    edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader || ', replace: '' }],
+    survives: 'it costs only a tenth of a tick',
+  },
+  {
+    id: 'minority-deposes',
+    title: 'two followers that miss the leader leave it, even if they are no quorum',
+    origin: 'docs/decisions/the-next-leader.md',
+    level: 'zab',
+    rule: 44,
+    edits: [{ file: FOLLOWING, find: 'hasQuorum(this.#peer.config, (sid) => doubters.has(sid))', replace: 'doubters.size > 1' }],
+    survives: 'the leader keeps its quorum',
+  },
+  {
+    id: 'doubt-outlives-heartbeat',
+    title: 'a follower keeps doubting a leader that it hears again',
+    origin: 'docs/decisions/the-next-leader.md',
+    level: 'zab',
+    rule: 44,
+    edits: [{ file: FOLLOWING, find: '    this.state.doubters = undefined;\n', replace: '' }],
+    survives: 'it costs only an election',
+  },
+];

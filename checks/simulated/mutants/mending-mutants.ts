@@ -1,0 +1,92 @@
+/**
+ * Section F, continued: how a damaged store is mended, and when its server may vote again
+ * (docs/decisions/mending.md).
+ */
+import type { Mutant } from '../../harness/mutant.ts';
+
+const ANSWERING = 'packages/zab/src/mending/answering.ts';
+const LOOKING = 'packages/zab/src/election/looking.ts';
+const MENDING = 'packages/zab/src/mending/mending.ts';
+const MENDING_STATE = 'packages/zab/src/mending/gaps.ts';
+const PEER = 'packages/zab/src/peer.ts';
+
+export const MENDING_MUTANTS: readonly Mutant[] = [
+  {
+    id: 'mended-unproven',
+    title: 'a gap is filled with txns from a peer without proof that they are the lost ones',
+    origin: 'docs/decisions/mending.md',
+    level: 'zab',
+    rule: 31,
+    edits: [
+      { file: MENDING_STATE, find: 'found.size > 0 && reached === proof', replace: 'found.size > 0 && reached !== -1 && proof >= 0' },
+    ],
+  },
+  {
+    id: 'second-gap-forgotten',
+    title: 'a store counts as mended once its first gap is closed',
+    origin: 'docs/decisions/mending.md',
+    level: 'zab',
+    rule: 31,
+    edits: [
+      { file: MENDING, find: 'state.closed.includes(false)', replace: 'state.closed[0] === false' },
+      // Also drop the txns after the second gap. Otherwise the hole is detected at once.
+      {
+        file: MENDING_STATE,
+        find: 'if (!follows(last, zxid)) return undefined;\n    const run',
+        replace: 'if (!follows(last, zxid)) break;\n    const run',
+      },
+    ],
+  },
+  {
+    id: 'vote-before-mended',
+    title: 'a server regains its vote before the repair of its store is durable',
+    origin: 'docs/decisions/mending.md',
+    level: 'zab',
+    rule: 31,
+    edits: [
+      {
+        file: PEER,
+        find: "    this.#order({ type: 'mend', lastZxid",
+        replace: "    this.state.damaged = false;\n    this.#order({ type: 'mend', lastZxid",
+      },
+    ],
+  },
+  {
+    id: 'end-taken-for-granted',
+    title: 'a server that does not know where its log ended does not ask the others',
+    origin: 'docs/decisions/mending.md',
+    level: 'zab',
+    rule: 31,
+    edits: [
+      {
+        file: MENDING,
+        find: 'return salvage.endIsKnown || !hasQuorum(config, mayHaveMore);',
+        replace: 'return salvage.endIsKnown || mayHaveMore(sid);',
+      },
+    ],
+  },
+  {
+    id: 'end-told-by-the-forgetful',
+    title: 'a server that has lost its store reports that it has no later txns, and is believed',
+    origin: 'docs/decisions/mending.md',
+    level: 'zab',
+    rule: 31,
+    edits: [
+      {
+        file: ANSWERING,
+        find: 'if (!durable.marked || (damaged && mending === undefined)) return',
+        replace: 'if (!durable.marked && damaged && mending === undefined) return',
+      },
+    ],
+    survives: 'none of 1,200 seeds shows a violation',
+  },
+  {
+    id: 'follows-while-mended',
+    title: 'a server follows a leader without a vote while its store is being mended',
+    origin: 'docs/decisions/mending.md',
+    level: 'zab',
+    rule: 31,
+    edits: [{ file: LOOKING, find: 'if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();', replace: '' }],
+    survives: 'it only costs the server its vote for one epoch',
+  },
+];

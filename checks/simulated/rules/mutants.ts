@@ -15,7 +15,7 @@ export const MUTANTS: readonly Mutant[] = [
     ...COMMON,
     id: 'answering-spare-is-ready',
     title: 'a spare counts as synchronized as soon as it answers',
-    test: { file: 'checks/repository/deployments.test.ts', name: 'a spare that answers, but cannot synchronize' },
+    test: { file: 'checks/repository/join-faults.test.ts', name: 'a spare that answers, but cannot synchronize' },
     edits: [
       {
         file: 'packages/node/src/embedded/join/core/autopilot.ts',

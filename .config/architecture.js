@@ -85,7 +85,7 @@ export const packages = {
 export const folders = {
   'zab/src': ['membership', 'founding', 'mending', 'election', 'leader', 'learner', 'driver', 'wire'],
   'server/src': ['messages', 'access', 'monitoring', 'state', 'fencing', 'requests', 'leader', 'connections', 'options', 'apache'],
-  // client
+  'client/src': ['waiting', 'connection', 'lease', 'calls', 'watches', 'routing', 'machine', 'persistent-watches', 'high-level'],
   // recipes
   'machine/src': ['core', 'operating', 'zab', 'znodes'],
   'machine/src/core': ['values', 'state', 'replica'],

@@ -52,7 +52,7 @@ export const GONE_BACK_MUTANTS: readonly Mutant[] = [
     level: 'gone-back views',
     edits: [
       {
-        file: 'packages/client/src/views/follow.ts',
+        file: 'packages/client/src/high-level/follow.ts',
         find: 'else if (isConnected(state)) change.note();',
         replace: 'else void isConnected;',
       },
@@ -66,7 +66,7 @@ export const GONE_BACK_MUTANTS: readonly Mutant[] = [
     level: 'gone-back views',
     edits: [
       {
-        file: 'packages/client/src/views/subtree-cache.ts',
+        file: 'packages/client/src/high-level/subtree-cache.ts',
         find: '    if (node.stat.czxid !== previous.stat.czxid) {',
         replace: '    if (node.stat.mzxid < previous.stat.mzxid) return;\n    if (node.stat.czxid !== previous.stat.czxid) {',
       },

@@ -9,8 +9,8 @@
  */
 import { diagnosticsChannel, tracingChannel } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol';
+import type { ClientState } from './connection/client-state.js';
 import { messageOf } from './connection/failure-reasons.js';
-import type { ClientState } from './machine/client-state.js';
 
 /** A logger with the methods of pino: fields first, then a message. Servers take the same. */
 export interface ClientLogger {

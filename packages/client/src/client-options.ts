@@ -6,8 +6,8 @@ import { checkOptions, givenBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
 import type { ClientLogger } from './client-log.js';
+import type { SessionIdentity } from './connection/client-session.js';
 import type { Connector } from './connection/connection.js';
-import type { SessionIdentity } from './machine/client-session.js';
 
 /**
  * The session timeout that a client asks for if its options do not say otherwise, in milliseconds.

@@ -35,7 +35,6 @@ import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } fro
 import { type MultiResults, multiRequest, type Operation } from './calls/multi.js';
 import { type MultiReadResults, multiReadRequest, type ReadOperation } from './calls/multi-read.js';
 import { ExistsCall, PromiseCall, type Select } from './calls/promise-call.js';
-import { type Created, ProtectedCreate } from './calls/protected-create.js';
 import type { ZnodeData } from './calls/readable.js';
 import {
   createRequest,
@@ -47,18 +46,19 @@ import {
   setDataRequest,
 } from './calls/requests.js';
 import * as select from './calls/results.js';
-import { createPath, deleteSubtree, withParents } from './calls/subtrees.js';
 import { Transaction } from './calls/transaction.js';
+import { type Watcher } from './calls/watcher.js';
 import { CLIENT_OPTION_NAMES, type ClientOptions, CONNECT_TIMEOUT_MS } from './client-options.js';
+import { configPath } from './connection/chroot.js';
 import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';
-import { configPath } from './machine/chroot.js';
+import { follow, followedChildren, followedData, followedStat } from './high-level/follow.js';
+import { type Created, ProtectedCreate } from './high-level/protected-create.js';
+import type { StandardSchema } from './high-level/standard-schema.js';
+import { createPath, deleteSubtree, withParents } from './high-level/subtrees.js';
+import { type Codec, jsonCodec, TypedValue } from './high-level/typed-value.js';
+import { CatchUp } from './persistent-watches/catch-up.js';
+import type { PersistentWatch } from './persistent-watches/persistent-watch.js';
 import { SessionHolder } from './session-holder.js';
-import { follow, followedChildren, followedData, followedStat } from './views/follow.js';
-import type { StandardSchema } from './views/standard-schema.js';
-import { type Codec, jsonCodec, TypedValue } from './views/typed-value.js';
-import { CatchUp } from './watches/catch-up.js';
-import type { PersistentWatch } from './watches/persistent-watch.js';
-import type { Watcher } from './watches/watch-registry.js';
 
 /**
  * A client of a ZooKeeper ensemble: one session, over one connection at a time.

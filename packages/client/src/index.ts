@@ -12,13 +12,15 @@ export type {
 export type { ConfigChange, StoredConfig } from './calls/config-calls.js';
 export { MultiError, type MultiResults, type Operation, type OperationResult } from './calls/multi.js';
 export type { MultiReadResults, ReadOperation, ReadOperationResult } from './calls/multi-read.js';
-export type { Created } from './calls/protected-create.js';
 export type { DataEncoding, SessionJson, ZnodeData } from './calls/readable.js';
 export type { RetryPolicy } from './calls/retries.js';
 export { Transaction } from './calls/transaction.js';
+export type { NodeEventType, WatchEvent, WatchEventType, Watcher } from './calls/watcher.js';
 export { Client } from './client.js';
 export type { ClientLogger } from './client-log.js';
 export type { ClientOptions } from './client-options.js';
+export type { SessionIdentity } from './connection/client-session.js';
+export type { ClientState } from './connection/client-state.js';
 export type { Connection, ConnectionHandler, Connector } from './connection/connection.js';
 export {
   type WebSocketConstructor,
@@ -28,11 +30,9 @@ export {
 } from './connection/websocket-connector.js';
 export * from './deprecated.js';
 export { forEachSession } from './for-each-session.js';
-export type { SessionIdentity } from './machine/client-session.js';
-export type { ClientState } from './machine/client-state.js';
+export type { Created } from './high-level/protected-create.js';
+export type { SchemaIssue, SchemaResult, StandardSchema } from './high-level/standard-schema.js';
+export { type CacheChange, type CachedNode, CacheError, SubtreeCache, type SubtreeCacheOptions } from './high-level/subtree-cache.js';
+export { type Codec, InvalidValueError, jsonCodec, TypedValue, type Versioned } from './high-level/typed-value.js';
+export type { PersistentWatch } from './persistent-watches/persistent-watch.js';
 export { SessionHolder } from './session-holder.js';
-export type { SchemaIssue, SchemaResult, StandardSchema } from './views/standard-schema.js';
-export { type CacheChange, type CachedNode, CacheError, SubtreeCache, type SubtreeCacheOptions } from './views/subtree-cache.js';
-export { type Codec, InvalidValueError, jsonCodec, TypedValue, type Versioned } from './views/typed-value.js';
-export type { PersistentWatch } from './watches/persistent-watch.js';
-export type { NodeEventType, WatchEvent, WatchEventType, Watcher } from './watches/watch-registry.js';

@@ -2,7 +2,7 @@
 import type { Clock } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { Client } from './client.js';
-import { isFinal } from './machine/client-state.js';
+import { isFinal } from './connection/client-state.js';
 import { type Abortable, onAbort } from './waiting/aborts.js';
 import { pause, withDeadline } from './waiting/timers.js';
 

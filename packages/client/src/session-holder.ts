@@ -11,18 +11,18 @@ import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
 import { type ClientLogger, reportState } from './client-log.js';
 import { type ClientOptions, checkClientOptions, SESSION_TIMEOUT_MS, sessionOf } from './client-options.js';
+import { chrootConnector, configPath } from './connection/chroot.js';
+import type { SessionIdentity } from './connection/client-session.js';
+import { type ClientState, isConnected, isFinal } from './connection/client-state.js';
 import { checkChroot } from './connection/connect-string.js';
 import type { Connector } from './connection/connection.js';
 import { ConnectionSignal } from './connection/connection-signal.js';
 import { endedError, explainAbort } from './connection/failure-reasons.js';
 import { LeaseSignal } from './lease/lease-signal.js';
-import { chrootConnector, configPath } from './machine/chroot.js';
 import { ClientMachine } from './machine/client-machine.js';
-import type { SessionIdentity } from './machine/client-session.js';
-import { type ClientState, isConnected, isFinal } from './machine/client-state.js';
 import { Dispatch } from './machine/dispatch.js';
+import { PersistentWatches } from './persistent-watches/persistent-watches.js';
 import { EventStream } from './watches/event-stream.js';
-import { PersistentWatches } from './watches/persistent-watches.js';
 
 /** The things from which another client with the same servers and the same rights is made. */
 export interface Blueprint {

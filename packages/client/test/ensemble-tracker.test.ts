@@ -1,8 +1,8 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { CONFIG_PATH, ErrorCode, encodeUtf8, formatConfig, makeZxid, OpCode, Xid } from '@quorate/protocol';
 import { expect, test } from 'vitest';
-import { chooseTargets } from '../src/connection/rebalance.js';
 import { Client, type ClientOptions } from '../src/index.js';
+import { chooseTargets } from '../src/routing/rebalance.js';
 import { FakeEnsemble, someStat } from './fake-ensemble.js';
 
 const znode = (text: string) => ({ type: OpCode.getData, data: encodeUtf8(text), stat: someStat });

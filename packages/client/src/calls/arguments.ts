@@ -25,8 +25,8 @@ import {
   WatcherType,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
-import type { Watcher } from '../watches/watch-registry.js';
 import type { RetryPolicy } from './retries.js';
+import { type Watcher } from './watcher.js';
 
 /** Data to store: bytes, or a string, which is stored as UTF-8. Bytes are copied at the call. */
 export type Data = Uint8Array | string;

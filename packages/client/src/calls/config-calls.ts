@@ -17,9 +17,9 @@ import {
   type Stat,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
-import type { Watcher } from '../watches/watch-registry.js';
 import { PromiseCall } from './promise-call.js';
 import * as select from './results.js';
+import { type Watcher } from './watcher.js';
 
 /** A change of members: either `joining` and `leaving`, or `members`. */
 export interface ConfigChange {

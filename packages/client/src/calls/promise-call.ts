@@ -10,12 +10,12 @@ import {
   type Response,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
+import { shownPath } from '../connection/chroot.js';
 import type { SkippedReply } from '../connection/server-message-reader.js';
-import { Call } from '../machine/call.js';
-import { shownPath } from '../machine/chroot.js';
-import type { Watcher } from '../watches/watch-registry.js';
+import { Call } from './call.js';
 import { operationOf } from './requests.js';
 import { changesNothing, type Failures, type Retries, type RetryRule, WHILE_IT_LIVES } from './retries.js';
+import { type Watcher } from './watcher.js';
 
 /**
  * Turns a response into the caller's result. It may instead throw an error for the caller.

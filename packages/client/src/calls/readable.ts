@@ -5,7 +5,7 @@
  * are not enumerable. So comparisons, copies and messages to workers do not see them.
  */
 import { decodeUtf8, type Stat } from '@quorate/protocol/internal';
-import type { SessionIdentity } from '../machine/client-session.js';
+import type { SessionIdentity } from '../connection/client-session.js';
 
 /** The encodings that `toString` of data knows. */
 export type DataEncoding = 'utf8' | 'utf-8' | 'hex';

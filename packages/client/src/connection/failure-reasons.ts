@@ -1,6 +1,6 @@
 /** Errors that explain to an operator why a client has no connection or no session. */
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
-import type { ClientState } from '../machine/client-state.js';
+import type { ClientState } from './client-state.js';
 import type { Connector } from './connection.js';
 
 /** The reason why a login by SASL has not succeeded. */

@@ -4,8 +4,7 @@
  * The bytes are those of ZooKeeper's client port. On the way to the server each WebSocket message
  * has one frame. On the way back the frames may be cut anywhere.
  */
-import { type ClientMessage, checkNames, checkWhole, encodeClientMessage } from '@quorate/protocol/internal';
-import { checkOptions } from '../calls/arguments.js';
+import { type ClientMessage, checkOptions, checkWhole, encodeClientMessage } from '@quorate/protocol/internal';
 import type { Connection, ConnectionHandler, Connector } from './connection.js';
 import { ServerMessageReader } from './server-message-reader.js';
 
@@ -59,8 +58,7 @@ export interface WebsocketConnectorOptions {
  * const client = await Client.connect({ connector: websocketConnector(['wss://zk1.example']) });
  */
 export function websocketConnector(urls: readonly string[], options: WebsocketConnectorOptions = {}): Connector {
-  checkOptions(options);
-  checkNames('websocketConnector', options, ['WebSocket', 'responseBytesMax']);
+  checkOptions('websocketConnector', options, ['WebSocket', 'responseBytesMax']);
   const { WebSocket: Socket = platformWebSocket(), responseBytesMax = RESPONSE_BYTES_MAX } = options;
   if (!Array.isArray(urls) || urls.length === 0) throw new TypeError("urls must be an array that names a server: ['wss://host']");
   checkWhole('responseBytesMax', responseBytesMax, 1, 0x7fff_ffff);

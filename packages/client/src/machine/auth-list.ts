@@ -3,7 +3,7 @@
  * client sends all of them again on each new connection, before anything else.
  */
 import { type AuthRequest, hasSameItems } from '@quorate/protocol/internal';
-import type { Call } from './call.js';
+import type { Call } from '../calls/call.js';
 
 /** A call that submits credentials. */
 export type AuthCall = Call & { readonly request: AuthRequest };

@@ -2,8 +2,8 @@
 import type { Clock, Random } from '@quorate/ports';
 import type { ErrorName } from '@quorate/protocol';
 import type { ClientOptions } from '../client-options.js';
-import type { SessionIdentity } from './client-session.js';
-import type { ClientState } from './client-state.js';
+import type { SessionIdentity } from '../connection/client-session.js';
+import type { ClientState } from '../connection/client-state.js';
 
 /**
  * The number of calls that may wait to be sent or to be answered, if the options do not say

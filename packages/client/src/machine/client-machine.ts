@@ -35,25 +35,25 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { callListener } from '../call-listener.js';
+import { type Call, CallQueue } from '../calls/call.js';
+import { type Watcher } from '../calls/watcher.js';
+import { ClientSession } from '../connection/client-session.js';
+import type { ClientState, FinalState } from '../connection/client-state.js';
 import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
-import { EnsembleTracker } from '../connection/ensemble-tracker.js';
 import { deepestReason, expiredError, refusedError } from '../connection/failure-reasons.js';
-import { LeaderSeeker } from '../connection/leader-seeker.js';
-import { type Found, ReadWriteSearch } from '../connection/read-write-search.js';
-import { ServerMove } from '../connection/server-move.js';
-import { ServerRotation } from '../connection/server-rotation.js';
 import { Lease, type Moment, momentOf } from '../lease/lease.js';
-import { LeaseCall } from '../lease/lease-call.js';
-import type { Watcher } from '../watches/watch-registry.js';
+import { EnsembleTracker } from '../routing/ensemble-tracker.js';
+import { LeaderSeeker } from '../routing/leader-seeker.js';
+import { type Found, ReadWriteSearch } from '../routing/read-write-search.js';
+import { ServerMove } from '../routing/server-move.js';
+import { ServerRotation } from '../routing/server-rotation.js';
 import { WatchUpkeep } from '../watches/watch-upkeep.js';
 import { type AuthCall, type AuthEntry, AuthList } from './auth-list.js';
-import { type Call, CallQueue } from './call.js';
 import { CALL_BYTES_MAX, CALLS_MAX, type ClientMachineOptions } from './client-machine-options.js';
-import { ClientSession } from './client-session.js';
-import type { ClientState, FinalState } from './client-state.js';
 import { CloseCall } from './close-call.js';
 import { EphemeralAudit, GoneBackError } from './ephemeral-audit.js';
 import { Heartbeat } from './heartbeat.js';
+import { LeaseCall } from './lease-call.js';
 import { Login, type LoginFault } from './login.js';
 import { nextXid } from './xid.js';
 

@@ -1,5 +1,5 @@
 import { assert, OpCode } from '@quorate/protocol';
-import { Call } from './call.js';
+import { Call } from '../calls/call.js';
 
 /**
  * The closeSession request of a client that is being closed, and the callbacks that wait for the

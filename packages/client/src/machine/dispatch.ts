@@ -5,16 +5,16 @@
 import type { Clock, Random } from '@quorate/ports';
 import { type AuthRequest, checkBoolean, type Request } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf } from '../calls/arguments.js';
+import type { Call } from '../calls/call.js';
 import { type CallTerms, PromiseCall, type Select } from '../calls/promise-call.js';
 import { checkSize, operationOf, takenBy } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
 import { Retries, type RetryRule, retryRule } from '../calls/retries.js';
+import { type Watcher } from '../calls/watcher.js';
 import { calls } from '../client-log.js';
+import { requestBelow, shownPath } from '../connection/chroot.js';
 import { explainAbort } from '../connection/failure-reasons.js';
-import type { Watcher } from '../watches/watch-registry.js';
 import type { AuthCall } from './auth-list.js';
-import type { Call } from './call.js';
-import { requestBelow, shownPath } from './chroot.js';
 import type { ClientMachine } from './client-machine.js';
 
 export interface DispatchOptions {

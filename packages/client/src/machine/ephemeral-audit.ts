@@ -23,7 +23,7 @@ import {
   type Response,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { Call } from './call.js';
+import { Call } from '../calls/call.js';
 
 /** The number of ephemerals that are remembered. A session that has more is not audited. */
 const KNOWN_MAX = 100_000;

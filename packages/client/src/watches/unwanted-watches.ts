@@ -9,7 +9,7 @@
  * server would perform the removal after that request, and its watcher would wait in vain.
  */
 import { OpCode, type Request, WatcherType } from '@quorate/protocol';
-import { Call } from '../machine/call.js';
+import { Call } from '../calls/call.js';
 import type { WatchRegistry } from './watch-registry.js';
 
 export class UnwantedWatches {

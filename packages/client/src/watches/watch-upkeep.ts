@@ -18,10 +18,11 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { callListener } from '../call-listener.js';
-import type { Call } from '../machine/call.js';
+import type { Call } from '../calls/call.js';
+import { type Watcher } from '../calls/watcher.js';
 import { UnwantedWatches } from './unwanted-watches.js';
 import { rearm } from './watch-rearming.js';
-import { type Notification, type Watcher, WatchRegistry, watchEventOf } from './watch-registry.js';
+import { type Notification, WatchRegistry, watchEventOf } from './watch-registry.js';
 
 export class WatchUpkeep {
   readonly #clock: Clock;

@@ -3,8 +3,8 @@
  * `ensure_path` and `delete(recursive=True)`).
  */
 import { isZooKeeperError, joinPath, parentOf, ZooKeeperError } from '@quorate/protocol';
+import type { CallOptions, CreateOptions } from '../calls/arguments.js';
 import type { Client } from '../client.js';
-import type { CallOptions, CreateOptions } from './arguments.js';
 
 /** The number of delete requests that are under way at a time. */
 const DELETIONS_MAX = 1000;

@@ -6,7 +6,7 @@
  */
 import { type Clock, type Random, randomBelow, type Timer } from '@quorate/ports/internal';
 import { epochOf, type Zxid } from '@quorate/protocol/internal';
-import type { Connector } from './connection.js';
+import type { Connector } from '../connection/connection.js';
 
 /** The least wait before a search, in milliseconds. Up to as much again spreads the clients. */
 const SEARCH_AFTER_MS = 1_000;

@@ -12,9 +12,9 @@ import { isZooKeeperError, type Stat } from '@quorate/protocol';
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
+import { type Watcher } from '../calls/watcher.js';
 import type { Client } from '../client.js';
-import { isConnected, isFinal } from '../machine/client-state.js';
-import type { Watcher } from '../watches/watch-registry.js';
+import { isConnected, isFinal } from '../connection/client-state.js';
 
 /**
  * What a loop follows: how it reads a value, and when two values are the same. The value is

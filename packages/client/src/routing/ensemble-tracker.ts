@@ -5,9 +5,9 @@
  */
 import type { Random } from '@quorate/ports';
 import { type EnsembleConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
-import type { Call } from '../machine/call.js';
-import { ConfigWatch, type ConfigWatchOptions } from '../watches/config-watch.js';
-import type { Connector } from './connection.js';
+import type { Call } from '../calls/call.js';
+import type { Connector } from '../connection/connection.js';
+import { ConfigWatch, type ConfigWatchOptions } from './config-watch.js';
 import { chooseTargets } from './rebalance.js';
 import type { ServerRotation } from './server-rotation.js';
 

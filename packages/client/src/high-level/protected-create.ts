@@ -18,10 +18,10 @@ import {
   type Stat,
   ZooKeeperError,
 } from '@quorate/protocol';
+import { isTransient } from '../calls/expected-errors.js';
+import type { PromiseCall } from '../calls/promise-call.js';
 import type { Client } from '../client.js';
 import { explainAbort } from '../connection/failure-reasons.js';
-import { isTransient } from './expected-errors.js';
-import type { PromiseCall } from './promise-call.js';
 
 /** The result of a create. */
 export interface Created {

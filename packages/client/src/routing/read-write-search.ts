@@ -9,8 +9,8 @@
  */
 import { type Clock, type Random, randomBelow, type Timer } from '@quorate/ports';
 import type { ConnectRequest, ConnectResponse, Zxid } from '@quorate/protocol';
+import type { Connection, ConnectionHandler, Connector } from '../connection/connection.js';
 import { type Moment, momentOf } from '../lease/lease.js';
-import type { Connection, ConnectionHandler, Connector } from './connection.js';
 import type { ServerRotation } from './server-rotation.js';
 
 /** The first pause between two attempts, in milliseconds; it doubles with every attempt. */

@@ -3,7 +3,7 @@
  * serves. Nothing is sent here, so a target that cannot be reached does no harm.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
+import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
 
 interface Attempt {
   readonly server: number;

@@ -3,9 +3,9 @@
 import { randomBelow } from '@quorate/ports';
 import { checkFunction, decodeUtf8, hasSameItems, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
 import { type CallOptions, type CreateCallOptions, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
-import type { Created } from '../calls/protected-create.js';
 import type { Client } from '../client.js';
 import { type Followed, follow, followedData, sameData } from './follow.js';
+import type { Created } from './protected-create.js';
 import { describeIssue, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.js';
 import { withUnknownFields, withUnknownInItems } from './unknown-fields.js';
 

@@ -1,8 +1,8 @@
 /** A persistent watch, as its owner sees it (ZooKeeper: `addWatch`). */
 import { bindContext } from '@quorate/ports/internal';
 import { type CallOptions, signalOf, takes } from '../calls/arguments.js';
-import { EVENTS_KEPT_MAX, EventStream } from './event-stream.js';
-import type { WatchEvent, Watcher } from './watch-registry.js';
+import { type WatchEvent, type Watcher } from '../calls/watcher.js';
+import { EVENTS_KEPT_MAX, EventStream } from '../watches/event-stream.js';
 
 /**
  * A persistent watch, which stays until it is removed: on one path, or also on everything below it.

@@ -22,12 +22,12 @@ import { type AddWatchOptions, checkWatch, type RemoveWatchesOptions, type Watch
 import { PromiseCall } from '../calls/promise-call.js';
 import { addWatchRequest, checkWatchesRequest, removeWatchesRequest } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
+import { type WatchEvent, type Watcher } from '../calls/watcher.js';
+import { isConnected } from '../connection/client-state.js';
 import type { ClientMachine } from '../machine/client-machine.js';
-import { isConnected } from '../machine/client-state.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import type { CatchUp } from './catch-up.js';
 import { PersistentWatch } from './persistent-watch.js';
-import type { WatchEvent, Watcher } from './watch-registry.js';
 
 /** The watch that the server has, or is asked to set, for all watches of one path and mode. */
 interface Need {

@@ -6,8 +6,8 @@
  * and `onFailure` is called, once.
  */
 import type { ErrorName, ReplyMessage, Request } from '@quorate/protocol';
-import { requestBytesAtMost } from '../calls/requests.js';
-import type { Watcher } from '../watches/watch-registry.js';
+import { requestBytesAtMost } from './requests.js';
+import { type Watcher } from './watcher.js';
 
 export abstract class Call {
   readonly request: Request;

@@ -16,11 +16,11 @@ import { baseNameOf, checkWhole, isZooKeeperError, joinPath, parentOf, type Stat
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
+import { type WatchEvent } from '../calls/watcher.js';
 import type { Client } from '../client.js';
-import { isFinal } from '../machine/client-state.js';
+import { isFinal } from '../connection/client-state.js';
+import type { PersistentWatch } from '../persistent-watches/persistent-watch.js';
 import { EVENTS_KEPT_MAX, EventStream } from '../watches/event-stream.js';
-import type { PersistentWatch } from '../watches/persistent-watch.js';
-import type { WatchEvent } from '../watches/watch-registry.js';
 import { sameWrite } from './follow.js';
 
 /** The number of znodes that a cache may hold if its options do not say otherwise. */

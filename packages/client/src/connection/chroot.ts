@@ -16,7 +16,7 @@ import {
   type ServerMessage,
   unreachable,
 } from '@quorate/protocol/internal';
-import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
+import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
 
 /**
  * The internal name of `/zookeeper/config` in a client with a chroot. It is not a valid path, so it

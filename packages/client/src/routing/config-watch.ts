@@ -6,9 +6,9 @@
  * become dynamic. If the znode is unreadable or malformed, the client keeps the servers it has.
  */
 import { type EnsembleConfig, ErrorCode, epochOf, OpCode, parseConfig, type ReplyMessage, type Zxid } from '@quorate/protocol/internal';
+import { Call } from '../calls/call.js';
 import * as select from '../calls/results.js';
-import { Call } from '../machine/call.js';
-import type { Watcher } from './watch-registry.js';
+import { type Watcher } from '../calls/watcher.js';
 
 export interface ConfigWatchOptions {
   readonly path: string;

@@ -11,8 +11,8 @@ import type { CallOptions } from '../calls/arguments.js';
 import { PromiseCall } from '../calls/promise-call.js';
 import { children } from '../calls/results.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
+import { type NodeEventType, type WatchEvent, type Watcher } from '../calls/watcher.js';
 import type { Dispatch } from '../machine/dispatch.js';
-import type { NodeEventType, WatchEvent, Watcher } from './watch-registry.js';
 
 /**
  * The number of znodes that one watch remembers. If there are more, the watch reports EVENTS_MISSED

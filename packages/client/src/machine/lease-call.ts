@@ -1,5 +1,5 @@
 import { OpCode } from '@quorate/protocol';
-import { Call } from '../machine/call.js';
+import { Call } from '../calls/call.js';
 
 /**
  * The sync that renews a lease. The leader takes part in its answer. `Lease` handles the answer.

@@ -2,6 +2,8 @@
 import type { Mutant } from '../../harness/mutant.ts';
 
 const ACL = 'packages/server/src/access/acl.ts';
+const REPLY_QUEUE = 'packages/server/src/connections/reply-queue.ts';
+const CREDENTIALS = 'packages/server/src/connections/credentials.ts';
 const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
 const CONTAINER_SWEEP = 'packages/server/src/leader/container-sweep.ts';
 const HANDSHAKES = 'packages/server/src/connections/handshakes.ts';
@@ -113,7 +115,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: CLIENT_PORT,
+        file: REPLY_QUEUE,
         find: "{ kind: 'reply', xid, zxid,",
         replace: "{ kind: 'reply', xid: xid > 1 ? xid - 1 : xid, zxid,",
       },
@@ -367,9 +369,9 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: CLIENT_PORT,
-        find: '        this.#setAuthIds(ids);\n',
-        replace: '        this.#setAuthIds(ids.slice(-1));\n',
+        file: CREDENTIALS,
+        find: '    else this.#setIds(ids);\n',
+        replace: '    else this.#setIds(ids.slice(-1));\n',
       },
     ],
   },
@@ -381,8 +383,8 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CLIENT_PORT,
-        find: '        if (ids === undefined) return this.#failAuthentication(xid, ',
-        replace: '        if (ids === undefined) return this.#enqueue(this.#pendingError(xid, ErrorCode.OK));\n        void (',
+        find: 'else this.#replyAndClose(xid, ErrorCode.AUTH_FAILED);',
+        replace: 'else this.#enqueue(this.#pendingError(xid, ErrorCode.OK));',
       },
     ],
     expects: 'AuthRequest',

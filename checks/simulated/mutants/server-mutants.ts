@@ -2,6 +2,7 @@
 import type { Edit, Mutant } from '../../harness/mutant.ts';
 
 const CLIENT_FRONT = 'packages/server/src/connections/client-front.ts';
+const REPLY_QUEUE = 'packages/server/src/connections/reply-queue.ts';
 const CLIENT_PORT = 'packages/server/src/connections/client-port.ts';
 const CLIENTS = 'packages/server/src/connections/clients.ts';
 const DATABASE = 'packages/server/src/state/database.ts';
@@ -449,9 +450,9 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: CLIENT_PORT,
-        find: '    if (this.#pending.length === 0) this.#answer(pending);\n    else if (!this.#tryPush(pending)) return this.close();\n',
-        replace: '    this.#answer(pending);\n',
+        file: REPLY_QUEUE,
+        find: 'if (this.#pending.length === 0 && !pending.waiting) {',
+        replace: 'if (!pending.waiting) {',
       },
     ],
     expects: 'FifoClientOrder',
@@ -469,7 +470,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     title: 'a write after a sync does not wait for it',
     origin: 'this code',
     level: 'server',
-    edits: [{ file: CLIENT_PORT, find: '    this.#unansweredSyncs++;\n', replace: '' }],
+    edits: [{ file: REPLY_QUEUE, find: '    this.#unansweredSyncs++;\n', replace: '' }],
   },
   {
     id: 'sync-joins-late',
@@ -494,7 +495,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     level: 'server',
     edits: [
       {
-        file: CLIENT_PORT,
+        file: REPLY_QUEUE,
         find: '    this.#reply(pending, zxid, err, response);\n',
         replace: '    this.#reply(pending, (zxid - 1) as Zxid, err, response);\n',
       },

@@ -3,7 +3,7 @@ import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Run } from '@quorate/zab';
 import { fileName } from './file-names.js';
-import { lastZxidIn, type Place } from './record.js';
+import { lastZxidIn, type SegmentPosition } from './record.js';
 import { type Segment, segmentAfter } from './segment.js';
 import { placeAfter, SegmentReader } from './segment-reader.js';
 import { type Steps, wait } from './steps.js';
@@ -62,7 +62,7 @@ function* readSegment(disk: Disk, segment: Segment, range: LogRange, progress: P
 function* readRecords(reader: SegmentReader, segment: Segment, { through, bytesMax }: LogRange, progress: Progress): Steps<boolean> {
   const { end } = segment;
   const landmark = segment.landmarkBefore(progress.at);
-  let place: Place = landmark;
+  let place: SegmentPosition = landmark;
   let previous = landmark.zxid;
   while (place.offset < end.offset && progress.at < through && progress.bytes < bytesMax) {
     const read = yield* reader.next(place);
@@ -107,7 +107,7 @@ export function* cutSegment(disk: Disk, segment: Segment, zxid: Zxid): Steps<Seg
   const file = yield* wait<DiskFile>((done) => disk.open(name, done));
   try {
     const reader = new SegmentReader(file, segment.id);
-    for (let place: Place = segment.landmarkBefore((zxid - 1) as Zxid); ; ) {
+    for (let place: SegmentPosition = segment.landmarkBefore((zxid - 1) as Zxid); ; ) {
       const read = yield* reader.next(place);
       if (read === undefined) throw new DiskError('IO', `${name} at byte ${place.offset}: a record cannot be read`, { file: name });
       place = placeAfter(read);

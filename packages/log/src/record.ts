@@ -43,7 +43,7 @@ export interface Record {
 }
 
 /** A place in a segment, and the chain of the txns before it. */
-export interface Place {
+export interface SegmentPosition {
   readonly offset: number;
   readonly chain: number;
 }
@@ -81,9 +81,9 @@ export function writeRecord(
   bytes: Uint8Array,
   start: number,
   file: number,
-  place: Place,
+  place: SegmentPosition,
   { zxid, payloads, durableTo }: RecordContent,
-): Place {
+): SegmentPosition {
   const at = place.offset - start;
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   const body = at + RECORD_HEADER_BYTES;

@@ -4,7 +4,7 @@
  */
 import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import type { NoteSlot } from './durable-note.js';
-import type { Place } from './record.js';
+import type { SegmentPosition } from './record.js';
 
 export interface SegmentHeader {
   readonly id: number;
@@ -54,7 +54,7 @@ export function decodeSegmentHeader(bytes: Uint8Array): SegmentHeader | undefine
 /**
  * Returns the place of the first record. The chain of a segment begins with the number of its file.
  */
-export function beginningOf(id: number): Place {
+export function beginningOf(id: number): SegmentPosition {
   return { offset: SEGMENT_HEAD_BYTES, chain: id };
 }
 

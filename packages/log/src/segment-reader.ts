@@ -6,12 +6,12 @@ import type { SegmentEnd } from './manifest.js';
 import {
   chainThrough,
   lastZxidIn,
-  type Place,
   payloadsOf,
   RECORD_ALIGNMENT,
   RECORD_HEADER_BYTES,
   type Record,
   readHeader,
+  type SegmentPosition,
 } from './record.js';
 import { decodeSegmentHeader, noteOffset, SEGMENT_HEADER_BYTES, type SegmentHeader } from './segment-header.js';
 import { type Steps, wait } from './steps.js';
@@ -77,7 +77,7 @@ export class SegmentReader {
   }
 
   /** Reads a record. Returns undefined unless it is valid and continues the txns before it. */
-  *next(place: Place): Steps<Read | undefined> {
+  *next(place: SegmentPosition): Steps<Read | undefined> {
     const head = this.#bufferedBytes(place.offset, RECORD_HEADER_BYTES) ?? (yield* this.#readBytes(place.offset, RECORD_HEADER_BYTES));
     const record = readHeader(head, 0, this.#id, place.offset);
     if (record === undefined || record.prev !== place.chain) return undefined;

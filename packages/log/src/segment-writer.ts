@@ -6,7 +6,7 @@ import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
 import { BATCH_BYTES_MAX, RECORD_BYTES_MAX } from './limits.js';
 import type { SegmentEnd } from './manifest.js';
-import { type Place, recordBytes, writeRecord } from './record.js';
+import { recordBytes, type SegmentPosition, writeRecord } from './record.js';
 import { Segment } from './segment.js';
 import { encodeSegmentHeader, noteOffset, SEGMENT_HEAD_BYTES } from './segment-header.js';
 import type { Read } from './segment-reader.js';
@@ -71,7 +71,7 @@ export class SegmentWriter {
     const { segment } = this;
     const start = segment.end.offset;
     const bytes = new Uint8Array(length);
-    let place: Place = segment.end;
+    let place: SegmentPosition = segment.end;
     let last = segment.end.zxid;
     for (const { zxid, payloads } of records) {
       segment.pass({ offset: place.offset, chain: place.chain, zxid: last });

@@ -2,11 +2,11 @@
 import type { Zxid } from '@quorate/protocol';
 import { INDEX_BYTES } from './limits.js';
 import type { SegmentEnd, SegmentEntry } from './manifest.js';
-import type { Place } from './record.js';
+import type { SegmentPosition } from './record.js';
 import { beginningOf } from './segment-header.js';
 
 /** A place where a record begins, and the last txn before it. */
-export interface Landmark extends Place {
+export interface Landmark extends SegmentPosition {
   readonly zxid: Zxid;
 }
 

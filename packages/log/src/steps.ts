@@ -7,9 +7,9 @@
 import { DiskError } from '@quorate/ports';
 
 /** A call of the disk that needs only its callback. */
-type Call = (done: (result: unknown) => void) => void;
+type DiskCall = (done: (result: unknown) => void) => void;
 
-export type Steps<T> = Generator<Call, T, unknown>;
+export type Steps<T> = Generator<DiskCall, T, unknown>;
 
 /**
  * Makes one call of the disk and returns its answer: `yield* wait((done) => file.flush(done))`.
@@ -17,7 +17,7 @@ export type Steps<T> = Generator<Call, T, unknown>;
  * @throws DiskError if the call answers with one.
  */
 export function* wait<T>(call: (done: (result: T | DiskError) => void) => void): Steps<T> {
-  const result = yield call as Call;
+  const result = yield call as DiskCall;
   if (result instanceof DiskError) throw result;
   return result as T;
 }
@@ -50,7 +50,7 @@ export function isNoSpace(error: unknown): boolean {
 export function run<T>(steps: Steps<T>, done: (result: T | Error) => void, isOver = (): boolean => false): void {
   const advance = (value?: unknown): void => {
     if (isOver()) return;
-    let next: IteratorResult<Call, T>;
+    let next: IteratorResult<DiskCall, T>;
     try {
       next = steps.next(value);
     } catch (error) {

@@ -10,7 +10,7 @@ import { type Acl, assert, OPEN_ACL_UNSAFE } from '@quorate/protocol';
 /** The number of the list `OPEN_ACL_UNSAFE`. */
 export const OPEN_ACL = 0;
 
-interface Entry {
+interface CachedAcl {
   readonly key: string;
   readonly acl: readonly Acl[];
   users: number;
@@ -27,7 +27,7 @@ export class AclCache {
   /**
    * The lists by their numbers. Invariant: an entry other than `OPEN_ACL` has at least one user.
    */
-  private readonly entries: (Entry | undefined)[] = [{ key: keyOf(OPEN_ACL_UNSAFE), acl: OPEN_ACL_UNSAFE, users: 0 }];
+  private readonly entries: (CachedAcl | undefined)[] = [{ key: keyOf(OPEN_ACL_UNSAFE), acl: OPEN_ACL_UNSAFE, users: 0 }];
   private readonly numbers = new Map<string, number>([[keyOf(OPEN_ACL_UNSAFE), OPEN_ACL]]);
   private readonly freeNumbers: number[] = [];
 
@@ -87,7 +87,7 @@ export class AclCache {
     return [OPEN_ACL, ...others.map(([, number]) => number)].map((number) => ({ number, acl: this.get(number) }));
   }
 
-  private entry(number: number): Entry {
+  private entry(number: number): CachedAcl {
     const entry = this.entries[number];
     assert(entry !== undefined, 'a list that a znode names is in the cache');
     return entry;

@@ -6,6 +6,7 @@
  * and then in its link. Nothing is lost, every client makes progress, and memory is bounded by the
  * limit plus one request per connection.
  */
+import { OpCode, type Request } from '@quorate/protocol';
 
 /** The default limit on all outstanding requests. */
 const OUTSTANDING_BYTES_MAX = 64 * 1024 * 1024;
@@ -95,5 +96,20 @@ export class Load {
     this.#requests--;
     this.#bytes -= bytes;
     if (bytes >= this.#largeRequestBytes) this.#largeBytes -= bytes;
+  }
+}
+
+/** Returns false for requests that maintain or end a session, or that a client cannot retry. */
+export function mayBeThrottled({ type }: Request): boolean {
+  switch (type) {
+    case OpCode.ping:
+    case OpCode.auth:
+    case OpCode.sasl:
+    case OpCode.setWatches:
+    case OpCode.setWatches2:
+    case OpCode.closeSession:
+      return false;
+    default:
+      return true;
   }
 }

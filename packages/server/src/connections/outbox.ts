@@ -12,7 +12,7 @@ import type { LocalAnswer } from '../requests/reads.js';
 /** The size above which a port closes, as a link does if its client does not read. */
 export const WAITING_BYTES_MAX = 64 * 1024 * 1024;
 
-interface Entry {
+interface WaitingMessage {
   readonly message: ServerMessage;
   readonly bytes: number;
   /** True for a reply whose list is still being built. */
@@ -21,7 +21,7 @@ interface Entry {
 
 export class Outbox {
   /** Invariant: outside `complete`, the first entry lacks its list. */
-  readonly #entries = new Fifo<Entry>();
+  readonly #entries = new Fifo<WaitingMessage>();
   #bytes = 0;
   #hasOverflown = false;
 
@@ -51,7 +51,7 @@ export class Outbox {
   }
 
   #shift(): ServerMessage {
-    const { message, bytes } = this.#entries.shift() as Entry;
+    const { message, bytes } = this.#entries.shift() as WaitingMessage;
     this.#bytes -= bytes;
     return message;
   }

@@ -1,0 +1,190 @@
+/**
+ * The unanswered requests of one connection, and the order of its replies (`CommitProcessor`).
+ *
+ * Writes go to the leader at once and are answered when their txn is applied here. A read waits for
+ * the earlier writes of its connection and then sees the current tree. Replies are sent in request
+ * order. A sync begins at once, and the reads behind it wait for it. A write is held until the
+ * syncs before it are answered. Otherwise it could be applied before the reads in between.
+ */
+import {
+  assert,
+  type ClientMessage,
+  ErrorCode,
+  OpCode,
+  type ReplyMessage,
+  type Response,
+  type ServerMessage,
+  type Zxid,
+} from '@quorate/protocol';
+import { Fifo } from '../fifo.js';
+import { isWrite } from '../messages/forwarded-request.js';
+import { MESSAGE_BYTES_MIN, requestBytes } from '../messages/message-bytes.js';
+import type { Connection, PendingRequest } from '../messages/pending-request.js';
+import type { ConnectionTraffic } from '../monitoring/traffic.js';
+import type { ListReceiver, LongList } from '../requests/long-lists.js';
+import type { LocalAnswer } from '../requests/reads.js';
+import { Outbox } from './outbox.js';
+import type { ClientLink, PortHost } from './port-host.js';
+
+/**
+ * The limit on a connection's outstanding requests, in bytes. One request is always allowed, and
+ * requests over the limit wait in the port. A higher limit would not be faster, and the leader
+ * would propose a longer run, which must be applied in one turn.
+ */
+const PENDING_BYTES_MAX = 256 * 1024;
+
+export class ReplyQueue {
+  readonly #port: Connection & ListReceiver;
+  readonly #host: PortHost;
+  readonly #link: ClientLink;
+  readonly #traffic: ConnectionTraffic;
+  /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
+  readonly #pending = new Fifo<PendingRequest>();
+  #pendingBytes = 0;
+  #unansweredSyncs = 0;
+  /** Defined while a long list is built. No message is processed meanwhile. */
+  #outbox: Outbox | undefined;
+
+  constructor(port: Connection & ListReceiver, host: PortHost, link: ClientLink, traffic: ConnectionTraffic) {
+    this.#port = port;
+    this.#host = host;
+    this.#link = link;
+    this.#traffic = traffic;
+  }
+
+  /** The number of unanswered requests. */
+  get length(): number {
+    return this.#pending.length;
+  }
+
+  /** True if every reply has been sent. */
+  get isEmpty(): boolean {
+    return this.#pending.length === 0 && this.#outbox === undefined;
+  }
+
+  /** Returns true if the order of requests and the limits allow this message now. */
+  mayTake(message: ClientMessage): boolean {
+    if (this.#outbox !== undefined) return false;
+    if (this.#unansweredSyncs > 0 && (message.kind !== 'request' || isWrite(message.request))) return false;
+    return this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#host.load.hasRoom);
+  }
+
+  /**
+   * Answers a request, or queues it if it or an earlier one waits. Returns false if that would
+   * exceed the limit on large requests.
+   */
+  tryAdd(pending: PendingRequest): boolean {
+    if (this.#pending.length === 0 && !pending.waiting) {
+      this.#answer(pending);
+      return true;
+    }
+    const bytes = bytesOf(pending);
+    if (!this.#host.load.bears(bytes)) {
+      this.#host.counts.largeRequestsRejected++;
+      return false;
+    }
+    this.#push(pending, bytes);
+    return true;
+  }
+
+  addSync(pending: PendingRequest): void {
+    this.#push(pending, bytesOf(pending));
+    this.#unansweredSyncs++;
+  }
+
+  /** Replies to a write whose txn was applied, and then to the reads that waited for it. */
+  finish(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined): void {
+    const first = this.#shiftPending();
+    assert(first === pending && pending.waiting, 'a txn answers the oldest request that waits');
+    pending.waiting = false;
+    this.#reply(pending, zxid, err, response);
+    this.#answerReady();
+  }
+
+  /** Marks a sync as done. If it overtook earlier writes, its reply still waits for theirs. */
+  synced(pending: PendingRequest): void {
+    assert(pending.waiting, 'a sync is done once');
+    pending.waiting = false;
+    this.#answerReady();
+  }
+
+  /**
+   * Sends the reply whose list has been built, and the messages that waited for it. Returns true if
+   * the connection may go on with its next message.
+   */
+  sendList(answer: LocalAnswer): boolean {
+    const outbox = this.#outbox;
+    assert(outbox !== undefined, 'a list is built for a reply in the outbox');
+    outbox.complete(answer, (message) => {
+      if (!this.#port.isClosed) this.#link.send(message);
+    });
+    if (outbox.hasOverflown) this.#port.close();
+    if (outbox.hasOverflown || !outbox.isEmpty) return false;
+    this.#outbox = undefined;
+    return true;
+  }
+
+  /** Sends a message behind the replies that have been made. */
+  send(message: ServerMessage): void {
+    if (this.#outbox === undefined) this.#link.send(message);
+    else this.#outbox.tryPush(message);
+  }
+
+  /** Drops everything, because the connection has closed. */
+  clear(): void {
+    this.#outbox = undefined;
+    while (this.#pending.length > 0) this.#shiftPending();
+  }
+
+  /** Answers everything up to the next request that waits. */
+  #answerReady(): void {
+    for (let next = this.#pending.peek(); next !== undefined && !next.waiting; next = this.#pending.peek()) {
+      this.#shiftPending();
+      this.#answer(next);
+    }
+  }
+
+  #answer(pending: PendingRequest): void {
+    if (pending.request === undefined) {
+      this.#reply(pending, this.#host.lastZxid(), pending.err, pending.response);
+      return;
+    }
+    if (pending.request.type === OpCode.sync) this.#unansweredSyncs--;
+    const { err, response, list } = this.#host.answer(pending, pending.request);
+    this.#reply(pending, this.#host.lastZxid(), err, response, list);
+  }
+
+  #reply(pending: PendingRequest, zxid: Zxid, err: number, response: Response | undefined, list?: LongList): void {
+    if (this.#port.isClosed) return;
+    const { xid, sinceMs, request } = pending;
+    const atMs = this.#host.nowMs();
+    const latencyMs = sinceMs === undefined ? 0 : atMs - sinceMs;
+    this.#traffic.replied(pending, zxid, { latencyMs, atMs });
+    if (request !== undefined) this.#host.counts[isWrite(request) ? 'updates' : 'reads'].add(latencyMs);
+    const hasBody = err === ErrorCode.OK || request === undefined;
+    const reply: ReplyMessage = { kind: 'reply', xid, zxid, err, response: hasBody ? response : undefined };
+    if (list === undefined) return this.send(reply);
+    this.#outbox ??= new Outbox();
+    if (this.#outbox.tryPush(reply, list)) this.#host.longLists.build(list, this.#port);
+  }
+
+  #push(pending: PendingRequest, bytes: number): void {
+    pending.bytes = bytes;
+    pending.sinceMs ??= this.#host.nowMs();
+    this.#pending.push(pending);
+    this.#pendingBytes += bytes;
+    this.#host.load.begin(bytes);
+  }
+
+  #shiftPending(): PendingRequest | undefined {
+    const pending = this.#pending.shift();
+    if (pending === undefined) return undefined;
+    this.#pendingBytes -= pending.bytes;
+    this.#host.load.end(pending.bytes);
+    return pending;
+  }
+}
+
+function bytesOf({ request }: PendingRequest): number {
+  return request === undefined ? MESSAGE_BYTES_MIN : requestBytes(request);
+}

@@ -89,7 +89,24 @@ export const folders = {
   // recipes
   'machine/src': ['core', 'operating', 'zab', 'znodes'],
   'machine/src/core': ['values', 'state', 'replica'],
-  // testkit
+  'testkit/src': [
+    'platform',
+    'world',
+    'check',
+    'trace',
+    'picture',
+    'faults',
+    'load',
+    'simulation',
+    'scenario',
+    'schedules',
+    'recipes',
+    'machines',
+    'fast-check',
+    'model',
+    'suites',
+  ],
+  'testkit/src/suites': ['storage', 'transport'],
   // connect
   // dashboard
   'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],

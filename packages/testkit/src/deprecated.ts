@@ -1,5 +1,6 @@
 /** Released names that are not part of the documented API. They keep working. */
 
+export { /** @deprecated */ type Condition, /** @deprecated */ conditionsOf } from './check/sometimes.js';
 export {
   /** @deprecated Use `LiveRun`. */ type LiveRun as Performance,
   /** @deprecated Use `LiveRunOptions`. */ type LiveRunOptions as PerformanceOptions,
@@ -17,7 +18,6 @@ export {
 } from './scenario/run-with-interruptions.js';
 export type { /** @deprecated Use `Program`. */ Program as Part, SpawnOptions as CastOptions } from './scenario/scenario.js';
 export { /** @deprecated */ OUTAGE_TICKS_MAX } from './simulation/outage-limit.js';
-export { /** @deprecated */ type Condition, /** @deprecated */ conditionsOf } from './simulation/sometimes.js';
 export {
   /** @deprecated */ type ConnectionClause,
   /** @deprecated */ type ConnectionWorld,

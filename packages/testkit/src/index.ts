@@ -19,18 +19,6 @@ export {
 export { type Exploration, type ExploreOptions, explore, type Progress, type Violated } from './model/explore.js';
 export type { Scope } from './model/scope.js';
 export { picture } from './picture/picture.js';
-export type {
-  FaultSpan,
-  Lane,
-  Recorded,
-  RecordedTxn,
-  RecordedViolation,
-  RunEvent,
-  RunRecord,
-  ServerState,
-  Topic,
-  ZnodeChange,
-} from './picture/run-record.js';
 export { type StoryOptions, story } from './picture/story.js';
 export { type Held, Holders, type Holding, type KeepOptions } from './recipes/holders.js';
 export { recipeScenarios } from './recipes/scenarios.js';
@@ -45,7 +33,6 @@ export {
 export type { Actor, Program, Scenario, SpawnOptions, Stage } from './scenario/scenario.js';
 export type { Interruption } from './scenario/scenario-run.js';
 export { type VirtualEnsemble, type VirtualEnsembleOptions, virtualEnsemble } from './scenario/virtual-ensemble.js';
-export type { Knobs } from './simulation/knobs.js';
 export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js';
 export { type Level, type SimulationOptions, type SimulationResult, simulate } from './simulation/simulation.js';
 export { type ClockSuiteOptions, type ClockSuiteWorld, clockSuite } from './suites/clock-suite.js';
@@ -58,3 +45,16 @@ export type { StorageOnDisk, StorageWorkload } from './suites/storage/workload.j
 export type { SuiteOptions, TestRunner } from './suites/suite.js';
 export { type TransportSuiteOptions, type TransportSuiteWorld, transportSuite } from './suites/transport/transport-suite.js';
 export type { SuiteWorld } from './suites/trial.js';
+export type {
+  FaultSpan,
+  Lane,
+  Recorded,
+  RecordedTxn,
+  RecordedViolation,
+  RunEvent,
+  RunRecord,
+  ServerState,
+  Topic,
+  ZnodeChange,
+} from './trace/run-record.js';
+export type { Knobs } from './world/knobs.js';

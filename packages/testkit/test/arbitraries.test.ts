@@ -2,8 +2,8 @@ import { pathFault } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { acls, faultSchedules, paths, requests } from '../src/fast-check/index.ts';
-import { checkSchedule } from '../src/faults/check-schedule.ts';
 import { virtualEnsemble } from '../src/index.ts';
+import { checkSchedule } from '../src/schedules/check-schedule.ts';
 
 const sample = <T>(arbitrary: fc.Arbitrary<T>): T[] => fc.sample(arbitrary, { seed: 1, numRuns: 100 });
 

@@ -2,6 +2,7 @@
  * Tests `framed` over simulated byte channels. Correct channels must cause no violation, and faulty
  * channels must never cause a wrong message.
  */
+
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import {
   type Application,
@@ -19,12 +20,11 @@ import {
 import { describe, expect, test } from 'vitest';
 import { between, chance, millis } from '../src/world/random-streams.ts';
 import { simFramedTransport } from '../src/world/sim-byte-transport.ts';
-import { SimNetwork } from '../src/world/sim-network.ts';
+import { bothWays, SimNetwork } from '../src/world/sim-network.ts';
 import { SimProcess } from '../src/world/sim-process.ts';
-import { hostOf } from '../src/world/sim-transport.ts';
 import type { Spoil, SpoilFault } from '../src/world/spoil.ts';
 
-const CLIMATE = {
+const CONDITIONS = {
   latencyMinMs: 0.125,
   latencyMaxMs: 2,
   spikePermille: 10,
@@ -45,7 +45,7 @@ class World {
 
   constructor(seed: number, permille: number) {
     this.random = new SeededRandom(seed);
-    this.network = new SimNetwork({ clock: this.clock, random: new SeededRandom(seed + 1000), climate: CLIMATE });
+    this.network = new SimNetwork({ clock: this.clock, random: new SeededRandom(seed + 1000), conditions: CONDITIONS });
     this.spoil = { permille };
   }
 
@@ -232,10 +232,7 @@ class Ensemble extends World {
       this.start(sid);
     } else if (chance(this.random, 300)) {
       const other = (sid % 3) + 1;
-      const mend = this.network.cut([
-        [hostOf(sid), hostOf(other)],
-        [hostOf(other), hostOf(sid)],
-      ]);
+      const mend = this.network.cutWithResets(bothWays([sid], [other]));
       this.clock.setTimer(millis(this.random, 0, 600), mend);
     }
     this.clock.advance(500);

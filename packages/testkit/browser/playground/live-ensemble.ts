@@ -6,19 +6,19 @@
  * The caller must await each call before it makes the next.
  */
 import { Client, isFinal } from '@quorate/client';
-import { FaultInjector } from '../../src/faults/fault-injector.js';
-import { steadyKnobs } from '../../src/faults/run-schedule.js';
 import { formatSchedule } from '../../src/faults/schedule.js';
-import type { RunRecord } from '../../src/picture/run-record.js';
-import type { RunRecorder } from '../../src/picture/run-recorder.js';
 import { ScenarioSimulator } from '../../src/scenario/scenario-simulator.js';
 import { simulatedConnector } from '../../src/scenario/simulated-servers.js';
+import { steadyKnobs } from '../../src/schedules/run-schedule.js';
+import { SchedulePlayer } from '../../src/schedules/schedule-player.js';
+import type { RunRecord } from '../../src/trace/run-record.js';
+import type { RunRecorder } from '../../src/trace/run-recorder.js';
 import { type Action, RUN_MS_MAX, type Script } from './script.js';
 import { runCommand } from './shell.js';
 
 export class LiveEnsemble {
   readonly #world: ScenarioSimulator;
-  readonly #injector: FaultInjector;
+  readonly #player: SchedulePlayer;
   readonly #recorder: RunRecorder;
   readonly #print: (text: string) => void;
   #script: Script;
@@ -30,7 +30,7 @@ export class LiveEnsemble {
     this.#world = world;
     this.#print = print;
     this.#script = { servers, actions: [] };
-    this.#injector = new FaultInjector([], world);
+    this.#player = new SchedulePlayer([], world);
     this.#recorder = world.trace.recorder as RunRecorder;
     for (const sid of world.ensemble.sids) world.ensemble.start(sid);
     this.#client = this.#connect();
@@ -58,7 +58,7 @@ export class LiveEnsemble {
   async perform(action: Action): Promise<void> {
     this.#script = { ...this.#script, actions: [...this.#script.actions, { atMs: this.nowMs, ...action }] };
     if (action.type === 'command') this.#startCommand(action.line);
-    else this.#injector.injectIntoEnsemble(action);
+    else this.#player.begin(action);
     await this.#finishInstant(this.nowMs);
   }
 

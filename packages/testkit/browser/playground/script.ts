@@ -1,6 +1,7 @@
 /** Everything that a visitor has done. It determines the run, and is kept in the page's address. */
-import { checkSchedule } from '../../src/faults/check-schedule.js';
+
 import type { ServerFault } from '../../src/faults/schedule.js';
+import { checkSchedule } from '../../src/schedules/check-schedule.js';
 
 export type Action = ServerFault | { readonly type: 'command'; readonly line: string };
 

@@ -1,5 +1,5 @@
 /** The present state of one server, and the buttons that harm it. */
-import type { RunRecord } from '../../src/picture/run-record.js';
+import type { RunRecord } from '../../src/trace/run-record.js';
 import { button, html } from '../viewer/dom.js';
 import type { RunState } from '../viewer/run-state.js';
 import type { Action } from './script.js';

@@ -1,5 +1,5 @@
 /** Draws the visible rows of a layout as SVG. Time runs downwards. */
-import type { FaultSpan, RunEvent, RunRecord } from '../../src/picture/run-record.js';
+import type { FaultSpan, RunEvent, RunRecord } from '../../src/trace/run-record.js';
 import { svg } from './dom.js';
 import type { Arrow, Layout, Row } from './layout.js';
 import { stateAfter } from './run-state.js';

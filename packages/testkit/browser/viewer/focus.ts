@@ -1,6 +1,6 @@
 /** Selects the events that concern a violation. */
 import { foldRepetitions, lastNotes } from '../../src/picture/digest.js';
-import type { RecordedViolation, RunEvent, RunRecord } from '../../src/picture/run-record.js';
+import type { RecordedViolation, RunEvent, RunRecord } from '../../src/trace/run-record.js';
 
 /** The number of recent events that are shown of each program, of the faults, and of the writes. */
 const RECENT_EVENTS = 6;

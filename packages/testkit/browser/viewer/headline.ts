@@ -1,6 +1,6 @@
 /** The top of a picture, which says what went wrong. */
 import { lastNotes } from '../../src/picture/digest.js';
-import type { RunRecord } from '../../src/picture/run-record.js';
+import type { RunRecord } from '../../src/trace/run-record.js';
 import { html } from './dom.js';
 import type { Focus } from './focus.js';
 import { stateAfter } from './run-state.js';

@@ -1,5 +1,5 @@
 /** The side panel: the event at the cursor, the servers' disks, and the znode tree. */
-import type { RunEvent, RunRecord, ZnodeChange } from '../../src/picture/run-record.js';
+import type { RunEvent, RunRecord, ZnodeChange } from '../../src/trace/run-record.js';
 import { html, select } from './dom.js';
 import { type RunState, treeAfter } from './run-state.js';
 import { formatTime, formatZxid } from './wording.js';

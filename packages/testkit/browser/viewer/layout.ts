@@ -2,7 +2,7 @@
  * Arranges events in rows. Rows are evenly spaced, because the gaps between events range from
  * microseconds to minutes.
  */
-import type { Lane, RunEvent, RunRecord } from '../../src/picture/run-record.js';
+import type { Lane, RunEvent, RunRecord } from '../../src/trace/run-record.js';
 
 export interface Row {
   /** The index of the row's last event, which labels it. */

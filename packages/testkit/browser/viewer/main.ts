@@ -1,5 +1,5 @@
 /** The script of a picture. `picture()` embeds it after the record. */
-import type { RunRecord } from '../../src/picture/run-record.js';
+import type { RunRecord } from '../../src/trace/run-record.js';
 import { focusOn } from './focus.js';
 import { headline } from './headline.js';
 import { Viewer } from './viewer.js';

@@ -1,5 +1,5 @@
 /** Reconstructs the state of a run after any of its events. */
-import type { RunRecord, ServerState, ZnodeChange } from '../../src/picture/run-record.js';
+import type { RunRecord, ServerState, ZnodeChange } from '../../src/trace/run-record.js';
 
 export interface RunState {
   readonly servers: ReadonlyMap<string, ServerState>;

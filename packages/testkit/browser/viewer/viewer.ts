@@ -1,5 +1,5 @@
 /** The view of a run that pictures and the playground share: toolbar, diagram and side panel. */
-import type { RunEvent, RunRecord, Topic } from '../../src/picture/run-record.js';
+import type { RunEvent, RunRecord, Topic } from '../../src/trace/run-record.js';
 import { Diagram } from './diagram.js';
 import { button, html } from './dom.js';
 import type { Focus } from './focus.js';

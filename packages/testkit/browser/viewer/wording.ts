@@ -1,5 +1,5 @@
 /** Explanations for readers who do not know Zab. */
-import type { Topic } from '../../src/picture/run-record.js';
+import type { Topic } from '../../src/trace/run-record.js';
 
 export const TOPIC_NAMES: Readonly<Record<Topic, string>> = {
   note: 'Notes',

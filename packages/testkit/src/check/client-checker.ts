@@ -20,7 +20,6 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
-import type { Sometimes } from '../simulation/sometimes.js';
 import { CalmChecker, type ServerAccount } from './calm-checker.js';
 import {
   ClientHistory,
@@ -34,6 +33,7 @@ import {
 import { ANN, BOB, type ProvedIds } from './identities.js';
 import { ReadChecker } from './read-checker.js';
 import { describeError, describeRequest } from './request-model.js';
+import type { Sometimes } from './sometimes.js';
 import { WatchChecker } from './watch-checker.js';
 import { type Entry, sameBytes, type Witness } from './witness.js';
 import { isWrite, WriteChecker } from './write-checker.js';

@@ -4,8 +4,8 @@
  */
 import type { ReplyMessage, Request, Txn, TxnHeader } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import type { Sometimes } from '../simulation/sometimes.js';
 import { NOBODY, type ProvedIds } from './identities.js';
+import type { Sometimes } from './sometimes.js';
 import type { Verdict } from './verdict.js';
 import type { Entry, Witness } from './witness.js';
 import { ZnodeHistory } from './znode-history.js';

@@ -16,9 +16,9 @@ import {
   type Txn,
 } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import type { Condition } from '../simulation/sometimes.js';
 import { type ClientHistory, type CommittedTxn, nameOf, type SentRequest, type SessionHistory } from './client-history.js';
 import { describeError, describeRequest, describeTxn, isSameTxn, txnOf } from './request-model.js';
+import type { Condition } from './sometimes.js';
 import { parentOf, statFault } from './znode-history.js';
 
 export class WriteChecker {

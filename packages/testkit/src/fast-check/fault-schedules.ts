@@ -1,8 +1,8 @@
 import { checkBoolean, checkOption, checkWhole } from '@quorate/protocol/internal';
 import * as fc from 'fast-check';
-import { checkFaultType } from '../faults/check-schedule.js';
-import { RUN_MS, SERVERS, SERVERS_MAX } from '../faults/run-schedule.js';
 import { type Fault, type FaultSchedule, losesWrites, type ServerTarget } from '../faults/schedule.js';
+import { checkFaultType } from '../schedules/check-schedule.js';
+import { RUN_MS, SERVERS, SERVERS_MAX } from '../schedules/run-schedule.js';
 
 export interface FaultSchedulesOptions {
   /** The number of servers that faults may name; 3 if absent. */

@@ -1,5 +1,3 @@
-export { ViolationError } from '../faults/replay.js';
-export type { FaultOptions, FaultRun } from '../faults/run-schedule.js';
 export type { Fault, FaultSchedule } from '../faults/schedule.js';
 export type { CommandCounts } from '../machines/command-tally.js';
 export type { CommandArbitraries, MachineCall } from '../machines/machine-calls.js';
@@ -7,6 +5,8 @@ export type { MachineFaultOptions } from '../machines/machine-fault-options.js';
 export type { MachineRun } from '../machines/machine-run.js';
 export type { Actor, Stage } from '../scenario/scenario.js';
 export type { TransportContext, TransportFactory } from '../scenario/simulated-servers.js';
+export { ViolationError } from '../schedules/replay.js';
+export type { FaultOptions, FaultRun } from '../schedules/run-schedule.js';
 export { acls, paths, requests } from './client-requests.js';
 export { type FaultSchedulesOptions, faultSchedules } from './fault-schedules.js';
 export { messages, notifications } from './peer-messages.js';

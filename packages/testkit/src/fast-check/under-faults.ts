@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
-import { checkProgramNames, ViolationError } from '../faults/replay.js';
-import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../faults/run-schedule.js';
 import type { FaultSchedule } from '../faults/schedule.js';
-import { shrinkSchedule } from '../faults/shrink-schedule.js';
 import { checkMachineFaultOptions, isForMachine, type MachineFaultOptions } from '../machines/machine-fault-options.js';
 import { type MachineRun, newTally } from '../machines/machine-run.js';
 import { aimAtReplicas, explainMachineFailure, runWithSeed } from '../machines/machine-search.js';
+import { checkProgramNames, ViolationError } from '../schedules/replay.js';
+import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../schedules/run-schedule.js';
+import { shrinkSchedule } from '../schedules/shrink-schedule.js';
 
 type Schedules = FaultSchedule | fc.Arbitrary<FaultSchedule>;
 

@@ -4,12 +4,11 @@ import { ErrorCode, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol
 import type { Sid } from '@quorate/zab';
 import { TICKS_TO_ANSWER, TICKS_TO_EXPIRE, TICKS_TO_SWEEP } from '../check/calm-checker.js';
 import type { ClientChecker } from '../check/client-checker.js';
+import type { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
-import type { Knobs } from '../simulation/knobs.js';
-import type { Sometimes } from '../simulation/sometimes.js';
-import { between, chance, millis, pick, type RandomStreams } from '../world/random-streams.js';
-import type { SimNetwork } from '../world/sim-network.js';
-import { hostOf } from '../world/sim-transport.js';
+import type { Knobs } from '../world/knobs.js';
+import { between, chance, millis, pick, type RandomStreams, STREAMS } from '../world/random-streams.js';
+import { bothWays, hostOf, oneWay, type Route, type SimNetwork } from '../world/sim-network.js';
 import { ClientWire } from './client-wire.js';
 import type { Load } from './load.js';
 import { SimClient } from './sim-client.js';
@@ -39,7 +38,7 @@ export class ClientLoad implements Load {
   readonly #faultRandom: Random;
   readonly #clients: SimClient[] = [];
   /** The clients whose connection is cut when they receive their next watch event. */
-  readonly #ambushed = new Set<number>();
+  readonly #cutAtEvent = new Set<number>();
   readonly #stranger: Stranger;
   #settled = false;
 
@@ -47,7 +46,7 @@ export class ClientLoad implements Load {
     this.#options = options;
     const { knobs, clock, streams, wire, sids, verdict } = options;
     this.#stranger = new Stranger({ id: knobs.clients + 1, knobs, clock, random: streams.stream('stranger'), wire });
-    this.#faultRandom = streams.stream('client weather');
+    this.#faultRandom = streams.stream(STREAMS.clientFaults);
     wire.onExpiring = (session) => {
       if (!this.#settled) this.#resumeAtExpiry(session);
     };
@@ -84,7 +83,7 @@ export class ClientLoad implements Load {
 
   settle(): void {
     this.#settled = true;
-    this.#ambushed.clear();
+    this.#cutAtEvent.clear();
     this.#stranger.leave();
     for (const client of this.#clients) {
       client.process?.resume();
@@ -144,11 +143,9 @@ export class ClientLoad implements Load {
     afterTicks(knobs.sessionTimeoutTicks + TICKS_TO_EXPIRE, () => checker.calm.checkExpired());
   }
 
-  /**
-   * Cuts an ambushed connection. A cut between two events of one txn is the hardest for watches.
-   */
+  /** Cuts a marked connection. A cut between two events of one txn is the hardest for watches. */
   onEvent(client: number): void {
-    if (!this.#ambushed.delete(client)) return;
+    if (!this.#cutAtEvent.delete(client)) return;
     if (this.#clients[client - 1]?.cut() === true) this.#options.sometimes.note('client connection cut at an event');
   }
 
@@ -172,7 +169,7 @@ export class ClientLoad implements Load {
     if (draw < 14) {
       if (client.cut()) sometimes.note('client connection cut');
     } else if (draw < 30) {
-      this.#ambushed.add(client.id);
+      this.#cutAtEvent.add(client.id);
     } else if (draw < 44) {
       this.#pause(client);
     } else if (draw < 56) {
@@ -237,20 +234,21 @@ export class ClientLoad implements Load {
   /** Cuts both directions between a client and these servers. */
   #cutOff(client: SimClient, servers: readonly Sid[], forMs: number): void {
     const host = ClientWire.hostOf(client.id);
-    const directions = servers.flatMap((sid) => [[host, hostOf(sid)] as const, [hostOf(sid), host] as const]);
-    this.#options.clock.setTimer(forMs, this.#options.network.cut(directions));
+    const routes = servers.flatMap((sid) => bothWays([host], [sid]));
+    this.#cut(routes, forMs);
+  }
+
+  #cut(routes: readonly Route[], forMs: number): void {
+    this.#options.clock.setTimer(forMs, this.#options.network.cutWithResets(routes));
   }
 
   /** Moves a client to another server before its requests reach the leader (ZOOKEEPER-710). */
   #outrunRequests(client: SimClient): void {
-    const { clock, network, sids, knobs, sometimes } = this.#options;
+    const { clock, sids, knobs, sometimes } = this.#options;
     const { serverHost } = client;
     if (serverHost === undefined) return;
     const away = sids.map(hostOf).filter((host) => host !== serverHost);
-    clock.setTimer(
-      millis(this.#faultRandom, knobs.tickTimeMs / 2, knobs.tickTimeMs * 3),
-      network.cut(away.map((host) => [serverHost, host])),
-    );
+    this.#cut(oneWay([serverHost], away), millis(this.#faultRandom, knobs.tickTimeMs / 2, knobs.tickTimeMs * 3));
     client.askFor(3);
     clock.setTimer(millis(this.#faultRandom, 5, 20), () => {
       if (!this.#settled && client.cut()) sometimes.note('session moved before its requests were heard');
@@ -259,16 +257,13 @@ export class ClientLoad implements Load {
 
   /** Cuts a client off from one or all servers, in one or both directions. */
   #isolate(client: SimClient): void {
-    const { network, sids, clock } = this.#options;
+    const { sids } = this.#options;
     const host = ClientWire.hostOf(client.id);
     const servers = chance(this.#faultRandom, 500) ? sids : [pick(this.#faultRandom, sids)];
     const both = chance(this.#faultRandom, 600);
     const forth = both || chance(this.#faultRandom, 500);
     const back = both || !forth;
-    const directions = servers.flatMap((sid) => [
-      ...(forth ? [[host, hostOf(sid)] as const] : []),
-      ...(back ? [[hostOf(sid), host] as const] : []),
-    ]);
-    clock.setTimer(millis(this.#faultRandom, 20, 3000), network.cut(directions));
+    const routes = servers.flatMap((sid) => [...(forth ? oneWay([host], [sid]) : []), ...(back ? oneWay([sid], [host]) : [])]);
+    this.#cut(routes, millis(this.#faultRandom, 20, 3000));
   }
 }

@@ -24,8 +24,8 @@ import type { ClientChecker } from '../check/client-checker.js';
 import type { WireConnection } from '../check/client-history.js';
 import type { Trace } from '../trace/trace.js';
 import type { SimNetwork } from '../world/sim-network.js';
+import { hostOf } from '../world/sim-network.js';
 import type { SimProcess } from '../world/sim-process.js';
-import { hostOf } from '../world/sim-transport.js';
 import type { StreamEnd } from '../world/stream.js';
 
 /** A message in flight, encoded if codecs are on. It names its connection for the checker. */

@@ -2,11 +2,11 @@
 import type { Random, VirtualClock } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
+import type { Sometimes } from '../check/sometimes.js';
 import type { Witness } from '../check/witness.js';
-import type { Knobs } from '../simulation/knobs.js';
-import type { SimEnsemble } from '../simulation/sim-ensemble.js';
-import type { Sometimes } from '../simulation/sometimes.js';
+import type { Knobs } from '../world/knobs.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
+import type { SimEnsemble } from '../world/sim-ensemble.js';
 import type { LedgerMachine } from './ledger.js';
 import type { Load } from './load.js';
 

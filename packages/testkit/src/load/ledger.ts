@@ -12,7 +12,7 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab/internal';
-import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
+import type { Machine, MachineContext } from '../world/sim-ensemble.js';
 
 /** The size of an ordinary txn. A longer one is the text of a configuration. */
 const TXN_BYTES = 4;

@@ -2,9 +2,9 @@
 import { decodeTxn, decodeUtf8, JuteReader, OpCode, parseConfig, type Zxid } from '@quorate/protocol/internal';
 import { Server } from '@quorate/server';
 import type { Config, Input, Sid, Status } from '@quorate/zab';
-import type { Machine, MachineContext } from '../simulation/sim-ensemble.js';
-import type { Sometimes } from '../simulation/sometimes.js';
+import type { Sometimes } from '../check/sometimes.js';
 import { between, chance, millis } from '../world/random-streams.js';
+import type { Machine, MachineContext } from '../world/sim-ensemble.js';
 import type { ClientWire, Door, ServerEnd } from './client-wire.js';
 
 /**

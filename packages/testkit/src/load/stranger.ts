@@ -6,7 +6,7 @@
 import { ClientMachine, type SessionIdentity } from '@quorate/client/internal';
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
-import type { Knobs } from '../simulation/knobs.js';
+import type { Knobs } from '../world/knobs.js';
 import { between, chance, millis } from '../world/random-streams.js';
 import { SimProcess } from '../world/sim-process.js';
 import type { ClientEnd, ClientWire } from './client-wire.js';

@@ -3,7 +3,7 @@
 import type { EffectContext, Machine, MachineOptions } from '@quorate/machine';
 import { type EffectsOf, limitsOf, MACHINE_OPTIONS } from '@quorate/machine/internal';
 import { checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
-import { checkRunOption, type FaultOptions, SERVERS } from '../faults/run-schedule.js';
+import { checkRunOption, type FaultOptions, SERVERS } from '../schedules/run-schedule.js';
 import type { CommandArbitraries, MachineCall } from './machine-calls.js';
 
 type Handlers<Effects> = { readonly [Name in keyof Effects]?: (args: Effects[Name], context: EffectContext) => unknown };

@@ -1,15 +1,16 @@
 /** One run of a machine under a schedule of faults and a list of calls. */
-import { checkSchedule } from '../faults/check-schedule.js';
-import { FaultInjector } from '../faults/fault-injector.js';
-import { type FaultRun, finishRun, SERVERS, steadyKnobs } from '../faults/run-schedule.js';
+
 import { type FaultSchedule, formatReplay, losesWrites } from '../faults/schedule.js';
-import type { RunEvent } from '../picture/run-record.js';
 import { ScenarioSimulator } from '../scenario/scenario-simulator.js';
+import { checkSchedule } from '../schedules/check-schedule.js';
+import { type FaultRun, finishRun, SERVERS, steadyKnobs } from '../schedules/run-schedule.js';
+import { SchedulePlayer } from '../schedules/schedule-player.js';
+import type { RunEvent } from '../trace/run-record.js';
 import { type CommandCounts, CommandTally } from './command-tally.js';
 import { type Choice, formatCalls, type MachineCall, type PlannedCall } from './machine-calls.js';
 import type { MachineFaultOptions } from './machine-fault-options.js';
 import { MachineLoad } from './machine-load.js';
-import { castReplicas } from './replica-programs.js';
+import { spawnReplicas } from './replica-programs.js';
 import { simulateMembers } from './simulated-members.js';
 
 /** The number of calls and results that a picture shows first. */
@@ -52,15 +53,15 @@ export async function runMachine(
     ...(options.through !== 'client' && { simulateServers: (parts) => simulateMembers(parts, () => load) }),
   });
   const load: MachineLoad = new MachineLoad(world, options, { tally, schedule });
-  const injector = new FaultInjector(schedule, world);
+  const player = new SchedulePlayer(schedule, world);
   const play = (): Promise<void> => {
-    if (options.through === 'client') castReplicas(world.stage, load);
+    if (options.through === 'client') spawnReplicas(world.stage, load);
     return load.play(plan);
   };
-  await world.run({ play }, injector);
+  await world.run({ play }, player);
   const calls = load.choices.made(plan);
-  const test = formatReplay(injector.schedule, `{ ...options, calls: ${formatCalls(calls)} }`);
-  const run = await finishRun(world, injector.schedule, {
+  const test = formatReplay(player.schedule, `{ ...options, calls: ${formatCalls(calls)} }`);
+  const run = await finishRun(world, player.schedule, {
     title: `machine ${options.machine.name} under faults`,
     test,
     focusOn: lastCalls,

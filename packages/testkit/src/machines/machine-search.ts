@@ -1,8 +1,9 @@
 /** Searches for faults and calls under which a machine breaks a rule, and shrinks both. */
-import { ViolationError } from '../faults/replay.js';
-import { RUN_MS } from '../faults/run-schedule.js';
+
 import type { Fault, FaultSchedule } from '../faults/schedule.js';
-import { shrink, shrinkSchedule } from '../faults/shrink-schedule.js';
+import { ViolationError } from '../schedules/replay.js';
+import { RUN_MS } from '../schedules/run-schedule.js';
+import { shrink, shrinkSchedule } from '../schedules/shrink-schedule.js';
 import type { CommandTally } from './command-tally.js';
 import { type Arbitraries, drawCalls, formatCalls, type PlannedCall, simplerCalls } from './machine-calls.js';
 import { type MachineFaultOptions, replicasOf } from './machine-fault-options.js';

@@ -12,7 +12,7 @@ import type { MachineLoad } from './machine-load.js';
 const OPTIONS = { segmentBytes: 16 * 1024, compareEveryMs: 400, timeoutMs: Number.POSITIVE_INFINITY };
 
 /** Starts the programs. They run until the world ends. */
-export function castReplicas(stage: ScenarioRun, load: MachineLoad): void {
+export function spawnReplicas(stage: ScenarioRun, load: MachineLoad): void {
   for (const number of load.numbers) {
     let id = '';
     // The record has the events of the client anyway.
@@ -33,7 +33,8 @@ interface Role {
 
 async function runReplica(actor: Actor, { number, stage, load }: Role): Promise<void> {
   const { machine, options, onStarted, onStopped } = load.prepare(number, (ms) => (actor.client.clock as ActorProcess).spend(ms));
-  const restart = (): void => stage.vulnerable.find(({ name }) => name === actor.name)?.crash();
+  const restart = (): void =>
+    stage.vulnerable.find(({ name }) => name === actor.name)?.inject({ type: 'crashProgram', program: actor.name });
   const failure = await (async (): Promise<unknown> => {
     // The last replica ends with its session. The others go on in the next one.
     const source = number === load.numbers.length ? actor.client : successiveClients(actor);

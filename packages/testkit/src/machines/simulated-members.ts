@@ -3,9 +3,9 @@ import { MachineMember } from '@quorate/machine';
 import type { Zxid } from '@quorate/protocol';
 import { type Effect, lastZxidOf, type Status } from '@quorate/zab/internal';
 import type { SimulatedServersOptions } from '../scenario/simulated-servers.js';
-import { type EnsembleObserver, type MachineContext, type Machine as Server, SimEnsemble } from '../simulation/sim-ensemble.js';
 import type { Trace } from '../trace/trace.js';
 import { DiskError } from '../world/sim-disk.js';
+import { type EnsembleObserver, type MachineContext, type Machine as Server, SimEnsemble } from '../world/sim-ensemble.js';
 import type { AnyReplica } from './machine-checker.js';
 import type { MachineLoad } from './machine-load.js';
 

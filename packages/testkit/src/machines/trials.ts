@@ -6,7 +6,7 @@
 import { codecOf, encodeState, flattenResult, type Machine } from '@quorate/machine/internal';
 import { SeededRandom } from '@quorate/ports';
 import type { Violation } from '../check/verdict.js';
-import { pretending } from '../platform/pretence.js';
+import { withFakeGlobals } from '../platform/fake-globals.js';
 import { type Difference, differenceOf, type Image, imageOf, joinImages } from './value-image.js';
 
 /** A clock before and one after any deadline, and a draw below and one above any probability. */
@@ -76,7 +76,7 @@ export class Trial {
     const stream = new SeededRandom(nowMs % 2 ** 32);
     let draws = 0;
     const random = (): number => (draws++ === 0 ? firstDraw : stream.uint32() / 2 ** 32);
-    const effect = pretending({ nowMs, random, onUse: (code) => this.#used.add(code) }, () => rehearse(copy));
+    const effect = withFakeGlobals({ nowMs, random, onUse: (code) => this.#used.add(code) }, () => rehearse(copy));
     return joinImages([imageOfOutcome(effect), imageOfRequests(effect), imageOf(effect.state, 'state')]);
   }
 

@@ -1,5 +1,5 @@
 /** Shortens a list of events, so that a program that polls does not hide what matters. */
-import type { RunEvent } from './run-record.js';
+import type { RunEvent } from '../trace/run-record.js';
 
 /** The last of several events that are alike. */
 export interface Folded<Event> {

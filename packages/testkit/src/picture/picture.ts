@@ -1,7 +1,7 @@
 /** A run as a web page. The page's code is in packages/testkit/browser/viewer. */
 
+import { type Recorded, recordOf } from '../trace/run-record.js';
 import { VIEWER_SCRIPT, VIEWER_STYLE } from './generated-viewer.js';
-import { type Recorded, recordOf } from './run-record.js';
 
 /**
  * Returns a self-contained HTML page that shows a run. The page makes no network request.

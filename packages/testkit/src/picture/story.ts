@@ -1,6 +1,7 @@
 /** A run as text. */
+
+import { type Recorded, type RunEvent, recordOf, type Topic } from '../trace/run-record.js';
 import { foldRepetitions, lastNotes } from './digest.js';
-import { type Recorded, type RunEvent, recordOf, type Topic } from './run-record.js';
 
 export interface StoryOptions {
   /**

@@ -5,8 +5,8 @@
 import { Client, type Connector } from '@quorate/client';
 import { realClock } from '@quorate/ports';
 import { Verdict, type Violation } from '../check/verdict.js';
-import { RandomStreams } from '../world/random-streams.js';
-import { ClientFaults } from './client-faults.js';
+import { RandomStreams, STREAMS } from '../world/random-streams.js';
+import { RandomProgramFaults } from './random-program-faults.js';
 import type { Scenario } from './scenario.js';
 import { ScenarioRun } from './scenario-run.js';
 
@@ -45,7 +45,7 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
     onTaskRun: () => run.checkRules(),
     note: (text) => record.push(`${(clock.now() - startedAt).toFixed(1).padStart(9)}  ${text}`),
   });
-  const faults = new ClientFaults({ clock, random: streams.stream('misfortune'), run });
+  const faults = new RandomProgramFaults({ clock, random: streams.stream(STREAMS.programFaults), run });
   faults.start();
   const over = clock.setTimer(runMs, () => {
     faults.end();

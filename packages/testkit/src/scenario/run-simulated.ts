@@ -2,13 +2,14 @@
  * Runs of a scenario in a simulated world. Its servers, network, processes and faults live in
  * virtual time, and everything follows from one seed.
  */
+
+import { Sometimes } from '../check/sometimes.js';
 import type { Violation } from '../check/verdict.js';
-import type { RunRecord } from '../picture/run-record.js';
-import { drawKnobs, type Knobs } from '../simulation/knobs.js';
-import { Sometimes } from '../simulation/sometimes.js';
-import { Weather } from '../weather/weather.js';
-import { between, RandomStreams } from '../world/random-streams.js';
-import { ClientFaults } from './client-faults.js';
+import { RandomFaults } from '../faults/random/random-faults.js';
+import type { RunRecord } from '../trace/run-record.js';
+import { drawKnobs, type Knobs } from '../world/knobs.js';
+import { between, RandomStreams, STREAMS } from '../world/random-streams.js';
+import { RandomProgramFaults } from './random-program-faults.js';
 import type { Scenario } from './scenario.js';
 import type { Interruption } from './scenario-run.js';
 import { ScenarioSimulator } from './scenario-simulator.js';
@@ -51,12 +52,12 @@ export interface SimulatedRun {
 export async function runSimulated(scenario: Scenario, options: SimulatedRunOptions): Promise<SimulatedRun> {
   const { seed, turn, eventsKept = 256, record = false } = options;
   const knobs = scenarioKnobs(options);
-  const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => weather.onEffect(sid, effect) });
+  const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => serverFaults.onEffect(sid, effect) });
   const { clock, streams, network, ensemble, trace, stage } = world;
   stage.interruption = options.interruption;
   stage.batchesMessages = options.calm !== true;
-  const clientFaults = new ClientFaults({ clock, random: streams.stream('misfortune'), run: stage });
-  const weather: Weather = new Weather({
+  const programFaults = new RandomProgramFaults({ clock, random: streams.stream(STREAMS.programFaults), run: stage });
+  const serverFaults: RandomFaults = new RandomFaults({
     ...{ clock, streams, network, ensemble, trace, sometimes: new Sometimes() },
     clients: [],
     losesOnlyRestorableDisks: true,
@@ -67,12 +68,12 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
   await world.run(scenario, {
     start() {
       if (options.calm === true) return;
-      weather.start();
-      clientFaults.start();
+      serverFaults.start();
+      programFaults.start();
     },
     end() {
-      clientFaults.end();
-      weather.clear(ensemble.sids);
+      programFaults.end();
+      serverFaults.end(ensemble.sids);
     },
   });
   return {
@@ -81,7 +82,7 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
     traceHash: trace.hash,
     virtualMs: clock.now(),
     requests: stage.requests,
-    faults: weather.faults.length + clientFaults.count,
+    faults: serverFaults.numbers.length + programFaults.count,
     sometimes: stage.conditions,
     lastEvents: (count) => trace.last(count),
     record: trace.recorder?.record({ title: `${scenario.name}, seed ${seed}` }),

@@ -1,10 +1,10 @@
-/** One run of a scenario: its parts, its failures, and the record of it. */
+/** One run of a scenario: its programs, its failures, and the record of it. */
 import type { Client, Connector } from '@quorate/client';
 import type { Clock, Random } from '@quorate/ports';
 import type { Verdict } from '../check/verdict.js';
 import type { RandomStreams } from '../world/random-streams.js';
 import type { Fate } from './actor-connector.js';
-import { PartRunner } from './part-runner.js';
+import { ProgramRunner } from './program-runner.js';
 import type { Program, SpawnOptions, Stage } from './scenario.js';
 
 /** The servers, the time and the random numbers of a run. */
@@ -27,10 +27,10 @@ export interface RunEnvironment {
   beginFault?(fault: { readonly lane: string; readonly text: string }): (() => void) | undefined;
 }
 
-/** The request that is lost, and what else happens to its part. */
+/** The request that is lost, and what else happens to its program. */
 export interface Interruption {
   readonly part: string;
-  /** The number of the request, from 1, over all processes of the part. */
+  /** The number of the request, from 1, over all processes of the program. */
   readonly request: number;
   readonly fate: Exclude<Fate, 'pass'>;
   /** True if the session is ended as well. */
@@ -40,7 +40,7 @@ export interface Interruption {
 export class ScenarioRun implements Stage {
   readonly random: Random;
   readonly #environment: RunEnvironment;
-  readonly #runners: PartRunner[] = [];
+  readonly #runners: ProgramRunner[] = [];
   #isOver = false;
   readonly #seen = new Map<string, number>();
   readonly #rules: { readonly rule: string; readonly check: () => unknown }[] = [];
@@ -49,7 +49,7 @@ export class ScenarioRun implements Stage {
   /** True if processes get some messages only a few promise turns apart. */
   batchesMessages = false;
   /** Called when an actor has called `inviteFault`. */
-  onFaultInvited: ((runner: PartRunner) => void) | undefined;
+  onFaultInvited: ((runner: ProgramRunner) => void) | undefined;
   /** Called at each failure. */
   onFailure: (() => void) | undefined;
 
@@ -66,17 +66,17 @@ export class ScenarioRun implements Stage {
     return this.#environment.sessionTimeoutMs;
   }
 
-  /** The parts whose processes may have faults. */
-  get vulnerable(): readonly PartRunner[] {
+  /** The programs whose processes may have faults. */
+  get vulnerable(): readonly ProgramRunner[] {
     return this.#runners.filter(({ options }) => options.unharmed !== true);
   }
 
-  /** The processes of the parts that have not returned yet. */
+  /** The processes of the programs that have not returned yet. */
   get unfinished(): readonly string[] {
     return this.#runners.filter(({ hasEnded }) => !hasEnded).map(({ id }) => id);
   }
 
-  /** The number of requests that each part has sent. */
+  /** The number of requests that each program has sent. */
   get requests(): ReadonlyMap<string, number> {
     return new Map(this.vulnerable.map(({ name, requests }) => [name, requests]));
   }
@@ -89,8 +89,8 @@ export class ScenarioRun implements Stage {
 
   readonly now = (): number => this.#environment.clock.now();
 
-  readonly spawn = (name: string, part: Program, options: SpawnOptions = {}): Promise<void> => {
-    const runner = new PartRunner({ name, part, options, environment: this.#environment, run: this });
+  readonly spawn = (name: string, program: Program, options: SpawnOptions = {}): Promise<void> => {
+    const runner = new ProgramRunner({ name, program, options, environment: this.#environment, run: this });
     this.#runners.push(runner);
     return runner.run();
   };
@@ -133,7 +133,7 @@ export class ScenarioRun implements Stage {
     }
   }
 
-  /** Ends all faults of processes, and tells every part to finish. */
+  /** Ends all faults of processes, and tells every program to finish. */
   finish(): void {
     this.note('over');
     this.#isOver = true;

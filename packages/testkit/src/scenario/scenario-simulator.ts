@@ -2,11 +2,11 @@
 import { VirtualClock } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
-import { RunRecorder } from '../picture/run-recorder.js';
-import { climateOf, type Knobs } from '../simulation/knobs.js';
-import type { Machine, SimEnsemble } from '../simulation/sim-ensemble.js';
+import { RunRecorder } from '../trace/run-recorder.js';
 import { Trace } from '../trace/trace.js';
+import { type Knobs, linkConditionsOf } from '../world/knobs.js';
 import { RandomStreams } from '../world/random-streams.js';
+import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
 import { SimNetwork } from '../world/sim-network.js';
 import { nextTurn } from './next-turn.js';
 import type { Scenario } from './scenario.js';
@@ -66,7 +66,7 @@ export class ScenarioSimulator {
     const { clock, verdict } = this;
     const streams = new RandomStreams(knobs.seed);
     const trace = new Trace(() => clock.now(), options.eventsKept);
-    const network = new SimNetwork({ clock, random: streams.stream('network'), climate: climateOf(knobs) });
+    const network = new SimNetwork({ clock, random: streams.stream('network'), conditions: linkConditionsOf(knobs) });
     const ensemble = (options.simulateServers ?? simulateServers)({ knobs, clock, streams, network, trace, verdict, transport, onEffect });
     if (options.record) trace.recorder = new RunRecorder({ clock, ensemble, network, verdict });
     this.#options = options;

@@ -5,18 +5,18 @@ import type { ClientMessage, ServerMessage, Zxid } from '@quorate/protocol';
 import { Server } from '@quorate/server';
 import type { ByteTransport, Effect, Sid, Status, Transport } from '@quorate/zab';
 import { portableServerState } from '../check/replica-digest-checker.js';
+import { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { EnsembleRecorder } from '../simulation/ensemble-recorder.js';
-import { configOf, type Knobs } from '../simulation/knobs.js';
-import { type Machine, type MachineContext, SimEnsemble } from '../simulation/sim-ensemble.js';
-import { Sometimes } from '../simulation/sometimes.js';
 import type { Trace } from '../trace/trace.js';
+import { configOf, type Knobs } from '../world/knobs.js';
 import { between, chance, millis, type RandomStreams } from '../world/random-streams.js';
 import { SimByteTransport } from '../world/sim-byte-transport.js';
+import { type Machine, type MachineContext, SimEnsemble } from '../world/sim-ensemble.js';
 import type { SimNetwork } from '../world/sim-network.js';
+import { hostOf } from '../world/sim-network.js';
 import { SimProcess } from '../world/sim-process.js';
-import { hostOf } from '../world/sim-transport.js';
 import type { StreamEnd } from '../world/stream.js';
 
 /** Creates the transport of a server. Called each time the server starts. */
@@ -57,7 +57,7 @@ export function simulateServers({
   const checker = new ZabChecker({
     config: configOf(knobs),
     verdict,
-    clockOf: (sid) => ensemble.clockOf(sid),
+    clockOf: (sid) => ensemble.clock(sid).now(),
     portable: portableServerState,
     epochTxnsMax: knobs.limits.epochTxnsMax,
   });

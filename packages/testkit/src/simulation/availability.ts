@@ -8,10 +8,10 @@
 import type { VirtualClock } from '@quorate/ports';
 import { type Config, type Effect, hasQuorum, type Sid, type Timing } from '@quorate/zab';
 import type { Verdict } from '../check/verdict.js';
+import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
 import type { SimNetwork } from '../world/sim-network.js';
-import { hostOf } from '../world/sim-transport.js';
+import { hostOf } from '../world/sim-network.js';
 import { outageTicksMax } from './outage-limit.js';
-import type { Machine, SimEnsemble } from './sim-ensemble.js';
 
 const SAMPLES_PER_TICK = 4;
 

@@ -2,8 +2,8 @@
 import { epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Effect, Sid } from '@quorate/zab';
 import { changesQuorums, isEligible, pendingChange } from '../check/config-timeline.js';
+import type { Condition, Sometimes } from '../check/sometimes.js';
 import type { Change, Witness } from '../check/witness.js';
-import type { Condition, Sometimes } from './sometimes.js';
 
 const KINDS: readonly (readonly [Condition, (before: Config, after: Config) => boolean])[] = [
   ['voter added', (before, after) => after.voters.some((sid) => !membersOf(before).includes(sid))],

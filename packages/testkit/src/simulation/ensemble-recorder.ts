@@ -1,15 +1,15 @@
 /** Forwards the events of servers and disks to the trace, the checkers and the coverage counts. */
 import { InvariantError } from '@quorate/protocol';
 import type { Config, Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
+import type { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
 import type { ZabChecker } from '../check/zab-checker.js';
 import type { Trace } from '../trace/trace.js';
 import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import { DiskError } from '../world/sim-disk.js';
+import type { EnsembleObserver } from '../world/sim-ensemble.js';
 import type { SpoilFault } from '../world/spoil.js';
 import { ChangeCoverage } from './change-coverage.js';
-import type { EnsembleObserver } from './sim-ensemble.js';
-import type { Sometimes } from './sometimes.js';
 
 export class EnsembleRecorder implements EnsembleObserver {
   readonly #trace: Trace;

@@ -12,14 +12,14 @@
 import type { Random, VirtualClock } from '@quorate/ports';
 import { formatZxid, membersOf } from '@quorate/protocol/internal';
 import { hasQuorum, type Sid } from '@quorate/zab';
+import type { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
 import { sameBytes } from '../check/witness.js';
 import type { Load } from '../load/load.js';
+import type { Knobs } from '../world/knobs.js';
 import { chance, millis, shuffled } from '../world/random-streams.js';
-import type { Knobs } from './knobs.js';
+import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
 import type { Pace } from './pace.js';
-import type { Machine, SimEnsemble } from './sim-ensemble.js';
-import type { Sometimes } from './sometimes.js';
 
 /**
  * Returns the time limit for each step of the recovery. It allows for discovery, synchronization,

@@ -4,30 +4,30 @@ import type { Sid, Storage, Transport } from '@quorate/zab';
 import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
 import { portableServerState } from '../check/replica-digest-checker.js';
+import { Sometimes } from '../check/sometimes.js';
 import { Verdict, type Violation } from '../check/verdict.js';
 import { type Entry, isReplaceable } from '../check/witness.js';
 import { ZabChecker } from '../check/zab-checker.js';
+import { RandomFaults } from '../faults/random/random-faults.js';
 import { ClientLoad } from '../load/client-load.js';
 import { ClientWire } from '../load/client-wire.js';
 import { configInLedgerTxn, LedgerMachine } from '../load/ledger.js';
 import { LedgerLoad } from '../load/ledger-load.js';
 import type { Load } from '../load/load.js';
 import { configInServerTxn, ServerMachine } from '../load/server-machine.js';
-import type { RunRecord } from '../picture/run-record.js';
-import { RunRecorder } from '../picture/run-recorder.js';
-import { seedAsTest } from '../picture/seed-as-test.js';
+import type { RunRecord } from '../trace/run-record.js';
+import { RunRecorder } from '../trace/run-recorder.js';
 import { Trace } from '../trace/trace.js';
-import { Weather } from '../weather/weather.js';
+import { configOf, drawKnobs, type Knobs, linkConditionsOf, sidsOf } from '../world/knobs.js';
 import { RandomStreams } from '../world/random-streams.js';
+import { type Machine, type MachineContext, SimEnsemble } from '../world/sim-ensemble.js';
 import { SimNetwork } from '../world/sim-network.js';
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
 import { EnsembleRecorder } from './ensemble-recorder.js';
-import { climateOf, configOf, drawKnobs, type Knobs, sidsOf } from './knobs.js';
 import { chooseCore, Liveness } from './liveness.js';
 import { Pace } from './pace.js';
-import { type Machine, type MachineContext, SimEnsemble } from './sim-ensemble.js';
-import { Sometimes } from './sometimes.js';
+import { seedAsTest } from './seed-as-test.js';
 
 /** The system under test: Zab alone with a ledger as its application, or servers and clients. */
 export type Level = 'zab' | 'server';
@@ -96,7 +96,7 @@ class Simulation {
   readonly #checker: ZabChecker;
   readonly #network: SimNetwork;
   readonly #ensemble: SimEnsemble<Machine>;
-  readonly #weather: Weather;
+  readonly #faults: RandomFaults;
   readonly #availability: Availability;
   readonly #load: Load;
   readonly #onLiveness: (() => void) | undefined;
@@ -105,7 +105,7 @@ class Simulation {
   constructor(options: SimulationOptions) {
     const { seed, servers } = options;
     const knobs: Knobs = { ...drawKnobs(seed, { servers }), ...options.knobs };
-    const clockOf = (sid: Sid): number => this.#ensemble.clockOf(sid);
+    const clockOf = (sid: Sid): number => this.#ensemble.clock(sid).now();
     this.#options = options;
     this.#onLiveness = options.onLiveness;
     this.#knobs = knobs;
@@ -126,7 +126,7 @@ class Simulation {
     this.#network = new SimNetwork({
       clock: this.#clock,
       random: this.#streams.stream('network'),
-      climate: climateOf(knobs),
+      conditions: linkConditionsOf(knobs),
     });
     const { ensemble, load } = options.level === 'zab' ? this.#zabLevel(options) : this.#serverLevel(options);
     this.#ensemble = ensemble;
@@ -141,7 +141,7 @@ class Simulation {
       verdict: this.#verdict,
     });
     const { witness } = this.#checker;
-    this.#weather = new Weather({
+    this.#faults = new RandomFaults({
       clock: this.#clock,
       streams: this.#streams,
       network: this.#network,
@@ -175,7 +175,7 @@ class Simulation {
   #safetyPhase(): void {
     for (const sid of this.#ensemble.sids) this.#ensemble.start(sid);
     this.#load.start();
-    this.#weather.start();
+    this.#faults.start();
     this.#availability.start();
     this.#pace.runUntil(this.#knobs.runMs);
   }
@@ -184,7 +184,7 @@ class Simulation {
   #livenessPhase(): void {
     this.#onLiveness?.();
     const core = chooseCore(this.#ensemble, this.#knobs.coreOnly ? this.#streams.stream('core') : undefined);
-    this.#weather.clear(core ?? this.#ensemble.inService);
+    this.#faults.end(core ?? this.#ensemble.inService);
     const liveness = new Liveness({
       random: this.#streams.stream('fail-over'),
       knobs: this.#knobs,
@@ -222,7 +222,7 @@ class Simulation {
       witness: this.#checker.witness,
       sometimes: this.#sometimes,
       rules: { localSessions: this.#knobs.sessions !== 'ensemble', enforcesQuotas: this.#knobs.quotas === 'kept' },
-      clockOf: (sid) => this.#ensemble.clockOf(sid),
+      clockOf: (sid) => this.#ensemble.clock(sid).now(),
     });
     this.#onCommitted = (entry) => checker.onCommitted(entry);
     const wire = new ClientWire({
@@ -255,7 +255,7 @@ class Simulation {
       verdict: this.#verdict,
       onEffect: (sid, effect) => {
         this.#availability.onEffect(sid, effect);
-        this.#weather.onEffect(sid, effect);
+        this.#faults.onEffect(sid, effect);
       },
       channelsAreLegal: this.#knobs.spoilPermille === 0,
     });
@@ -281,8 +281,8 @@ class Simulation {
       events: this.#pace.events,
       inputs: this.#trace.inputs,
       committed: this.#checker.witness.committed.length - 1,
-      faults: this.#weather.faults.length,
-      struck: this.#weather.faults,
+      faults: this.#faults.numbers.length,
+      struck: this.#faults.numbers,
       clients: this.#knobs.clients,
       outages: this.#availability.outages,
       sometimes: this.#sometimes.entries(),

@@ -1,4 +1,4 @@
-import type { RunRecord } from '../picture/run-record.js';
+import type { RunRecord } from '../trace/run-record.js';
 
 /** A violation that a suite has found. */
 export interface Finding {

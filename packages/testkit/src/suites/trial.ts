@@ -1,5 +1,5 @@
 import { type Clock, type Random, realClock, SeededRandom } from '@quorate/ports';
-import type { RunRecord } from '../picture/run-record.js';
+import type { RunRecord } from '../trace/run-record.js';
 import { ContractError, type Finding } from './contract-error.js';
 import { difference } from './difference.js';
 import { runMicrotasks, sleep } from './waiting.js';

@@ -1,10 +1,10 @@
 import type { ClientMessage, ServerMessage } from '@quorate/protocol';
 import type { ChannelId, Effect, Input, Sid } from '@quorate/zab';
-import type { RunRecorder } from '../picture/run-recorder.js';
 import { describeClientMessage, describeServerMessage } from './describe-client-event.js';
 import { describeEffect, describeInput } from './describe-zab-event.js';
 import { foldClientMessage, foldServerMessage } from './fold-client-event.js';
 import { foldEffect, foldInput } from './fold-zab-event.js';
+import type { RunRecorder } from './run-recorder.js';
 import { TraceHash } from './trace-hash.js';
 
 /** The default number of recent events that are kept for a report. */

@@ -27,7 +27,7 @@ export class Flushes {
   slowness = 1;
   readonly #times: FlushTimes;
   readonly #works = new Set<Work>();
-  #calm = false;
+  #isHealed = false;
 
   constructor(times: FlushTimes) {
     this.#times = times;
@@ -47,8 +47,8 @@ export class Flushes {
   }
 
   /** Ends all slowness for good, and restarts the pending operations at normal speed. */
-  calm(): void {
-    this.#calm = true;
+  heal(): void {
+    this.#isHealed = true;
     this.slowness = 1;
     for (const work of this.#works) {
       work.timer?.cancel();
@@ -74,7 +74,7 @@ export class Flushes {
   #drawMs(): number {
     const { random, flushMinMs, flushMaxMs, spikePermille } = this.#times;
     const flush = millis(random, flushMinMs, flushMaxMs) * this.slowness;
-    return !this.#calm && chance(random, spikePermille) ? flush * millis(random, 2, 40) : flush;
+    return !this.#isHealed && chance(random, spikePermille) ? flush * millis(random, 2, 40) : flush;
   }
 }
 
@@ -101,10 +101,10 @@ export abstract class FaultyDisk {
     return this.flushes.isSlow;
   }
 
-  calm(): void {
+  heal(): void {
     this.failure = undefined;
     this.isFull = false;
-    this.flushes.calm();
+    this.flushes.heal();
   }
 
   failOnce(error: string): void {

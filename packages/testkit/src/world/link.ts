@@ -3,7 +3,7 @@ import type { Random, VirtualClock } from '@quorate/ports';
 import { chance, millis } from './random-streams.js';
 
 /** The current network conditions. All links share one object, so they can be healed together. */
-export interface Climate {
+export interface LinkConditions {
   readonly latencyMinMs: number;
   readonly latencyMaxMs: number;
   /** The share of messages that take up to thirty times as long, per thousand. */
@@ -22,7 +22,7 @@ export class Link {
   readonly to: string;
   readonly #clock: VirtualClock;
   readonly #random: Random;
-  readonly #climate: Climate;
+  readonly #conditions: LinkConditions;
   /** The number of faults that currently cut this direction. */
   #cuts = 0;
   /** The factor on the normal latency. */
@@ -34,12 +34,12 @@ export class Link {
   /** The callbacks to run when the link is restored. */
   #blocked: (() => void)[] = [];
 
-  constructor(ends: { readonly from: string; readonly to: string }, clock: VirtualClock, random: Random, climate: Climate) {
+  constructor(ends: { readonly from: string; readonly to: string }, clock: VirtualClock, random: Random, conditions: LinkConditions) {
     this.from = ends.from;
     this.to = ends.to;
     this.#clock = clock;
     this.#random = random;
-    this.#climate = climate;
+    this.#conditions = conditions;
   }
 
   get isCut(): boolean {
@@ -48,7 +48,7 @@ export class Link {
 
   /** The time since which this link has been healthy, or undefined if it is not. */
   get worksSince(): number | undefined {
-    const { datagramLossPermille, datagramLatePermille } = this.#climate;
+    const { datagramLossPermille, datagramLatePermille } = this.#conditions;
     const loses = datagramLossPermille + datagramLatePermille > LOST_PERMILLE_MAX;
     return this.isCut || this.slowness !== 1 || loses ? undefined : this.#disturbedAt;
   }
@@ -63,7 +63,7 @@ export class Link {
   }
 
   drawLatencyMs(): number {
-    const { latencyMinMs, latencyMaxMs, spikePermille } = this.#climate;
+    const { latencyMinMs, latencyMaxMs, spikePermille } = this.#conditions;
     let latency = millis(this.#random, latencyMinMs, latencyMaxMs);
     if (chance(this.#random, spikePermille)) latency *= millis(this.#random, 2, 30);
     latency *= this.slowness;

@@ -2,6 +2,15 @@ import { type Random, randomBelow, SeededRandom } from '@quorate/ports';
 
 export { pick, shuffled } from '@quorate/ports/internal';
 
+/** The names of the streams for faults. Another name would give every seed other faults. */
+export const STREAMS = {
+  serverFaults: 'weather',
+  serverFaultKinds: 'weather: kinds',
+  serverFaultRate: 'knobs: weather',
+  clientFaults: 'client weather',
+  programFaults: 'misfortune',
+} as const;
+
 /**
  * Derives independent random streams from one seed. An extra draw in the network does not change
  * the faults or the clients, so a seed keeps most of its meaning as the simulator evolves.

@@ -18,7 +18,7 @@ export interface ServerDisk {
   /** Opens the disk for a new process of its server. */
   open(process: SimProcess): Storage;
   /** Ends failures, slowness and lack of space, including for pending operations. */
-  calm(): void;
+  heal(): void;
   /** Makes the next flush fail. */
   failOnce(error: string): void;
   /** Erases the disk. The server must be down. */

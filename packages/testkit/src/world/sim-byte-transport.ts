@@ -19,8 +19,8 @@ import {
 } from '@quorate/zab';
 import { between, chance, millis, pick } from './random-streams.js';
 import type { SimNetwork } from './sim-network.js';
+import { hostOf } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
-import { hostOf } from './sim-transport.js';
 import { drawFault, flipped, type Spoil, type SpoilFault, splitWrongly } from './spoil.js';
 import type { StreamEnd, StreamHandler } from './stream.js';
 

@@ -1,8 +1,30 @@
 import type { Random, VirtualClock } from '@quorate/ports';
-import { type Climate, Link } from './link.js';
+import type { Sid } from '@quorate/zab';
+import { Link, type LinkConditions } from './link.js';
 import { chance, millis } from './random-streams.js';
 import type { SimProcess } from './sim-process.js';
 import { Direction, StreamEnd, type StreamHandler } from './stream.js';
+
+/** One direction between two hosts. */
+export interface Route {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Returns the network name of a server's host. */
+export function hostOf(sid: Sid): string {
+  return `s${sid}`;
+}
+
+/** Returns the routes from some servers or hosts to others. */
+export function oneWay(some: readonly (Sid | string)[], others: readonly (Sid | string)[]): Route[] {
+  const nameOf = (host: Sid | string): string => (typeof host === 'number' ? hostOf(host) : host);
+  return some.flatMap((from) => others.map((to) => ({ from: nameOf(from), to: nameOf(to) })));
+}
+
+export function bothWays(some: readonly (Sid | string)[], others: readonly (Sid | string)[]): Route[] {
+  return [...oneWay(some, others), ...oneWay(others, some)];
+}
 
 /** Accepts a stream at a listening host. The stream can be used at once. */
 export type StreamListener<Out, In> = (from: string, end: StreamEnd<Out, In>) => StreamHandler<In>;
@@ -10,7 +32,7 @@ export type StreamListener<Out, In> = (from: string, end: StreamEnd<Out, In>) =>
 export interface SimNetworkOptions {
   readonly clock: VirtualClock;
   readonly random: Random;
-  readonly climate: Readonly<Climate>;
+  readonly conditions: Readonly<LinkConditions>;
 }
 
 interface Listening {
@@ -26,7 +48,7 @@ interface Listening {
  */
 export class SimNetwork {
   readonly #options: SimNetworkOptions;
-  readonly #climate: Climate;
+  readonly #conditions: LinkConditions;
   readonly #links = new Map<string, Map<string, Link>>();
   readonly #listening = new Map<string, Listening>();
   readonly #ends = new Set<StreamEnd<never, never>>();
@@ -36,14 +58,14 @@ export class SimNetwork {
 
   constructor(options: SimNetworkOptions) {
     this.#options = options;
-    this.#climate = { ...options.climate };
+    this.#conditions = { ...options.conditions };
   }
 
   link(from: string, to: string): Link {
     const outgoing = this.#links.get(from) ?? new Map<string, Link>();
     let link = outgoing.get(to);
     if (link === undefined) {
-      link = new Link({ from, to }, this.#options.clock, this.#options.random, this.#climate);
+      link = new Link({ from, to }, this.#options.clock, this.#options.random, this.#conditions);
       this.#links.set(from, outgoing.set(to, link));
     }
     return link;
@@ -108,12 +130,12 @@ export class SimNetwork {
   /** Sends a datagram, which may be lost, duplicated or reordered. */
   datagram(link: Link, deliver: () => void): void {
     const { random } = this.#options;
-    const { datagramLossPermille, datagramCopyPermille } = this.#climate;
+    const { datagramLossPermille, datagramCopyPermille } = this.#conditions;
     if (chance(random, datagramLossPermille)) return;
     const copies = chance(random, datagramCopyPermille) ? 2 : 1;
     for (let i = 0; i < copies; i++) {
       // A datagram can still arrive after hundreds of later ones.
-      const lateMs = chance(random, this.#climate.datagramLatePermille) ? millis(random, 0, 4000) : 0;
+      const lateMs = chance(random, this.#conditions.datagramLatePermille) ? millis(random, 0, 4000) : 0;
       this.#options.clock.setTimer(link.drawLatencyMs() + lateMs, () => {
         if (!link.isCut) deliver();
         else if (chance(random, 300)) link.whenMended(deliver);
@@ -123,34 +145,29 @@ export class SimNetwork {
 
   // Faults
 
-  /**
-   * Cuts these directions and returns a function that restores them. Some streams across the cut
-   * are reset after a random delay.
-   */
-  cut(directions: readonly (readonly [from: string, to: string])[], random: Random = this.#options.random): () => void {
-    const links = directions.map(([from, to]) => this.link(from, to));
+  /** Cuts these routes and returns a function that restores them. */
+  cut(routes: readonly Route[]): () => void {
+    const links = routes.map(({ from, to }) => this.link(from, to));
     for (const link of links) link.cut();
-    for (const end of [...this.#ends]) {
-      const across = links.some((link) => link.from === end.host && link.to === end.peerHost);
-      if (across && chance(random, 250)) {
-        this.#options.clock.setTimer(millis(random, 0, 2000), () => {
-          if (!this.#healed) this.#reset(end);
-        });
-      }
-    }
     return this.#registerFault(() => {
       for (const link of links) link.mend();
     });
   }
 
-  /** Cuts these directions for good. */
-  cutForEver(directions: readonly (readonly [from: string, to: string])[]): void {
-    for (const [from, to] of directions) this.link(from, to).cut();
+  /** Does the same, and resets some streams across the cut after a random delay. */
+  cutWithResets(routes: readonly Route[], random: Random = this.#options.random): () => void {
+    for (const end of this.#ends) {
+      if (!routes.some((route) => sendsOn(end, route)) || !chance(random, 250)) continue;
+      this.#options.clock.setTimer(millis(random, 0, 2000), () => {
+        if (!this.#healed) this.#reset(end);
+      });
+    }
+    return this.cut(routes);
   }
 
-  /** Slows these directions down and returns a function that undoes that. */
-  slow(directions: readonly (readonly [from: string, to: string])[], factor: number): () => void {
-    const links = directions.map(([from, to]) => this.link(from, to));
+  /** Slows these routes down and returns a function that undoes that. */
+  slow(routes: readonly Route[], factor: number): () => void {
+    const links = routes.map(({ from, to }) => this.link(from, to));
     for (const link of links) link.slowness = factor;
     return this.#registerFault(() => {
       for (const link of links) {
@@ -160,15 +177,13 @@ export class SimNetwork {
     });
   }
 
-  /** Resets the streams between two hosts, from the side of the first. */
-  reset(host: string, peerHost: string): number {
-    let count = 0;
-    for (const end of [...this.#ends]) {
-      if (end.host !== host || end.peerHost !== peerHost) continue;
-      this.#reset(end);
-      count++;
-    }
-    return count;
+  hasStream(route: Route): boolean {
+    return [...this.#ends].some((end) => sendsOn(end, route));
+  }
+
+  /** Resets the streams on these routes, from the side at which each route begins. */
+  reset(routes: readonly Route[]): void {
+    for (const route of routes) for (const end of [...this.#ends]) if (sendsOn(end, route)) this.#reset(end);
   }
 
   #reset(end: StreamEnd<never, never>): void {
@@ -180,10 +195,10 @@ export class SimNetwork {
   heal(): void {
     this.#healed = true;
     for (const undo of [...this.#faults]) undo();
-    this.#climate.spikePermille = 0;
-    this.#climate.datagramLossPermille = 0;
-    this.#climate.datagramCopyPermille = 0;
-    this.#climate.datagramLatePermille = 0;
+    this.#conditions.spikePermille = 0;
+    this.#conditions.datagramLossPermille = 0;
+    this.#conditions.datagramCopyPermille = 0;
+    this.#conditions.datagramLatePermille = 0;
     for (const outgoing of this.#links.values()) for (const link of outgoing.values()) link.disturb();
   }
 
@@ -203,4 +218,8 @@ export class SimNetwork {
   readonly #forgetEnd = (end: StreamEnd<never, never>): void => {
     this.#ends.delete(end);
   };
+}
+
+function sendsOn({ host, peerHost }: StreamEnd<never, never>, { from, to }: Route): boolean {
+  return host === from && peerHost === to;
 }

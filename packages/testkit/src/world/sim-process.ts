@@ -35,6 +35,10 @@ export class HostClock {
     return this.#shown + (this.#clock.now() - this.#sinceMs) * this.#rate;
   }
 
+  jumpWallClock(byMs: number): void {
+    this.wallSkewMs += byMs;
+  }
+
   setTimer(delayMs: number, task: () => void): HostTimer {
     const timer = new HostTimer(this.#timers, this.now() + delayMs, task);
     this.#timers.add(timer);

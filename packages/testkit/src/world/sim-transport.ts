@@ -2,14 +2,9 @@ import type { Random } from '@quorate/ports';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
 import type { Link } from './link.js';
 import { between, chance, millis } from './random-streams.js';
-import type { SimNetwork } from './sim-network.js';
+import { hostOf, type SimNetwork } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
 import type { StreamEnd } from './stream.js';
-
-/** Returns the network name of a server's host. */
-export function hostOf(sid: Sid): string {
-  return `s${sid}`;
-}
 
 /** The current transport of each running server. */
 export interface TransportDirectory {

@@ -22,9 +22,9 @@ import type { Sid } from '@quorate/zab';
 import { ClientChecker } from '../../src/check/client-checker.ts';
 import type { Rules, WireConnection } from '../../src/check/client-history.ts';
 import type { Identity } from '../../src/check/identities.ts';
+import { Sometimes } from '../../src/check/sometimes.ts';
 import { Verdict } from '../../src/check/verdict.ts';
 import { Witness } from '../../src/check/witness.ts';
-import { Sometimes } from '../../src/simulation/sometimes.ts';
 
 const SESSION = 0x1234n;
 const LEADER = 1;

@@ -1,5 +1,5 @@
 import type { Message, Notification, Sid } from '@quorate/zab';
-import type { RunEvent, RunRecord } from '../../picture/run-record.js';
+import type { RunEvent, RunRecord } from '../../trace/run-record.js';
 import { show } from '../difference.js';
 
 /** A call to a transport, or a callback from it. */

@@ -15,16 +15,16 @@ import {
   type Transport,
   type WireViolation,
 } from '@quorate/zab/internal';
-import { LogDisk } from '../world/log-disk.js';
-import { between, type RandomStreams } from '../world/random-streams.js';
-import type { EarlierContent, ServerDisk } from '../world/server-disk.js';
-import { simFramedTransport } from '../world/sim-byte-transport.js';
-import { type DiskObserver, SimDisk, type SimDiskOptions } from '../world/sim-disk.js';
-import type { SimNetwork } from '../world/sim-network.js';
-import { HostClock, SimProcess } from '../world/sim-process.js';
-import { SimTransport, type TransportDirectory } from '../world/sim-transport.js';
-import type { Spoil, SpoilFault } from '../world/spoil.js';
 import { configOf, type Knobs, sidsOf } from './knobs.js';
+import { LogDisk } from './log-disk.js';
+import { between, type RandomStreams } from './random-streams.js';
+import type { EarlierContent, ServerDisk } from './server-disk.js';
+import { simFramedTransport } from './sim-byte-transport.js';
+import { type DiskObserver, SimDisk, type SimDiskOptions } from './sim-disk.js';
+import type { SimNetwork } from './sim-network.js';
+import { HostClock, SimProcess } from './sim-process.js';
+import { SimTransport, type TransportDirectory } from './sim-transport.js';
+import type { Spoil, SpoilFault } from './spoil.js';
 
 /** One incarnation of a server, from its start to its crash: Zab alone or a whole server. */
 export interface Machine {
@@ -97,7 +97,8 @@ export interface SimEnsembleOptions<M extends Machine> {
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
 }
 
-interface Seat<M> {
+/** The computer of one server. It outlives the server's processes. */
+interface Host<M> {
   readonly sid: Sid;
   readonly disk: ServerDisk;
   readonly clock: HostClock;
@@ -114,7 +115,7 @@ export class SimEnsemble<M extends Machine> {
   readonly sids: readonly Sid[];
   readonly #initial: readonly Config[];
   readonly #options: SimEnsembleOptions<M>;
-  readonly #seats = new Map<Sid, Seat<M>>();
+  readonly #hosts = new Map<Sid, Host<M>>();
   readonly #directory: TransportDirectory = { current: new Map() };
   readonly #spoil: Spoil;
   readonly #transportRandom: Random;
@@ -143,7 +144,7 @@ export class SimEnsemble<M extends Machine> {
         mark: config.voters.includes(sid) ? initialMark(knobs) : undefined,
       };
       const disk = knobs.logDisks ? new LogDisk(diskOptions) : new SimDisk(diskOptions);
-      this.#seats.set(sid, {
+      this.#hosts.set(sid, {
         sid,
         disk,
         config,
@@ -169,26 +170,31 @@ export class SimEnsemble<M extends Machine> {
     return this.required.every((config) => hasQuorum(config, isMember));
   }
 
+  /** Returns true if the other servers with intact disks are a quorum. */
+  canRestore(sid: Sid): boolean {
+    return this.isQuorum((other) => other !== sid && this.disk(other).counts);
+  }
+
   /** The servers that are not retired. */
   get inService(): readonly Sid[] {
-    return this.sids.filter((sid) => this.#seats.get(sid)?.isRetired !== true);
+    return this.sids.filter((sid) => this.#hosts.get(sid)?.isRetired !== true);
   }
 
   /** Stops a server. It cannot be started until it is recalled. */
   retire(sid: Sid): void {
     this.crash(sid);
-    (this.#seats.get(sid) as Seat<M>).isRetired = true;
+    this.#host(sid).isRetired = true;
   }
 
   recall(sid: Sid): void {
-    (this.#seats.get(sid) as Seat<M>).isRetired = false;
+    this.#host(sid).isRetired = false;
   }
 
   /** Gives a stopped server an empty disk and the current configuration, like a new machine. */
   reinstall(sid: Sid): void {
-    const seat = this.#seats.get(sid) as Seat<M>;
-    seat.disk.wipe();
-    seat.config = { ...this.config, version: 0 };
+    const host = this.#host(sid);
+    host.disk.wipe();
+    host.config = { ...this.config, version: 0 };
   }
 
   /** Puts back a copy of every disk. All servers must be down. */
@@ -199,20 +205,20 @@ export class SimEnsemble<M extends Machine> {
 
   /** Runs a task when this server next applies a configuration, as an `onConfig` callback would. */
   onceConfigApplied(sid: Sid, task: () => void): void {
-    const seat = this.#seats.get(sid) as Seat<M>;
-    seat.onConfig = () => {
-      seat.onConfig = undefined;
+    const host = this.#host(sid);
+    host.onConfig = () => {
+      host.onConfig = undefined;
       task();
     };
   }
 
   /** Returns the machine of a server, or undefined if the server is down. */
   machine(sid: Sid): M | undefined {
-    return this.#seats.get(sid)?.machine;
+    return this.#hosts.get(sid)?.machine;
   }
 
   process(sid: Sid): SimProcess | undefined {
-    return this.#seats.get(sid)?.process;
+    return this.#hosts.get(sid)?.process;
   }
 
   isUp(sid: Sid): boolean {
@@ -237,17 +243,17 @@ export class SimEnsemble<M extends Machine> {
   }
 
   start(sid: Sid): void {
-    const seat = this.#seats.get(sid) as Seat<M>;
-    if (seat.machine !== undefined || seat.isRetired === true) return;
+    const host = this.#host(sid);
+    if (host.machine !== undefined || host.isRetired === true) return;
     const { clock, observer, knobs, createMachine, wrapStorage, wrapTransport } = this.#options;
-    const process = new SimProcess(clock, seat.clock);
+    const process = new SimProcess(clock, host.clock);
     const transport = this.#transport(sid, process);
-    const storage = seat.disk.open(process);
-    observer.onStart(sid, seat.config);
-    seat.process = process;
-    seat.machine = createMachine({
+    const storage = host.disk.open(process);
+    observer.onStart(sid, host.config);
+    host.process = process;
+    host.machine = createMachine({
       sid,
-      config: seat.config,
+      config: host.config,
       process,
       transport: wrapTransport?.(transport, sid) ?? transport,
       storage: wrapStorage?.(storage, sid, process) ?? storage,
@@ -256,66 +262,53 @@ export class SimEnsemble<M extends Machine> {
       founding: this.#nextFounding(),
       onInput: (input) => observer.onInput(sid, input),
       onEffect: (effect) => observer.onEffect(sid, effect),
-      onConfig: () => seat.onConfig?.(),
+      onConfig: () => host.onConfig?.(),
       onFailure: (error) => {
         observer.onFailure(sid, error);
-        this.#ended(seat);
+        this.#ended(host);
       },
     });
-    seat.machine.start();
+    host.machine.start();
   }
 
   /** Stops a server abruptly, between two turns or between two effects of one turn. */
   crash(sid: Sid): void {
-    const seat = this.#seats.get(sid) as Seat<M>;
-    if (seat.machine === undefined) return;
-    seat.machine.stop();
-    this.#ended(seat);
-  }
-
-  pause(sid: Sid): void {
-    this.process(sid)?.pause();
-  }
-
-  resume(sid: Sid): void {
-    this.process(sid)?.resume();
+    const host = this.#host(sid);
+    if (host.machine === undefined) return;
+    host.machine.stop();
+    this.#ended(host);
   }
 
   disk(sid: Sid): ServerDisk {
-    return (this.#seats.get(sid) as Seat<M>).disk;
+    return this.#host(sid).disk;
   }
 
-  setClockRate(sid: Sid, rate: number): void {
-    (this.#seats.get(sid) as Seat<M>).clock.rate = rate;
-  }
-
-  jumpWallClock(sid: Sid, byMs: number): void {
-    (this.#seats.get(sid) as Seat<M>).clock.wallSkewMs += byMs;
-  }
-
-  /** Returns the time on the monotonic clock of a server's host. */
-  clockOf(sid: Sid): number {
-    return (this.#seats.get(sid) as Seat<M>).clock.now();
+  clock(sid: Sid): HostClock {
+    return this.#host(sid).clock;
   }
 
   /** Returns true if a server's disk, clock and channels are healthy, and its disk lets it vote. */
   isSound(sid: Sid): boolean {
-    const { disk, clock } = this.#seats.get(sid) as Seat<M>;
+    const { disk, clock } = this.#host(sid);
     const channelsAreLegal = !this.#options.knobs.framed || this.#spoil.permille === 0;
     return channelsAreLegal && disk.counts && !disk.isSlow && !disk.isFull && clock.rate === 1;
   }
 
   /** Ends the disk and clock faults of a server, and resumes it if it is paused. */
-  calm(sid: Sid): void {
-    const { disk, clock, process } = this.#seats.get(sid) as Seat<M>;
-    disk.calm();
+  heal(sid: Sid): void {
+    const { disk, clock, process } = this.#host(sid);
+    disk.heal();
     clock.rate = 1;
     process?.resume();
   }
 
   /** Makes the byte channels keep their contract from now on. */
-  calmChannels(): void {
+  healChannels(): void {
     this.#spoil.permille = 0;
+  }
+
+  #host(sid: Sid): Host<M> {
+    return this.#hosts.get(sid) as Host<M>;
   }
 
   #nextFounding(): FoundingOptions | undefined {
@@ -345,10 +338,10 @@ export class SimEnsemble<M extends Machine> {
     });
   }
 
-  #ended(seat: Seat<M>): void {
-    seat.process?.end();
-    seat.process = undefined;
-    seat.machine = undefined;
-    this.#options.observer.onDown(seat.sid);
+  #ended(host: Host<M>): void {
+    host.process?.end();
+    host.process = undefined;
+    host.machine = undefined;
+    this.#options.observer.onDown(host.sid);
   }
 }

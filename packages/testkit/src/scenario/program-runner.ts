@@ -1,7 +1,9 @@
-/** One part of a scenario, which runs in one process after another until it returns. */
+/** One program of a scenario, which runs in one process after another until it returns. */
+
 import { Client, GoneBackError, isFinal } from '@quorate/client/internal';
 import type { Random, Timer } from '@quorate/ports';
-import { isZooKeeperError } from '@quorate/protocol';
+import { isZooKeeperError, unreachable } from '@quorate/protocol/internal';
+import type { ProgramFault } from '../faults/schedule.js';
 import { millis } from '../world/random-streams.js';
 import { ActorConnector, type Fate } from './actor-connector.js';
 import { ActorProcess } from './actor-process.js';
@@ -12,23 +14,23 @@ import type { RunEnvironment, ScenarioRun } from './scenario-run.js';
 /** The reason with which `finishSignal` aborts. */
 const OVER = new Error('the scenario is over');
 
-/** The longest pause before a part runs again, in session timeouts. */
+/** The longest pause before a program runs again, in session timeouts. */
 const RESTART_PAUSE = 0.2;
 
 type Span = 'cut off' | 'paused';
 
-interface PartRunnerOptions {
+interface ProgramRunnerOptions {
   readonly name: string;
-  readonly part: Program;
+  readonly program: Program;
   readonly options: SpawnOptions;
   readonly environment: RunEnvironment;
   readonly run: ScenarioRun;
 }
 
-export class PartRunner {
+export class ProgramRunner {
   readonly name: string;
   readonly options: SpawnOptions;
-  readonly #part: Program;
+  readonly #program: Program;
   readonly #environment: RunEnvironment;
   readonly #run: ScenarioRun;
   /** The number of processes so far. */
@@ -46,9 +48,9 @@ export class PartRunner {
   #hasEnded = false;
   #resolve!: () => void;
 
-  constructor({ name, part, options, environment, run }: PartRunnerOptions) {
+  constructor({ name, program, options, environment, run }: ProgramRunnerOptions) {
     this.name = name;
-    this.#part = part;
+    this.#program = program;
     this.options = options;
     this.#environment = environment;
     this.#run = run;
@@ -58,7 +60,7 @@ export class PartRunner {
     return `${this.name}#${this.#processCount}`;
   }
 
-  /** The number of requests that all processes of this part have sent. */
+  /** The number of requests that all processes of this program have sent. */
   get requests(): number {
     return this.#requests;
   }
@@ -67,7 +69,7 @@ export class PartRunner {
     return this.#hasEnded;
   }
 
-  /** Runs the part. Resolves when it has returned. */
+  /** Runs the program. Resolves when it has returned. */
   run(): Promise<void> {
     return new Promise((resolve) => {
       this.#resolve = resolve;
@@ -81,18 +83,36 @@ export class PartRunner {
     return this.#connector?.isHeldUp === true;
   }
 
-  interruptNextRequest(fate: Fate): void {
-    this.#plannedFate = fate;
+  /** Performs a fault, whether it comes from a schedule or from a seed. */
+  inject(fault: ProgramFault): void {
+    switch (fault.type) {
+      case 'crashProgram':
+        return this.#crash();
+      case 'pauseProgram':
+        return this.#pause(fault.forMs);
+      case 'isolateProgram':
+        return this.#isolate(fault.forMs);
+      case 'disconnect':
+        return this.#cutConnections();
+      case 'expireSession':
+        return this.#expireSessions();
+      case 'loseRequest':
+      case 'loseReply':
+        this.#plannedFate = fault.type === 'loseRequest' ? 'lose request' : 'lose reply';
+        return;
+      default:
+        return unreachable(fault);
+    }
   }
 
-  cutConnections(): void {
+  #cutConnections(): void {
     if (this.#process === undefined) return;
     this.#run.note(`${this.id} loses its connections`);
     this.#connector?.cutAll();
   }
 
   /** Holds up everything between the process and the servers for a time. */
-  isolate(ms: number): void {
+  #isolate(ms: number): void {
     const connector = this.#connector;
     if (this.#process === undefined || connector === undefined) return;
     this.#beginSpan('cut off');
@@ -107,7 +127,7 @@ export class PartRunner {
   }
 
   /** Lets the process stand still for a time. */
-  pause(ms: number): void {
+  #pause(ms: number): void {
     const process = this.#process;
     if (process === undefined || process.isPaused) return;
     this.#beginSpan('paused');
@@ -123,8 +143,8 @@ export class PartRunner {
     this.#process.resume();
   }
 
-  /** Ends the process, as a crash does. The part runs again later. */
-  crash(): void {
+  /** Ends the process, as a crash does. The program runs again later. */
+  #crash(): void {
     if (this.#process === undefined) return;
     this.#run.note(`${this.id} dies`);
     this.endProcess();
@@ -132,7 +152,7 @@ export class PartRunner {
   }
 
   /** Ends the sessions of the process from outside. */
-  expireSessions(): void {
+  #expireSessions(): void {
     for (const client of this.#clients)
       if (this.#environment.expire(client)) {
         this.#process?.evict();
@@ -152,7 +172,7 @@ export class PartRunner {
 
   // The end
 
-  /** Ends all faults of the process, and tells the part to finish. */
+  /** Ends all faults of the process, and tells the program to finish. */
   finish(): void {
     this.#plannedFate = 'pass';
     this.#endIsolation();
@@ -193,7 +213,7 @@ export class PartRunner {
       fateOf: () => this.#nextFate(),
       onLoss: () => {
         this.#run.note(`${id} is interrupted`);
-        if (this.#run.interruption?.expires === true) this.expireSessions();
+        if (this.#run.interruption?.expires === true) this.#expireSessions();
       },
     });
     this.#process = process;
@@ -202,7 +222,7 @@ export class PartRunner {
     this.#over = new AbortController();
     if (this.#run.isOver) this.#over.abort(OVER);
     const connect = (): Promise<Client> => this.#connect(id, process, connector);
-    void this.#runPart(
+    void this.#runProgram(
       new ProcessActor({
         id,
         process,
@@ -214,11 +234,11 @@ export class PartRunner {
     );
   }
 
-  async #runPart(actor: ProcessActor): Promise<void> {
+  async #runProgram(actor: ProcessActor): Promise<void> {
     try {
       actor.client = await actor.connect();
       this.#run.note(`${actor.id} begins`);
-      await this.#part(actor);
+      await this.#program(actor);
       await actor.client.close();
       if (actor.diedAtMs !== undefined) return;
       this.#run.note(`${actor.id} has ended`);
@@ -280,7 +300,7 @@ interface ProcessActorOptions {
   readonly inviteFault: () => void;
 }
 
-/** The process of a part, as the part sees it. */
+/** The process of a program, as the program sees it. */
 class ProcessActor implements Actor {
   readonly id: string;
   readonly random: Random;

@@ -3,10 +3,10 @@
  * therefore need not report it, and a span cannot disagree with what the servers experienced.
  */
 import type { Sid } from '@quorate/zab';
-import type { Machine, SimEnsemble } from '../simulation/sim-ensemble.js';
 import type { Link } from '../world/link.js';
+import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
 import type { SimNetwork } from '../world/sim-network.js';
-import { hostOf } from '../world/sim-transport.js';
+import { hostOf } from '../world/sim-network.js';
 import type { FaultSpan } from './run-record.js';
 
 export interface InspectedWorld {

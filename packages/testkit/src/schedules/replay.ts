@@ -1,6 +1,6 @@
+import { literal } from '../faults/schedule.js';
 import { story } from '../picture/story.js';
 import type { FaultRun } from './run-schedule.js';
-import { literal } from './schedule.js';
 
 /** A rule was violated. The message contains the code that reproduces the violation. */
 export class ViolationError extends Error {

@@ -1,4 +1,4 @@
-import type { SimulationOptions } from '../simulation/simulation.js';
+import type { SimulationOptions } from './simulation.js';
 
 /** Returns the source of a test that repeats a simulation. It omits options that are functions. */
 export function seedAsTest({ seed, servers, level, knobs = {}, onlyFaults }: SimulationOptions): string {

@@ -1,16 +1,16 @@
 /** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
 import { checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
 import type { Violation } from '../check/verdict.js';
+import { type FaultSchedule, formatReplay } from '../faults/schedule.js';
 import { picture } from '../picture/picture.js';
-import type { RunEvent, RunRecord } from '../picture/run-record.js';
 import { scenarioKnobs } from '../scenario/run-simulated.js';
 import type { Stage } from '../scenario/scenario.js';
 import { ENDING_MS, ScenarioSimulator } from '../scenario/scenario-simulator.js';
 import type { TransportFactory } from '../scenario/simulated-servers.js';
-import type { Knobs } from '../simulation/knobs.js';
+import type { RunEvent, RunRecord } from '../trace/run-record.js';
+import type { Knobs } from '../world/knobs.js';
 import { checkSchedule } from './check-schedule.js';
-import { FaultInjector } from './fault-injector.js';
-import { type FaultSchedule, formatReplay } from './schedule.js';
+import { SchedulePlayer } from './schedule-player.js';
 import { writeAndVerify } from './write-and-verify.js';
 
 /** The system under test: programs, a transport, or both. */
@@ -82,9 +82,9 @@ export async function runSchedule(schedule: FaultSchedule, options: FaultOptions
   const { play = writeAndVerify, transport, servers = SERVERS } = options;
   checkSchedule(schedule, servers);
   const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport, eventsKept: 1, record: true });
-  const injector = new FaultInjector(schedule, world);
-  await world.run({ play }, injector);
-  return finishRun(world, injector.schedule, { title: 'a run under faults', test: formatReplay(injector.schedule) });
+  const player = new SchedulePlayer(schedule, world);
+  await world.run({ play }, player);
+  return finishRun(world, player.schedule, { title: 'a run under faults', test: formatReplay(player.schedule) });
 }
 
 interface Presentation extends Pick<RunRecord, 'title' | 'test'> {

@@ -1,7 +1,7 @@
 /** The parameters that vary by seed. Sizes and limits are small, to make rare paths common. */
 import type { Config, Limits, Sid } from '@quorate/zab';
-import type { Climate } from '../world/link.js';
-import { between, chance, millis, pick, RandomStreams } from '../world/random-streams.js';
+import type { LinkConditions } from './link.js';
+import { between, chance, millis, pick, RandomStreams, STREAMS } from './random-streams.js';
 
 export interface Knobs {
   readonly seed: number;
@@ -85,7 +85,7 @@ export function sidsOf({ servers, observers, reconfigures }: Knobs): Sid[] {
 }
 
 /** Returns the network parameters among the knobs. */
-export function climateOf(knobs: Knobs): Climate {
+export function linkConditionsOf(knobs: Knobs): LinkConditions {
   return {
     latencyMinMs: knobs.latencyMinMs,
     latencyMaxMs: knobs.latencyMaxMs,
@@ -145,7 +145,7 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
     flushSpikePermille: pick(disk, [0, 5, 30]),
     logDisks: chance(streams.stream('knobs: log'), 150),
     runMs: between(time, 10, 20) * 1000,
-    faultEveryMs: pick(streams.stream('knobs: weather'), [1000, 2000, 2000, 3000]),
+    faultEveryMs: pick(streams.stream(STREAMS.serverFaultRate), [1000, 2000, 2000, 3000]),
     spreads: !chance(streams.stream('knobs: spread'), 120),
     coreOnly: chance(streams.stream('knobs: core'), 500),
     clients,

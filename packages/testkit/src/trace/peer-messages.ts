@@ -5,7 +5,7 @@
  * the oldest equal message on its channel, or with the newest equal vote of its sender.
  */
 import { type ChannelId, type Effect, type Input, lastZxidOf, type Message, type Sid } from '@quorate/zab/internal';
-import { describeMessage, describeNotification } from '../trace/describe-message.js';
+import { describeMessage, describeNotification } from './describe-message.js';
 import type { RunEvent } from './run-record.js';
 
 /** Appends an event to the record. Returns its index, or undefined if it was dropped. */

@@ -6,8 +6,9 @@
  * fast-check would bisect every time down to the millisecond. That takes many whole simulations,
  * and leaves a fragile regression test.
  */
+
+import type { Fault, FaultSchedule } from '../faults/schedule.js';
 import type { FaultRun } from './run-schedule.js';
-import type { Fault, FaultSchedule } from './schedule.js';
 
 const RUNS_MAX = 300;
 

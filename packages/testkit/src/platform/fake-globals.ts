@@ -1,6 +1,6 @@
 /** Replaces the platform's time and random numbers for the length of a call. */
 
-export interface Pretence {
+export interface FakeGlobals {
   /** The time that `Date` shows, in milliseconds since the Unix epoch. */
   readonly nowMs: number;
   readonly random: () => number;
@@ -9,7 +9,7 @@ export interface Pretence {
 }
 
 /** Runs a synchronous task. Globals that are frozen stay as they are. */
-export function pretending<Result>({ nowMs, random, onUse }: Pretence, task: () => Result): Result {
+export function withFakeGlobals<Result>({ nowMs, random, onUse }: FakeGlobals, task: () => Result): Result {
   const real = { Date, now: Date.now, random: Math.random };
   const used = (code: string, value: number): number => {
     onUse(code);

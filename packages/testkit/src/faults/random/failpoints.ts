@@ -5,7 +5,7 @@
  */
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
-import { between, chance, millis, pick } from '../world/random-streams.js';
+import { between, chance, millis, pick } from '../../world/random-streams.js';
 
 /** A test for the effect with which a server takes a step of the protocol. */
 export type Step = (effect: Effect) => boolean;
@@ -31,44 +31,44 @@ const STEPS: readonly Step[] = [
 ];
 
 /** Called with the server that must crash now. */
-export type OnCaught = (sid: Sid, between: 'effects' | 'turns') => void;
+export type OnHit = (sid: Sid, between: 'effects' | 'turns') => void;
 
-interface Trap {
+interface Failpoint {
   readonly random: Random;
-  readonly onCaught: OnCaught;
+  readonly onHit: OnHit;
   readonly step: Step;
   left: number;
 }
 
-export class Ambush {
+export class Failpoints {
   readonly #clock: VirtualClock;
-  #trap: Trap | undefined;
-  #lifted = false;
+  #armed: Failpoint | undefined;
+  #isDisabled = false;
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
   }
 
-  /** Picks a step and waits for any server to take it. Replaces the previous ambush. */
-  lay(random: Random, onCaught: OnCaught, steps = STEPS): void {
-    this.#trap = { random, onCaught, step: pick(random, steps), left: between(random, 1, 4) };
+  /** Picks a step and waits for any server to take it. Replaces the previous failpoint. */
+  arm(random: Random, onHit: OnHit, steps = STEPS): void {
+    this.#armed = { random, onHit, step: pick(random, steps), left: between(random, 1, 4) };
   }
 
-  /** Ends all ambushes permanently, including crashes that are already scheduled. */
-  lift(): void {
-    this.#trap = undefined;
-    this.#lifted = true;
+  /** Ends all failpoints permanently, including crashes that are already scheduled. */
+  disable(): void {
+    this.#armed = undefined;
+    this.#isDisabled = true;
   }
 
-  /** Checks an effect that a server is about to perform against the current ambush. */
+  /** Checks an effect that a server is about to perform against the armed failpoint. */
   onEffect(sid: Sid, effect: Effect): void {
-    const trap = this.#trap;
-    if (trap === undefined || !trap.step(effect) || --trap.left > 0) return;
-    this.#trap = undefined;
-    const { random, onCaught } = trap;
-    if (chance(random, 400)) return onCaught(sid, 'effects');
+    const armed = this.#armed;
+    if (armed === undefined || !armed.step(effect) || --armed.left > 0) return;
+    this.#armed = undefined;
+    const { random, onHit } = armed;
+    if (chance(random, 400)) return onHit(sid, 'effects');
     this.#clock.setTimer(chance(random, 400) ? 0 : millis(random, 0, 4), () => {
-      if (!this.#lifted) onCaught(sid, 'turns');
+      if (!this.#isDisabled) onHit(sid, 'turns');
     });
   }
 }

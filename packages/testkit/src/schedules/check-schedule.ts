@@ -1,5 +1,5 @@
 /** Validation of schedules. Without it, a misspelt fault would do nothing and a test would pass. */
-import { type Fault, type FaultSchedule, literal } from './schedule.js';
+import { type Fault, type FaultSchedule, literal } from '../faults/schedule.js';
 
 /** The fields of each fault, besides `atMs` and `type`. A question mark makes a field optional. */
 const FIELDS = {

@@ -3,9 +3,9 @@
  * so faults at random times would miss it.
  */
 import type { Sid } from '@quorate/zab';
-import { between, chance, millis } from '../world/random-streams.js';
-import type { Ambush, Step } from './ambush.js';
-import { bothWays, type Scene } from './scene.js';
+import { between, chance, millis } from '../../world/random-streams.js';
+import type { Step } from './failpoints.js';
+import type { FaultContext } from './fault-context.js';
 
 /** The steps from the agreement of the founders to the first txn. */
 const FOUNDING_STEPS: readonly Step[] = [
@@ -18,15 +18,14 @@ const FOUNDING_STEPS: readonly Step[] = [
 ];
 
 /** Crashes or isolates a few servers, one after another, each at a step of the founding. */
-export function disturbFounding(scene: Scene, ambush: Ambush): void {
-  const { random } = scene;
+export function disturbFounding(context: FaultContext): void {
+  const { random } = context;
   let left = between(random, 1, 4);
-  const onCaught = (sid: Sid): void => {
-    scene.seen('fault at a step of the founding');
-    if (--left > 0) ambush.lay(random, onCaught, FOUNDING_STEPS);
-    if (chance(random, 500)) return scene.cut(bothWays([sid], scene.othersThan(sid)), `S${sid} is cut off`);
-    scene.crash(sid);
-    scene.later(chance(random, 500) ? millis(random, 0, 100) : scene.outageMs(), () => scene.restart(sid));
+  const onHit = (sid: Sid): void => {
+    context.seen('fault at a step of the founding');
+    if (--left > 0) context.failpoints.arm(random, onHit, FOUNDING_STEPS);
+    if (chance(random, 500)) return context.isolate([sid], `S${sid} is cut off`);
+    context.crash(sid, chance(random, 500) ? millis(random, 0, 100) : context.outageMs());
   };
-  ambush.lay(random, onCaught, FOUNDING_STEPS);
+  context.failpoints.arm(random, onHit, FOUNDING_STEPS);
 }

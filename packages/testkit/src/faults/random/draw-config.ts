@@ -1,7 +1,7 @@
 /** Draws the configurations that a simulated operator asks for. */
 import type { Random } from '@quorate/ports';
 import type { Config, Group, Sid } from '@quorate/zab';
-import { between, chance, pick, shuffled } from '../world/random-streams.js';
+import { between, chance, pick, shuffled } from '../../world/random-streams.js';
 
 /** Returns a random successor of `current` among `sids`. It keeps the version of `current`. */
 export function drawConfig(

@@ -1,0 +1,99 @@
+/**
+ * The faults of servers, disks and links as plain values, and the one function that performs them.
+ * `RandomFaults` draws such values from a seed, and `SchedulePlayer` takes them from a schedule.
+ */
+import type { Random } from '@quorate/ports';
+import { unreachable } from '@quorate/protocol/internal';
+import type { Sid } from '@quorate/zab';
+import type { Part } from '../world/disk-content.js';
+import type { EarlierContent } from '../world/server-disk.js';
+import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
+import type { Route, SimNetwork } from '../world/sim-network.js';
+
+export interface FaultyWorld {
+  readonly ensemble: SimEnsemble<Machine>;
+  readonly network: SimNetwork;
+}
+
+/** A fault that lasts until it is ended. */
+export type LastingFault =
+  | { readonly type: 'crash' | 'pause' | 'fullDisk'; readonly server: Sid }
+  | { readonly type: 'slowDisk'; readonly server: Sid; readonly factor: number }
+  | { readonly type: 'clockRate'; readonly server: Sid; readonly rate: number }
+  /** With `resets`, some streams across the cut are reset after a random delay. */
+  | { readonly type: 'cutLinks'; readonly routes: readonly Route[]; readonly resets?: boolean }
+  | { readonly type: 'slowLinks'; readonly routes: readonly Route[]; readonly factor: number };
+
+/** A change that happens at once. A disk can be wiped, rot or be restored only while it is closed. */
+export type InstantFault =
+  | { readonly type: 'start' | 'failFlush' | 'wipeDisk' | 'healServer'; readonly server: Sid }
+  | { readonly type: 'rotDisk'; readonly server: Sid; readonly part: Part; readonly at: number }
+  | { readonly type: 'restoreDisk'; readonly backup: EarlierContent }
+  | { readonly type: 'restoreAllDisks'; readonly backups: readonly EarlierContent[] }
+  | { readonly type: 'jumpWallClock'; readonly server: Sid; readonly byMs: number }
+  | { readonly type: 'handOver'; readonly server: Sid; readonly to: Sid | undefined }
+  | { readonly type: 'resetLinks'; readonly routes: readonly Route[] }
+  | { readonly type: 'healNetwork' };
+
+/**
+ * Performs a fault. For a lasting fault, returns the function that ends it.
+ *
+ * @param random the stream from which the resets of a cut are drawn.
+ */
+export function injectFault(world: FaultyWorld, fault: LastingFault, random?: Random): () => void;
+export function injectFault(world: FaultyWorld, fault: InstantFault): void;
+export function injectFault({ ensemble, network }: FaultyWorld, fault: LastingFault | InstantFault, random?: Random): unknown {
+  switch (fault.type) {
+    case 'crash':
+      ensemble.crash(fault.server);
+      return () => ensemble.start(fault.server);
+    case 'start':
+      return ensemble.start(fault.server);
+    case 'pause': {
+      const process = ensemble.process(fault.server);
+      process?.pause();
+      return () => process?.resume();
+    }
+    case 'handOver':
+      return ensemble.machine(fault.server)?.handOver(fault.to);
+    case 'clockRate':
+      return override(ensemble.clock(fault.server), 'rate', fault.rate, 1);
+    case 'jumpWallClock':
+      return ensemble.clock(fault.server).jumpWallClock(fault.byMs);
+    case 'healServer':
+      return ensemble.heal(fault.server);
+    case 'fullDisk':
+      return override(ensemble.disk(fault.server), 'isFull', true, false);
+    case 'slowDisk':
+      return override(ensemble.disk(fault.server), 'slowness', fault.factor, 1);
+    case 'failFlush':
+      return ensemble.disk(fault.server).failOnce('EIO: i/o error, fsync');
+    case 'wipeDisk':
+      return ensemble.disk(fault.server).wipe();
+    case 'rotDisk':
+      return ensemble.disk(fault.server).rot(fault.part, fault.at);
+    case 'restoreDisk':
+      return fault.backup.restore();
+    case 'restoreAllDisks':
+      return ensemble.putBack(fault.backups);
+    case 'cutLinks':
+      return fault.resets === true ? network.cutWithResets(fault.routes, random) : network.cut(fault.routes);
+    case 'slowLinks':
+      return network.slow(fault.routes, fault.factor);
+    case 'resetLinks':
+      return network.reset(fault.routes);
+    case 'healNetwork':
+      network.heal();
+      return ensemble.healChannels();
+    default:
+      return unreachable(fault);
+  }
+}
+
+/** Gives a field its faulty value, and returns the function that gives it its healthy value. */
+function override<T, K extends keyof T>(target: T, field: K, faulty: T[K], healthy: T[K]): () => void {
+  target[field] = faulty;
+  return () => {
+    target[field] = healthy;
+  };
+}

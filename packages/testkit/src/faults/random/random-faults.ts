@@ -1,0 +1,174 @@
+/**
+ * Draws the faults of servers, links and disks from a seed. They begin one after another, may
+ * overlap, and are independent of the load.
+ *
+ * Each fault has its own number and random stream.
+ */
+
+import type { Random } from '@quorate/ports';
+import type { Effect, Sid } from '@quorate/zab';
+import { millis, pick, type RandomStreams, STREAMS } from '../../world/random-streams.js';
+import { failFlush, fillUp, goBack, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
+import { Failpoints } from './failpoints.js';
+import { FaultContext, type FaultContextOptions } from './fault-context.js';
+import { disturbFounding } from './founding-faults.js';
+import {
+  cutBetweenTwo,
+  cutOffUntilLeaderCrashes,
+  cutOneWay,
+  depose,
+  leaveBehind,
+  leaveBridge,
+  partition,
+  resetChannels,
+  slowDown,
+  swizzle,
+} from './link-faults.js';
+import { breakForEver } from './permanent-faults.js';
+import {
+  askToHandOver,
+  crashAtFailpoint,
+  crashLoop,
+  crashOne,
+  drift,
+  jumpWallClock,
+  losePower,
+  pauseOne,
+  suspend,
+} from './process-faults.js';
+import { reconfigure } from './reconfiguration.js';
+import { enableSome, repeatedByWeight, type Weighted } from './swarm.js';
+
+export interface RandomFaultsOptions extends FaultContextOptions {
+  readonly streams: RandomStreams;
+  readonly faultEveryMs: number;
+  /** True to spare clocks and disks, so that no session expires early; false if absent. */
+  readonly gentle?: boolean | undefined;
+  /** True to change the members too; false if absent. */
+  readonly reconfigures?: boolean | undefined;
+  /** True to disturb the founding of the ensemble too; false if absent. */
+  readonly founds?: boolean | undefined;
+  /** The numbers of the faults to inject; all if absent. */
+  readonly only?: ReadonlySet<number> | undefined;
+}
+
+type Draw = (context: FaultContext) => void;
+
+interface Kind extends Weighted<Draw> {
+  /** True if the fault affects clocks or disks, which a gentle run spares. */
+  readonly isHarsh?: boolean;
+}
+
+const KINDS: readonly Kind[] = [
+  { draw: crashOne, weight: 16 },
+  { draw: losePower, weight: 6 },
+  { draw: crashLoop, weight: 5 },
+  { draw: crashAtFailpoint, weight: 18 },
+  { draw: pauseOne, weight: 8 },
+  { draw: suspend, weight: 8 },
+  { draw: drift, weight: 4, isHarsh: true },
+  { draw: jumpWallClock, weight: 2, isHarsh: true },
+  { draw: askToHandOver, weight: 8 },
+  { draw: partition, weight: 12 },
+  { draw: depose, weight: 6, isHarsh: true },
+  { draw: leaveBehind, weight: 8 },
+  { draw: cutOffUntilLeaderCrashes, weight: 8 },
+  { draw: cutOneWay, weight: 10 },
+  { draw: cutBetweenTwo, weight: 6 },
+  { draw: leaveBridge, weight: 4 },
+  { draw: swizzle, weight: 5 },
+  { draw: slowDown, weight: 6 },
+  { draw: resetChannels, weight: 7 },
+  { draw: failFlush, weight: 5, isHarsh: true },
+  { draw: fillUp, weight: 4, isHarsh: true },
+  { draw: slowDisk, weight: 5, isHarsh: true },
+  { draw: wipe, weight: 6, isHarsh: true },
+  { draw: rot, weight: 7, isHarsh: true },
+  { draw: goBack, weight: 4, isHarsh: true },
+];
+
+/** The additional faults for seeds that may lose more disks than the ensemble can tolerate. */
+const DISASTERS: readonly Kind[] = [
+  { draw: wipeMany, weight: 15 },
+  { draw: rotMany, weight: 30 },
+];
+
+/** The probability that a seed enables a kind of fault, per thousand. */
+const KIND_PERMILLE = 600;
+
+/** The mean time between two requests to change the members. Each seed picks one. */
+const CHANGE_EVERY_MS = [250, 700, 700, 2000];
+
+export class RandomFaults {
+  readonly #options: RandomFaultsOptions;
+  readonly #failpoints: Failpoints;
+  /** The enabled kinds, each repeated according to its weight. */
+  readonly #kinds: readonly Draw[];
+  #over = false;
+  #drawn = 0;
+  readonly #injected: number[] = [];
+
+  constructor(options: RandomFaultsOptions) {
+    this.#options = options;
+    this.#failpoints = new Failpoints(options.clock);
+    const all = KINDS.filter(({ isHarsh }) => options.gentle !== true || isHarsh !== true);
+    const some = enableSome(options.streams.stream(STREAMS.serverFaultKinds), all, KIND_PERMILLE);
+    this.#kinds = repeatedByWeight([...some, ...(options.losesOnlyRestorableDisks ? [] : DISASTERS)]);
+  }
+
+  /** The numbers of the faults that were injected. */
+  get numbers(): readonly number[] {
+    return this.#injected;
+  }
+
+  start(): void {
+    const { streams, faultEveryMs, reconfigures, founds } = this.#options;
+    if (founds === true) this.#drawFault(disturbFounding);
+    const anyFault: Draw = (context) => pick(context.random, this.#kinds)(context);
+    const change: Draw = (context) => reconfigure(context, () => anyFault(context));
+    this.#repeat(anyFault, faultEveryMs, streams.stream(STREAMS.serverFaults));
+    const random = streams.stream('changes');
+    if (reconfigures === true) this.#repeat(change, pick(random, CHANGE_EVERY_MS), random);
+  }
+
+  #repeat(draw: Draw, everyMs: number, random: Random): void {
+    this.#options.clock.setTimer(millis(random, everyMs / 8, (everyMs * 15) / 8), () => {
+      if (this.#over) return;
+      this.#drawFault(draw);
+      this.#repeat(draw, everyMs, random);
+    });
+  }
+
+  /** Receives each effect before it is performed, so that a failpoint can crash the server. */
+  onEffect(sid: Sid, effect: Effect): void {
+    if (!this.#over) this.#failpoints.onEffect(sid, effect);
+  }
+
+  #drawFault(draw: Draw): void {
+    const number = ++this.#drawn;
+    const { only, streams } = this.#options;
+    if (only?.has(number) === false) return;
+    this.#injected.push(number);
+    const random = streams.stream(`fault ${number}`);
+    draw(new FaultContext(this.#options, { random, number, failpoints: this.#failpoints, isOver: () => this.#over }));
+  }
+
+  /**
+   * Ends all faults for the servers in `core`: they run, with healthy links, disks and clocks.
+   * Every other server gets a permanent fault.
+   */
+  end(core: readonly Sid[]): void {
+    this.#over = true;
+    this.#failpoints.disable();
+    const { ensemble, streams } = this.#options;
+    const random = streams.stream('outsiders');
+    const context = new FaultContext(this.#options, { random, number: 0, failpoints: this.#failpoints, isOver: () => false });
+    context.inject({ type: 'healNetwork' });
+    for (const server of ensemble.inService) {
+      context.inject({ type: 'healServer', server });
+      if (core.includes(server)) context.inject({ type: 'start', server });
+      else breakForEver(context, server, core);
+    }
+    context.note(core.length === ensemble.inService.length ? 'all faults end' : `the faults end for servers ${core}`);
+  }
+}

@@ -203,7 +203,7 @@ function configOf(args: readonly string[], io: Io): Served {
       ...webSocketOf(config, values),
       ...(audit !== undefined && { audit }),
       ...(values['insecure-peers'] === true && { insecurePeers: true }),
-      log: logger,
+      logger,
     },
   };
 }

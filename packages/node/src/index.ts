@@ -53,8 +53,9 @@ export type {
   ServerConfig,
 } from './server/config/server-config.js';
 export { readZooCfg, type ZooCfg, ZooCfgError } from './server/config/zoo-cfg.js';
+export type { RunningStatus } from './server/monitoring/status-log.js';
 export type { Mode } from './server/reports/server-report.js';
-export { RunningServer, type RunningStatus } from './server/running-server.js';
+export { RunningServer } from './server/running-server.js';
 export { startServer } from './server/start-server.js';
 export { formatStore } from './server/store/format-store.js';
 export { type ExaminedState } from './store/examined-state.js';

@@ -225,7 +225,7 @@ describe('options', () => {
     [{ memory: true, words: 'srvr' }, "words must be an array, like ['srvr', 'mntr'] or ['*']"],
     [{ memory: true, words: ['kill'] }, 'words must be made of ruok, envi, isro, gtmk, stmk, conf, '],
     [{ memory: true, requestThrottle: { requestsMax: 0 } }, 'requestThrottle.requestsMax must be a number above 0, not 0'],
-    [{ memory: true, requestThrottle: { requests: 5 } }, 'requests is not an option of requestThrottle: it has bytesMax, '],
+    [{ memory: true, requestThrottle: { requests: 5 } }, 'requests is not an option of requestThrottle: these are bytesMax, '],
     [
       { memory: true, connectionThrottle: { tokensMax: 5 } },
       'connectionThrottle must be an object with tokensMax and tokensPerSecond, not ',

@@ -71,6 +71,14 @@ export function checkString(name: string, value: unknown): void {
   if (typeof value !== 'string') refuse(name, 'a string', value);
 }
 
+export function checkText(name: string, value: unknown): void {
+  if (typeof value !== 'string' || value === '') refuse(name, 'a string that is not empty', value);
+}
+
+export function checkObject(name: string, value: unknown): void {
+  if (typeof value !== 'object' || value === null) refuse(name, 'an object', value);
+}
+
 export function checkOneOf(name: string, value: string, words: readonly string[]): void {
   if (!words.includes(value)) refuse(name, words.map((word) => JSON.stringify(word)).join(' or '), value);
 }

@@ -1,6 +1,3 @@
-/** A server's logger and diagnostics channels. Without a logger the server logs nothing. */
-import { channel } from 'node:diagnostics_channel';
-
 /**
  * A pino-style logger: fields first, then the message. `console` does not fit, because it treats
  * the fields as the message.
@@ -13,17 +10,18 @@ export interface Logger {
 
 export const silent: Logger = { info() {}, warn() {}, error() {} };
 
-/**
- * The `node:diagnostics_channel` channels of all servers in this process. Every message includes
- * the server's `sid`.
- *
- * - `quorate:server.status`: `status`, the value of `RunningServer.status` after each change.
- * - `quorate:server.failure`: `error`, which has stopped the server.
- * - `quorate:server.audit`: `entry`, as in the audit log. A server publishes these only if `audit`
- * is set or the channel had a subscriber when the server started.
- */
-export const channels = {
-  status: channel('quorate:server.status'),
-  failure: channel('quorate:server.failure'),
-  audit: channel('quorate:server.audit'),
-} as const;
+/** Options with a logger under either of its names. */
+export interface LoggerOptions {
+  readonly logger?: Logger | undefined;
+  readonly log?: Logger | undefined;
+}
+
+/** Returns the logger of the options. The default logs nothing. */
+export function loggerOf({ log, logger }: LoggerOptions): Logger {
+  return log ?? logger ?? silent;
+}
+
+export function checkLogger(name: string, value: unknown): void {
+  if (!Object.keys(silent).every((level) => typeof Object(value)[level] === 'function'))
+    throw new TypeError(`${name} must have the methods info, warn and error, like a logger of pino`);
+}

@@ -1,7 +1,7 @@
 /** Tells the operator what a replica does. Without a logger, troubles become process warnings. */
 import type { MachineError, MachineMember } from '@quorate/machine';
 import { realClock, type Timer } from '@quorate/ports';
-import type { Logger } from '../logging/logger.js';
+import { type Logger, silent } from '../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../logging/waiting-text.js';
 
 const LOOK_EVERY_MS = 1_000;
@@ -10,14 +10,14 @@ const WARNING_AFTER_MS = 10_000;
 
 export class MachineLog {
   readonly #name: string;
-  readonly #log: Logger | undefined;
+  readonly #log: Logger;
   #member: MachineMember | undefined;
   #timer: Timer | undefined;
   #lastStatus = '';
   /** The time at which the present trouble is reported; undefined if there is none. */
   #warnsAtMs: number | undefined;
 
-  constructor(name: string, log: Logger | undefined) {
+  constructor(name: string, log: Logger) {
     this.#name = name;
     this.#log = log;
   }
@@ -34,7 +34,7 @@ export class MachineLog {
     const { sid, connected, leader, voters, votes, version } = this.#member.status;
     const fields = { machine: this.#name, sid, connected, leader, voters, votes, version };
     const text = JSON.stringify(fields);
-    if (text !== this.#lastStatus) this.#log?.info(fields, 'status');
+    if (text !== this.#lastStatus) this.#log.info(fields, 'status');
     this.#lastStatus = text;
   }
 
@@ -50,14 +50,14 @@ export class MachineLog {
     if (this.#warnsAtMs === undefined || nowMs < this.#warnsAtMs) return;
     this.#warnsAtMs = nowMs + WAITING_REPEAT_MS;
     const message = `replica ${sid} of ${this.#name} ${trouble}`;
-    if (this.#log === undefined) process.emitWarning(message);
+    if (this.#log === silent) process.emitWarning(message);
     else this.#log.warn({ machine: this.#name, sid }, message);
   }
 
   #onEnd({ status: { sid } }: MachineMember, failure: MachineError | undefined): void {
     this.#timer?.cancel();
-    if (failure === undefined) this.#log?.info({ machine: this.#name, sid }, 'closed');
-    else if (this.#log === undefined) process.emitWarning(failure.message, { code: failure.code });
+    if (failure === undefined) this.#log.info({ machine: this.#name, sid }, 'closed');
+    else if (this.#log === silent) process.emitWarning(failure.message, { code: failure.code });
     else this.#log.error({ machine: this.#name, sid, err: failure }, 'the replica has stopped');
   }
 }

@@ -1,9 +1,18 @@
 /** The options of `startMachine`, and their validation. */
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
-import { checkBoolean, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
+import {
+  checkBoolean,
+  checkByRules,
+  checkObject,
+  checkOption,
+  checkText,
+  checkWhole,
+  type OptionRule,
+  SID_MAX,
+} from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
-import { type Logger, silent } from '../logging/logger.js';
-import { checkProtection, checkSecret, checkTls } from '../net/members/port-options.js';
+import { checkLogger, type Logger } from '../logging/logger.js';
+import { checkProtection, PORT_RULES } from '../net/members/port-options.js';
 import { isLoopback, isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
 import type { PeerTls } from '../net/peers/peer-tls.js';
 
@@ -28,18 +37,41 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   /** A registry of prom-client that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
   /** The logger. Without one, failures and long waits become process warnings. */
+  readonly logger?: Logger | undefined;
+  /** Another name for `logger`. */
   readonly log?: Logger | undefined;
 }
 
-/** The options that `joinEnsemble` has too. */
-const SHARED = ['dataDir', 'secret', 'tls', 'insecurePeers', 'bindHost', 'log'] as const;
+/** The rule of an option that `MachineMember` checks, or `addressesOf`. */
+function checkedLater(): void {}
 
-/** The options that this file or `MachineMember` checks. */
-const OTHERS: Readonly<Record<Exclude<keyof StartMachineOptions, (typeof SHARED)[number]>, true>> = {
-  ...{ sid: true, peers: true, blockingFlush: true, autocreate: true, restore: true, registry: true },
-  ...{ tickTimeMs: true, initLimit: true, syncLimit: true, snapshotEvery: true },
-  ...{ commandBytesMax: true, callsMax: true, callBytesMax: true, stateBytesMax: true, timeoutMs: true, compareEveryMs: true },
-  ...{ idLifetimeMs: true, effectsMax: true, goneAfterMs: true, onDivergence: true, onClockAhead: true, formatMax: true },
+const RULES: Readonly<Record<keyof StartMachineOptions, OptionRule>> = {
+  ...PORT_RULES,
+  sid: (name, value) => checkWhole(name, value, 1, SID_MAX),
+  dataDir: checkText,
+  blockingFlush: checkBoolean,
+  logger: checkLogger,
+  log: checkLogger,
+  peers: checkedLater,
+  autocreate: checkedLater,
+  restore: checkedLater,
+  registry: checkedLater,
+  tickTimeMs: checkedLater,
+  initLimit: checkedLater,
+  syncLimit: checkedLater,
+  snapshotEvery: checkedLater,
+  commandBytesMax: checkedLater,
+  callsMax: checkedLater,
+  callBytesMax: checkedLater,
+  stateBytesMax: checkedLater,
+  timeoutMs: checkedLater,
+  compareEveryMs: checkedLater,
+  idLifetimeMs: checkedLater,
+  effectsMax: checkedLater,
+  goneAfterMs: checkedLater,
+  onDivergence: checkedLater,
+  onClockAhead: checkedLater,
+  formatMax: checkedLater,
 };
 
 const PEERS_RULE = "an object like { 1: '10.0.0.1:7001', 2: '10.0.0.2:7001', 3: '10.0.0.3:7001' }";
@@ -50,22 +82,10 @@ const PEERS_RULE = "an object like { 1: '10.0.0.1:7001', 2: '10.0.0.2:7001', 3: 
  * @throws TypeError that names the option and its rule.
  */
 export function checkedPeers(options: StartMachineOptions): ReadonlyMap<Sid, string> {
-  checkOption(typeof options === 'object' && options !== null, 'the options of startMachine', 'an object', options);
-  for (const name of Object.keys(options))
-    if (!Object.hasOwn(OTHERS, name) && !SHARED.some((shared) => shared === name))
-      throw new TypeError(`${name} is not an option of startMachine`);
-  const { sid, blockingFlush = false } = options;
-  checkWhole('sid', sid, 1, SID_MAX);
-  for (const name of ['dataDir', 'bindHost'] as const)
-    if (name === 'dataDir' || options[name] !== undefined)
-      checkOption(typeof options[name] === 'string' && options[name] !== '', name, 'a string that is not empty', options[name]);
-  if (options.secret !== undefined) checkSecret('secret', options.secret);
-  if (options.tls !== undefined) checkTls('tls', options.tls);
-  checkBoolean('insecurePeers', options.insecurePeers ?? false);
-  checkBoolean('blockingFlush', blockingFlush);
-  const { log = silent } = options;
-  if (!(['info', 'warn', 'error'] as const).every((level) => typeof log[level] === 'function'))
-    throw new TypeError('log must have the methods info, warn and error, like a logger of pino');
+  checkObject('the options of startMachine', options);
+  checkByRules('startMachine', options, RULES);
+  for (const required of ['sid', 'dataDir'] as const) RULES[required](required, options[required]);
+  const { sid } = options;
   const peers = addressesOf(options.peers);
   const listen = peers.get(sid);
   if (listen === undefined)

@@ -2,7 +2,7 @@
 import { LOG_BYTES, type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { framed, paced } from '@quorate/zab/internal';
-import { silent } from '../logging/logger.js';
+import { loggerOf, silent } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { parseEndpoint } from '../net/peers/peer-address.js';
 import { openDirectoryStore } from '../store/directory-store.js';
@@ -28,11 +28,12 @@ const ROOM_WAIT_MS = 60_000;
  */
 export async function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {
   const addresses = checkedPeers(options);
-  const { sid, log = silent } = options;
+  const { sid } = options;
+  const log = loggerOf(options);
   const name = String(Object(machine).name).slice(0, 64);
   const limited = withoutRepeats(log);
   const peers = new MachinePeers(options, addresses, limited);
-  const machineLog = new MachineLog(name, options.log);
+  const machineLog = new MachineLog(name, log);
   const { storage, released } = openDirectoryStore(options, log, { intervalBytesMin: LOG_BYTES, roomWaitMs: ROOM_WAIT_MS });
   const host: MemberHost = {
     addressOf(voter) {
@@ -51,7 +52,7 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
     await peers.listen();
     member = new MachineMember(machine, {
       ...options,
-      logger: options.log,
+      logger: log === silent ? undefined : log,
       voters: [...addresses.keys()],
       transport: paced(wire, realClock),
       storage,

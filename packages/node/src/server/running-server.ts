@@ -1,11 +1,11 @@
-/** A server that runs in this process: its core, its store and its ports, and what it logs. */
-import { type Clock, realClock, realRandom, setTick, TickClock, type Timer } from '@quorate/ports/internal';
-import { ErrorCode, formatConfig, formatZxid, InvariantError, membersOf, type Zxid } from '@quorate/protocol/internal';
+/** A server that runs in this process: the life of its core, its store and its ports. */
+import { waitFor, withDeadline } from '@quorate/client/internal';
+import { type Clock, realClock, realRandom, TickClock } from '@quorate/ports/internal';
+import { ErrorCode, formatConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
 import {
   type ClientLink,
   type ClientPort,
   type Config,
-  chosenOptions,
   type FoundingOptions,
   Server,
   type ServerOptions,
@@ -13,23 +13,22 @@ import {
   type Surroundings,
   type TokenPolicy,
   type Transport,
-  VotersAbandonedError,
 } from '@quorate/server/internal';
-import { channels, type Logger, silent } from '../logging/logger.js';
-import { WAITING_REPEAT_MS, waitingText } from '../logging/waiting-text.js';
-import { withoutRepeats } from '../logging/without-repeats.js';
+import { type Logger, loggerOf } from '../logging/logger.js';
+import { waitingText } from '../logging/waiting-text.js';
 import { sumOf } from '../net/listener-counts.js';
 import { removeFormerVoters } from '../store/former-voters.js';
 import { Volume } from '../store/volume.js';
-import { authFailureLog } from './client-logins.js';
 import { HAND_OVER_TICKS_MAX } from './clients/limits.js';
-import { ensembleConfigOf, membersZnodeOf } from './config/ensemble-config.js';
 import { isStandalone, type ServerConfig } from './config/server-config.js';
-import { type AuditEntry, auditSessionEnd, auditWrite } from './monitoring/audit-log.js';
+import { coreOptionsOf } from './core-options.js';
+import { recordAudit } from './monitoring/audit-log.js';
+import { channels } from './monitoring/channels.js';
 import type { ServerTimings } from './monitoring/server-timings.js';
 import { isReady, modeOf, type ServerView } from './monitoring/server-view.js';
-import type { Mode } from './reports/server-report.js';
+import { type RunningStatus, StatusLog } from './monitoring/status-log.js';
 import { FULL_VERSION } from './reports/server-version.js';
+import { addAdvice, lostStoreError } from './server-failures.js';
 import type { ServerJoin } from './server-join.js';
 import { ownLibraries, type ServerLibraries } from './server-libraries.js';
 import { ServerPorts } from './server-ports.js';
@@ -37,28 +36,7 @@ import { foundingOf, removeInitializeFile } from './store/founding.js';
 import { ServerStore } from './store/server-store.js';
 import { sizesOf } from './store/store-files.js';
 
-/** The status of a server. */
-export interface RunningStatus {
-  readonly sid: Sid;
-  /** The mode; undefined if the server is not answering clients. */
-  readonly mode: Mode | undefined;
-  /** The leader that this server knows; undefined if it knows none. */
-  readonly leader: Sid | undefined;
-  readonly epoch: number;
-  /** True if this server accepts requests. */
-  readonly serving: boolean;
-  /**
-   * The reason why this server finds no leader: which servers are unreachable or cannot vote.
-   * Absent if it has a leader or has only just started looking.
-   */
-  readonly waitingFor?: string;
-  /** True if a reconfiguration has removed this server; otherwise absent. It still follows. */
-  readonly removed?: boolean;
-}
-
 const TICK_TIME_MS = 2_000;
-
-const BEGIN_ANEW = 'If a new server is to begin in an empty directory, say so by autocreate: true, or by --create';
 
 /** The parts that `startServer` needs before it can create the server. */
 export interface EarlyParts {
@@ -84,23 +62,21 @@ export class RunningServer {
   readonly #timings: ServerTimings | undefined;
   readonly #store: ServerStore;
   readonly #founding: FoundingOptions;
-  readonly #adviceIfLost: string;
+  readonly #adviceIfLost: string | undefined;
   readonly #server: Server;
   readonly #view: ServerView;
+  readonly #statusLog: StatusLog;
   readonly #waiting = new Set<() => void>();
   readonly #ports = new ServerPorts();
   #closed: Promise<void> | undefined;
   #failure: Error | undefined;
   #leadingSinceMs: number | undefined;
-  /** The last reported reason for having no leader, and when it was reported. */
-  #reported: { readonly text: string | undefined; readonly sinceMs: number } = { text: undefined, sinceMs: 0 };
   /** The version of the last configuration that was logged. */
   #configVersion = 0;
   /** True if a recorded configuration has listed this server since it started. */
   #wasMember = false;
   /** Defined until the `join` option has made this server a member. */
   #joining: AbortController | undefined;
-  #waitingTimer: Timer | undefined;
   /**
    * Resolves when the server has stopped: with undefined after `close`, or with the fatal error.
    */
@@ -108,12 +84,10 @@ export class RunningServer {
   #resolveEnded!: (error: Error | undefined) => void;
 
   /** Made by `startServer`. */
-  constructor(
-    config: ServerConfig,
-    transport: Transport,
-    { timings, store, watch, surroundings, adviceIfLost = BEGIN_ANEW, tokens, hasVolatileTxns }: EarlyParts = {},
-  ) {
-    const { sid = 1, log = silent } = config;
+  constructor(config: ServerConfig, transport: Transport, parts: EarlyParts = {}) {
+    const { sid = 1, tickTimeMs = TICK_TIME_MS } = config;
+    const { timings, store, watch, surroundings, adviceIfLost } = parts;
+    const log = loggerOf(config);
     this.sid = sid;
     this.#config = config;
     this.#log = log;
@@ -124,7 +98,14 @@ export class RunningServer {
     this.#adviceIfLost = adviceIfLost;
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
     this.#founding = foundingOf(config, realRandom);
-    this.#server = new Server({ ...this.#serverOptions(transport, watch), tokens, hasVolatileTxns });
+    const subject = {
+      status: () => this.status,
+      // A lone server that serves has nothing to wait for until its status or its members change.
+      isPolled: () => !this.#server.status.serving || membersOf(this.config).length > 1,
+      onTick: () => this.#noteConfig(),
+    };
+    this.#statusLog = new StatusLog(subject, log, this.#clock, tickTimeMs);
+    this.#server = new Server(this.#coreOptions(transport, parts));
     const volume = config.dataDir === undefined ? undefined : new Volume(config.dataDir);
     this.#server.reporter.surroundings = surroundings ?? (() => ({ disks: { [sid]: volume?.space() } }));
     watch?.(this.#server);
@@ -153,10 +134,10 @@ export class RunningServer {
       { sid, version: FULL_VERSION, clientAddress, secureClientAddress, webSocketAddress, adminAddress, metricsAddress },
       'listening',
     );
-    this.#audit([{ operation: 'serverStart', result: 'success' }]);
+    recordAudit(this.#config, this.#log, [{ operation: 'serverStart', result: 'success' }]);
     if (join !== undefined) void this.#join(join);
     this.#server.start();
-    this.#watchWaiting();
+    this.#statusLog.poll();
   }
 
   get status(): RunningStatus {
@@ -258,7 +239,7 @@ export class RunningServer {
   }
 
   async #close(): Promise<void> {
-    this.#waitingTimer?.cancel();
+    this.#statusLog.stop();
     this.#joining?.abort();
     await this.#ports.closeDashboard();
     if (this.#failure === undefined) await this.#handOver();
@@ -267,7 +248,7 @@ export class RunningServer {
     await this.#ports.closeClientPorts(() => this.#server.stop());
     await this.#store.released;
     await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);
-    this.#audit([{ operation: 'serverStop', result: 'success' }]);
+    recordAudit(this.#config, this.#log, [{ operation: 'serverStop', result: 'success' }]);
     this.#log.info({ sid: this.sid }, 'closed');
     this.#checkWaiters();
     this.#resolveEnded(this.#failure);
@@ -287,33 +268,25 @@ export class RunningServer {
     const { epoch } = this.#server.status;
     if (!this.#server.handOver()) return;
     this.#log.info({ sid: this.sid }, 'handing over the leadership');
-    const timeout = new AbortController();
     const { tickTimeMs = TICK_TIME_MS } = this.#config;
-    const timer = this.#clock.setTimer(HAND_OVER_TICKS_MAX * tickTimeMs, () => timeout.abort());
+    const deadline = { clock: this.#clock, ms: HAND_OVER_TICKS_MAX * tickTimeMs };
     const isOver = (): boolean => {
       const { status } = this.#server;
       return status.state === 'LOOKING' || (status.epoch > epoch && status.serving);
     };
-    await this.#waitUntil(isOver, timeout.signal).catch(() => {});
+    await withDeadline(deadline, (signal) => this.#waitUntil(isOver, signal)).catch(() => {});
     if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'no server took over the leadership');
-    timer.cancel();
   }
 
-  #serverOptions(transport: Transport, watch: EarlyParts['watch']): ServerOptions {
-    const limited = withoutRepeats(this.#log);
+  #coreOptions(transport: Transport, { watch, tokens, hasVolatileTxns }: EarlyParts): ServerOptions {
     return {
-      sid: this.sid,
-      config: ensembleConfigOf(this.#config),
+      ...coreOptionsOf(this.#config, this.#log),
       transport,
       storage: this.#store.storage,
       clock: this.#clock,
-      // Clients choose the names of znodes, and must not know how they are hashed.
-      hashSeed: realRandom.uint32(),
       founding: this.#founding,
-      ...membersZnodeOf(this.#config),
-      ...chosenOptions(this.#config, realRandom),
-      trustsRootOwners: this.#config.admin?.snapshot,
-      onAuthFailure: authFailureLog(this.#config, this.#log),
+      tokens,
+      hasVolatileTxns,
       onStatus: () => {
         watch?.(this.#server);
         this.#onStatus();
@@ -323,34 +296,9 @@ export class RunningServer {
         this.#config.onConfig?.(config);
       },
       onReadOnly: () => this.#onStatus(),
-      onPassedOver: (zxid, err) =>
-        this.#log.warn(
-          { sid: this.sid, err },
-          `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`,
-        ),
-      onRejection: (rejection) => limited.warn({ sid: this.sid, ...rejection }, "a peer's message was rejected"),
       onFailure: (error) => this.#onFailure(error),
       ...(this.#timings !== undefined && { onInput: this.#timings.onInput, onEffect: this.#timings.onEffect }),
-      ...(this.#isAudited && {
-        onWrite: (outcome) => this.#audit(auditWrite(outcome)),
-        onSessionEnd: (end) => this.#audit(auditSessionEnd(end)),
-      }),
     };
-  }
-
-  /**
-   * True if writes are audited. It is read only at startup, so a later subscriber receives this
-   * server's writes only if `audit` is set.
-   */
-  get #isAudited(): boolean {
-    return this.#config.audit === true || channels.audit.hasSubscribers;
-  }
-
-  #audit(entries: readonly AuditEntry[]): void {
-    for (const entry of entries) {
-      if (this.#config.audit === true) this.#log.info({ sid: this.sid, audit: entry }, 'audit');
-      if (channels.audit.hasSubscribers) channels.audit.publish({ sid: this.sid, entry });
-    }
   }
 
   async #join(join: ServerJoin): Promise<void> {
@@ -387,7 +335,7 @@ export class RunningServer {
     const { sid, config } = this;
     if (config.version === this.#configVersion) return;
     this.#configVersion = config.version;
-    this.#watchWaiting();
+    this.#statusLog.poll();
     this.#wasMember ||= this.#isMember;
     for (const kind of ['client', 'secureClient'] as const) {
       const port = config.addresses?.get(sid)?.[kind]?.port;
@@ -399,40 +347,21 @@ export class RunningServer {
     this.#log.info({ sid, config: formatConfig(config).split('\n') }, 'configuration');
     if (this.#isRemoved)
       this.#log.warn({ sid }, 'this server was removed from the ensemble: it has no vote, and follows until it is stopped');
-    if (channels.status.hasSubscribers) channels.status.publish({ sid, status: this.status });
+    this.#statusLog.publish();
     this.#checkWaiters();
   }
 
   #onStatus(): void {
-    this.#watchWaiting();
+    this.#statusLog.poll();
     this.#noteConfig();
     const { status } = this;
     this.#log.info(status, 'status');
     this.#leadingSinceMs = status.mode === 'leader' ? (this.#leadingSinceMs ?? performance.now()) : undefined;
-    if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
+    this.#statusLog.publish();
     this.#checkWaiters();
     if (!this.#server.status.votes) return this.#checkVote();
     removeInitializeFile(this.#config);
-    if (status.serving) if (this.#config.dataDir !== undefined) removeFormerVoters(this.#config.dataDir);
-  }
-
-  /** Logs why there is no leader: at each change, and every `WAITING_REPEAT_MS`. */
-  #watchWaiting(): void {
-    const { tickTimeMs = TICK_TIME_MS } = this.#config;
-    if (this.#closed !== undefined) return;
-    this.#waitingTimer ??= setTick(this.#clock, tickTimeMs, () => {
-      this.#waitingTimer = undefined;
-      // A lone server that serves has nothing to wait for until its status or its members change.
-      if (!this.#server.status.serving || membersOf(this.config).length > 1) this.#watchWaiting();
-      this.#noteConfig();
-      const { status } = this;
-      const { waitingFor: text } = status;
-      const nowMs = this.#clock.now();
-      if (text === this.#reported.text && (text === undefined || nowMs - this.#reported.sinceMs < WAITING_REPEAT_MS)) return;
-      this.#reported = { text, sinceMs: nowMs };
-      if (text !== undefined) this.#log.warn({ sid: this.sid }, `no leader: ${text}`);
-      if (channels.status.hasSubscribers) channels.status.publish({ sid: this.sid, status });
-    });
+    if (status.serving && this.#config.dataDir !== undefined) removeFormerVoters(this.#config.dataDir);
   }
 
   /** Stops a sole voter that cannot vote, because no other server could ever give it its vote. */
@@ -443,22 +372,12 @@ export class RunningServer {
     if (found.isEmpty && this.config.version > 0) return;
     const begins = found.mark !== undefined || (found.isEmpty && this.#founding.fromNothing !== false);
     if (begins && found.damage === undefined) return;
-    const { dataDir = 'the store' } = this.#config;
-    this.#onFailure(
-      new Error(
-        `${dataDir} cannot be served alone: it is empty (is it mounted?) or damaged; quorate doctor ${dataDir} says more. ${this.#adviceIfLost}`,
-      ),
-    );
+    this.#onFailure(lostStoreError(this.#config, this.#adviceIfLost));
   }
 
   #onFailure(error: Error): void {
     if (this.#failure !== undefined) return;
-    if (error instanceof VotersAbandonedError)
-      error.message +=
-        '. Name them in its zoo.cfg; only if they are lost for ever, go on without them by abandonVoters, or --abandon-voters';
-    const { dataDir } = this.#config;
-    // If a txn in the log is the cause, every restart will fail here too.
-    if (error instanceof InvariantError && dataDir !== undefined) error.message += `: quorate doctor ${dataDir} says what to do`;
+    addAdvice(error, this.#config);
     this.#failure = error;
     this.#log.error({ sid: this.sid, err: error }, 'the server has failed');
     if (channels.failure.hasSubscribers) channels.failure.publish({ sid: this.sid, error });
@@ -467,21 +386,14 @@ export class RunningServer {
   }
 
   #waitUntil(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve, reject) => {
-      signal?.throwIfAborted();
-      const settle = (end: () => void): void => {
-        this.#waiting.delete(check);
-        signal?.removeEventListener('abort', abort);
-        end();
-      };
-      const abort = (): void => settle(() => reject(signal?.reason));
+    return waitFor(signal, (resolve, reject) => {
       const check = (): void => {
-        if (this.#failure !== undefined) settle(() => reject(this.#failure));
-        else if (condition()) settle(resolve);
+        if (this.#failure !== undefined) reject(this.#failure);
+        else if (condition()) resolve();
       };
       this.#waiting.add(check);
-      signal?.addEventListener('abort', abort);
       check();
+      return () => this.#waiting.delete(check);
     });
   }
 

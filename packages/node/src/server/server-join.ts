@@ -2,12 +2,12 @@
  * The `join` option of a server. It asks a member for the configuration, follows as a non-member,
  * and then adds itself with an ordinary reconfig request (docs/decisions/joining-servers.md).
  */
-import { setTimeout as pause } from 'node:timers/promises';
-import type { Client } from '@quorate/client';
+import { type Client, closeWithin, pause, withSignals } from '@quorate/client/internal';
 import { connect } from '@quorate/connect';
+import { realClock } from '@quorate/ports';
 import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol/internal';
 import type { Config, StoredImage } from '@quorate/server';
-import { silent } from '../logging/logger.js';
+import { loggerOf } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { type JoinConfig, joinOf, type ServerAddress, type ServerConfig } from './config/server-config.js';
 import { recordedConfigs } from './store/recorded-config.js';
@@ -84,7 +84,7 @@ export class ServerJoin {
     const timeout = AbortSignal.timeout(recorded === undefined ? ANSWER_MS_MAX : RESTART_ANSWER_MS_MAX);
     let current: Config;
     try {
-      current = await this.#retry(AbortSignal.any(signal === undefined ? [timeout] : [timeout, signal]), (_, config) => config);
+      current = await withSignals([timeout, signal], (either) => this.#retry(either, (_, config) => config));
     } catch (error) {
       signal?.throwIfAborted();
       if (recorded !== undefined) return recorded;
@@ -112,8 +112,8 @@ export class ServerJoin {
   /** Runs `work` with a new session and the current configuration, until it succeeds. */
   async #retry<T>(signal: AbortSignal, work: (member: Client, current: Config) => T | Promise<T>): Promise<T> {
     const { hosts, tls, sasl, auth } = this.#join;
-    const log = withoutRepeats(this.#config.log ?? silent, { keyOf: (fields) => String('code' in fields && fields.code) });
-    for (; ; await pause(RETRY_MS, undefined, { signal })) {
+    const log = withoutRepeats(loggerOf(this.#config), { keyOf: (fields) => String('code' in fields && fields.code) });
+    for (; ; await pause(realClock, RETRY_MS, { signal })) {
       let member: Client | undefined;
       try {
         member = await connect(hosts, { tls, sasl, signal, connectTimeoutMs: CONNECT_MS_MAX });
@@ -127,7 +127,7 @@ export class ServerJoin {
         if (advice !== undefined) throw this.#refusal(advice + detail, { cause: error });
         log.warn({ sid: this.#own.sid, code: error.code, err: error }, 'retrying to join');
       } finally {
-        await member?.close({ signal: AbortSignal.timeout(CLOSE_MS_MAX) }).catch(() => {});
+        if (member !== undefined) await closeWithin(member, CLOSE_MS_MAX);
       }
     }
   }

@@ -1,6 +1,8 @@
 /** The ports of a running server, apart from those for its peers. */
+
 import type { DashboardHandler } from '@quorate/dashboard';
 import { realClock } from '@quorate/ports';
+import { loggerOf } from '../logging/logger.js';
 import { type OpenHttpPort, openHttpPort } from '../net/http/http-port.js';
 import { GOODBYE_MS } from './clients/limits.js';
 import type { Listener } from './clients/listen.js';
@@ -22,21 +24,22 @@ export class ServerPorts {
   #dashboard: DashboardHandler | undefined;
 
   async open(view: ServerView, timings: ServerTimings | undefined, libraries: ServerLibraries): Promise<void> {
-    const { client = {}, secureClient, webSocket, admin, metrics, log } = view.config;
+    const { client = {}, secureClient, webSocket, admin, metrics } = view.config;
+    const logger = loggerOf(view.config);
     const words = (word: string): string | undefined => answerWord(word, view);
-    if (client !== false) this.client = await MovingListener.open(view.server, { log, ...client, words });
-    if (secureClient !== undefined) this.secureClient = await MovingListener.open(view.server, { log, ...secureClient, words });
-    if (webSocket !== undefined) this.webSocket = await listenWebSocketWith(libraries, view.server, { log, ...webSocket });
+    if (client !== false) this.client = await MovingListener.open(view.server, { logger, ...client, words });
+    if (secureClient !== undefined) this.secureClient = await MovingListener.open(view.server, { logger, ...secureClient, words });
+    if (webSocket !== undefined) this.webSocket = await listenWebSocketWith(libraries, view.server, { logger, ...webSocket });
     if (admin !== undefined) {
       const { adminAnswerer } = await import('./monitoring/admin-port.js');
       const { adminDashboard } = await import('./monitoring/admin-dashboard.js');
       this.#dashboard = adminDashboard(view);
-      this.admin = await openHttpPort(admin, adminAnswerer(view), log, { path: '/dashboard', handler: this.#dashboard });
+      this.admin = await openHttpPort(admin, adminAnswerer(view), logger, { path: '/dashboard', handler: this.#dashboard });
     }
     if (metrics !== undefined && timings !== undefined) {
       const { metricsAnswerer } = await import('./monitoring/metrics.js');
       const answer = metricsAnswerer(view, timings.registry);
-      this.metrics = await openHttpPort(metrics, answer, log);
+      this.metrics = await openHttpPort(metrics, answer, logger);
       if (metrics.plainPort !== undefined) this.plainMetrics = await openHttpPort({ host: metrics.host, port: metrics.plainPort }, answer);
     }
   }

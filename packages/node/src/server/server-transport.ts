@@ -21,7 +21,7 @@ export async function transportOf(config: ServerConfig, logger: Logger): Promise
     tls: peerTls,
     sasl: config.peerSasl,
     insecurePeers,
-    log,
+    logger: log,
     reconfigEnabled: config.reconfigEnabled,
     clock: realClock,
     random: realRandom,

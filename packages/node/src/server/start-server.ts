@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { realClock } from '@quorate/ports';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from '../apache/unimported-data.js';
-import { silent } from '../logging/logger.js';
+import { loggerOf } from '../logging/logger.js';
 import { withLogins } from './client-logins.js';
 import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
@@ -46,7 +46,7 @@ export async function startWatchedServer(
   const timings =
     config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock, await libraries.exporter());
   const join = config.join === undefined ? undefined : new ServerJoin(config);
-  const { log = silent } = config;
+  const log = loggerOf(config);
   const store = new ServerStore(config, { log, clock: realClock, meter: timings });
   let transport: Transport | undefined;
   let running: RunningServer | undefined;

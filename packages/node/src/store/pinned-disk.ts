@@ -133,7 +133,10 @@ function fileOf(size: number, read: Read): DiskFile {
   return {
     size: (done) => answer(done, () => size),
     read: (offset, length, done) => answer(done, () => read(offset, length)),
-    ...{ write: onlyReads, reserve: onlyReads, flush: onlyReads, close() {} },
+    write: onlyReads,
+    reserve: onlyReads,
+    flush: onlyReads,
+    close() {},
   };
 }
 

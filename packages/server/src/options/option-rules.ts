@@ -1,17 +1,14 @@
 /** Validates server options. An error names the option, its rule and the rejected value. */
 
 import type { Random } from '@quorate/ports';
-import { checkBoolean, checkFunction, checkOption, checkString, checkWhole } from '@quorate/protocol/internal';
+import { checkBoolean, checkFunction, checkNames, checkOption, checkString, checkWhole, type OptionRule } from '@quorate/protocol/internal';
 import { checkSaslOptions, checkSchemes } from '../access/sasl-options.js';
 import { TOKEN_FLOOR_MAX } from '../fencing/first-epoch.js';
 import type { ServerOptions } from '../server.js';
 import type { ChosenOptions } from './chosen-options.js';
 
-/** A check that throws a TypeError if an option has an invalid value. */
-type Rule = (name: string, value: unknown) => void;
-
 /** The rule for each option. An option without a rule does not compile. */
-const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
+export const CHOSEN_OPTION_RULES: Readonly<Record<keyof ChosenOptions, OptionRule>> = {
   tickTimeMs: wholeNumber(1, 60_000),
   initLimit: wholeNumber(1, 10_000),
   syncLimit: wholeNumber(1, 10_000),
@@ -45,14 +42,14 @@ const RULES: Readonly<Record<keyof ChosenOptions, Rule>> = {
  * @throws TypeError that names the option and the rule that it breaks.
  */
 export function checkChosenOption(name: string, value: unknown): boolean {
-  if (!Object.hasOwn(RULES, name)) return false;
-  RULES[name as keyof ChosenOptions](name, value);
+  if (!Object.hasOwn(CHOSEN_OPTION_RULES, name)) return false;
+  CHOSEN_OPTION_RULES[name as keyof ChosenOptions](name, value);
   return true;
 }
 
 /** Picks the options that are set, in the form that `Server` accepts. */
 export function chosenOptions(options: ChosenOptions, random: Random): Partial<ServerOptions> {
-  const names = Object.keys(RULES) as (keyof ChosenOptions)[];
+  const names = Object.keys(CHOSEN_OPTION_RULES) as (keyof ChosenOptions)[];
   const given = names.filter((name) => options[name] !== undefined).map((name) => [name, options[name]] as const);
   const { connectionThrottle } = options;
   return {
@@ -66,7 +63,7 @@ export function checkWholeOption(name: string, value: unknown, [min, max]: reado
   checkWhole(name, value, min, max);
 }
 
-function wholeNumber(min: number, max: number): Rule {
+function wholeNumber(min: number, max: number): OptionRule {
   return (name, value) => checkWhole(name, value, min, max);
 }
 
@@ -76,15 +73,13 @@ function checkSuperDigest(_name: string, value: unknown): void {
 }
 
 /** Returns the rule for an object of positive numbers, of which `needed` must be present. */
-function positiveNumbers(needed: readonly string[], others: readonly string[]): Rule {
+function positiveNumbers(needed: readonly string[], others: readonly string[]): OptionRule {
   return (name, value) => {
     const isRecord = typeof value === 'object' && value !== null;
     const rule = needed.length === 0 ? 'an object' : `an object with ${needed.join(' and ')}`;
     checkOption(isRecord && needed.every((field) => (value as Record<string, unknown>)[field] !== undefined), name, rule, value);
-    for (const [field, number] of Object.entries(value as object)) {
-      const fields = [...needed, ...others];
-      if (!fields.includes(field)) throw new TypeError(`${field} is not an option of ${name}: it has ${fields.join(', ')}`);
+    checkNames(name, value as object, [...needed, ...others]);
+    for (const [field, number] of Object.entries(value as object))
       if (number !== undefined) checkOption(typeof number === 'number' && number > 0, `${name}.${field}`, 'a number above 0', number);
-    }
   };
 }

@@ -1,6 +1,6 @@
 /** The promises, clients and signals around the core of an instance. */
 
-import { type CallOptions, Client, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
+import { type CallOptions, Client, CONNECT_TIMEOUT_MS, onEnd, waitFor, withSignals } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol/internal';
 import type { Outlook, Presence, Sid, Surroundings } from '@quorate/server/internal';
@@ -45,9 +45,9 @@ export class EnsembleMember {
 
   private constructor(settings: JoinSettings, files: InstanceFiles) {
     const log = new MemberLog(settings, realClock);
-    let onEnd!: (error: Error | undefined) => void;
+    let end!: (error: Error | undefined) => void;
     this.ended = new Promise<Error | undefined>((resolve) => {
-      onEnd = resolve;
+      end = resolve;
     }).then((error) => this.#release(error));
     this.#settings = settings;
     this.#host = new NodeHost(settings, {
@@ -70,7 +70,7 @@ export class EnsembleMember {
         },
         onRequest: (text, call) =>
           answerRequest(text, call, { name: settings.name, instance: this.#instance, outlook: () => this.outlook }),
-        onEnd,
+        onEnd: end,
       },
     });
   }
@@ -125,19 +125,7 @@ export class EnsembleMember {
    * @throws the signal's reason, or an error if the member has retired or stopped.
    */
   async ready({ signal }: Pick<CallOptions, 'signal'> = {}): Promise<void> {
-    signal?.throwIfAborted();
-    const isReady = await new Promise<boolean>((resolve) => {
-      const end = (result: boolean): void => {
-        cancel();
-        signal?.removeEventListener('abort', abort);
-        resolve(result);
-      };
-      const abort = (): void => end(false);
-      const cancel = this.#instance.awaitReady(end);
-      signal?.addEventListener('abort', abort);
-    });
-    signal?.throwIfAborted();
-    if (isReady) return;
+    if (await waitFor<boolean>(signal, (resolve) => this.#instance.awaitReady(resolve))) return;
     if (this.#instance.phase === 'RUNNING') await this.ended;
     this.#stopped.signal.throwIfAborted();
     throw new Error('this instance is stopping');
@@ -149,19 +137,17 @@ export class EnsembleMember {
    * @throws any error of `Client.connect`, or the error that stopped the member.
    */
   async connect({ signal, ...options }: MemberClientOptions & Pick<CallOptions, 'signal'> = {}): Promise<Client> {
-    // `AbortSignal.any` holds its sources weakly, so Node could collect a timeout before it fires.
-    const sources = signal === undefined ? [this.#stopped.signal] : [this.#stopped.signal, signal];
-    const client = await Client.connect({
-      ...(signal === undefined && { connectTimeoutMs: CONNECT_TIMEOUT_MS }),
-      ...this.#settings.client,
-      ...options,
-      connector: { ...inProcessConnector(() => this.server), outlook: () => this.outlook },
-      signal: AbortSignal.any(sources),
-    }).finally(() => sources.splice(0));
+    const client = await withSignals([this.#stopped.signal, signal], (either) =>
+      Client.connect({
+        ...(signal === undefined && { connectTimeoutMs: CONNECT_TIMEOUT_MS }),
+        ...this.#settings.client,
+        ...options,
+        connector: { ...inProcessConnector(() => this.server), outlook: () => this.outlook },
+        signal: either,
+      }),
+    );
     this.#clients.add(client);
-    client.onState((state) => {
-      if (isFinal(state)) this.#clients.delete(client);
-    });
+    onEnd(client, () => this.#clients.delete(client));
     return client;
   }
 

@@ -1,10 +1,21 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
 import type { ClientOptions } from '@quorate/client';
-import { checkBoolean, checkFunction, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
-import { type Logger, silent } from '../../logging/logger.js';
+import {
+  checkBoolean,
+  checkByRules,
+  checkFunction,
+  checkObject,
+  checkOption,
+  checkSignal,
+  checkText,
+  checkWhole,
+  type OptionRule,
+  SID_MAX,
+} from '@quorate/protocol/internal';
+import { checkLogger, type Logger } from '../../logging/logger.js';
 import { isAddress, parseAddress } from '../../net/members/member-address.js';
-import { checkProtection, checkSecret, checkTls } from '../../net/members/port-options.js';
+import { checkProtection, PORT_RULES } from '../../net/members/port-options.js';
 import { isWildcard } from '../../net/peers/peer-address.js';
 import type { PeerTls } from '../../net/peers/peer-tls.js';
 import { checkServerConfig, type ServerConfig } from '../../server/config/server-config.js';
@@ -12,9 +23,25 @@ import type { ServerLibraries } from '../../server/server-libraries.js';
 
 /** The options of a server that `joinEnsemble` controls. */
 const MANAGED = [
-  ...(['sid', 'servers', 'groups', 'dataDir', 'memory', 'storage', 'createDataDir', 'autocreate', 'abandonVoters', 'log'] as const),
-  ...(['transport', 'peerHost', 'peerTls', 'insecurePeers', 'reconfigEnabled', 'standaloneEnabled', 'join'] as const),
-];
+  'sid',
+  'servers',
+  'groups',
+  'dataDir',
+  'memory',
+  'storage',
+  'createDataDir',
+  'autocreate',
+  'abandonVoters',
+  'log',
+  'logger',
+  'transport',
+  'peerHost',
+  'peerTls',
+  'insecurePeers',
+  'reconfigEnabled',
+  'standaloneEnabled',
+  'join',
+] as const;
 
 /** The options of a client of the local server. */
 export type MemberClientOptions = Omit<ClientOptions, 'connector' | 'firstServer'>;
@@ -80,6 +107,8 @@ export interface JoinOptions {
   /** Options of the returned client, and defaults for `member.connect`. */
   readonly client?: MemberClientOptions | undefined;
   /** The logger. By default nothing is logged. */
+  readonly logger?: Logger | undefined;
+  /** Another name for `logger`. */
   readonly log?: Logger | undefined;
   /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
@@ -100,42 +129,32 @@ const DEFAULTS = {
   handleSigterm: true,
   tickTimeMs: 500,
   syncLimit: 5,
-  log: silent,
 };
 
 export type JoinSettings = JoinOptions & Readonly<typeof DEFAULTS>;
 
-type Rule = (name: string, value: unknown) => void;
-
-const text: Rule = (name, value) => checkOption(typeof value === 'string' && value !== '', name, 'a string that is not empty', value);
-const flag: Rule = (name, value) => checkBoolean(name, value);
-const record: Rule = (name, value) => checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
-const duration: Rule = (name, value) => checkWhole(name, value, 1, 0x7fff_ffff);
-
-const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
-  name: text,
-  dataDir: text,
+const RULES: Readonly<Record<keyof JoinOptions, OptionRule>> = {
+  ...PORT_RULES,
+  name: checkText,
+  dataDir: checkText,
   listen: checkListen,
   members: checkMembers,
-  secret: checkSecret,
-  tls: checkTls,
-  insecurePeers: flag,
-  bindHost: text,
   founders: (name, value) => checkWhole(name, value, 1, SID_MAX),
-  autocreate: flag,
+  autocreate: checkBoolean,
   votersMax: checkVoters,
   votersMin: checkVoters,
-  replaceAfterMs: duration,
-  leaveTimeoutMs: duration,
-  autopilot: flag,
-  handleSigterm: flag,
-  servesCoordinators: flag,
-  libraries: record,
-  resolve: (name, value) => checkFunction(name, value),
+  replaceAfterMs: checkDuration,
+  leaveTimeoutMs: checkDuration,
+  autopilot: checkBoolean,
+  handleSigterm: checkBoolean,
+  servesCoordinators: checkBoolean,
+  libraries: checkObject,
+  resolve: checkFunction,
   server: checkServer,
-  client: record,
-  log: record,
-  signal: (name, value) => checkOption(value instanceof AbortSignal, name, 'an AbortSignal', value),
+  client: checkObject,
+  logger: checkLogger,
+  log: checkObject,
+  signal: (_, value) => checkSignal(value),
 };
 
 /**
@@ -144,23 +163,15 @@ const RULES: Readonly<Record<keyof JoinOptions, Rule>> = {
  * @throws TypeError that names the option and its rule.
  */
 export function settingsOf(options: JoinOptions): JoinSettings {
-  record('the options of joinEnsemble', options);
-  const { name, dataDir, listen, members, server } = options;
-  const given = {
-    name,
-    dataDir,
-    listen,
-    members,
-    ...Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)),
-  };
-  for (const [option, value] of Object.entries(given)) {
-    if (!Object.hasOwn(RULES, option)) throw new TypeError(`${option} is not an option of joinEnsemble`);
-    RULES[option as keyof JoinOptions](option, value);
-  }
+  checkObject('the options of joinEnsemble', options);
+  for (const required of ['name', 'dataDir', 'listen', 'members'] as const) RULES[required](required, options[required]);
+  checkByRules('joinEnsemble', options, RULES);
   checkProtection(options);
+  const { members, server } = options;
+  const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const founders = typeof members === 'string' ? DEFAULTS.founders : new Set(members).size;
   const { tickTimeMs = DEFAULTS.tickTimeMs, syncLimit = DEFAULTS.syncLimit } = server ?? {};
-  const settings = { ...DEFAULTS, founders, tickTimeMs, syncLimit, ...given };
+  const settings = { ...DEFAULTS, founders, tickTimeMs, syncLimit, ...given } as JoinSettings;
   // After the loss of its disk, a single founder would found a second ensemble at once.
   if (founders === 1 && options.founders === undefined && settings.autocreate)
     throw new TypeError('members lists one instance: set founders: 1 to found an ensemble alone, or autocreate: false to only join');
@@ -176,12 +187,11 @@ export interface InstanceAccess extends Pick<JoinOptions, 'name' | 'secret' | 't
 
 /** @throws TypeError that names the option and its rule. */
 export function checkAccess(access: InstanceAccess): void {
-  record('the options', access);
+  checkObject('the options', access);
   const { name, address, secret, tls, insecurePeers, signal } = access;
-  text('name', name);
+  checkText('name', name);
   checkListen('address', address);
-  for (const [option, value] of Object.entries({ secret, tls, insecurePeers, signal }))
-    if (value !== undefined) RULES[option as keyof JoinOptions](option, value);
+  checkByRules('the access to an instance', { secret, tls, insecurePeers, signal }, RULES);
 }
 
 function checkListen(name: string, value: unknown): void {
@@ -194,12 +204,16 @@ function checkMembers(name: string, value: unknown): void {
   checkOption(isValid, name, 'an array of host:port, or a DNS name without a port', value);
 }
 
+function checkDuration(name: string, value: unknown): void {
+  checkWhole(name, value, 1, 0x7fff_ffff);
+}
+
 function checkVoters(name: string, value: unknown): void {
   checkOption(typeof value === 'number' && value % 2 === 1 && value < SID_MAX, name, `an odd number from 1 to ${SID_MAX - 1}`, value);
 }
 
 function checkServer(name: string, value: unknown): void {
-  record(name, value);
+  checkObject(name, value);
   const config = value as ServerConfig;
   const managed = MANAGED.find((option) => config[option] !== undefined);
   if (managed !== undefined) throw new TypeError(`${name}.${managed} cannot be set, because joinEnsemble controls it`);

@@ -1,6 +1,6 @@
 /** The log of an instance. Without a logger, errors and long waits become process warnings. */
 import type { Clock } from '@quorate/ports';
-import { type Logger, silent } from '../../logging/logger.js';
+import { type Logger, loggerOf, silent } from '../../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../../logging/waiting-text.js';
 import type { JoinSettings } from './join-options.js';
 
@@ -15,10 +15,10 @@ export class MemberLog implements Logger {
   /** The last reason that was logged in the present wait, and the time of that or of its start. */
   #waiting: { readonly reason?: string; readonly sinceMs: number } | undefined;
 
-  constructor({ log, tickTimeMs }: Pick<JoinSettings, 'log' | 'tickTimeMs'>, clock: Clock) {
-    this.#log = log;
+  constructor(settings: Pick<JoinSettings, 'log' | 'logger' | 'tickTimeMs'>, clock: Clock) {
+    this.#log = loggerOf(settings);
     this.#clock = clock;
-    this.#delayMs = log === silent ? WARNING_AFTER_MS : 4 * tickTimeMs;
+    this.#delayMs = this.#log === silent ? WARNING_AFTER_MS : 4 * settings.tickTimeMs;
   }
 
   info(fields: object, message: string): void {

@@ -1,10 +1,12 @@
 /** Connects the core of an instance to the operating system. It decides nothing. */
+
 import { lookup } from 'node:dns/promises';
 import { hostname } from 'node:os';
 import { realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
 import type { Completion, DiskSpace, Server, Surroundings } from '@quorate/server/internal';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
+import { loggerOf } from '../../logging/logger.js';
 import { isAddress, parseAddress } from '../../net/members/member-address.js';
 import { MemberPort, reasonOf } from '../../net/members/member-port.js';
 import type { RunningServer } from '../../server/running-server.js';
@@ -93,7 +95,7 @@ export class NodeHost implements Host {
   }
 
   async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
-    const { server: chosen = {}, tickTimeMs, log, libraries } = this.#settings;
+    const { server: chosen = {}, tickTimeMs, libraries } = this.#settings;
     await this.#directory.check();
     const servers = membersOf(config).map((member) => ({
       ...(config.addresses?.get(member) as MemberAddress),
@@ -108,7 +110,13 @@ export class NodeHost implements Host {
     const running = await startWatchedServer(
       {
         ...chosen,
-        ...{ sid, servers, autocreate, tickTimeMs, log, dataDir: this.#directory.storeDir, reconfigEnabled: true },
+        sid,
+        servers,
+        autocreate,
+        tickTimeMs,
+        logger: loggerOf(this.#settings),
+        dataDir: this.#directory.storeDir,
+        reconfigEnabled: true,
         client: chosen.client ?? false,
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,

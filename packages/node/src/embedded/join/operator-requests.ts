@@ -2,7 +2,7 @@
  * The requests of an operator at the port of an instance. A request takes the place of a greeting,
  * so it needs the same secret or certificate as a member.
  */
-import type { Connector } from '@quorate/client';
+import { type Connector, waitFor } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { formatZxid } from '@quorate/protocol';
 import type { Outlook } from '@quorate/server/internal';
@@ -115,31 +115,26 @@ export function ask(access: InstanceAccess, request: Request['request'], rest?: 
   const { name, address, signal } = access;
   signal?.throwIfAborted();
   const { connect } = memberSockets(access);
-  return new Promise((resolve, reject) => {
-    const abort = (): void => call.fail('aborted');
-    const fail = (reason: string): void => {
-      signal?.removeEventListener('abort', abort);
-      reject(
-        signal?.aborted === true
-          ? signal.reason
-          : new Error(`${request === 'outlook' ? 'the call' : request} at ${address} failed: ${reason}`),
-      );
-    };
+  const what = request === 'outlook' ? 'the call' : request;
+  return waitFor(signal, (resolve, reject) => {
+    let isAnswered = false;
     const call = new Call({
       clock: realClock,
       timeoutMs: request === 'backup' || request === 'recover' ? SILENCE_MS_MAX : CALL_TIMEOUT_MS,
       open: (handler) => dial(address, handler, connect),
-      onFailure: fail,
+      onFailure: (reason) => reject(new Error(`${what} at ${address} failed: ${reason}`)),
       onMessage(text) {
         const answer = parsed(text, ANSWER) ?? { refusal: 'the reply is not an answer' };
         if (answer.refusal !== undefined) return call.fail(answer.refusal);
-        signal?.removeEventListener('abort', abort);
+        isAnswered = true;
         if (rest === undefined) call.close();
         else call.carry(rest);
         resolve([answer, call]);
       },
     });
-    signal?.addEventListener('abort', abort);
     call.say({ name, request } satisfies Request);
+    return () => {
+      if (!isAnswered) call.close();
+    };
   });
 }

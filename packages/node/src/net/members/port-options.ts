@@ -1,4 +1,5 @@
 /** The options of the port between the instances of a service, or the replicas of a machine. */
+import { checkBoolean, checkText, type OptionRule } from '@quorate/protocol/internal';
 import { isLoopback } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
 import { parseAddress } from './member-address.js';
@@ -17,6 +18,13 @@ export interface PortOptions extends Protection {
   readonly bindHost?: string | undefined;
 }
 
+export const PORT_RULES: Readonly<Record<Exclude<keyof PortOptions, 'listen'>, OptionRule>> = {
+  secret: checkSecret,
+  tls: checkTls,
+  insecurePeers: checkBoolean,
+  bindHost: checkText,
+};
+
 /** @throws TypeError if the port would be open to strangers. */
 export function checkProtection({ listen, bindHost = parseAddress(listen).host, secret, tls, insecurePeers }: PortOptions): void {
   if (secret !== undefined && tls !== undefined) throw new TypeError('secret and tls exclude each other: give one of them');
@@ -27,12 +35,12 @@ export function checkProtection({ listen, bindHost = parseAddress(listen).host, 
 }
 
 /** Checks the secret without repeating it in the message. */
-export function checkSecret(name: string, value: unknown): void {
+function checkSecret(name: string, value: unknown): void {
   if (typeof value !== 'string' || value.length < SECRET_LENGTH_MIN)
     throw new TypeError(`${name} must be a random string of at least ${SECRET_LENGTH_MIN} characters, as from openssl rand -hex 32`);
 }
 
-export function checkTls(name: string, value: unknown): void {
+function checkTls(name: string, value: unknown): void {
   const { key, cert, ca } = Object(value) as Partial<PeerTls>;
   if (![key, cert, ca].every((pem) => (pem?.length ?? 0) > 0)) throw new TypeError(`${name} must have key, cert and ca, as PEM`);
 }

@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { hostPort } from '@quorate/protocol/internal';
 import type { ChannelPurpose } from '@quorate/zab';
-import type { Logger } from '../../logging/logger.js';
+import { type Logger, loggerOf } from '../../logging/logger.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../first-byte.js';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import { listenAt } from '../listen-port.js';
@@ -25,6 +25,8 @@ export interface PeerPortsOptions {
    */
   readonly insecurePeers?: boolean | undefined;
   /** The logger for failed TLS handshakes and logins. It gets each cause at most once a minute. */
+  readonly logger?: Logger | undefined;
+  /** Another name for `logger`. */
   readonly log?: Logger | undefined;
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
@@ -64,7 +66,7 @@ export class PeerPorts {
   constructor(options: PeerPortsOptions, context: PeerContext | undefined, accept: (socket: Socket, purpose: ChannelPurpose) => void) {
     this.#options = options;
     this.#context = context;
-    this.#failures = new TlsFailures(noCounts(), options.log, 'peer');
+    this.#failures = new TlsFailures(noCounts(), loggerOf(options), 'peer');
     this.#accept = accept;
   }
 
@@ -132,14 +134,17 @@ export class PeerPorts {
   }
 
   #createSecureServer(context: PeerContext, { host, port }: Endpoint, take: (socket: Socket) => void): Server {
-    const { tls, insecurePeers = false, log } = this.#options;
+    const { tls, insecurePeers = false } = this.#options;
     const secure = context.server(
       (options) => createTlsServer(options, take),
       (socket, error) => this.#failures.record(socket, error),
     );
     if (tls?.alsoPlain !== true) return secure;
     if (!insecurePeers && !isLoopback(host)) {
-      log?.warn({ address: hostPort(host, port) }, 'this peer port accepts only TLS: portUnification (alsoPlain) needs insecurePeers here');
+      loggerOf(this.#options).warn(
+        { address: hostPort(host, port) },
+        'this peer port accepts only TLS: portUnification (alsoPlain) needs insecurePeers here',
+      );
       return secure;
     }
     return createServer((socket) =>

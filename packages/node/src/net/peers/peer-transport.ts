@@ -1,6 +1,7 @@
 import { hostPort } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
 import { AuthenticatedStreams, paced, type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab/internal';
+import { loggerOf } from '../../logging/logger.js';
 import { configText } from './peer-address.js';
 import { peerLoginsOf } from './peer-sasl.js';
 import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
@@ -38,7 +39,7 @@ export interface PeerTransportOptions extends PeerStreamsOptions {
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
   const { sid, config, servers, clock, random, payloads, onViolation } = options;
   const text = configText(config, servers);
-  const logins = options.sasl && (await peerLoginsOf(options.sasl, sid, options.log));
+  const logins = options.sasl && (await peerLoginsOf(options.sasl, sid, loggerOf(options)));
   const hosts = new Map([...servers].map(([peer, { host }]) => [peer, host]));
   const bound = await bindPeerStreams(options);
   const streams = logins === undefined ? bound : new AuthenticatedStreams(bound, { ...logins, hosts, clock });

@@ -2,21 +2,17 @@
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { type Logger, silent } from '../../logging/logger.js';
+import { withoutRepeats } from '../../logging/without-repeats.js';
 import type { ListenerCounts } from '../listener-counts.js';
-
-/** The shortest time between two log lines with the same code, to prevent a flood. */
-const REPEAT_MS = 60_000;
 
 export class TlsFailures {
   readonly #counts: ListenerCounts;
   readonly #log: Logger;
   readonly #who: string;
-  /** The time of the last line for each code. OpenSSL has a fixed set of codes. */
-  readonly #loggedAtMs = new Map<string, number>();
 
   constructor(counts: ListenerCounts, log: Logger = silent, who: 'client' | 'peer' = 'client') {
     this.#counts = counts;
-    this.#log = log;
+    this.#log = withoutRepeats(log, { keyOf: (fields) => (fields as { readonly code: string }).code });
     this.#who = who;
   }
 
@@ -27,9 +23,6 @@ export class TlsFailures {
     const code = distrust ?? error?.code;
     // Health checks connect and hang up without a handshake.
     if (code === undefined || code === 'ECONNRESET') return;
-    const nowMs = performance.now();
-    if (nowMs - (this.#loggedAtMs.get(code) ?? -Infinity) < REPEAT_MS) return;
-    this.#loggedAtMs.set(code, nowMs);
     this.#log.warn(
       { address: addressOf(socket), code },
       distrust ? `a ${this.#who} certificate is not trusted` : `a ${this.#who} failed the TLS handshake`,

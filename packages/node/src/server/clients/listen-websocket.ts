@@ -3,6 +3,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
+import { loggerOf } from '../../logging/logger.js';
 import { type ClientTls, certificateFault, tlsServer } from '../../net/tls/client-tls.js';
 import { TlsFailures } from '../../net/tls/tls-failures.js';
 import { ownLibraries, type ServerLibraries } from '../server-libraries.js';
@@ -63,7 +64,7 @@ export async function listenWebSocketWith(
       ? createServer(times)
       : tlsServer((tlsOptions) => createSecureServer({ ...tlsOptions, ...times }), tls, handshakeTimeoutMs);
   const share = newListenerShare(options);
-  const failures = new TlsFailures(share.counts, options.log);
+  const failures = new TlsFailures(share.counts, loggerOf(options));
   const begin = newLinks(acceptor, options, share);
   const upgrade = await libraries.upgrade(share.memory);
   server.on('request', (_, response) => {

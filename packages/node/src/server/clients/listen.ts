@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { checkWhole, hostPort } from '@quorate/protocol/internal';
 import { type ClientLink, Server as QuorateServer } from '@quorate/server';
-import type { Logger } from '../../logging/logger.js';
+import { type Logger, loggerOf } from '../../logging/logger.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../../net/first-byte.js';
 import { listenAt } from '../../net/listen-port.js';
 import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';
@@ -60,6 +60,8 @@ export interface ListenOptions {
   /** The TLS settings; no TLS by default. */
   readonly tls?: ClientTls | undefined;
   /** The logger for refused connections and failed TLS handshakes: a line a minute per cause. */
+  readonly logger?: Logger | undefined;
+  /** Another name for `logger`. */
   readonly log?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
@@ -176,7 +178,7 @@ function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerS
   };
   if (tls === undefined) return (socket) => socket.destroyed || link(socket);
   const secure = tlsServer((tlsOptions) => createTlsServer(tlsOptions), tls, handshakeTimeoutMs);
-  const failures = new TlsFailures(share.counts, options.log);
+  const failures = new TlsFailures(share.counts, loggerOf(options));
   const refuse = (socket: TLSSocket, error: Error): void => {
     failures.record(socket, error);
     socket.destroy();

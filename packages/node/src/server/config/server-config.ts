@@ -3,24 +3,27 @@
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import {
   checkBoolean,
+  checkByRules,
   checkFunction,
+  checkObject,
   checkOption,
   checkWhole,
   formatServerLine,
   type MemberAddress,
+  type OptionRule,
   parseServerLine,
   SID_MAX,
 } from '@quorate/protocol/internal';
 import {
+  CHOSEN_OPTION_RULES,
   type ChosenOptions,
   type Config,
-  checkChosenOption,
   type Group,
   type Sid,
   type Storage,
   type Transport,
 } from '@quorate/server/internal';
-import type { Logger } from '../../logging/logger.js';
+import { checkLogger, type Logger } from '../../logging/logger.js';
 import type { HttpPort } from '../../net/http/http-port.js';
 import { isWildcard, type PeerAddress } from '../../net/peers/peer-address.js';
 import { checkPeerSasl, type PeerSasl } from '../../net/peers/peer-sasl.js';
@@ -147,6 +150,8 @@ export interface ServerConfig extends ChosenOptions {
   /** True to log every change and the client that made it (`audit.enable`); false by default. */
   readonly audit?: boolean | undefined;
   /** The logger. By default nothing is logged. */
+  readonly logger?: Logger | undefined;
+  /** Another name for `logger`. */
   readonly log?: Logger | undefined;
   /**
    * The address that the peer ports bind, or `'*'` for all (`quorumListenOnAllIPs`). Defaults to
@@ -196,37 +201,42 @@ function needsAddresses({ transport, servers, join }: ServerConfig): boolean {
   );
 }
 
-const booleans: ReadonlySet<string> = new Set([
-  'memory',
-  'blockingFlush',
-  'audit',
-  'insecurePeers',
-  'createDataDir',
-  'autocreate',
-  'abandonVoters',
-]);
-const functions: ReadonlySet<string> = new Set(['transport', 'storage', 'onConfig']);
-/** Options whose fields are validated by the code that uses them. */
-const objects: ReadonlySet<string> = new Set(['secureClient', 'webSocket', 'peerTls', 'admin', 'metrics', 'log', 'groups']);
+/** Returns the rules of the options that the core does not check. */
+function rulesOf(config: ServerConfig): Record<Exclude<keyof ServerConfig, keyof ChosenOptions>, OptionRule> {
+  return {
+    sid: (name, value) => checkWhole(name, value, 1, SID_MAX),
+    servers: (_, value) => checkServers(value as readonly ServerAddress[], config.sid ?? 1, needsAddresses(config)),
+    join: () => checkJoin(config),
+    groups: checkObject,
+    dataDir: (name, value) => checkOption(typeof value === 'string' && value !== '', name, 'the path of a directory', value),
+    createDataDir: checkBoolean,
+    blockingFlush: checkBoolean,
+    memory: checkBoolean,
+    autocreate: checkBoolean,
+    abandonVoters: checkBoolean,
+    client: (name, value) =>
+      checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value),
+    secureClient: checkObject,
+    webSocket: checkObject,
+    words: (_, value) => checkWords(value),
+    admin: checkObject,
+    metrics: checkObject,
+    audit: checkBoolean,
+    logger: checkLogger,
+    log: checkObject,
+    peerHost: (name, value) => checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value),
+    peerTls: checkObject,
+    peerSasl: () => checkPeerLogins(config),
+    insecurePeers: checkBoolean,
+    onConfig: checkFunction,
+    transport: checkFunction,
+    storage: checkFunction,
+  };
+}
 
 /** @throws TypeError that names an unknown option, or an invalid option and its rule. */
 export function checkServerConfig(config: ServerConfig): void {
-  for (const [name, value] of Object.entries(config)) {
-    if (value === undefined || checkChosenOption(name, value)) continue;
-    if (name === 'sid') checkWhole(name, value, 1, SID_MAX);
-    else if (booleans.has(name)) checkBoolean(name, value);
-    else if (functions.has(name)) checkFunction(name, value);
-    else if (objects.has(name)) checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
-    else if (name === 'client')
-      checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value);
-    else if (name === 'dataDir') checkOption(typeof value === 'string' && value !== '', name, 'the path of a directory', value);
-    else if (name === 'peerHost') checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value);
-    else if (name === 'peerSasl') checkPeerLogins(config);
-    else if (name === 'join') checkJoin(config);
-    else if (name === 'words') checkWords(value);
-    else if (name === 'servers') checkServers(value as readonly ServerAddress[], config.sid ?? 1, needsAddresses(config));
-    else throw new TypeError(`${name} is not an option of a server`);
-  }
+  checkByRules('a server', config, { ...CHOSEN_OPTION_RULES, ...rulesOf(config) });
   checkStore(config);
   if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
     throw new TypeError('servers: at least one must vote');

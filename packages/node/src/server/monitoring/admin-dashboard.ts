@@ -17,7 +17,7 @@ import {
 import { realClock, realRandom } from '@quorate/ports';
 import type { Id } from '@quorate/protocol';
 import { inProcessConnector } from 'quorate';
-import { silent } from '../../logging/logger.js';
+import { loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 import { plainAddress } from '../../net/plain-address.js';
 import { adminOf, FOREIGN_HOST, HOSTS_SETTING, namesThisServer } from './admin-access.js';
@@ -41,7 +41,7 @@ interface Visitor {
 
 export function adminDashboard(view: ServerView): DashboardHandler {
   const { server, config } = view;
-  const log = withoutRepeats(config.log ?? silent);
+  const log = withoutRepeats(loggerOf(config));
   const publicMonitor = new HealthMonitor(localProbes(server, true), realClock);
   const monitor = new HealthMonitor(localProbes(server, false), realClock);
   /** The inspectors by the rights of their callers, the most recently used last. */

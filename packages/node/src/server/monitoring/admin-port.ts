@@ -9,7 +9,7 @@ import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
-import { type Logger, silent } from '../../logging/logger.js';
+import { type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 import type { Answerer, HttpAnswer, HttpRequest } from '../../net/http/http-port.js';
 import { plainAddress } from '../../net/plain-address.js';
@@ -86,7 +86,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
 
 /** Returns the function that answers the requests to an admin port. */
 export function adminAnswerer(view: ServerView): Answerer {
-  const log = withoutRepeats(view.config.log ?? silent);
+  const log = withoutRepeats(loggerOf(view.config));
   return (request) => answerAdmin(view, request, log);
 }
 
@@ -245,7 +245,7 @@ function shedConnections({ server, config }: ServerView, body = ''): object | st
   const percentage = percentageIn(body);
   if (percentage === undefined) return 'the body must be JSON with a whole percentage from 0 to 100, such as {"percentage": 25}';
   const shed = server.shedConnections(() => realRandom.uint32() < (percentage / 100) * 2 ** 32);
-  config.log?.info({ sid: server.sid, percentage, shed }, 'connections were shed');
+  loggerOf(config).info({ sid: server.sid, percentage, shed }, 'connections were shed');
   return { connections_shed: shed, percentage_requested: percentage };
 }
 

@@ -5,6 +5,7 @@
  *
  * Entries name the user of a digest id, but never its hash (CVE-2019-0201).
  */
+
 import {
   type Acl,
   CONFIG_PATH,
@@ -17,6 +18,9 @@ import {
   unreachable,
 } from '@quorate/protocol/internal';
 import { type ClientWrite, isWrite, maskDigests, type SessionEnd, type WriteOutcome, withoutAliases } from '@quorate/server/internal';
+import type { Logger } from '../../logging/logger.js';
+import type { ServerConfig } from '../config/server-config.js';
+import { channels } from './channels.js';
 
 export interface AuditEntry {
   readonly operation: string;
@@ -29,6 +33,14 @@ export interface AuditEntry {
   readonly znode?: string;
   readonly znodeType?: string;
   readonly acl?: string;
+}
+
+/** Gives the entries to the logger if `audit` is set, and to the subscribers of the channel. */
+export function recordAudit({ sid = 1, audit }: ServerConfig, log: Logger, entries: readonly AuditEntry[]): void {
+  for (const entry of entries) {
+    if (audit === true) log.info({ sid, audit: entry }, 'audit');
+    if (channels.audit.hasSubscribers) channels.audit.publish({ sid, entry });
+  }
 }
 
 /** Returns the entries for a write, or none if its type is not audited. */

@@ -1,0 +1,35 @@
+/** The options of a server's core that follow from its configuration and its logger. */
+import { realRandom } from '@quorate/ports';
+import { formatZxid } from '@quorate/protocol';
+import { chosenOptions, type ServerOptions } from '@quorate/server/internal';
+import type { Logger } from '../logging/logger.js';
+import { withoutRepeats } from '../logging/without-repeats.js';
+import { authFailureLog } from './client-logins.js';
+import { ensembleConfigOf, membersZnodeOf } from './config/ensemble-config.js';
+import type { ServerConfig } from './config/server-config.js';
+import { auditSessionEnd, auditWrite, recordAudit } from './monitoring/audit-log.js';
+import { channels } from './monitoring/channels.js';
+
+export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOptions, 'transport' | 'storage' | 'clock'> {
+  const { sid = 1 } = config;
+  const limited = withoutRepeats(log);
+  // A later subscriber of the channel receives this server's writes only if `audit` is set.
+  const isAudited = config.audit === true || channels.audit.hasSubscribers;
+  return {
+    sid,
+    config: ensembleConfigOf(config),
+    // Clients choose the names of znodes, and must not know how they are hashed.
+    hashSeed: realRandom.uint32(),
+    ...membersZnodeOf(config),
+    ...chosenOptions(config, realRandom),
+    trustsRootOwners: config.admin?.snapshot,
+    onAuthFailure: authFailureLog(config, log),
+    onPassedOver: (zxid, err) =>
+      log.warn({ sid, err }, `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`),
+    onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
+    ...(isAudited && {
+      onWrite: (outcome) => recordAudit(config, log, auditWrite(outcome)),
+      onSessionEnd: (end) => recordAudit(config, log, auditSessionEnd(end)),
+    }),
+  };
+}

@@ -1,0 +1,21 @@
+/** The errors that stop a server, with the step that its operator can take. */
+import { InvariantError } from '@quorate/protocol/internal';
+import { VotersAbandonedError } from '@quorate/server/internal';
+import type { ServerConfig } from './config/server-config.js';
+
+const BEGIN_ANEW = 'If a new server is to begin in an empty directory, say so by autocreate: true, or by --create';
+
+/** Returns the error of an only voter that has lost its store. */
+export function lostStoreError({ dataDir = 'the store' }: ServerConfig, advice = BEGIN_ANEW): Error {
+  return new Error(
+    `${dataDir} cannot be served alone: it is empty (is it mounted?) or damaged; quorate doctor ${dataDir} says more. ${advice}`,
+  );
+}
+
+/** Adds to an error of the core what only this package knows: options, flags and commands. */
+export function addAdvice(error: Error, { dataDir }: ServerConfig): void {
+  if (error instanceof VotersAbandonedError)
+    error.message += '. Name them in its zoo.cfg; only if they are lost for ever, go on without them by abandonVoters, or --abandon-voters';
+  // If a txn in the log is the cause, every restart will fail here too.
+  if (error instanceof InvariantError && dataDir !== undefined) error.message += `: quorate doctor ${dataDir} says what to do`;
+}

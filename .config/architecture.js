@@ -86,7 +86,7 @@ export const folders = {
   'zab/src': ['membership', 'founding', 'mending', 'election', 'leader', 'learner', 'driver', 'wire'],
   'server/src': ['messages', 'access', 'monitoring', 'state', 'fencing', 'requests', 'leader', 'connections', 'options', 'apache'],
   'client/src': ['waiting', 'connection', 'lease', 'calls', 'watches', 'routing', 'machine', 'persistent-watches', 'high-level'],
-  // recipes
+  'recipes/src': ['parts', 'locks', 'elections', 'barriers', 'decisions', 'queues', 'values', 'groups'],
   'machine/src': ['core', 'operating', 'zab', 'znodes'],
   'machine/src/core': ['values', 'state', 'replica'],
   'testkit/src': [
@@ -107,7 +107,6 @@ export const folders = {
     'suites',
   ],
   'testkit/src/suites': ['storage', 'transport'],
-  // connect
   // dashboard
   'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
   'node/src/net': ['tls', 'http', 'peers', 'members'],
@@ -115,7 +114,6 @@ export const folders = {
   'node/src/embedded': ['threads', 'join', 'places'],
   // service
   // coordinator
-  // cli
 };
 
 /**

@@ -7,7 +7,7 @@ const [ZXID, RULES, LOCK] = ['protocol/test/zxid.test.ts', 'zab/test/rules.test.
 
 test.each([
   ['protocol/src/zxid.ts', [ZXID, RULES, LOCK]],
-  ['recipes/src/lock.ts', [LOCK]],
+  ['recipes/src/locks/lock.ts', [LOCK]],
   ['zab/test/ensemble.ts', [RULES]],
   ['zab/test/transcripts/new.txt', [RULES]],
   ['../vitest.config.ts', [ZXID, RULES, LOCK]],

@@ -40,10 +40,8 @@ test('every opcode has a request type, a client call and tests', () => {
 });
 
 test('every recipe is exported, documented and tested', () => {
-  // A recipe is a class with the name of its file.
-  const recipes = readdirSync(join(import.meta.dirname, '../../packages/recipes/src'))
-    .filter((file) => file.endsWith('.ts') && !['index.ts', 'internal.ts', 'deprecated.ts'].includes(file))
-    .map((file) => file.slice(0, -3).replaceAll(/(?:^|-)(.)/g, (_, letter: string) => letter.toUpperCase()));
+  // A recipe is a class that the example in a doc comment constructs.
+  const recipes = namesIn('packages/recipes/src', /(?<=^ \* .* = new )\w+/gm);
   for (const place of ['recipes/src/index.ts', 'quorate/src/index.ts', 'recipes/README.md', 'recipes/docs', 'recipes/test'])
     expectIn(`packages/${place}`, recipes);
   // SharedValue has no scenario of its own. VersionedConfig's covers the cell they share.

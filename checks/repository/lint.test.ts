@@ -15,7 +15,7 @@ const WEB = 'packages/client/src/index.ts';
 const NODE = 'packages/node/src/index.ts';
 const CORE_IN_NODE = 'packages/node/src/embedded/join/core/instance.ts';
 const PLATFORM = 'packages/ports/src/platform/real-clock.ts';
-const RECIPE = 'packages/recipes/src/lock.ts';
+const RECIPE = 'packages/recipes/src/locks/lock.ts';
 
 /** Lints a snippet as if it were the content of `file`, and returns the broken rules. */
 async function broken(file: string, code: string): Promise<string[]> {
@@ -104,7 +104,7 @@ describe('ESLint', () => {
 
   test('comments: allows the name of an existing file, and a long line with a trailing comment', async () => {
     const code = `// ARCHITECTURE.md says why, as does deadline.ts.\nexport const x = '${'x'.repeat(100)}'; // Returns.`;
-    expect(await broken('packages/recipes/src/parts/hold.ts', code)).toEqual([]);
+    expect(await broken('packages/recipes/src/locks/hold.ts', code)).toEqual([]);
   });
 
   test('lets a web package be asynchronous, and the platform folders use the platform', async () => {

@@ -138,7 +138,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     level: 'lives',
     edits: [
       {
-        file: 'packages/recipes/src/shared-value.ts',
+        file: 'packages/recipes/src/values/shared-value.ts',
         find: 'await keepUnknown(this.path, data, await change(old), this.#schema)',
         replace: 'await change(old)',
       },

@@ -1,45 +1,45 @@
 export { pause } from '@quorate/client/internal';
-export { AckQueue } from './ack-queue.js';
-export { Barrier } from './barrier.js';
-export { Counter } from './counter.js';
-export { type DelayOptions, DelayQueue } from './delay-queue.js';
+export { Barrier } from './barriers/barrier.js';
+export { DoubleBarrier, type DoubleBarrierOptions } from './barriers/double-barrier.js';
+export type { DecisionOptions } from './decisions/ballot.js';
+export { type CommitChoice, TwoPhaseCommit } from './decisions/two-phase-commit.js';
+export { Voting, type VotingOutcome } from './decisions/voting.js';
 export * from './deprecated.js';
-export { Discovery, type RegisterOptions } from './discovery.js';
-export { DoubleBarrier, type DoubleBarrierOptions } from './double-barrier.js';
-export { LeaderLatch, type LeadershipListener } from './leader-latch.js';
-export { LeaderSelector, type LeaderSelectorOptions } from './leader-selector.js';
-export { Lease, LeaseHold, type LeaseOptions } from './lease.js';
-export { Lock, type LockOptions, ReadWriteLock } from './lock.js';
-export { Joined, type JoinOptions, Membership } from './membership.js';
-export { MultiHold, MultiLock, type SingleLock } from './multi-lock.js';
-export { type OwnedPartition, type PartitionChange, Partitioner, type PartitionerOptions } from './partitioner.js';
-export type { QueueOptions } from './parts/backlog.js';
-export type { DecisionOptions } from './parts/ballot.js';
-export { divide, hashText, memberFor } from './parts/consistent-hash.js';
+export type { CandidateOptions } from './elections/electorate.js';
+export { LeaderLatch, type LeadershipListener } from './elections/leader-latch.js';
+export { LeaderSelector, type LeaderSelectorOptions } from './elections/leader-selector.js';
+export { divide, hashText, memberFor } from './groups/consistent-hash.js';
+export { Discovery, type RegisterOptions } from './groups/discovery.js';
+export { type GroupChange, GroupView, type MemberInfo } from './groups/group-view.js';
+export { anyOfThem, type Balancer, byKey, type Candidate, type Choice, leastLoaded, roundRobin } from './groups/load-balancing.js';
+export { Joined, type JoinOptions, Membership } from './groups/membership.js';
+export { type OwnedPartition, type PartitionChange, Partitioner, type PartitionerOptions } from './groups/partitioner.js';
+export { PersistentNode } from './groups/persistent-node.js';
+export { type Instance, type PickOptions, ServiceView, type ServiceViewOptions, type UseOptions } from './groups/service-view.js';
+export { Hold } from './locks/hold.js';
+export { Lease, LeaseHold, type LeaseOptions } from './locks/lease.js';
+export { type AcquireOptions, LineLock } from './locks/line-lock.js';
+export { Lock, type LockOptions, ReadWriteLock } from './locks/lock.js';
+export { MultiHold, MultiLock, type SingleLock } from './locks/multi-lock.js';
+export { Semaphore, type SemaphoreOptions } from './locks/semaphore.js';
 export type { WaitOptions } from './parts/deadline.js';
-export type { Delivery } from './parts/delivery.js';
-export type { CandidateOptions } from './parts/electorate.js';
-export { type GroupChange, GroupView, type MemberInfo } from './parts/group-view.js';
-export { Hold } from './parts/hold.js';
-export { type AcquireOptions, LineLock } from './parts/line-lock.js';
-export { anyOfThem, type Balancer, byKey, type Candidate, type Choice, leastLoaded, roundRobin } from './parts/load-balancing.js';
 export type { ZnodeOptions } from './parts/parents.js';
 export { persevere } from './parts/persevere.js';
 export { type Holder, isRecipeError, RecipeError, type RecipeErrorCode, type TimeoutReason } from './parts/recipe-error.js';
 export type { UpgradeOptions } from './parts/rolling-upgrade.js';
-export { type Instance, type PickOptions, ServiceView, type ServiceViewOptions, type UseOptions } from './parts/service-view.js';
-export { TakingQueue } from './parts/taking-queue.js';
-export { PersistentNode } from './persistent-node.js';
-export { type PriorityOptions, PriorityQueue } from './priority-queue.js';
-export { Queue, type SharedQueueOptions } from './queue.js';
-export { Semaphore, type SemaphoreOptions } from './semaphore.js';
-export { SharedValue, type SharedValueOptions, type VersionedValue } from './shared-value.js';
-export { type CommitChoice, TwoPhaseCommit } from './two-phase-commit.js';
+export { AckQueue } from './queues/ack-queue.js';
+export type { QueueOptions } from './queues/backlog.js';
+export { type DelayOptions, DelayQueue } from './queues/delay-queue.js';
+export type { Delivery } from './queues/delivery.js';
+export { type PriorityOptions, PriorityQueue } from './queues/priority-queue.js';
+export { Queue, type SharedQueueOptions } from './queues/queue.js';
+export { TakingQueue } from './queues/taking-queue.js';
+export { Counter } from './values/counter.js';
+export { SharedValue, type SharedValueOptions, type VersionedValue } from './values/shared-value.js';
 export {
   type ConfigVersion,
   type FollowOptions,
   type PublishOptions,
   VersionedConfig,
   type VersionedConfigOptions,
-} from './versioned-config.js';
-export { Voting, type VotingOutcome } from './voting.js';
+} from './values/versioned-config.js';

@@ -2,7 +2,7 @@
 
 export { backOffMs, firstOf, onAbort, unlessAborted, withSignals } from '@quorate/client/internal';
 export * from './index.js';
-export { untilLeaseIsGood } from './parts/hold.js';
+export { untilLeaseIsGood } from './locks/hold.js';
 export { onOneConnection } from './parts/one-connection.js';
-export { decodeValue, jsonOf, outputOf } from './parts/schema.js';
 export { Watchpost } from './parts/watchpost.js';
+export { decodeValue, jsonOf, outputOf } from './values/schema.js';

@@ -1,0 +1,82 @@
+/** The candidates of an election at one path. Latches and selectors share this part. */
+import type { CallOptions, Client } from '@quorate/client';
+import { checkString, decodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
+import type { Hold } from '../locks/hold.js';
+import { Line, type LineNames } from '../locks/line.js';
+import { LineLock, LOCK_NAMES } from '../locks/line-lock.js';
+import type { ZnodeOptions } from '../parts/parents.js';
+import { catchUp, persevere, standAgain } from '../parts/persevere.js';
+import type { Holder } from '../parts/recipe-error.js';
+
+/** Options of a candidate. */
+export interface CandidateOptions extends ZnodeOptions {
+  /** The name of the candidate, as `leader` and `participants` return it. Empty if absent. */
+  readonly id?: string | undefined;
+}
+
+/**
+ * The names of the candidates' znodes. Latches and selectors see each other, whatever program they
+ * belong to: Curator names the znode of a selector like that of a lock.
+ */
+const NAMES: LineNames<'latch' | 'selector'> = { latch: ['latch-'], selector: [...LOCK_NAMES] };
+
+/** The candidates at a path. The first in line leads. */
+export class Electorate {
+  readonly path: string;
+  readonly #client: Client;
+  readonly #line: Line<'latch' | 'selector'>;
+  readonly #lock: LineLock<'latch' | 'selector'>;
+
+  constructor(client: Client, path: string, kind: 'latch' | 'selector', { id = '', acl }: CandidateOptions) {
+    validatePath(path);
+    checkString('id', id);
+    this.path = path;
+    this.#client = client;
+    this.#line = new Line(client, path, NAMES, { acl });
+    this.#lock = new LineLock({ client, line: this.#line, kind, data: id, inTheWay: (before) => before.at(-1) });
+  }
+
+  /**
+   * Waits until this candidate leads. If somebody else removes its place, it stands again.
+   *
+   * @throws as `LineLock.acquire`, except RecipeError LOST.
+   */
+  acquire(options: CallOptions): Promise<Hold> {
+    return standAgain(this.#client, () => this.#lock.acquire(options), options);
+  }
+
+  /** Returns the candidate that leads, for the error of a wait that times out. */
+  holders(options: CallOptions): Promise<readonly Holder[]> {
+    return this.#lock.holders(options);
+  }
+
+  /** Returns the id of the candidate that leads or is about to lead; undefined if there is none. */
+  async leader(options?: CallOptions): Promise<string | undefined> {
+    await catchUp(this.#client, this.path, options);
+    for (;;) {
+      const [first] = await this.#line.members(options);
+      if (first === undefined) return undefined;
+      const id = await this.#readId(first.name, options);
+      if (id !== undefined) return id;
+    }
+  }
+
+  /** Returns the ids of all candidates, the leader first. */
+  async participants(options?: CallOptions): Promise<string[]> {
+    await catchUp(this.#client, this.path, options);
+    const members = await this.#line.members(options);
+    const ids = await Promise.all(members.map(({ name }) => this.#readId(name, options)));
+    return ids.filter((id) => id !== undefined);
+  }
+
+  /** Returns the id of a candidate; undefined if it has left. */
+  async #readId(name: string, options: CallOptions | undefined): Promise<string | undefined> {
+    try {
+      const { data } = await persevere(this.#client, () => this.#client.getData(joinPath(this.path, name), options), options);
+      return decodeUtf8(data);
+    } catch (error) {
+      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,153 @@
+/** The common part of all locks: a client waits in line until no earlier member blocks it. */
+import type { CallOptions, Client, Data } from '@quorate/client';
+import { joinPath } from '@quorate/protocol';
+import { ownData } from '../parts/arguments.js';
+import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
+import { type Holder, RecipeError } from '../parts/recipe-error.js';
+import { Watchpost } from '../parts/watchpost.js';
+import { Hold, runHolding, untilLeaseIsGood } from './hold.js';
+import type { Line, Member, Place } from './line.js';
+
+/** The names of Curator's `InterProcessMutex` and of kazoo's `Lock`. */
+export const LOCK_NAMES = ['lock-', '__lock__'] as const;
+
+/** Options of `acquire`. */
+export interface AcquireOptions extends WaitOptions {
+  /**
+   * A hold of the same lock that covers this call. The call then does not wait, and its hold ends
+   * with the outer one at the latest. So a function that needs the lock can be called by a function
+   * that holds it.
+   */
+  readonly within?: Hold | undefined;
+}
+
+/** The parts of a lock over a line. */
+export interface LineLockOptions<Kind extends string> {
+  readonly client: Client;
+  readonly line: Line<Kind>;
+  readonly kind: Kind;
+  /** The data of the znode that stands in line. */
+  readonly data: Data | undefined;
+  /**
+   * Returns the member to wait for, of those that stand before this client; undefined if none is in
+   * the way.
+   */
+  readonly inTheWay: (before: readonly Member<Kind>[]) => Member<Kind> | undefined;
+  /** The kind of the members that hold together; absent if there is none. */
+  readonly shared?: Kind | undefined;
+  /** A lock whose holds cover calls of this one too, as `within`. */
+  readonly wider?: LineLock<Kind> | undefined;
+}
+
+/** A lock built on a waiting line: a `Lock`, or one side of a `ReadWriteLock`. */
+export class LineLock<Kind extends string = string> {
+  readonly client: Client;
+  readonly path: string;
+  readonly #options: LineLockOptions<Kind>;
+  readonly #watchpost: Watchpost;
+  readonly #holds = new WeakSet<Hold>();
+
+  /** @internal */
+  constructor(options: LineLockOptions<Kind>) {
+    this.client = options.client;
+    this.path = options.line.directory;
+    const { data } = options;
+    this.#options = { ...options, data: data === undefined ? undefined : ownData('data', data) };
+    this.#watchpost = new Watchpost(options.client);
+  }
+
+  /**
+   * Waits for the lock. If the call fails, it gives up its place in line.
+   *
+   * @throws RecipeError TIMEOUT if `timeoutMs` has passed. Its `reason` and `holders` say why.
+   * @throws RecipeError LOST if somebody has removed the place, or if `within` is not safe any
+   * more.
+   * @throws the signal's reason.
+   * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
+   */
+  async acquire(options: AcquireOptions = {}): Promise<Hold> {
+    if (options?.within !== undefined) return this.#acquireWithin(options.within);
+    const wait = (bounds: CallOptions): Promise<Hold> =>
+      this.#standInLine(async (place) => {
+        for (;;) {
+          const other = await this.#findObstacle(place, bounds);
+          if (other === undefined) break;
+          await this.#watchpost.untilGone(joinPath(this.path, other.name), bounds);
+        }
+        await untilLeaseIsGood(this.client, bounds);
+        return this.#makeHold(place);
+      }, bounds);
+    return beforeDeadline(this.client, `waiting for the lock ${this.path}`, options, wait, (bounds) => this.holders(bounds));
+  }
+
+  /**
+   * Takes the lock if nobody is in the way; otherwise returns undefined.
+   *
+   * @throws as `acquire`.
+   */
+  async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
+    options.signal?.throwIfAborted();
+    return this.#standInLine(async (place) => {
+      const isFree = (await this.#findObstacle(place, options)) === undefined;
+      return isFree && !this.client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
+    }, options);
+  }
+
+  /**
+   * Runs a task with the lock, and releases it however the task ends.
+   *
+   * @throws the error of the task, whatever else fails.
+   * @throws as `acquire` and `release`.
+   */
+  run<T>(task: (held: Hold) => T | Promise<T>, options?: AcquireOptions): Promise<T> {
+    return runHolding(this.client, () => this.acquire(options), task);
+  }
+
+  #standInLine<T>(turn: (place: Place) => Promise<T>, options: CallOptions): Promise<T> {
+    const { line, kind, data } = this.#options;
+    return line.stand(kind, data, turn, { ...options, willLook: true });
+  }
+
+  async #findObstacle(place: Place, options: CallOptions): Promise<Member<Kind> | undefined> {
+    const { line, inTheWay } = this.#options;
+    return inTheWay(await line.before(place, options));
+  }
+
+  #makeHold(place: Place): Hold {
+    const { path, czxid } = place;
+    const giveUp = (): Promise<void> => this.#options.line.leave(place);
+    return this.#register(
+      new Hold({ client: this.client, path, fencingToken: czxid, safe: [this.client.leaseSignal], watchpost: this.#watchpost, giveUp }),
+    );
+  }
+
+  /** Returns a hold within another one: the caller has the lock already. */
+  #acquireWithin(within: Hold): Hold {
+    const { wider } = this.#options;
+    if (!this.#holds.has(within) && wider?.owns(within) !== true) throw new TypeError(`within must be a hold of this lock, ${this.path}`);
+    if (within.signal.aborted)
+      throw new RecipeError('LOST', `the hold of ${this.path} is not safe any more`, { cause: within.signal.reason });
+    const { path, fencingToken } = within;
+    return this.#register(new Hold({ path, fencingToken, safe: [within.signal], giveUp: () => Promise.resolve() }));
+  }
+
+  #register(hold: Hold): Hold {
+    this.#holds.add(hold);
+    return hold;
+  }
+
+  /**
+   * Returns the clients that hold the lock.
+   *
+   * @internal
+   */
+  holders(options: CallOptions): Promise<readonly Holder[]> {
+    const { line, shared } = this.#options;
+    return line.holders((before, member) => before.length === 0 || [...before, member].every(({ kind }) => kind === shared), options);
+  }
+
+  /** @internal */
+  owns(hold: Hold): boolean {
+    return this.#holds.has(hold);
+  }
+}

@@ -1,0 +1,93 @@
+/** Locks between processes: exclusive ones, and locks that readers share. */
+import type { Client, Data } from '@quorate/client';
+import { checkOptions, validatePath } from '@quorate/protocol/internal';
+import type { ZnodeOptions } from '../parts/parents.js';
+import { isUpgrading, type UpgradeOptions } from '../parts/rolling-upgrade.js';
+import { Line, type LineNames } from './line.js';
+import { LineLock, LOCK_NAMES } from './line-lock.js';
+
+/** Options of a lock. */
+export interface LockOptions extends ZnodeOptions {
+  /**
+   * The data of the znode with which this client stands in line. They show people who has the lock.
+   * None if absent.
+   */
+  readonly data?: Data | undefined;
+}
+
+/** For each kind the names of Curator, of version 0.1 of this package, and of kazoo. */
+const READ_WRITE_NAMES: LineNames<'read' | 'write'> = {
+  read: ['__READ__', 'read-', '__rlock__'],
+  write: ['__WRIT__', 'write-', '__lock__'],
+};
+
+/** The same names. The first of each kind is the one that version 0.1 knows. */
+const OLD_READ_WRITE_NAMES: LineNames<'read' | 'write'> = {
+  read: ['read-', '__READ__', '__rlock__'],
+  write: ['write-', '__WRIT__', '__lock__'],
+};
+
+/**
+ * An exclusive, fair lock: clients get it in the order in which they came, and a release wakes the
+ * next client alone. It is ZooKeeper's recipe, with the znodes of Curator's `InterProcessMutex`.
+ *
+ * One object serves any number of callers, and each of them stands in line for itself. The object
+ * itself holds nothing, so there is nothing to close.
+ *
+ * @example
+ * const lock = new Lock(client, '/locks/billing');
+ * const work = async ({ signal, fencingToken }) => bill({ signal, fencingToken });
+ * await lock.run(work, { timeoutMs: 5_000 });
+ */
+export class Lock extends LineLock<'lock'> {
+  /**
+   * @param path the directory of the lock. It is created when it is needed.
+   * @throws ZooKeeperError BAD_ARGUMENTS if the path is invalid.
+   * @throws TypeError if an option is wrong.
+   */
+  constructor(client: Client, path: string, options: LockOptions = {}) {
+    validatePath(path);
+    checkOptions('Lock', options, ['data', 'acl']);
+    const { data, acl } = options;
+    const line = new Line(client, path, { lock: LOCK_NAMES }, { acl });
+    super({ client, line, kind: 'lock', data, inTheWay: (before) => before.at(-1) });
+  }
+}
+
+/**
+ * A lock that any number of readers share, or that one writer has alone. Its znodes are those of
+ * Curator's `InterProcessReadWriteLock`. It is fair: a client waits for every writer that came
+ * before it. So a writer is not starved by readers that keep coming.
+ *
+ * Each side is used like a `Lock`. The fencing token of a reader is greater than that of every
+ * earlier writer, and that of a writer is greater than that of every earlier holder. A caller that
+ * holds the lock to write may acquire it to read `within` that hold. The reverse is not possible:
+ * the caller would wait for itself.
+ *
+ * @example
+ * const lock = new ReadWriteLock(client, '/locks/catalogue');
+ * await lock.read.run(() => list());
+ * await lock.write.run(({ fencingToken }) => replace({ fencingToken }));
+ */
+export class ReadWriteLock {
+  readonly path: string;
+  readonly read: LineLock<'read' | 'write'>;
+  readonly write: LineLock<'read' | 'write'>;
+
+  /**
+   * @param path as for a `Lock`.
+   * @throws as the constructor of `Lock`.
+   */
+  constructor(client: Client, path: string, options: LockOptions & UpgradeOptions = {}) {
+    validatePath(path);
+    checkOptions('ReadWriteLock', options, ['data', 'acl', 'rollingUpgradeFrom']);
+    const { data, acl } = options;
+    this.path = path;
+    const line = new Line(client, path, isUpgrading(options) ? OLD_READ_WRITE_NAMES : READ_WRITE_NAMES, { acl });
+    this.write = new LineLock({ client, line, shared: 'read', kind: 'write', data, inTheWay: (before) => before.at(-1) });
+    this.read = new LineLock({
+      ...{ client, line, data, kind: 'read', shared: 'read', wider: this.write },
+      inTheWay: (before) => before.findLast(({ kind }) => kind === 'write'),
+    });
+  }
+}

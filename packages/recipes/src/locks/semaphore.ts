@@ -1,0 +1,145 @@
+/** A semaphore: a limited number of permits. */
+import type { CallOptions, Client, Data } from '@quorate/client';
+import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
+import { ownData } from '../parts/arguments.js';
+import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
+import type { FindHolders } from '../parts/timeout-inquiry.js';
+import { Watchpost } from '../parts/watchpost.js';
+import { Hold, runHolding, untilLeaseIsGood } from './hold.js';
+import { Line, type Place } from './line.js';
+import { LOCK_NAMES } from './line-lock.js';
+import { Lock, type LockOptions } from './lock.js';
+
+/** Options of a semaphore. */
+export interface SemaphoreOptions extends LockOptions {
+  /**
+   * The number of permits, 1 or more. All clients that use the semaphore must give the same number.
+   */
+  readonly permits: number;
+}
+
+/**
+ * A limited number of permits. It is fair: the client that came first gets the next permit.
+ *
+ * Below its path are two lines, as in Curator's `InterProcessSemaphoreV2`. Clients that have a
+ * permit stand in `leases`, and those that want one in `locks`. Only the first client in `locks`
+ * watches `leases`, so that a release wakes one client.
+ *
+ * @example
+ * const semaphore = new Semaphore(client, '/limits/export', { permits: 3 });
+ * await semaphore.run(({ signal }) => exportAll({ signal }));
+ */
+export class Semaphore {
+  readonly path: string;
+  readonly permits: number;
+  readonly #client: Client;
+  /** The lock of the first client in `locks`. Only its holder waits for a free permit. */
+  readonly #gate: Lock;
+  /** The same line as that of the gate, to count the clients that wait. */
+  readonly #waiting: Line<'lock'>;
+  readonly #leases: Line<'lease'>;
+  readonly #data: Data | undefined;
+  readonly #watchpost: Watchpost;
+
+  /**
+   * @throws ZooKeeperError BAD_ARGUMENTS if the path is invalid.
+   * @throws TypeError if an option is wrong.
+   */
+  constructor(client: Client, path: string, options: SemaphoreOptions) {
+    validatePath(path);
+    checkOptions('Semaphore', options, ['permits', 'data', 'acl']);
+    const { permits, data, acl } = options ?? {};
+    checkWhole('permits', permits, 1);
+    this.path = path;
+    this.permits = permits;
+    this.#client = client;
+    this.#gate = new Lock(client, joinPath(path, 'locks'), { data, acl });
+    this.#waiting = new Line(client, joinPath(path, 'locks'), { lock: LOCK_NAMES });
+    this.#leases = new Line(client, joinPath(path, 'leases'), { lease: ['lease-'] }, { acl });
+    this.#data = data === undefined ? undefined : ownData('data', data);
+    this.#watchpost = new Watchpost(client);
+  }
+
+  /**
+   * Waits for a permit.
+   *
+   * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
+   * @throws RecipeError LOST if somebody has removed the client's place in line.
+   * @throws the signal's reason.
+   * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
+   */
+  acquire(options: WaitOptions = {}): Promise<Hold> {
+    const wait = async (bounds: CallOptions): Promise<Hold> =>
+      this.#takeLease(await this.#gate.acquire(bounds), (place) => this.#waitForPermit(place, bounds), bounds);
+    const findHolders: FindHolders = (bounds) => this.#leases.holders((before) => before.length < this.permits, bounds);
+    return beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, wait, findHolders);
+  }
+
+  /**
+   * Takes a permit if one is left and nobody waits for it; otherwise returns undefined.
+   *
+   * @throws as `acquire`.
+   */
+  async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
+    options.signal?.throwIfAborted();
+    return this.#leases.stand('lease', this.#data, (place) => this.#takeIfLeft(place, options), options);
+  }
+
+  /**
+   * Runs a task with a permit, and releases it however the task ends.
+   *
+   * @throws the error of the task, whatever else fails.
+   * @throws as `acquire` and `release`.
+   */
+  run<T>(task: (held: Hold) => T | Promise<T>, options?: WaitOptions): Promise<T> {
+    return runHolding(this.#client, () => this.acquire(options), task);
+  }
+
+  /** Takes a lease while this client holds the gate, and then opens the gate for the next. */
+  async #takeLease<T>(gate: Hold, turn: (place: Place) => Promise<T>, options: CallOptions): Promise<T> {
+    try {
+      return await this.#leases.stand('lease', this.#data, turn, options);
+    } finally {
+      // The caller need not wait until the gate is open again.
+      gate.release().catch(() => {});
+    }
+  }
+
+  async #waitForPermit(place: Place, options: CallOptions): Promise<Hold> {
+    const { directory } = this.#leases;
+    await this.#watchpost.until(
+      directory,
+      (watch) => this.#leases.before(place, { ...options, watch }),
+      (before) => before.length < this.permits,
+      options,
+    );
+    await untilLeaseIsGood(this.#client, options);
+    return this.#makeHold(place);
+  }
+
+  /**
+   * Takes a permit for a lease that was taken without the gate, if a permit is left.
+   *
+   * The clients at the gate came earlier, so they go first. One of them is not counted, because it
+   * has a lease already, or is about to take one. Callers that only try do not pass the gate:
+   * otherwise those that try at the same time would refuse each other.
+   */
+  async #takeIfLeft(place: Place, options: CallOptions): Promise<Hold | undefined> {
+    const before = await this.#leases.before(place, options);
+    const waiting = Math.max(0, (await this.#waiting.members(options)).length - 1);
+    return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
+  }
+
+  #makeHold(place: Place): Hold {
+    const { path, czxid } = place;
+    const giveUp = (): Promise<void> => this.#leases.leave(place);
+    return new Hold({
+      client: this.#client,
+      path,
+      fencingToken: czxid,
+      safe: [this.#client.leaseSignal],
+      watchpost: this.#watchpost,
+      giveUp,
+    });
+  }
+}

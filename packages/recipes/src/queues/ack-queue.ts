@@ -1,0 +1,209 @@
+/** A queue whose items are delivered until a consumer has acknowledged them. */
+import { type CallOptions, type Client, type Data, firstOf, type Operation } from '@quorate/client/internal';
+import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat, validatePath } from '@quorate/protocol/internal';
+import { untilLeaseIsGood } from '../locks/hold.js';
+import { type Children, childrenOf } from '../parts/children.js';
+import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
+import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
+import { catchUp, persevere } from '../parts/persevere.js';
+import { Receipts } from '../parts/receipts.js';
+import { Watchpost } from '../parts/watchpost.js';
+import { Backlog, type Item, type Listing, type QueueOptions } from './backlog.js';
+import { Delivery } from './delivery.js';
+import { Shortlist } from './shortlist.js';
+import { WaitingLine } from './waiting-line.js';
+
+/**
+ * A queue with acknowledgement: each item is delivered at least once.
+ *
+ * An item stays in the queue while a consumer has it, under an ephemeral claim. When the consumer
+ * acknowledges the item, one txn removes both. When the consumer releases the item, or its session
+ * ends, the item is delivered again. Items are delivered in the order in which they were put, and
+ * those that are delivered again come as soon as they are noticed.
+ *
+ * @example
+ * await using delivery = await queue.take();
+ * await send(delivery.data, { signal: delivery.signal });
+ * await delivery.ack();
+ */
+export class AckQueue implements AsyncDisposable {
+  readonly path: string;
+  readonly #client: Client;
+  readonly #options: ZnodeOptions;
+  readonly #backlog: Backlog;
+  readonly #claimsPath: string;
+  readonly #watchpost: Watchpost;
+  readonly #receipts: Receipts;
+  readonly #shortlist: Shortlist;
+  readonly #line: WaitingLine;
+
+  /**
+   * @param path the directory of the queue. It is created when it is needed.
+   * @throws ZooKeeperError BAD_ARGUMENTS if the path is invalid.
+   * @throws TypeError if an option is wrong.
+   */
+  constructor(client: Client, path: string, options: QueueOptions = {}) {
+    validatePath(path);
+    this.path = path;
+    this.#client = client;
+    this.#options = { acl: options.acl };
+    this.#watchpost = new Watchpost(client);
+    this.#claimsPath = joinPath(path, 'claims');
+    this.#receipts = new Receipts(client, path, CreateMode.CONTAINER, this.#options);
+    this.#backlog = new Backlog(client, path, this.#receipts, this.#watchpost, options);
+    this.#shortlist = new Shortlist(client, {
+      isLasting: true,
+      list: async (bounds) => (await this.#listFree(bounds)).free,
+      isFree: (item, bounds) => this.#isFree(item, bounds),
+    });
+    this.#line = new WaitingLine(client, path, this.#watchpost, this.#options);
+  }
+
+  /**
+   * Adds an item exactly once, even if the connection is lost.
+   *
+   * @throws RecipeError FULL, any error of a create, or the signal's reason: nothing was added.
+   * @throws ZooKeeperError SESSION_EXPIRED or RecipeError LOST: the item may have been added.
+   */
+  async put(data: Data, options?: CallOptions): Promise<void> {
+    checkOptions('put', options, ['signal', 'retry', 'idempotent']);
+    return this.#backlog.put(data, undefined, options);
+  }
+
+  /**
+   * Waits for an item that no consumer has, and claims it.
+   *
+   * No item is lost if the call fails: what it may have claimed is delivered again when the session
+   * has ended.
+   *
+   * @throws RecipeError TIMEOUT or LOST.
+   * @throws ZooKeeperError SESSION_EXPIRED or AUTH_FAILED.
+   * @throws the signal's reason.
+   */
+  take(options?: WaitOptions): Promise<Delivery> {
+    const source = {
+      tryTake: (bounds: CallOptions) => this.#tryTake(bounds),
+      untilWork: (bounds: CallOptions) => this.#untilWork(bounds),
+    };
+    return beforeDeadline(this.#client, `waiting for an item of ${this.path}`, options, (bounds) => this.#line.take(source, bounds));
+  }
+
+  /**
+   * Claims an item if there is one that no consumer has; otherwise returns undefined.
+   *
+   * @throws as `take`.
+   */
+  async tryTake(options?: CallOptions): Promise<Delivery | undefined> {
+    options?.signal?.throwIfAborted();
+    const taken = await this.#tryTake({ ...options });
+    if (taken !== undefined) return taken;
+    // A server that lags behind may not know yet what was put elsewhere.
+    await catchUp(this.#client, this.path, options);
+    return this.#tryTake({ ...options });
+  }
+
+  /** Returns the number of items, including those that consumers have. */
+  async size(options?: CallOptions): Promise<number> {
+    await catchUp(this.#client, this.path, options);
+    return this.#backlog.count(options);
+  }
+
+  /**
+   * Removes the znodes that this object has left besides items and claims. The next call creates
+   * them again.
+   */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#receipts.remove();
+  }
+
+  #tryTake(options: CallOptions): Promise<Delivery | undefined> {
+    return this.#shortlist.take((item) => persevere(this.#client, () => this.#claimItem(item, options), options), options);
+  }
+
+  /** @throws ZooKeeperError CONNECTION_LOSS if the item must be read again. */
+  async #claimItem(item: Item, options: CallOptions): Promise<Delivery | undefined> {
+    const claim = joinPath(this.#claimsPath, item.name);
+    for (;;) {
+      try {
+        const { data, stat } = await persevere(this.#client, () => this.#client.getData(item.path, options), options);
+        const connection = this.#client.connectionSignal;
+        options.signal?.throwIfAborted();
+        const operation: Operation = { op: 'create', path: claim, mode: CreateMode.EPHEMERAL, ...this.#options };
+        const attempt = await this.#countDelivery(item, data, stat, operation);
+        await untilLeaseIsGood(this.#client);
+        const [client, receipts] = [this.#client, this.#receipts];
+        return new Delivery({ client, receipts, item: item.path, created: stat, claim, connection, data, attempt });
+      } catch (error) {
+        if (isZooKeeperError(error, 'NO_NODE') && error.path === claim) {
+          await makeZnode(this.#client, this.#claimsPath, CreateMode.CONTAINER, { ...this.#options, ...options });
+        } else if (isZooKeeperError(error, 'NO_NODE') || isZooKeeperError(error, 'NODE_EXISTS') || isZooKeeperError(error, 'BAD_VERSION')) {
+          return undefined;
+        } else {
+          throw error;
+        }
+      }
+    }
+  }
+
+  /**
+   * Creates a claim in a txn that also counts the delivery. For that, the txn writes the data of
+   * the item again as they are, which raises the version of the item. If the data are so long that
+   * they do not fit into a request beside the claim, the txn creates and deletes a child of the
+   * item, which raises the cversion by two.
+   *
+   * @returns the number of deliveries, including this one.
+   */
+  async #countDelivery({ path }: Item, data: Uint8Array, stat: Stat, claim: Operation): Promise<number> {
+    const { version } = stat;
+    const connection = this.#client.connectionSignal;
+    try {
+      await this.#receipts.commit([claim, { op: 'setData', path, data, version }], connection);
+      return deliveriesOf(stat) + 1;
+    } catch (error) {
+      if (!isZooKeeperError(error, 'BAD_ARGUMENTS')) throw error;
+      const child = joinPath(path, 'delivery');
+      const count: Operation[] = [
+        { op: 'check', path, version },
+        { op: 'create', path: child, ...this.#options },
+        { op: 'delete', path: child },
+      ];
+      await this.#receipts.commit([claim, ...count], connection);
+      // No other client changes the item while it is claimed.
+      return deliveriesOf((await persevere(this.#client, () => this.#client.exists(path))) ?? { version, cversion: stat.cversion + 2 });
+    }
+  }
+
+  async #untilWork(options: CallOptions): Promise<void> {
+    const { free, listing, claims } = await this.#listFree(options);
+    if (free.length > 0) return;
+    await firstOf(options, [(bounds) => this.#backlog.untilChanged(listing, bounds), (bounds) => this.#untilClaimsChange(claims, bounds)]);
+  }
+
+  #untilClaimsChange({ pzxid }: Children, options: CallOptions): Promise<void> {
+    return this.#watchpost.untilChanged(
+      this.#claimsPath,
+      async (watch) => ((await childrenOf(this.#client, this.#claimsPath, { ...options, watch })).pzxid === pzxid ? 'wait' : 'found'),
+      options,
+    );
+  }
+
+  async #isFree(item: Item, options: CallOptions): Promise<boolean> {
+    const claim = joinPath(this.#claimsPath, item.name);
+    const findClaim = persevere(this.#client, () => this.#client.exists(claim, options), options);
+    const [found, isThere] = await Promise.all([findClaim, this.#backlog.has(item, options)]);
+    return found === undefined && isThere;
+  }
+
+  async #listFree(options: CallOptions): Promise<{ listing: Listing; claims: Children; free: Item[] }> {
+    // The claims must be read before the items. In the other order, an item that is acknowledged
+    // between the two reads would look free.
+    const claims = await persevere(this.#client, () => childrenOf(this.#client, this.#claimsPath, options), options);
+    const listing = await this.#backlog.list(options);
+    const claimed = new Set(claims.names);
+    return { listing, claims, free: listing.items.filter(({ name }) => !claimed.has(name)) };
+  }
+}
+
+function deliveriesOf({ version, cversion }: Pick<Stat, 'version' | 'cversion'>): number {
+  return version + cversion / 2;
+}

@@ -1,0 +1,149 @@
+/** The items of a queue: znodes of one directory, in order. */
+import type { CallOptions, Client, Data } from '@quorate/client';
+import { CreateMode, checkOptions, checkWhole, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol/internal';
+import { ownData } from '../parts/arguments.js';
+import { childrenOf } from '../parts/children.js';
+import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
+import { persevere } from '../parts/persevere.js';
+import type { Receipts } from '../parts/receipts.js';
+import { RecipeError } from '../parts/recipe-error.js';
+import type { Watchpost } from '../parts/watchpost.js';
+
+/** The greatest number of items of a queue, unless its options give another. */
+export const ITEMS_MAX = 10_000;
+
+/**
+ * The greatest number of items of a queue, whatever its options say. A taker lists all items in one
+ * answer, with some 35 bytes for each. This limit keeps that answer below 16 MiB. If the answer
+ * were too long for a client, nobody could take any item.
+ */
+const LISTED_MAX = 400_000;
+
+/** Options of a queue. */
+export interface QueueOptions extends ZnodeOptions {
+  /**
+   * The greatest number of items; 10,000 if absent. Clients that put items at the same time may
+   * exceed it by one item each.
+   */
+  readonly itemsMax?: number | undefined;
+}
+
+/**
+ * An item of a queue. The directory stays and counts on, so only servers that have gone back use
+ * its name again.
+ */
+export interface Item {
+  readonly name: string;
+  readonly path: string;
+  /** The items with the lowest rank come first; 0 if the queue has no ranks. */
+  readonly rank: number;
+  /** The order in which the items of one rank were put. */
+  readonly number: number;
+}
+
+/** The items of a queue at some moment. */
+export interface Listing {
+  /** The items in queue order. */
+  readonly items: readonly Item[];
+  /** The last txn that created or deleted an item. */
+  readonly pzxid: Zxid;
+}
+
+/**
+ * The names of items: `item-0000000007`, with a rank `item000000000000300-0000000007`, and
+ * `qn-0000000007` if another program has put the item.
+ */
+const ITEM = /^(?:item|qn)(\d*)-(\d{10}|-\d{9,10})$/;
+
+/**
+ * The number of digits of a rank. All ranks have the same, so that the names sort by rank for
+ * people who look at them.
+ */
+const RANK_DIGITS = 15;
+
+export class Backlog {
+  readonly directory: string;
+  readonly #client: Client;
+  readonly #receipts: Receipts;
+  readonly #watchpost: Watchpost;
+  readonly #options: ZnodeOptions;
+  readonly #itemsMax: number;
+
+  constructor(client: Client, path: string, receipts: Receipts, watchpost: Watchpost, options: QueueOptions) {
+    checkOptions('a queue', options, ['acl', 'itemsMax']);
+    const { acl, itemsMax = ITEMS_MAX } = options;
+    checkWhole('itemsMax', itemsMax, 1);
+    this.directory = joinPath(path, 'items');
+    this.#client = client;
+    this.#receipts = receipts;
+    this.#watchpost = watchpost;
+    this.#options = { acl };
+    this.#itemsMax = Math.min(itemsMax, LISTED_MAX);
+  }
+
+  /**
+   * Adds an item exactly once.
+   *
+   * A protected create would not do. If its answer is lost, the client looks for the new znode, but
+   * by then another client may have taken the item.
+   *
+   * @param word the beginning of the item's name.
+   * @throws RecipeError FULL if there are too many items.
+   */
+  async put(data: Data, rank: number | undefined, options: CallOptions | undefined, word = 'item'): Promise<void> {
+    const own = ownData('data', data);
+    if ((await this.count(options)) >= this.#itemsMax)
+      throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
+    options?.signal?.throwIfAborted();
+    const path = joinPath(this.directory, `${word}${rank === undefined ? '' : String(rank).padStart(RANK_DIGITS, '0')}-`);
+    for (;;) {
+      try {
+        return await this.#receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]);
+      } catch (error) {
+        if (!isZooKeeperError(error, 'NO_NODE')) throw error;
+      }
+      await makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options);
+    }
+  }
+
+  /** Returns the number of items. */
+  async count(options: CallOptions | undefined): Promise<number> {
+    const stat = await persevere(this.#client, () => this.#client.exists(this.directory, options), options);
+    return stat?.numChildren ?? 0;
+  }
+
+  /** Returns true if an item still exists, as far as the server knows. */
+  async has({ path }: Item, options: CallOptions): Promise<boolean> {
+    return (await persevere(this.#client, () => this.#client.exists(path, options), options)) !== undefined;
+  }
+
+  /** Returns all items that the server knows. The server may lag behind. */
+  async list(options: CallOptions | undefined): Promise<Listing> {
+    const { names, pzxid } = await persevere(this.#client, () => childrenOf(this.#client, this.directory, options), options);
+    const items = names.flatMap((name) => this.#parseItem(name));
+    return { items: items.sort((a, b) => a.rank - b.rank || compareSequence(a.number, b.number)), pzxid };
+  }
+
+  /** Resolves when the items may differ from those in a listing. */
+  untilChanged({ pzxid }: Listing, options: CallOptions): Promise<void> {
+    return this.#watchpost.untilChanged(
+      this.directory,
+      async (watch) => ((await childrenOf(this.#client, this.directory, { ...options, watch })).pzxid === pzxid ? 'wait' : 'found'),
+      options,
+    );
+  }
+
+  #parseItem(name: string): Item[] {
+    const [, rank, number] = ITEM.exec(name) ?? [];
+    if (rank === undefined) return [];
+    return [{ name, path: joinPath(this.directory, name), rank: Number(rank), number: Number(number) }];
+  }
+}
+
+/**
+ * Compares the numbers of two sequential znodes. These are int32 numbers that wrap around. As long
+ * as two numbers are less than 2^31 apart, it is known which one came first.
+ */
+function compareSequence(a: number, b: number): number {
+  return (a - b) | 0;
+}

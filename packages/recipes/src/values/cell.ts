@@ -1,0 +1,206 @@
+/**
+ * A znode whose data several clients change. Each change is made exactly once, and none is lost.
+ */
+import {
+  backOff,
+  type CallOptions,
+  type Client,
+  type Data,
+  forwardAbort,
+  isTransient,
+  type Operation,
+  unlessAborted,
+} from '@quorate/client/internal';
+import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
+import type { ZnodeOptions } from '../parts/parents.js';
+import { catchUp, persevere } from '../parts/persevere.js';
+import { Receipt } from '../parts/receipt.js';
+import { endedError } from '../parts/watchpost.js';
+
+/** The content of a cell. */
+export interface Content {
+  /** The data; empty before the first change. */
+  readonly data: Uint8Array;
+  /** The number of changes so far. */
+  readonly version: number;
+}
+
+/** A change of a cell. */
+export interface Change {
+  readonly data: Data;
+  /** Further operations of the same txn. */
+  readonly alongside?: readonly Operation[] | undefined;
+}
+
+/** Returns the change to make, or undefined to make none. */
+export type Changer = (content: Content) => Change | undefined | Promise<Change | undefined>;
+
+/** A content, and the signal of the connection on which it was read. */
+export interface Reading extends Content {
+  readonly connection: AbortSignal;
+}
+
+const NOTHING: Content = { data: new Uint8Array(0), version: 0 };
+
+/** The reason by which a loop is aborted when its caller has left it. */
+const LEFT = Symbol('left');
+
+/**
+ * One znode, which the first change creates and nothing removes. The receipts of the clients that
+ * change it are its children.
+ *
+ * Invariant: a change is only written over the content from which it was computed.
+ */
+export class Cell {
+  readonly path: string;
+  readonly #client: Client;
+  readonly #receipt: Receipt;
+  /**
+   * Settles when the earlier changes of this object have settled. Two changes of one client at the
+   * same time would only conflict.
+   */
+  #previous: Promise<void> = Promise.resolve();
+
+  constructor(client: Client, path: string, options: ZnodeOptions) {
+    validatePath(path);
+    this.path = path;
+    this.#client = client;
+    this.#receipt = new Receipt(client, path, CreateMode.PERSISTENT, options);
+  }
+
+  /** Returns the content with every change that was made before the call. */
+  async read(options?: CallOptions): Promise<Reading> {
+    await this.#catchUp(options);
+    return this.#readFromServer(options);
+  }
+
+  /**
+   * Changes the data, after the earlier changes of this object. If the signal aborts, the call ends
+   * at once, unless the change is already being written.
+   *
+   * @param changer computes the change. It is called again whenever another client was faster.
+   * @returns the version of the content after the call.
+   * @throws the error of the changer, or the signal's reason: nothing was done.
+   * @throws what `Receipt.commit` throws.
+   */
+  async update(changer: Changer, options?: CallOptions): Promise<number> {
+    const earlier = this.#previous;
+    let end!: () => void;
+    const own = new Promise<void>((resolve) => {
+      end = resolve;
+    });
+    // If this call stops waiting for the earlier changes, the next calls still wait for them.
+    this.#previous = earlier.then(() => own);
+    try {
+      await unlessAborted(earlier, options);
+      return await this.#updateNow(changer, options);
+    } finally {
+      end();
+    }
+  }
+
+  /**
+   * Yields the value with every change that was made before the call, and again after each change.
+   * A loop that lags behind gets the newest value and nothing in between.
+   *
+   * @param parse returns the value of a content, or undefined to leave it out.
+   */
+  follow<T>(parse: (content: Content) => Promise<T | undefined>, options?: CallOptions): AsyncGenerator<T, void, undefined> {
+    const left = new AbortController();
+    const loop = this.#following(parse, left, options);
+    // `return` of a generator takes effect only when the generator goes on, so its wait is aborted.
+    const leave = loop.return.bind(loop);
+    loop.return = (value) => {
+      left.abort(LEFT);
+      return leave(value);
+    };
+    return loop;
+  }
+
+  /** Removes the receipt. */
+  dispose(): Promise<void> {
+    return this.#receipt.remove();
+  }
+
+  async *#following<T>(
+    parse: (content: Content) => Promise<T | undefined>,
+    left: AbortController,
+    options: CallOptions | undefined,
+  ): AsyncGenerator<T, void, undefined> {
+    const unfollow = forwardAbort(left, options?.signal);
+    const bounds = { ...options, signal: left.signal };
+    try {
+      await this.#catchUp(bounds);
+      for await (const found of this.#client.watchData(this.path, bounds)) {
+        const value = await parse(found === undefined ? NOTHING : contentOf(found));
+        if (value !== undefined) yield value;
+      }
+      throw endedError(this.#client, this.path);
+    } catch (error) {
+      if (error !== LEFT) throw error;
+    } finally {
+      unfollow();
+    }
+  }
+
+  async #updateNow(changer: Changer, options: CallOptions | undefined): Promise<number> {
+    let content = await this.#readFromServer(options);
+    for (let attempt = 0; ; attempt++) {
+      options?.signal?.throwIfAborted();
+      const ask = async (): Promise<Change | undefined> => changer(content);
+      let change = await unlessAborted(ask(), options);
+      if (change === undefined) {
+        // The changer may have seen outdated content. It is asked again with the newest.
+        content = await this.read(options);
+        change = await unlessAborted(ask(), options);
+      }
+      if (change === undefined) return content.version;
+      if (await this.#write(change, content, options)) return content.version + 1;
+      await backOff(this.#client, attempt, options);
+      content = await this.#readFromServer(options);
+    }
+  }
+
+  /**
+   * Writes a change over a content. Returns false if the cell has another content. On a later
+   * connection the version does not tell that, so the content is read again (one-connection.ts).
+   */
+  async #write({ data, alongside = [] }: Change, content: Reading, options: CallOptions | undefined): Promise<boolean> {
+    const { version } = content;
+    for (let now = content, attempt = 0; now.version === version && hasSameItems(now.data, content.data); attempt++) {
+      try {
+        await this.#receipt.commit([{ op: 'setData', path: this.path, data, version }, ...alongside], now.connection);
+        return true;
+      } catch (error) {
+        if (isZooKeeperError(error, 'BAD_VERSION')) return false;
+        if (!isTransient(error)) throw error;
+      }
+      await backOff(this.#client, attempt, options);
+      now = await this.#readFromServer(options);
+    }
+    return false;
+  }
+
+  #catchUp(options: CallOptions | undefined): Promise<void> {
+    return catchUp(this.#client, this.path, options);
+  }
+
+  /** Returns the content that the server knows. The server may lag behind. */
+  async #readFromServer(options: CallOptions | undefined): Promise<Reading> {
+    const content = await persevere(this.#client, () => this.#readIfThere(options), options);
+    return { ...(content ?? NOTHING), connection: this.#client.connectionSignal };
+  }
+
+  async #readIfThere(options: CallOptions | undefined): Promise<Content | undefined> {
+    try {
+      return contentOf(await this.#client.getData(this.path, options));
+    } catch (error) {
+      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
+      throw error;
+    }
+  }
+}
+
+function contentOf({ data, stat }: { readonly data: Uint8Array; readonly stat: Stat }): Content {
+  return { data, version: stat.version };
+}

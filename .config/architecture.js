@@ -111,8 +111,8 @@ export const folders = {
   'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
   'node/src/net': ['tls', 'http', 'peers', 'members'],
   'node/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
-  'node/src/embedded': ['threads', 'join', 'places'],
-  // service
+  'node/src/embedded': ['join', 'directory', 'host', 'threads', 'places'],
+  'service/src': ['cron', 'coordinator', 'telemetry'],
   // coordinator
 };
 

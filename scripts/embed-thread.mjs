@@ -1,11 +1,15 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { banner } from './banner.mjs';
 import { sources } from './declarations.mjs';
 
 /** The module that the program replaces. */
-export const THREAD_CODE = /[\\/]places[\\/]thread-code\.ts$/;
+export const THREAD_CODE = /[\\/]thread-code\.ts$/;
+
+/** The thread's main module: today, and in the releases that checks build. */
+const MAINS = ['packages/node/src/embedded/threads/main.ts', 'packages/service/src/places/thread/main.ts'];
 
 /**
  * The program, which all bundles of this process share.
@@ -20,8 +24,8 @@ export function sharedThread() {
 }
 
 /**
- * Replaces packages/service/src/places/thread-code.ts by the whole program of the server's thread,
- * as a string. A separate file would be left behind by a user's bundler.
+ * Replaces packages/node/src/embedded/threads/thread-code.ts by the whole program of the server's
+ * thread, as a string. A separate file would be left behind by a user's bundler.
  * @type {import('esbuild').Plugin}
  */
 export const embedThread = embedding(threadProgram);
@@ -55,7 +59,7 @@ export async function threadProgram(root) {
 function buildThread(root) {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
   return build({
-    entryPoints: ['packages/service/src/places/thread/main.ts'],
+    entryPoints: MAINS.filter((path) => existsSync(join(root, path))),
     absWorkingDir: root,
     format: 'cjs',
     platform: 'node',

@@ -32,9 +32,7 @@ test('a guest of file: loads nothing of a server', async () => {
     plugins: [embedThread, directImports],
   });
   const outputs = Object.entries(metafile.outputs);
-  const loaded = new Set(
-    outputs.filter(([, { entryPoint = '' }]) => /service\/src\/(?:index|places\/machine-place)\.ts$/.test(entryPoint)),
-  );
+  const loaded = new Set(outputs.filter(([, { entryPoint = '' }]) => /(?:service\/src\/index|places\/local-place)\.ts$/.test(entryPoint)));
   expect(loaded.size).toBe(2);
   for (const [, { imports }] of loaded)
     for (const output of outputs)
@@ -82,7 +80,7 @@ describe('the notices of a build', () => {
 
   test.each([
     ['dashboard/src/http/generated-page.ts', ['diff', 'preact', 'uplot']],
-    ['service/src/places/thread-code.ts', ['@noble/hashes']],
+    ['node/src/embedded/threads/thread-code.ts', ['@noble/hashes']],
   ])('cover the code in the strings of %s', async (file, names) => {
     const notices = await noticesIn(fileURLToPath(new URL('../../packages', import.meta.url)), `./${file}`);
     expect(Object.keys(notices).map((title) => title.split(' ')[0])).toEqual(expect.arrayContaining(names));

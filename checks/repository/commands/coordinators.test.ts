@@ -6,15 +6,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Coordinator, openCoordinator, type Where } from '@quorate/service';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { lockStopped } from '../../../packages/node/src/embedded/places/host-lock.ts';
-import { installStore } from '../../../packages/node/src/embedded/places/next-store.ts';
+import { lockStopped } from '../../../packages/node/src/embedded/directory/host-lock.ts';
+import { installStore } from '../../../packages/node/src/embedded/directory/next-store.ts';
 import { readBackup } from '../../../packages/node/src/store/backup-file.ts';
 import { freePorts } from '../../harness/free-ports.ts';
 import { fetched } from '../../harness/http.ts';
 import { Command, run, Trio } from './command.ts';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../../packages/service/src/places/thread-code.ts', async () => {
+vi.mock('../../../packages/node/src/embedded/threads/thread-code.ts', async () => {
   const { threadProgram } = await import('../../harness/bundle.ts');
   return { code: await threadProgram() };
 });

@@ -6,7 +6,7 @@ import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
 import type { Host, LocalServer, LocalServerOptions, Settings } from '../../../packages/node/src/embedded/join/core/host.ts';
 import { randomId } from '../../../packages/node/src/embedded/join/core/identity.ts';
 import { Instance } from '../../../packages/node/src/embedded/join/core/instance.ts';
-import { EXIT_TIMEOUT_MS, STEP_SHARE } from '../../../packages/service/src/places/exit-listener.ts';
+import { EXIT_TIMEOUT_MS, STEP_SHARE } from '../../../packages/node/src/embedded/threads/exit-listener.ts';
 import { HostClock, SimProcess } from '../../../packages/testkit/src/world/sim-process.ts';
 import type { Station } from './network.ts';
 import type { Volume } from './volume.ts';

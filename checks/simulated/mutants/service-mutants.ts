@@ -268,7 +268,9 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     title: 'a client moves to the leader of an earlier epoch',
     origin: 'this code',
     level: 'recipe service',
-    edits: [{ file: 'packages/service/src/places/find-leader.ts', find: 'as Zxid) >= epoch', replace: 'as Zxid) >= Math.min(0, epoch)' }],
+    edits: [
+      { file: 'packages/node/src/embedded/places/find-leader.ts', find: 'as Zxid) >= epoch', replace: 'as Zxid) >= Math.min(0, epoch)' },
+    ],
     test: { file: 'packages/service/test/places/servers.test.ts', name: 'no search takes a follower' },
     survives: NO_SEARCH,
   },

@@ -2,10 +2,10 @@ import { VirtualClock } from '@quorate/ports';
 import { type ClientMessage, NO_ZXID } from '@quorate/protocol';
 import { MemoryNetwork, MemoryStorage, Server } from '@quorate/server';
 import { expect, test } from 'vitest';
+import { asSpanReader, screeningPlainUsers } from '../src/embedded/host/plain-users.ts';
 import type { Directory } from '../src/embedded/join/core/directory.ts';
 import type { Settings } from '../src/embedded/join/core/host.ts';
 import { TokenUsers } from '../src/embedded/join/core/token-users.ts';
-import { asSpanReader, screeningPlainUsers } from '../src/embedded/places/plain-users.ts';
 
 const HANDSHAKE: ClientMessage = {
   ...{ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, timeOut: 10_000 },

@@ -1,3 +1,4 @@
+export type { Where } from '@quorate/node/internal';
 export type { Coordinator, Health } from './coordinator/coordinator.js';
 export type { Job } from './coordinator/jobs/job.js';
 export type { JobHandle, LastRun } from './coordinator/jobs/job-handle.js';
@@ -20,6 +21,5 @@ export { NonRetriableError, RetryAfterError, type RetryOptions } from './coordin
 export type { Session, SessionLoop } from './coordinator/session-loops/session-loop.js';
 export type { Value } from './coordinator/value.js';
 export { type CoordinatorOptions, openCoordinator } from './open-coordinator.js';
-export type { Where } from './places/open-place.js';
 export { runCoordinator } from './run-coordinator.js';
 export { sharedCoordinator } from './shared-coordinator.js';

@@ -1,6 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
+import { EXIT_TIMEOUT_MS, hostLogger, openPlace, parseWhere, safeLogger, type Where } from '@quorate/node/internal';
 import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
 import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
@@ -14,11 +15,6 @@ import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
 import { Tasks } from './coordinator/tasks.js';
 import { Schedules } from './cron/schedules.js';
-import { safeLogger } from './logger.js';
-import { EXIT_TIMEOUT_MS } from './places/exit-listener.js';
-import { hostLogger } from './places/host-logger.js';
-import { openPlace, type Where } from './places/open-place.js';
-import { parseWhere } from './places/where.js';
 import { TaskScopes } from './scopes.js';
 import type { Gauged, Metrics } from './telemetry/metrics.js';
 import { telemetryOf } from './telemetry/telemetry.js';

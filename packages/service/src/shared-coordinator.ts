@@ -4,10 +4,10 @@
  */
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { parseWhere, type Where } from '@quorate/node/internal';
 import { unlessAborted } from '@quorate/recipes/internal';
 import type { Coordinator } from './coordinator/coordinator.js';
 import { type Assembly, assemble, type CoordinatorOptions, checkCoordinatorOptions, ROOT } from './open-coordinator.js';
-import { parseWhere, type Where } from './places/where.js';
 
 /** The property of `globalThis` that has the shares, by place and then by root. */
 const SHARES = Symbol.for('quorate.sharedCoordinators');

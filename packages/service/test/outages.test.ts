@@ -8,10 +8,10 @@ import { Client, type Connector, RecipeError } from 'quorate';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { afterFailure, STARTING } from '../../node/src/embedded/host/host-monitor.js';
+import { diskWatch } from '../../node/src/embedded/places/disk-watch.js';
 import { Sessions } from '../src/coordinator/sessions.js';
 import { openCoordinator } from '../src/index.js';
-import { diskWatch } from '../src/places/disk-watch.js';
-import { afterFailure, STARTING } from '../src/places/host-view.js';
 import { World } from './support/world.js';
 
 const PATIENCE = { timeout: 60_000 };

@@ -1,6 +1,7 @@
 /** The one object through which a service coordinates with its other instances. */
 import type { Client, StandardSchema } from '@quorate/client';
 import type { Machine, MachineReplica } from '@quorate/machine';
+import type { Place } from '@quorate/node/internal';
 import { allowManyListeners } from '@quorate/ports/internal';
 import { checkFunction, joinPath } from '@quorate/protocol/internal';
 import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
@@ -22,7 +23,6 @@ import { LockTable } from './locks/lock-table.js';
 import { Machines, type ReplicaOptions } from './machines.js';
 import { Registry } from './members/registry.js';
 import { quoted } from './names.js';
-import type { Place } from './place.js';
 import { isolation, OpenQueue } from './queues/open-queue.js';
 import { type Queue, type QueueOptions, queueOf, queueSettingsOf } from './queues/queue.js';
 import { ANY_JSON, checkSchema } from './schemas.js';

@@ -1,10 +1,10 @@
 /** The sessions of a coordinator, one after the other. */
 import { type Client, explainAbort, forEachSession, isFinal, messagesOf } from '@quorate/client/internal';
+import type { Place, SessionOptions } from '@quorate/node/internal';
 import { type Clock, inRootContext } from '@quorate/ports/internal';
 import { assert, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { onAbort, persevere, RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
 import { type Outage, Outages } from './outages.js';
-import type { Place, SessionOptions } from './place.js';
 
 /** The time that the servers get to confirm the end of the session, in milliseconds. */
 const CLOSE_MS = 1_000;

@@ -1,7 +1,7 @@
 /** Intervals and single times, and the expressions by which the record of a job names them. */
 import { isDate } from 'node:util/types';
 import { checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
-import type { Schedule } from '../coordinator/jobs/job-plan.js';
+import type { Schedule } from './schedule.js';
 
 /** The kinds of schedule, for errors. */
 export const KINDS = "a cron expression like '0 3 * * *', an interval like { everyMs: 90_000 }, or a Date";

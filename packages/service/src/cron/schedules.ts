@@ -1,8 +1,8 @@
 /** Turns cron expressions into schedules. The jobs of a coordinator share what is costly. */
 import { checkOption } from '@quorate/protocol/internal';
-import type { Schedule } from '../coordinator/jobs/job-plan.js';
 import { cronOfDays, LocalTimes } from './local-times.js';
 import { KINDS } from './plain-schedules.js';
+import type { Schedule } from './schedule.js';
 import { TimeZone } from './time-zone.js';
 import { zonedSchedule } from './zoned-schedule.js';
 

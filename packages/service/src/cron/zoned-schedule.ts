@@ -4,8 +4,9 @@
  * An interval follows the new time at once. A fixed time that the change skips is made up right
  * after it, and one that the change repeats counts only the first time.
  */
-import type { Schedule } from '../coordinator/jobs/job-plan.js';
+
 import type { LocalTimes } from './local-times.js';
+import type { Schedule } from './schedule.js';
 import { DAY_MS, type Stretch, type TimeZone } from './time-zone.js';
 
 /** The size from which a change is no summer time, so that every job follows the new time. */

@@ -12,7 +12,7 @@ import { until } from '../../../../checks/harness/until.ts';
 import { type Coordinator, openCoordinator } from '../../src/index.js';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../src/places/thread-code.js', async () => {
+vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });

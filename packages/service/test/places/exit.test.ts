@@ -14,7 +14,7 @@ import { openCoordinator } from '../../src/open-coordinator.js';
 import type { Plan } from '../support/exiting-service.js';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../src/places/thread-code.js', async () => {
+vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });

@@ -10,7 +10,7 @@ import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator, type Where } from '../../src/index.js';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../src/places/thread-code.js', async () => {
+vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });

@@ -11,16 +11,16 @@ import { CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority, type Issued } from '../../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { HostView, SILENT_MS } from '../../src/places/host-view.js';
-import { patienceMs } from '../../src/places/lookout.js';
-import { openPlace, type Where } from '../../src/places/open-place.js';
+import { HostView, SILENT_MS } from '../../../node/src/embedded/host/host-monitor.js';
+import { patienceMs } from '../../../node/src/embedded/host/standby.js';
+import { openPlace, type Where } from '../../../node/src/embedded/places/open-place.js';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../src/places/thread-code.js', async () => {
+vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });
-vi.mock('../../../node/src/embedded/places/life-sign.js', { spy: true });
+vi.mock('../../../node/src/embedded/host/liveness-socket.js', { spy: true });
 vi.setConfig({ testTimeout: 180_000 });
 
 const PATIENCE = { timeout: 60_000 };

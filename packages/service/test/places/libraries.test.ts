@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { openPlace } from '../../src/places/open-place.js';
+import { openPlace } from '../../../node/src/embedded/places/open-place.js';
 
 // The built program has no copies of the libraries, and finds them in its own way.
-vi.mock('../../src/places/thread-code.js', async () => {
+vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });

@@ -4,8 +4,8 @@ import { askWord, tcpConnector } from '@quorate/connect/internal';
 import { acceptDigestMd5, startServer } from '@quorate/node';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { findLeader } from '../../../node/src/embedded/places/find-leader.js';
 import { openCoordinator } from '../../src/index.js';
-import { findLeader } from '../../src/places/find-leader.js';
 
 const logger = { info() {}, warn() {}, error() {} };
 

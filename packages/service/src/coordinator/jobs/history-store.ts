@@ -8,10 +8,10 @@
 import { type Client, isTransient, unless } from '@quorate/client/internal';
 import { isZooKeeperError, joinPath } from '@quorate/protocol';
 import { isRecipeError } from '@quorate/recipes';
+import type { Schedule } from '../../cron/schedule.js';
 import type { Context } from '../context.js';
 import { quoted, znodeName } from '../names.js';
 import { decodeHistory, encodeHistory, type JobHistory, merged, type ZnodeCreation } from './job-history.js';
-import type { Schedule } from './job-plan.js';
 import { storedScheduleOf } from './job-planner.js';
 import { type JobRecord, type Success, successOf } from './job-record.js';
 import type { StoredJob } from './job-store.js';

@@ -5,9 +5,10 @@
  * instance likes.
  */
 import { RecipeError } from '@quorate/recipes';
+import type { Schedule } from '../../cron/schedule.js';
 import { jsonBytes } from '../runs/failure.js';
 import { FAR_MS } from './clock-leaps.js';
-import { lastDue, type Schedule } from './job-plan.js';
+import { lastDue } from './job-plan.js';
 import { isRun, isSkip, type JobRecord, type RunRecord, type SkipRecord, type Success, successIn, successOf } from './job-record.js';
 
 /** The number of runs that are kept. Skips count apart, so that they push out no run. */

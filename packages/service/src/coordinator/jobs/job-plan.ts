@@ -1,4 +1,5 @@
 /** Decides which of a job's scheduled times runs next, and which are skipped. */
+import type { Schedule } from '../../cron/schedule.js';
 import type { RetryRules } from '../runs/retries.js';
 import { FAR_MS } from './clock-leaps.js';
 import type { JobRecord, RunRecord, SkipRecord } from './job-record.js';
@@ -18,9 +19,6 @@ export const COUNTED_MAX = 10_000;
 export const COUNTED_DAYS_MAX = 50;
 
 const DAY_MS = 86_400_000;
-
-/** Returns the first scheduled time after the given one, or undefined if there is none. */
-export type Schedule = (afterMs: number) => number | undefined;
 
 export interface JobRules {
   readonly schedule: Schedule;

@@ -8,9 +8,10 @@
  */
 import { assert } from '@quorate/protocol/internal';
 import { parsePlainSchedule } from '../../cron/plain-schedules.js';
+import type { Schedule } from '../../cron/schedule.js';
 import type { Outage } from '../outages.js';
 import { advanced, corrected, FAR_MS } from './clock-leaps.js';
-import { failuresOf, hasGoneBack, type JobRules, LATE_MS_MAX, nextAttemptMs, nextStep, requestedMs, type Schedule } from './job-plan.js';
+import { failuresOf, hasGoneBack, type JobRules, LATE_MS_MAX, nextAttemptMs, nextStep, requestedMs } from './job-plan.js';
 import type { Doubt, JobRecord, RunRecord, SkipRecord } from './job-record.js';
 
 /** The time for which a doubt must stand, and the least time between two, in milliseconds. */

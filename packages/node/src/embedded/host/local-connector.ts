@@ -3,8 +3,8 @@ import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
+import { SocketDirectory, type SocketOptions } from '../directory/socket-directory.js';
 import { asSpanReader } from './plain-users.js';
-import { SocketDirectory, type SocketOptions } from './socket-directory.js';
 
 /** The pause between two dials. The client's own pauses would make a take-over slower. */
 const REDIAL_MS = 5;

@@ -7,17 +7,17 @@ import type { EarlyParts, RunningServer } from '../../server/running-server.js';
 import { startWatchedServer } from '../../server/start-server.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { readStore } from '../../store/read-store.js';
+import { interruptedCommand } from '../directory/directory-place.js';
+import { damageAdvice, interruptionAdvice } from '../directory/file-advice.js';
+import { readablePart } from '../directory/readable-part.js';
 import { IDENTITY_FILE, STORE } from '../join/instance-files.js';
-import { interruptedCommand } from './directory-place.js';
-import { damageAdvice, interruptionAdvice } from './file-advice.js';
-import { readablePart } from './readable-part.js';
 
 /** Sessions expire at a tick, so a short one frees the locks of a frozen process on time. */
 const TICK_TIME_MS = 50;
 const SESSION_TIMEOUT_MAX_MS = 3_600_000;
 
 /** The settings of fencing tokens. By default, no client is of an earlier release. */
-export interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
+interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
 
 /**
  * @throws TypeError if the directory is a member's, whose history a write would fork.

@@ -1,5 +1,5 @@
 /** Notices a disk that is nearly full. A server stalls for seconds before that makes it fail. */
-import type { DiskSpace } from '@quorate/node/internal';
+import type { DiskSpace } from '@quorate/server/internal';
 
 /** The time between two looks at the disk. */
 const LOOK_MS = 1_000;

@@ -3,8 +3,8 @@ import { pathToFileURL } from 'node:url';
 import { listen } from '@quorate/node';
 import { Ensemble } from 'quorate';
 import { expect, test } from 'vitest';
-import { openPlace, type Where } from '../../src/places/open-place.js';
-import { parseWhere } from '../../src/places/where.js';
+import { openPlace, type Where } from '../src/embedded/places/open-place.js';
+import { parseWhere } from '../src/embedded/places/where.js';
 
 test.each<[Where, string]>([
   ['file:./x', resolve('x')],

@@ -2,8 +2,8 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import type { TlsIdentity } from '@quorate/connect';
-import type { JoinOptions } from '@quorate/node';
-import type { Status } from '../host-view.js';
+import type { Status } from '../host/host-monitor.js';
+import type { JoinOptions } from '../join/join-options.js';
 
 /** The data with which a thread starts. */
 export interface ThreadData {

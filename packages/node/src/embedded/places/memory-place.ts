@@ -1,6 +1,6 @@
 /** `memory`: servers in this thread, without files. */
-import { openEnsemble } from '@quorate/node';
-import type { Place } from '../coordinator/place.js';
+import { openEnsemble } from '../open-ensemble.js';
+import type { Place } from './place.js';
 
 export async function openMemory(address: string, signal: AbortSignal | undefined): Promise<Place> {
   const ensemble = await openEnsemble(address, { signal });

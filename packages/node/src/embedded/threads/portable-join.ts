@@ -1,7 +1,8 @@
 /** Splits the options of `joinEnsemble` into data for the server's thread, and what stays here. */
 import type { TlsIdentity } from '@quorate/connect';
-import { type JoinOptions, joinEnsemble } from '@quorate/node';
-import type { PortableJoin } from './thread/messages.js';
+import { joinEnsemble } from '../join/join-ensemble.js';
+import type { JoinOptions } from '../join/join-options.js';
+import type { PortableJoin } from './messages.js';
 
 export interface SplitJoin {
   readonly portable: PortableJoin;

@@ -9,7 +9,7 @@
  */
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import { awaitStage, Stage, uptimeMs } from './exit-stage.js';
-import type { ToThread } from './thread/messages.js';
+import type { ToThread } from './messages.js';
 
 /** The default of `exitTimeoutMs`. Docker kills a container 10 s after SIGTERM. */
 export const EXIT_TIMEOUT_MS = 8_000;

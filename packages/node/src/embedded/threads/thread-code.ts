@@ -4,4 +4,4 @@
  */
 const href = (path: string): string => JSON.stringify(new URL(path, import.meta.url).href);
 
-export const code: string = `import(${href('../../../../scripts/from-source.mjs')}).then(() => import(${href('./thread/main.ts')}));`;
+export const code: string = `import(${href('../../../../../scripts/from-source.mjs')}).then(() => import(${href('./main.ts')}));`;

@@ -2,8 +2,8 @@
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Outlook } from '@quorate/server/internal';
+import { SocketDirectory } from '../directory/socket-directory.js';
 import { isBoolean, isString, optional, parsed, recordOf } from '../join/core/shape.js';
-import { SocketDirectory } from './socket-directory.js';
 
 /** The time between two questions. */
 const ASK_EVERY_MS = 1_000;
@@ -11,7 +11,7 @@ const ASK_EVERY_MS = 1_000;
 /** The time after which a host counts as stopped. It reports to each new connection at once. */
 const SILENT_MS = 2_000;
 
-/** The fields of a host's report (packages/service/src/places/host-view.ts) that matter. */
+/** The fields of a host's report (packages/node/src/embedded/host/host-monitor.ts) that matter. */
 const REPORT = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})) };
 
 type HostReport = Pick<Outlook, 'problem' | 'report'> & { readonly isServing: boolean };

@@ -8,9 +8,9 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { connect, createServer, type Socket } from 'node:net';
 import type { ProbeEnd } from '@quorate/server/internal';
 import { listenOwned } from '../../net/own-socket.js';
+import { SocketDirectory } from '../directory/socket-directory.js';
 import { isCount, isString, parsed } from '../join/core/shape.js';
 import { attempt } from './attempt.js';
-import { SocketDirectory } from './socket-directory.js';
 
 const FORMAT = 1;
 

@@ -2,10 +2,12 @@
  * A guest of `file:` that has no thread. It follows the host from the service's thread, and only
  * says when a thread is needed. It never touches the lock, because the service may block it.
  */
-import { ignoreInGit, SocketDirectory } from '@quorate/node/internal';
+
 import { realClock } from '@quorate/ports';
-import { followHost } from './follow-host.js';
-import { FILE_PURPOSE, HostView, type HostViewOptions, STARTING } from './host-view.js';
+import { ignoreInGit } from '../../store/git-ignore.js';
+import { SocketDirectory } from '../directory/socket-directory.js';
+import { FILE_PURPOSE, HostView, type HostViewOptions, STARTING } from './host-monitor.js';
+import { followHost } from './host-reports.js';
 
 /** The time in which a thread takes the lock, even on a busy machine. */
 const HEAD_START_MS = 500;

@@ -1,6 +1,6 @@
 /** A guest's connection to the host. It ends however the host ends. */
 import { connect } from 'node:net';
-import type { HostView, Report } from './host-view.js';
+import type { HostView, Report } from './host-monitor.js';
 
 /** The limit on the length of a report. */
 const LINE_LENGTH_MAX = 2 ** 24;

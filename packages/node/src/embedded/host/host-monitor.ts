@@ -1,6 +1,7 @@
 /** The view that a guest has of the host, from its reports. */
-import type { ServerReport } from '@quorate/node/internal';
+
 import type { Clock, Timer } from '@quorate/ports';
+import type { ServerReport } from '@quorate/server/internal';
 
 /** The time between two reports of a host that has no news. A guest of 0.3.0 waits 2 s for one. */
 export const REPORT_MS = 1_000;

@@ -1,8 +1,8 @@
 /** Turns the `where` of a coordinator into a place. */
 import type { ClientLogger } from '@quorate/client';
-import type { Place } from '../coordinator/place.js';
-import type { ExitOptions } from './exit-listener.js';
+import type { ExitOptions } from '../threads/exit-listener.js';
 import { givenPlace } from './given-place.js';
+import type { Place } from './place.js';
 import { parseWhere, type Where } from './where.js';
 
 export type { Where };
@@ -35,8 +35,8 @@ export async function openPlace(where: Where, options: PlaceOptions): Promise<Pl
     case 'source':
       return givenPlace(parsed.source);
     case 'file':
-      return (await import('./machine-place.js')).openFile(parsed.directory, options);
+      return (await import('./local-place.js')).openFile(parsed.directory, options);
     case 'join':
-      return (await import('./machine-place.js')).openJoin(parsed.options, options);
+      return (await import('./local-place.js')).openJoin(parsed.options, options);
   }
 }

@@ -5,9 +5,9 @@ import type { ClientLink, Server } from '@quorate/server';
 import { type MachineTime, RollCall, type SilenceRecord } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
 import type { Acceptor } from '../../server/clients/listen.js';
-import { Probe, removeLifeSigns } from './life-sign.js';
-import { readSilences, storeSilences } from './silence-file.js';
-import { SocketDirectory } from './socket-directory.js';
+import { SocketDirectory } from '../directory/socket-directory.js';
+import { Probe, removeLifeSigns } from './liveness-socket.js';
+import { readSilences, storeSilences } from './silent-sessions.js';
 
 /** The time between two looks at the sessions, until they are settled. */
 const LOOK_MS = 50;

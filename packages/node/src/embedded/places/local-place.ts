@@ -2,15 +2,19 @@
 import { resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
-import { type JoinOptions, localConnector, retireOnSignals, showLifeSign, Volume } from '@quorate/node/internal';
 import { ZooKeeperError } from '@quorate/protocol';
-import type { Place, SessionOptions } from '../coordinator/place.js';
-import { safeLogger } from '../logger.js';
+import { safeLogger } from '../../logging/safe-logger.js';
+import { Volume } from '../../store/volume.js';
+import { showLifeSign } from '../host/liveness-socket.js';
+import { localConnector } from '../host/local-connector.js';
+import type { JoinOptions } from '../join/join-options.js';
+import { onSignals } from '../join/signals.js';
+import { type ExitOptions, leaveOnExit } from '../threads/exit-listener.js';
+import { newStage } from '../threads/exit-stage.js';
+import type { SplitJoin } from '../threads/portable-join.js';
+import { ServerThread } from '../threads/server-thread.js';
 import { diskWatch } from './disk-watch.js';
-import { type ExitOptions, leaveOnExit } from './exit-listener.js';
-import { newStage } from './exit-stage.js';
-import type { SplitJoin } from './portable-join.js';
-import { ServerThread } from './server-thread.js';
+import type { Place, SessionOptions } from './place.js';
 
 /** No network can delay a ping, so the timeout only has to outlast pauses of the service. */
 const FILE_SESSION_TIMEOUT_MS = 5_000;
@@ -34,7 +38,7 @@ export function openFile(directory: string, { signal, ...rest }: OpenOptions): P
 }
 
 export async function openJoin(options: JoinOptions, { logger, signal, closeUser, ...rest }: OpenOptions): Promise<Place> {
-  const split = await (await import('./portable-join.js')).splitJoin(options);
+  const split = await (await import('../threads/portable-join.js')).splitJoin(options);
   const place = new MachinePlace(resolve(options.dataDir), { ...rest, logger: options.log ?? logger }, { ...split, options });
   if (options.handleSigterm !== false) place.handleSignals(closeUser);
   return place.open([signal, options.signal]);
@@ -81,7 +85,7 @@ class MachinePlace implements Place {
       await closeUser?.();
       await this.close();
     };
-    this.#cleanUps.push(retireOnSignals({ retire, close, abandon: this.#ignoreExit }));
+    this.#cleanUps.push(onSignals({ retire, close, abandon: this.#ignoreExit }));
   }
 
   async open(signals: readonly (AbortSignal | undefined)[]): Promise<Place> {

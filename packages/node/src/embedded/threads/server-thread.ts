@@ -4,12 +4,14 @@
  */
 import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
-import { lendLibraries, librariesPath, type Outlook } from '@quorate/node/internal';
 import { realClock, type Timer } from '@quorate/ports';
+import type { Outlook } from '@quorate/server/internal';
+import { STARTING, type Status } from '../host/host-monitor.js';
+import { lookOut } from '../host/standby.js';
 import { Stage, setStage } from './exit-stage.js';
-import { STARTING, type Status } from './host-view.js';
-import { lookOut } from './lookout.js';
-import type { FromThread, ThreadData, ToThread } from './thread/messages.js';
+import { lendLibraries } from './lent-libraries.js';
+import type { FromThread, ThreadData, ToThread } from './messages.js';
+import { librariesPath } from './thread-libraries.js';
 
 const RESTART_PAUSE_MS = 500;
 

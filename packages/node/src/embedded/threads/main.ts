@@ -1,13 +1,15 @@
 /** The program of the server's thread. Nothing in it waits for the service's thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
-import { type JoinOptions, type Logger, threadLibraries } from '@quorate/node/internal';
-import { FILE_PURPOSE } from '../host-view.js';
-import { Candidate, type CandidateOptions } from './candidate.js';
+import type { Logger } from '../../logging/logger.js';
+import { hostFile } from '../host/file-host.js';
+import { Candidate, type CandidateOptions } from '../host/host-candidate.js';
+import { FILE_PURPOSE } from '../host/host-monitor.js';
+import { hostMember, MemberWatch } from '../host/member-host.js';
+import type { JoinOptions } from '../join/join-options.js';
 import { runUntilExit } from './exit-orders.js';
-import { hostMember, MemberWatch } from './hosted-member.js';
-import { hostServer } from './hosted-server.js';
 import type { FromThread, PortableJoin, ThreadData, ThreadStatus, ToThread } from './messages.js';
+import { threadLibraries } from './thread-libraries.js';
 
 /** The limit on log lines that wait for a blocked service. Further lines are dropped. */
 const UNREAD_LINES_MAX = 10_000;
@@ -35,7 +37,7 @@ const candidate: Candidate = new Candidate({
   log,
   start: (signal) =>
     options === undefined
-      ? hostServer(directory, log, signal, minFencingToken)
+      ? hostFile(directory, log, signal, minFencingToken)
       : hostMember({ ...options, libraries, server: { minFencingToken, ...options.server } }, log, signal, watch),
   explain: (status) => watch.explain(status),
   onStatus: statusPoster(),

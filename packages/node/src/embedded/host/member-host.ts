@@ -1,7 +1,11 @@
 /** The member of `{ join }`. */
-import { type EnsembleMember, type JoinOptions, joinWatched, type Logger } from '@quorate/node/internal';
-import type { Status } from '../host-view.js';
-import type { Hosted } from './hosted.js';
+
+import type { Logger } from '../../logging/logger.js';
+import type { EnsembleMember } from '../join/ensemble-member.js';
+import { joinWatched } from '../join/join-ensemble.js';
+import type { JoinOptions } from '../join/join-options.js';
+import type { Status } from './host-monitor.js';
+import type { HostedServer } from './hosted-server.js';
 
 /** The member of a thread, from its start to its end. It is known long before it is ready. */
 export class MemberWatch {
@@ -28,7 +32,7 @@ export class MemberWatch {
   }
 }
 
-export async function hostMember(options: JoinOptions, log: Logger, signal: AbortSignal, watch: MemberWatch): Promise<Hosted> {
+export async function hostMember(options: JoinOptions, log: Logger, signal: AbortSignal, watch: MemberWatch): Promise<HostedServer> {
   // Any program may come through a client port.
   const servesCoordinators = !(options.server?.client || options.server?.secureClient || options.server?.webSocket);
   const { client, member } = await joinWatched({ ...options, servesCoordinators, log, signal, handleSigterm: false }, watch.follow);

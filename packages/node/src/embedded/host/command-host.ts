@@ -6,8 +6,8 @@ import { createServer, type Socket } from 'node:net';
 import { silent } from '../../logging/logger.js';
 import { listenOwned } from '../../net/own-socket.js';
 import { listenUnix } from '../../server/clients/listen-unix.js';
+import { type HostLock, takeHostLock } from '../directory/host-lock.js';
 import { hostFile } from './file-host.js';
-import { type HostLock, takeHostLock } from './host-lock.js';
 import { screeningPlainUsers } from './plain-users.js';
 
 export interface GuestHost {
@@ -35,12 +35,10 @@ export async function hostAsGuest(directory: string, signal: AbortSignal): Promi
 async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): GuestHost['ended'] {
   await using held = lock;
   const { clients, reports, guest } = held.sockets;
-  await using server = await hostFile(directory, silent, signal);
+  const server = await hostFile(directory, silent, signal);
+  await using _server = { [Symbol.asyncDispose]: () => server.close() };
   // A service of 0.3.0 would take other fencing tokens. It is served once it is the host itself.
-  await using _listener = await listenUnix(
-    screeningPlainUsers({ accept: (link) => server.accept(link), admitPlainUser: () => false }),
-    clients,
-  );
+  await using _listener = await listenUnix(screeningPlainUsers({ ...server, admitPlainUser: () => false }), clients);
   await using _reporter = await listen(guest, (socket) => socket.end(`${JSON.stringify({ isServing: true })}\n`, () => socket.destroy()));
   let end!: (error?: Error) => void;
   const ended = new Promise<Error | undefined>((resolve) => (end = resolve));

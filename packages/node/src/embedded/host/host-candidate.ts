@@ -7,19 +7,16 @@
  */
 import { createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type LockedDirectory,
-  type Logger,
-  listenOwned,
-  listenUnix,
-  type OwnSocket,
-  SocketDirectory,
-  screeningPlainUsers,
-} from '@quorate/node/internal';
 import { realClock } from '@quorate/ports';
-import { followHost } from '../follow-host.js';
-import { afterFailure, FILE_PURPOSE, HostView, REPORT_MS, type Report, STARTING, type Status } from '../host-view.js';
-import type { Hosted } from './hosted.js';
+import type { Logger } from '../../logging/logger.js';
+import { listenOwned, type OwnSocket } from '../../net/own-socket.js';
+import { listenUnix } from '../../server/clients/listen-unix.js';
+import type { LockedDirectory } from '../../store/locked-directory.js';
+import { SocketDirectory } from '../directory/socket-directory.js';
+import { afterFailure, FILE_PURPOSE, HostView, REPORT_MS, type Report, STARTING, type Status } from './host-monitor.js';
+import { followHost } from './host-reports.js';
+import type { HostedServer } from './hosted-server.js';
+import { screeningPlainUsers } from './plain-users.js';
 
 /** The longest pause after a lost race. It is random, because both racers may have backed off. */
 const RACE_PAUSE_MS_MAX = 10;
@@ -35,7 +32,7 @@ export interface CandidateOptions {
   readonly directory: string;
   readonly purpose: Report['purpose'];
   readonly log: Logger;
-  start(signal: AbortSignal): Promise<Hosted>;
+  start(signal: AbortSignal): Promise<HostedServer>;
   /** Adds to the status of this process's server what the server itself knows. */
   explain(status: Status): Status;
   onStatus(status: Status & Pick<Report, 'rank'>): void;
@@ -46,7 +43,7 @@ export class Candidate {
   readonly #options: CandidateOptions;
   readonly #closing = new AbortController();
   readonly #view: HostView;
-  #hosted: Hosted | undefined;
+  #hosted: HostedServer | undefined;
   /** Sends a report, while this process is the host. */
   #report: (() => void) | undefined;
   #isRetired = false;
@@ -89,7 +86,7 @@ export class Candidate {
 
   async retire(): Promise<void> {
     this.#isRetired = true;
-    await this.#hosted?.retire();
+    await this.#hosted?.retire?.();
   }
 
   close(): void {
@@ -161,7 +158,7 @@ export class Candidate {
       this.#hosted = hosted;
       listener = await listenUnix(screeningPlainUsers(hosted), sockets.clients);
       log.info({ directory }, 'this process runs the server');
-      if (this.#isRetired) void hosted.retire();
+      if (this.#isRetired) void hosted.retire?.();
       const failure = await new Promise<Error | undefined>((resolve) => {
         end = resolve;
         void hosted.ended.then((error) => resolve(error ?? new Error('it has stopped')));

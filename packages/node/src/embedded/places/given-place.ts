@@ -1,7 +1,7 @@
 /** An ensemble, or another source of sessions, that the caller has started and will close. */
 import { type Client, CONNECT_TIMEOUT_MS } from '@quorate/client/internal';
 import type { Ensemble } from 'quorate';
-import type { Place } from '../coordinator/place.js';
+import type { Place } from './place.js';
 import type { SessionSource } from './where.js';
 
 export function givenPlace(source: SessionSource): Place {

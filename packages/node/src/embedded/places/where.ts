@@ -1,8 +1,9 @@
 /** The ways to say where the servers of a coordinator run. */
 import type { Client } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
-import { directoryOf, type JoinOptions } from '@quorate/node/internal';
 import { checkBoolean } from '@quorate/protocol/internal';
+import type { JoinOptions } from '../join/join-options.js';
+import { directoryOf } from './file-url.js';
 
 /** Separate servers that need more than a connect string. */
 export interface SecuredServers {

@@ -1,8 +1,8 @@
 /** Separate servers, ours or Apache's. */
 import { type Client, CONNECT_TIMEOUT_MS, type Connector } from '@quorate/client/internal';
 import { connectBy, tcpConnector } from '@quorate/connect/internal';
-import type { Place, SessionOptions } from '../coordinator/place.js';
 import { findLeader } from './find-leader.js';
+import type { Place, SessionOptions } from './place.js';
 import type { SecuredServers } from './where.js';
 
 export class ServersPlace implements Place {

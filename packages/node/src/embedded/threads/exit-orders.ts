@@ -1,8 +1,8 @@
-/** The thread's part in an exit without `close`. `../exit-listener.ts` gives the orders. */
+/** The thread's part in an exit without `close`. `exit-listener.ts` gives the orders. */
 import { Client, type SessionIdentity } from '@quorate/client';
-import { localConnector } from '@quorate/node/internal';
-import { Stage, setStage } from '../exit-stage.js';
-import type { Candidate } from './candidate.js';
+import type { Candidate } from '../host/host-candidate.js';
+import { localConnector } from '../host/local-connector.js';
+import { Stage, setStage } from './exit-stage.js';
 import type { ThreadData, ToThread } from './messages.js';
 
 /** Runs a candidate to its end, and keeps the stage up to date for an exit. */

@@ -9,7 +9,7 @@
 import type { CallOptions } from '@quorate/client';
 import type { Timer } from '@quorate/ports';
 import { checkBoolean, checkWhole, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
-import { type Config, hasSameQuorums, type Server, type Sid } from '@quorate/server/internal';
+import { type Config, hasSameQuorums, isChangeComplete, type Server, type Sid } from '@quorate/server/internal';
 import type { AddOptions } from './call-options.js';
 import { EnsembleError } from './ensemble-error.js';
 import { SERVERS_MAX, TICK_TIME_MS } from './ensemble-options.js';
@@ -168,10 +168,7 @@ export class Reconfigurer {
     this.wake();
   }
 
-  /**
-   * The leader, if no change is under way. A change of quorums needs the old voters until a txn of
-   * a later epoch is committed (docs/decisions/reconfiguration.md).
-   */
+  /** The leader, if no change is under way. */
   get #idleLeader(): Server | undefined {
     const { leader, places, config } = this.#group;
     const server = leader?.server;
@@ -179,7 +176,7 @@ export class Reconfigurer {
     // A deposed leader does not know what its successor has proposed.
     if (places.some(({ status }) => status.epoch > server.status.epoch)) return undefined;
     const { version } = this.#quorums;
-    return version === 0 || epochOf((server.lastZxid - 1) as Zxid) > epochOf(version as Zxid) ? server : undefined;
+    return version === 0 || isChangeComplete(epochOf(version as Zxid), server.lastZxid) ? server : undefined;
   }
 
   get #isInStep(): boolean {

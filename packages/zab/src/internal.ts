@@ -8,6 +8,7 @@ export { follows, lastZxidOf } from './log.js';
 export { checkConfig, hasSameQuorums, readConfig } from './membership/config.js';
 export { configsOf } from './membership/config-history.js';
 export { extendChain } from './mending/content-chain.js';
+export { hasHandOverEnded, isChangeComplete } from './transitions.js';
 export type { SocketHandler } from './wire/byte-transport.js';
 export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';
 export { paced } from './wire/paced.js';

@@ -5,7 +5,7 @@
  */
 import type { Clock, Timer } from '@quorate/ports';
 import { epochOf, SID_MAX, type Zxid } from '@quorate/protocol/internal';
-import type { Config, Replica, Sid } from '@quorate/zab';
+import { type Config, isChangeComplete, type Replica, type Sid } from '@quorate/zab/internal';
 import { badCall, MachineError } from '../core/machine-error.js';
 import { type Call, rejectCall, resolveCall } from '../core/replica/call.js';
 import { pack, unpackAll } from '../core/values/tokens.js';
@@ -86,8 +86,7 @@ export class MemberChanges {
     const { version = 0, voters: before = [] } = this.#host.config() ?? {};
     const voters = votersAfter(before, change);
     const isInForce = version > 0 && String(voters) === String(before);
-    // Only a txn of a later epoch proves to a restarted member that the old voters are not needed.
-    if (isInForce && (!hasAsked || epochOf(replica.lastDelivered) > epochOf(version as Zxid))) return resolveCall(call, voters);
+    if (isInForce && (!hasAsked || isChangeComplete(epochOf(version as Zxid), replica.lastDelivered))) return resolveCall(call, voters);
     if (version > 0 && voters.length === 0) return rejectCall(call, badCall('a machine needs a voter: add one with the same change'));
     if (clock.now() >= call.deadlineMs) {
       const message = `the change of members has waited for timeoutMs: ${this.#host.obstacle() ?? waiting.obstacle}`;

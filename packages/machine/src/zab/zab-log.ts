@@ -2,9 +2,19 @@
  * The ordered log of a machine on Zab alone. Every member sends its entries to the leader, which
  * adds the time and proposes them. An entry that is lost with a leader is repeated by the machine.
  */
+import { waitFor } from '@quorate/client/internal';
 import { type Clock, type Random, realClock, realRandom, type Timer } from '@quorate/ports';
 import { makeZxid, type Zxid } from '@quorate/protocol';
-import { type Application, type Config, Replica, type Run, type Sid, type Status, type StoredImage } from '@quorate/zab';
+import {
+  type Application,
+  type Config,
+  hasHandOverEnded,
+  Replica,
+  type Run,
+  type Sid,
+  type Status,
+  type StoredImage,
+} from '@quorate/zab/internal';
 import { type Machine, versionsOf } from '../core/definition.js';
 import type { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
@@ -162,17 +172,13 @@ export class ZabLog implements ClosableLog {
   #handedOver(): Promise<void> {
     const { tickTimeMs = TICK_TIME_MS } = this.#options;
     const { epoch } = this.zab.status;
-    return new Promise((resolve) => {
-      const end = (): void => {
+    return waitFor<void>(undefined, (resolve) => {
+      const timer = this.clock.setTimer(HAND_OVER_TICKS * tickTimeMs, resolve);
+      const unwatch = this.watch(() => hasHandOverEnded(epoch, this.zab.status) && resolve());
+      return () => {
         timer.cancel();
         unwatch();
-        resolve();
       };
-      const timer = this.clock.setTimer(HAND_OVER_TICKS * tickTimeMs, end);
-      const unwatch = this.watch(() => {
-        const { status } = this.zab;
-        if (status.state === 'LOOKING' || (status.serving && status.epoch > epoch)) end();
-      });
     });
   }
 

@@ -42,17 +42,17 @@ export const MUTANTS: readonly Mutant[] = [
     'restored-store-serves',
     'an instance never finds that its store is outdated',
     ['timeline', 'return terms.find((term) => {', 'return terms.slice(0, 0).find((term) => {'],
-    ['membership', 'lastEpochOf(other.terms) > epoch &&', 'false &&'],
+    ['fork-guard', 'lastEpochOf(other.terms) > epoch &&', 'false &&'],
   ),
   mutant('overtaken-leader-goes-on', 'a leader goes on although another instance is many epochs ahead', [
-    'membership',
+    'fork-guard',
     'if (overtaker === undefined) return;',
     'if (overtaker === undefined || overtaker.id !== undefined) return;',
   ]),
   mutant('joins-a-caller', 'a new instance joins the ensemble of any instance that calls it', [
     'entry-plan',
-    'const guides = [...listed, ',
-    'const guides = [...present, ',
+    'const foundedMembers = [...listed, ',
+    'const foundedMembers = [...present, ',
   ]),
   mutant('ready-on-the-leaders-word', 'an instance is ready without asking the voters', [
     'readiness',

@@ -2,7 +2,7 @@ import { VirtualClock } from '@quorate/ports';
 import { encodeUtf8, frame } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Call } from '../src/embedded/join/core/call.js';
+import { InstanceCall } from '../src/embedded/join/core/call.js';
 import { Channels } from '../src/embedded/join/core/channels.js';
 import type { Greeting } from '../src/embedded/join/core/greeting.js';
 import { foundingConfig } from '../src/embedded/join/core/roster.js';
@@ -21,7 +21,7 @@ test('only the current holder of a sid has a channel', () => {
   const channels = new Channels({ clock, identity, config: () => config, directory: null as never });
   channels.start(() => ({ onBytes() {}, onClose() {} }));
   const callFrom = (...given: Parameters<typeof greetingOf>) =>
-    [new Call({ clock, open: () => NOWHERE, onMessage() {}, onFailure() {} }), greetingOf(...given)] as const;
+    [new InstanceCall({ clock, open: () => NOWHERE, onMessage() {}, onFailure() {} }), greetingOf(...given)] as const;
   const revoke = (ids: readonly string[], version: number): void => {
     config = { ...foundingConfig(ids, 3), version };
     channels.closeRevoked();
@@ -46,7 +46,12 @@ test('a call separates the first message from the later bytes, wherever they are
       received.push(message);
       call.carry({ onBytes: (bytes) => received.push(...bytes), onClose() {} });
     };
-    const call = new Call({ clock: new VirtualClock(), open: () => NOWHERE, onMessage, onFailure: (reason) => received.push(reason) });
+    const call = new InstanceCall({
+      clock: new VirtualClock(),
+      open: () => NOWHERE,
+      onMessage,
+      onFailure: (reason) => received.push(reason),
+    });
     const bytes = [...frame(encodeUtf8(text)), ...later];
     while (bytes.length > 0) call.onBytes(Uint8Array.from(bytes.splice(0, sizes.pop() ?? bytes.length)));
     expect(received).toEqual([text, ...later]);

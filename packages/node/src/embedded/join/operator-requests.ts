@@ -10,7 +10,7 @@ import type { ByteChannelHandler } from '@quorate/zab';
 import { dial } from '../../net/members/member-port.js';
 import { memberSockets } from '../../net/members/member-sockets.js';
 import { writeBackup } from '../../store/backup-file.js';
-import { CALL_TIMEOUT_MS, Call } from './core/call.js';
+import { CALL_TIMEOUT_MS, InstanceCall } from './core/call.js';
 import type { Instance, RecoveryAnswer } from './core/instance.js';
 import { isString, listOf, oneOf, optional, parsed, recordOf, type Shape } from './core/shape.js';
 import { checkAccess, type InstanceAccess } from './join-options.js';
@@ -47,7 +47,7 @@ interface Asked {
 }
 
 /** Answers a request, or closes a call that has none. */
-export function answerRequest(text: string, call: Call, { name, instance, outlook }: Asked): void {
+export function answerRequest(text: string, call: InstanceCall, { name, instance, outlook }: Asked): void {
   const answer = (message: Answer): void => {
     call.say(message);
     call.close();
@@ -67,7 +67,7 @@ export function answerRequest(text: string, call: Call, { name, instance, outloo
 }
 
 /** A server without a leader takes the connection too, as its client port would. */
-function openSession({ server }: Instance, call: Call): void {
+function openSession({ server }: Instance, call: InstanceCall): void {
   call.say(server === undefined ? ({ refusal: 'it is not a member yet, or is stopping' } satisfies Answer) : {});
   if (server === undefined) call.close();
   else serveSession(server, call);
@@ -85,7 +85,7 @@ export async function instanceOutlook(access: InstanceAccess): Promise<Outlook> 
 }
 
 /** Sends each piece when there is room. A stalled reader is cut off, because it holds memory. */
-function stream(pieces: Generator<Uint8Array>, call: Call): void {
+function stream(pieces: Generator<Uint8Array>, call: InstanceCall): void {
   const stalled = setTimeout(() => call.fail('timeout'), SILENCE_MS_MAX).unref();
   const end = (): void => {
     clearTimeout(stalled);
@@ -110,7 +110,7 @@ function stream(pieces: Generator<Uint8Array>, call: Call): void {
  * @param rest receives the bytes after the answer. Without it, the answer ends the connection.
  * @throws Error if the instance cannot be reached or refuses; the reason of `signal`.
  */
-export function ask(access: InstanceAccess, request: Request['request'], rest?: ByteChannelHandler): Promise<[Answer, Call]> {
+export function ask(access: InstanceAccess, request: Request['request'], rest?: ByteChannelHandler): Promise<[Answer, InstanceCall]> {
   checkAccess(access);
   const { name, address, signal } = access;
   signal?.throwIfAborted();
@@ -118,7 +118,7 @@ export function ask(access: InstanceAccess, request: Request['request'], rest?: 
   const what = request === 'outlook' ? 'the call' : request;
   return waitFor(signal, (resolve, reject) => {
     let isAnswered = false;
-    const call = new Call({
+    const call = new InstanceCall({
       clock: realClock,
       timeoutMs: request === 'backup' || request === 'recover' ? SILENCE_MS_MAX : CALL_TIMEOUT_MS,
       open: (handler) => dial(address, handler, connect),

@@ -6,29 +6,29 @@ import { Duplex } from 'node:stream';
 import { type Connection, type ConnectionHandler, type Connector, RESPONSE_BYTES_MAX, ServerMessageReader } from '@quorate/client/internal';
 import { type ClientMessage, encodeClientMessage } from '@quorate/protocol/internal';
 import { type Acceptor, newLinks, newListenerShare } from '../../server/clients/listen.js';
-import type { Call } from './core/call.js';
+import type { InstanceCall } from './core/call.js';
 
 /** The most bytes of requests that may wait while the server does not read. A call cannot pause. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Makes a call the connection of a client. */
-export function serveSession(server: Acceptor, call: Call): void {
+export function serveSession(server: Acceptor, call: InstanceCall): void {
   const stream = new CallStream(call);
   newLinks(server, {}, newListenerShare({}))(stream, { address: '', remotePort: 0, isLocal: true, ids: [], socket: stream });
 }
 
 /** Opens a call on which the instance serves a client, and gives its bytes to the handler. */
-type OpenCall = (handler: Parameters<Call['carry']>[0], signal: AbortSignal) => Promise<Call>;
+type OpenCall = (handler: Parameters<InstanceCall['carry']>[0], signal: AbortSignal) => Promise<InstanceCall>;
 
 export function callConnector(open: OpenCall): Connector {
   return { servers: 1, connect: (_index, handler) => new CallConnection(open, handler) };
 }
 
 class CallStream extends Duplex {
-  readonly #call: Call;
+  readonly #call: InstanceCall;
   #takenBytes = 0;
 
-  constructor(call: Call) {
+  constructor(call: InstanceCall) {
     super();
     this.#call = call;
     call.carry({
@@ -68,7 +68,7 @@ class CallConnection implements Connection {
   readonly #handler: ConnectionHandler;
   readonly #reader = new ServerMessageReader(RESPONSE_BYTES_MAX);
   readonly #closed = new AbortController();
-  #call: Call | undefined;
+  #call: InstanceCall | undefined;
 
   constructor(open: OpenCall, handler: ConnectionHandler) {
     this.#handler = handler;

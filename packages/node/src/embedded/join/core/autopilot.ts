@@ -1,6 +1,7 @@
 /** The leader's part: observes the members, and carries out what `planMembership` decides. */
-import { ErrorCode, epochOf, membersOf } from '@quorate/protocol/internal';
+import { ErrorCode, membersOf } from '@quorate/protocol/internal';
 import { type Config, hasQuorum, type Server, type Sid } from '@quorate/server';
+import { isChangeComplete } from '@quorate/zab/internal';
 import type { Directory } from './directory.js';
 import type { Phase, Settled } from './greeting.js';
 import type { Host, Settings } from './host.js';
@@ -55,7 +56,7 @@ export class Autopilot {
     const { config, sid: leader } = this.#server;
     const members = this.#observe(config, phase);
     const isPaused = this.#isPaused(members);
-    const applicants = directory.kin
+    const applicants = directory.sameEnsemble
       .filter((other) => other.admission === undefined && other.phase === 'RUNNING' && sidOf(config, other.id) === undefined)
       .map(({ id }) => id);
     const due = planMembership({ leader, members, applicants: applicants.length }, settings);
@@ -73,13 +74,10 @@ export class Autopilot {
     return undefined;
   }
 
-  /**
-   * True while a change is incomplete. A change of voters ends the epoch, and the old voters are
-   * needed until the next epoch has committed a txn (docs/decisions/reconfiguration.md).
-   */
+  /** True while a change is incomplete. One of another leader may have ended the last epoch. */
   get #isChanging(): boolean {
     const { status, config, lastZxid } = this.#server;
-    if (!status.serving || epochOf(lastZxid) < status.epoch) return true;
+    if (!status.serving || !isChangeComplete(status.epoch - 1, lastZxid)) return true;
     return this.#proposed?.epoch === status.epoch && this.#proposed.version === config.version;
   }
 
@@ -168,7 +166,7 @@ export class Autopilot {
     return members.some((member) => member.votes && isDependable(member) && this.#server.handOver(member.sid));
   }
 
-  /** A leaving voter waits for an heir if the others need its vote, and anybody stays or comes. */
+  /** A leaving voter waits for a replacement if the others need its vote, and anybody stays or comes. */
   #settle(config: Config, members: readonly MemberState[], phase: Phase): Settled {
     const hasFuture = phase === 'RUNNING' || this.#options.directory.expectsOthers;
     const needsLeavers = hasFuture && !hasDependableQuorum(members.filter(({ votes }) => votes));

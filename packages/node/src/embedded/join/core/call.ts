@@ -21,12 +21,12 @@ interface CallOptions {
   /** Returns the connection, which reports to the given handler. */
   open(handler: SocketHandler): ByteChannel;
   /** Receives the other end's message. Later bytes are dropped unless it calls `carry`. */
-  onMessage(text: string, call: Call): void;
+  onMessage(text: string, call: InstanceCall): void;
   /** Called if the connection ends before that message. */
   onFailure(reason: string): void;
 }
 
-export class Call implements ByteChannel, SocketHandler {
+export class InstanceCall implements ByteChannel, SocketHandler {
   readonly #options: CallOptions;
   readonly #socket: ByteChannel;
   readonly #timer: Timer;

@@ -5,7 +5,7 @@
 import type { Clock } from '@quorate/ports';
 import type { Config, Sid } from '@quorate/server';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from '@quorate/zab';
-import type { Call } from './call.js';
+import type { InstanceCall } from './call.js';
 import type { Directory } from './directory.js';
 import type { Greeting } from './greeting.js';
 import type { Identity } from './identity.js';
@@ -22,7 +22,7 @@ interface ChannelsOptions {
 export class Channels implements ByteTransport {
   readonly #options: ChannelsOptions;
   /** The channels, each with the greeting of its other end once that has arrived. */
-  readonly #calls = new Map<Call, Greeting | undefined>();
+  readonly #calls = new Map<InstanceCall, Greeting | undefined>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
 
   constructor(options: ChannelsOptions) {
@@ -37,7 +37,7 @@ export class Channels implements ByteTransport {
     const { directory, config } = this.#options;
     const address = directory.addressOf(idOf(config(), to));
     if (address === undefined) return this.#unreachable(handler);
-    const call: Call = directory.call(address, true, (greeting) => {
+    const call: InstanceCall = directory.call(address, true, (greeting) => {
       if (!this.#calls.has(call)) return;
       if (greeting?.admission?.sid === to && this.#isPeer(greeting)) return this.#carry(call, greeting, handler);
       call.close();
@@ -48,7 +48,7 @@ export class Channels implements ByteTransport {
   }
 
   /** Turns an incoming call into a channel. Returns false if it is refused. */
-  accept(call: Call, greeting: Greeting): boolean {
+  accept(call: InstanceCall, greeting: Greeting): boolean {
     if (this.#accept === undefined || !this.#isPeer(greeting)) return false;
     this.#add(call);
     this.#carry(call, greeting, this.#accept(call));
@@ -67,12 +67,12 @@ export class Channels implements ByteTransport {
     this.#calls.clear();
   }
 
-  #add(call: Call): void {
+  #add(call: InstanceCall): void {
     for (const other of this.#calls.keys()) if (other.isClosed) this.#calls.delete(other);
     this.#calls.set(call, undefined);
   }
 
-  #carry(call: Call, greeting: Greeting, handler: ByteChannelHandler): void {
+  #carry(call: InstanceCall, greeting: Greeting, handler: ByteChannelHandler): void {
     this.#calls.set(call, greeting);
     call.carry(handler);
   }

@@ -5,7 +5,7 @@
  * contacts. It never calls a stranger back. So two deployments that meet at a reused address soon
  * lose sight of each other.
  */
-import { Call, NO_GREETING } from './call.js';
+import { InstanceCall, NO_GREETING } from './call.js';
 import type { Survey } from './entry-plan.js';
 import { type Greeting, parseGreeting, precedes } from './greeting.js';
 import type { Host, Settings } from './host.js';
@@ -44,7 +44,7 @@ export class Directory {
   /** The addresses with a probe in flight, and the time at which it began. */
   readonly #probing = new Map<string, number>();
   /** The calls that wait for a reply, with their addresses. */
-  readonly #pending = new Map<Call, string>();
+  readonly #pending = new Map<InstanceCall, string>();
   /** The number of the latest probe that each instance has answered. */
   readonly #answered = new Map<string, number>();
   #probeCount = 0;
@@ -88,19 +88,19 @@ export class Directory {
   }
 
   /** The present instances of this instance's ensemble. */
-  get kin(): Greeting[] {
-    return this.present.filter((greeting) => this.#isKin(greeting));
+  get sameEnsemble(): Greeting[] {
+    return this.present.filter((greeting) => this.#isOfSameEnsemble(greeting));
   }
 
   /** The addresses that this instance recommends to others. */
   get contacts(): string[] {
-    const known = this.#owner.ensemble() === undefined ? this.#instancesAt(this.#reachable(this.#listed)) : this.kin;
+    const known = this.#owner.ensemble() === undefined ? this.#instancesAt(this.#reachable(this.#listed)) : this.sameEnsemble;
     return known.map(({ address }) => address);
   }
 
   /** True if another instance stays, or DNS may list one that has not started yet. */
   get expectsOthers(): boolean {
-    const isOurs = (greeting: Greeting): boolean => greeting.ensemble === undefined || this.#isKin(greeting);
+    const isOurs = (greeting: Greeting): boolean => greeting.ensemble === undefined || this.#isOfSameEnsemble(greeting);
     if (this.present.some((greeting) => greeting.phase === 'RUNNING' && isOurs(greeting))) return true;
     if (typeof this.#settings.members !== 'string') return false;
     if (this.#isYoung(this.#announcedMs)) return true;
@@ -111,8 +111,8 @@ export class Directory {
   /** True if a member of this ensemble has replied at every address that is probed. */
   get hasOnlyMembers(): boolean {
     return [...this.#addresses].every((address) => {
-      const greeting = this.#greetings.get(this.#contacts.get(address)?.id ?? '');
-      return greeting?.phase === 'RUNNING' && this.#isKin(greeting) && this.#owner.isMember(greeting.id);
+      const greeting = this.#instanceAt(address);
+      return greeting?.phase === 'RUNNING' && this.#isOfSameEnsemble(greeting) && this.#owner.isMember(greeting.id);
     });
   }
 
@@ -181,7 +181,7 @@ export class Directory {
     });
   }
 
-  /** Tells the others that this instance stops, and looks for heirs. */
+  /** Tells the others that this instance stops, and looks for replacements. */
   announce(): void {
     this.#announcedMs = this.#host.clock.now();
     this.refresh();
@@ -202,10 +202,10 @@ export class Directory {
    *
    * @param onReply receives the greeting, unless the call fails or the greeting is ignored.
    */
-  call(address: string, opensChannel: boolean, onReply: (greeting: Greeting | undefined) => void): Call {
+  call(address: string, opensChannel: boolean, onReply: (greeting: Greeting | undefined) => void): InstanceCall {
     const { clock } = this.#host;
     const before = this.#contacts.get(address);
-    const call = new Call({
+    const call = new InstanceCall({
       clock,
       open: (handler) => this.#host.connect(address, handler),
       onMessage: (text) => {
@@ -249,18 +249,22 @@ export class Directory {
     return this.#contacts.get(this.#greetings.get(id)?.address ?? '');
   }
 
-  #isKin({ ensemble }: Greeting): boolean {
+  #isOfSameEnsemble({ ensemble }: Greeting): boolean {
     return ensemble !== undefined && ensemble === this.#owner.ensemble();
   }
 
+  #instanceAt(address: string): Greeting | undefined {
+    return this.#greetings.get(this.#contacts.get(address)?.id ?? '');
+  }
+
   #instancesAt(addresses: Iterable<string>): Greeting[] {
-    return [...new Set([...addresses].flatMap((address) => this.#greetings.get(this.#contacts.get(address)?.id ?? '') ?? []))];
+    return [...new Set([...addresses].flatMap((address) => this.#instanceAt(address) ?? []))];
   }
 
   /** The addresses to probe. */
   get #addresses(): ReadonlySet<string> {
     const known = [...this.#greetings.values()].filter(
-      (greeting) => this.#owner.isMember(greeting.id) || (this.#isKin(greeting) && this.isPresent(greeting.id)),
+      (greeting) => this.#owner.isMember(greeting.id) || (this.#isOfSameEnsemble(greeting) && this.isPresent(greeting.id)),
     );
     return this.#reachable([...this.#listed, ...known.flatMap(({ id }) => this.addressOf(id) ?? [])]);
   }
@@ -270,8 +274,9 @@ export class Directory {
     const addresses = new Set(starts);
     const followsAll = this.#owner.ensemble() === undefined;
     for (const address of addresses) {
-      const greeting = this.#greetings.get(this.#contacts.get(address)?.id ?? '');
-      if (greeting !== undefined && (followsAll || this.#isKin(greeting))) for (const contact of greeting.contacts) addresses.add(contact);
+      const greeting = this.#instanceAt(address);
+      if (greeting !== undefined && (followsAll || this.#isOfSameEnsemble(greeting)))
+        for (const contact of greeting.contacts) addresses.add(contact);
     }
     addresses.delete(this.#settings.listen);
     return addresses;

@@ -50,18 +50,22 @@ export function planEntry(self: Entrant, survey: Survey, rules: FoundingRules): 
   if (self.ensemble !== undefined && self.isFounded === true) return wait(unadmitted);
 
   const abandoned = [self, ...present].flatMap((one) => one.abandoned ?? []);
-  const guides = [...listed, ...present.filter(({ id }) => id === self.nominee)].filter(
+  const foundedMembers = [...listed, ...present.filter(({ id }) => id === self.nominee)].filter(
     ({ ensemble = '', admission, isFounded }) => admission !== undefined && isFounded === true && !abandoned.includes(ensemble),
   );
-  const [guide] = guides;
-  if (guide?.ensemble !== undefined) {
-    const rival = guides.find(({ ensemble }) => ensemble !== guide.ensemble);
+  const [member] = foundedMembers;
+  if (member?.ensemble !== undefined) {
+    const rival = foundedMembers.find(({ ensemble }) => ensemble !== member.ensemble);
     if (rival !== undefined)
-      return wait(`the instances belong to different ensembles, ${placeOf(guide)} and ${placeOf(rival)}: stop those of one`);
-    if (self.backup !== undefined && self.backup !== guide.origin)
-      return wait(`this directory has a backup to restore, but ensemble ${placeOf(guide)} exists: stop it, or empty this directory`);
-    if (guide.ensemble === self.ensemble) return wait(unadmitted);
-    return isIncomplete ? wait('not all instances have replied yet') : { type: 'join', ensemble: guide.ensemble };
+      return wait(
+        `the instances belong to different ensembles, ${describeEnsemble(member)} and ${describeEnsemble(rival)}: stop those of one`,
+      );
+    if (self.backup !== undefined && self.backup !== member.origin)
+      return wait(
+        `this directory has a backup to restore, but ensemble ${describeEnsemble(member)} exists: stop it, or empty this directory`,
+      );
+    if (member.ensemble === self.ensemble) return wait(unadmitted);
+    return isIncomplete ? wait('not all instances have replied yet') : { type: 'join', ensemble: member.ensemble };
   }
   if (self.ensemble === undefined) return planFounding(self, survey, rules);
   const isAlive = present.some(({ ensemble, isFounded }) => ensemble === self.ensemble && isFounded === true);
@@ -73,8 +77,9 @@ function planFounding(self: Entrant, survey: Survey, rules: FoundingRules): Entr
   const replies = missing.length > 0 ? `, and there is no reply from ${missing.join(', ')}` : '';
   if (self.isFounded === true) return wait(`this instance has an outdated store, and members leads to no ensemble${replies}`);
   if (missing.length > 0) return wait(`no ensemble was found${replies}. ${ADOPTION}`);
-  const veteran = present.find(({ ensemble, isFounded }) => ensemble !== undefined || isFounded === true);
-  if (veteran !== undefined) return wait(`members leads to no founded ensemble, but the instance at ${veteran.address} has known one`);
+  const formerMember = present.find(({ ensemble, isFounded }) => ensemble !== undefined || isFounded === true);
+  if (formerMember !== undefined)
+    return wait(`members leads to no founded ensemble, but the instance at ${formerMember.address} has known one`);
   const all = [self, ...reached].sort(byPrecedence);
   if (!mayFound(all, rules)) return wait('no ensemble was found, and autocreate is false');
   if (all.length < rules.founders) return wait(`only ${all.length} of ${rules.founders} founders are present`);
@@ -117,7 +122,7 @@ function byPrecedence(a: Entrant, b: Entrant): number {
   return Number(a.backup === undefined) - Number(b.backup === undefined) || (a.id < b.id ? -1 : 1);
 }
 
-function placeOf({ ensemble, address }: Entrant): string {
+function describeEnsemble({ ensemble, address }: Entrant): string {
   return `${ensemble} at ${address}`;
 }
 

@@ -53,8 +53,8 @@ export function whyUnadmitted(
   ensemble: string | undefined,
   present: readonly Pick<Greeting, 'ensemble' | 'process' | 'settled'>[],
 ): string {
-  const kin = present.filter((other) => other.ensemble === ensemble);
-  if (kin.some(({ process, settled }) => (process?.server?.epoch ?? settled) !== undefined))
+  const members = present.filter((other) => other.ensemble === ensemble);
+  if (members.some(({ process, settled }) => (process?.server?.epoch ?? settled) !== undefined))
     return `ensemble ${ensemble} serves, and its leader has not admitted this instance yet`;
   const advice = 'Start its missing instances with their directories. If its majority is lost for good, run quorate recover';
   return `no leader of ensemble ${ensemble} has admitted this instance yet. ${advice}`;

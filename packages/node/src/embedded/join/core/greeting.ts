@@ -17,7 +17,7 @@ export interface Settled {
 export interface Greeting extends Identity {
   readonly address: string;
   readonly phase: Phase;
-  /** The addresses of the instances that the sender counts as its own kind, and that reply. */
+  /** The addresses of the instances that reply to the sender, and that it recommends. */
   readonly contacts: readonly string[];
   readonly settled?: Settled | undefined;
   /** True if the caller continues the connection as a channel of Zab. */

@@ -60,6 +60,9 @@ export interface LocalServer {
   close(done: () => void): void;
 }
 
+/** The steps that an instance takes in a tick, unless it rests. */
+export const STEPS_PER_TICK = 5;
+
 /** The options of `joinEnsemble` that affect decisions, with their defaults filled in. */
 export interface Settings {
   readonly name: string;

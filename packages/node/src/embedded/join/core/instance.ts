@@ -8,13 +8,13 @@ import { setTick, type Timer } from '@quorate/ports/internal';
 import { formatZxid, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Server } from '@quorate/server';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
-import { CALL_TIMEOUT_MS, Call } from './call.js';
+import { CALL_TIMEOUT_MS, InstanceCall } from './call.js';
 import type { Directory } from './directory.js';
 import { costOfLoss, nameOf } from './explanations.js';
 import { type Phase, parseGreeting, type Settled } from './greeting.js';
-import type { Host, Settings } from './host.js';
+import { type Host, type Settings, STEPS_PER_TICK } from './host.js';
 import type { Identity } from './identity.js';
-import { Membership, STEPS_PER_TICK } from './membership.js';
+import { Membership } from './membership.js';
 import { Confirmation } from './readiness.js';
 import { planRecovery } from './recovery-plan.js';
 import { Waits } from './waits.js';
@@ -44,7 +44,7 @@ export interface InstanceHandler {
   /** Called at each step, with the reason why the instance is not ready, if there is one. */
   onStep(reason: string | undefined): void;
   /** Receives a call that does not begin with a greeting. It must close the call. */
-  onRequest(text: string, call: Call): void;
+  onRequest(text: string, call: InstanceCall): void;
   /** Called once, when the server has stopped: without an error after `close`. */
   onEnd(error: Error | undefined): void;
 }
@@ -54,6 +54,7 @@ export interface RecoveryAnswer {
   readonly refusal?: string;
   /** The address of a survivor that has a more complete history. */
   readonly redirect?: string;
+  /** The survivor whose store the new ensemble continues. Released commands read this name. */
   readonly heir?: { readonly address: string; readonly lastZxid: string; readonly lostVoters: readonly string[] };
 }
 
@@ -131,7 +132,7 @@ export class Instance {
 
   /** Accepts an authenticated connection. */
   accept(socket: ByteChannel): SocketHandler {
-    const onMessage = (text: string, call: Call): void => {
+    const onMessage = (text: string, call: InstanceCall): void => {
       const greeting = parseGreeting(text);
       if (greeting === undefined) return this.#handler.onRequest(text, call);
       // The reply comes first, because this greeting may make the instance forget its history.
@@ -140,7 +141,7 @@ export class Instance {
       const isKnown = greeting.name === this.#settings.name && this.directory.note(greeting);
       if (!isKnown || greeting.opensChannel !== true || this.#membership.member?.channels.accept(call, greeting) !== true) call.close();
     };
-    return new Call({ clock: this.#host.clock, open: () => socket, onMessage, onFailure() {} });
+    return new InstanceCall({ clock: this.#host.clock, open: () => socket, onMessage, onFailure() {} });
   }
 
   /**
@@ -194,10 +195,11 @@ export class Instance {
     this.#wake();
     this.#waits.until(isDue, () => {
       if (!this.#isStaying) return done({ refusal: `${listen} is stopping` });
-      const plan = planRecovery(membership.greeting(), this.directory.kin, this.config);
+      const plan = planRecovery(membership.greeting(), this.directory.sameEnsemble, this.config);
       if (plan.type !== 'inherit') return done(plan.type === 'refuse' ? { refusal: plan.reason } : { redirect: plan.address });
       const lostVoters = plan.lostVoters.map((sid) => nameOf(sid, this.config, this.directory));
-      membership.inherit(plan.lastZxid, () => done({ heir: { address: listen, lastZxid: formatZxid(plan.lastZxid as Zxid), lostVoters } }));
+      const heir = { address: listen, lastZxid: formatZxid(plan.lastZxid as Zxid), lostVoters };
+      membership.enrollment.recover(heir.lastZxid, () => done({ heir }));
     });
   }
 
@@ -279,7 +281,7 @@ export class Instance {
     if (!isIdle) {
       directory.explore();
       const leader =
-        this.server === undefined ? directory.kin.find(({ process, settled }) => process?.server?.leads ?? settled) : undefined;
+        this.server === undefined ? directory.sameEnsemble.find(({ process, settled }) => process?.server?.leads ?? settled) : undefined;
       const awaited = this.#isStaying ? leader : this.#membership.member?.leader;
       if (awaited !== undefined) directory.probeInstance(awaited.id);
     }
@@ -308,7 +310,7 @@ export class Instance {
 
   get #mayStop(): boolean {
     const { server, directory } = this;
-    const phases = directory.kin.map(({ phase }) => phase);
+    const phases = directory.sameEnsemble.map(({ phase }) => phase);
     if (server === undefined || (!directory.expectsOthers && phases.every((phase) => phase === 'CLOSING'))) return true;
     // If all instances stop, the voters stay until the others have finished their work.
     return this.#isReleased && !(this.config.voters.includes(server.sid) && phases.includes('LEAVING'));

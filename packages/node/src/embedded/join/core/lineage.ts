@@ -10,7 +10,7 @@ import type { Identity } from './identity.js';
 import { describeFork, forkOf, lastEpochOf, type Term, type Timeline, withTerms } from './timeline.js';
 
 /** The reason why this instance may not serve from its store any more. */
-export interface Dismissal {
+export interface OutdatedReason {
   readonly reason: string;
   /** The ensembles that are known to be abandoned, if this instance's is among them. */
   readonly abandoned?: readonly string[];
@@ -62,7 +62,7 @@ export class Lineage implements Timeline {
   }
 
   /** Returns why this instance must give way to another one, if it must. */
-  dismissalBy(other: Greeting): Dismissal | undefined {
+  outdatedReason(other: Greeting): OutdatedReason | undefined {
     const { abandoned, ensemble, address } = other;
     if (this.#ensemble === undefined) return undefined;
     if (abandoned?.includes(this.#ensemble) === true)

@@ -82,7 +82,7 @@ function chooseVoters({ leader, members }: Situation, limits: VoterLimits): read
   const chosen = candidates.slice(0, countVoters(voters, candidates, limits));
   if (!hasDependableQuorum(chosen)) return voters;
   const isSettled = chosen.length === voters.length && chosen.every((member) => member.votes && isDependable(member));
-  return isSettled ? rejuvenated(chosen, { leader, members }) : chosen;
+  return isSettled ? withNewestMajority(chosen, { leader, members }) : chosen;
 }
 
 /**
@@ -90,17 +90,17 @@ function chooseVoters({ leader, members }: Situation, limits: VoterLimits): read
  * ones, and may kill them all at once. The leader keeps its vote. Nothing changes while any newer
  * member is unproven or has stopped, because its release may be one that crashes.
  */
-function rejuvenated(voters: readonly MemberState[], { leader, members }: Omit<Situation, 'applicants'>): readonly MemberState[] {
+function withNewestMajority(voters: readonly MemberState[], { leader, members }: Omit<Situation, 'applicants'>): readonly MemberState[] {
   const byAge = members.filter(isDependable).sort((a, b) => b.admitted - a.admitted || Number(b.votes) - Number(a.votes));
   const newest = byAge.slice(0, Math.floor(voters.length / 2) + 1);
-  const heirs = newest.filter(({ votes }) => !votes);
-  const elders = byAge.filter((member) => member.votes && member.sid !== leader && !newest.includes(member));
-  if (heirs.length === 0 || elders.length < heirs.length) return voters;
-  const displaced = elders.slice(-heirs.length);
-  const newer = members.filter(({ admitted }) => displaced.every((elder) => admitted > elder.admitted));
+  const promoted = newest.filter(({ votes }) => !votes);
+  const older = byAge.filter((member) => member.votes && member.sid !== leader && !newest.includes(member));
+  if (promoted.length === 0 || older.length < promoted.length) return voters;
+  const displaced = older.slice(-promoted.length);
+  const newer = members.filter(({ admitted }) => displaced.every((voter) => admitted > voter.admitted));
   if (!newest.every((member) => newer.includes(member))) return voters;
   if (!newer.every((member) => isDependable(member) && member.isProven)) return voters;
-  return [...voters.filter((voter) => !displaced.includes(voter)), ...heirs];
+  return [...voters.filter((voter) => !displaced.includes(voter)), ...promoted];
 }
 
 /** Returns the number of voters that survives the most failures. A tie changes nothing. */

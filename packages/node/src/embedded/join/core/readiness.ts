@@ -10,7 +10,7 @@ import type { Directory } from './directory.js';
 import type { Greeting, Settled } from './greeting.js';
 import { idOf } from './roster.js';
 
-export interface Standing {
+export interface MemberView {
   readonly id: string;
   readonly server: Server;
   readonly config: Config;
@@ -39,19 +39,19 @@ export class Confirmation {
   }
 
   /** Asks for the answers that are missing. Returns what it waits for, or undefined if nothing. */
-  step(standing: Standing): string | undefined {
-    const { id, config, server, leader, settled } = standing;
+  step(view: MemberView): string | undefined {
+    const { id, config, server, leader, settled } = view;
     const voters = config.voters.map((sid) => idOf(config, sid));
     const staying = settled?.staying ?? [];
     // A leader of an earlier release reports a spare as settled while a voter is absent.
-    const isVoteDue = standing.autopilot && leader !== undefined && leader.process === undefined && !voters.includes(id);
+    const isVoteDue = view.autopilot && leader !== undefined && leader.process === undefined && !voters.includes(id);
     if (!staying.includes(id) || (isVoteDue && !voters.every((voter) => staying.includes(voter)))) {
       this.restart();
       if (leader !== undefined) this.#directory.probeInstance(leader.id);
       if (!staying.includes(id)) return 'the leader has not yet settled who votes';
       return 'a voter is absent, and the leader runs an earlier release, which replaces it only after replaceAfterMs';
     }
-    const spare = standing.autopilot ? this.#awaitedSpare(voters, staying) : undefined;
+    const spare = view.autopilot ? this.#awaitedSpare(voters, staying) : undefined;
     if (spare !== undefined) {
       this.restart();
       for (const other of [spare.id, leader?.id ?? '']) this.#directory.probeInstance(other);
@@ -70,7 +70,7 @@ export class Confirmation {
   #awaitedSpare(voters: readonly string[], staying: readonly string[]): Greeting | undefined {
     const running = voters.filter((voter) => staying.includes(voter)).length;
     if (running === voters.length || running - 1 > voters.length / 2) return undefined;
-    return this.#directory.kin.find(({ id, phase }) => phase === 'RUNNING' && !voters.includes(id) && !staying.includes(id));
+    return this.#directory.sameEnsemble.find(({ id, phase }) => phase === 'RUNNING' && !voters.includes(id) && !staying.includes(id));
   }
 
   #doubtAbout(id: string): string {

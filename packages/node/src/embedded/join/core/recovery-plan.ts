@@ -24,8 +24,8 @@ export function planRecovery(self: Greeting, others: readonly Greeting[], config
   const earlier = others.find(({ process }) => process === undefined);
   if (earlier !== undefined) return { type: 'refuse', reason: `${earlier.address} runs an earlier release: upgrade it, or stop it` };
 
-  const heir = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
-  if (heir !== self) return { type: 'redirect', address: heir.address };
+  const source = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
+  if (source !== self) return { type: 'redirect', address: source.address };
   if (lastZxidOf(self) === 0 && self.store !== 'OUTDATED')
     return { type: 'refuse', reason: `neither ${self.address} nor an instance that it reaches has data: restore a backup` };
   const survivors = all.filter(({ process }) => process?.server?.votes === true).map(({ id }) => id);

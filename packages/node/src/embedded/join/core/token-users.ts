@@ -17,7 +17,7 @@ export class TokenUsers {
   readonly #directory: Directory;
   #readsSpans: boolean;
   /** True if another instance has such a process. Until the first review, that is assumed. */
-  #hasPlainKin = true;
+  #hasPlainPeers = true;
 
   constructor({ servesCoordinators = false }: Settings, directory: Directory) {
     this.#directory = directory;
@@ -30,19 +30,19 @@ export class TokenUsers {
   }
 
   get hasPlainUsers(): boolean {
-    return !this.#readsSpans || this.#hasPlainKin;
+    return !this.#readsSpans || this.#hasPlainPeers;
   }
 
   /** Notes a greeting of the same ensemble. It comes before any request from its sender. */
   hear(greeting: Greeting): void {
-    this.#hasPlainKin ||= isPlain(greeting);
+    this.#hasPlainPeers ||= isPlain(greeting);
   }
 
   /** Forgets the instances that have left or were upgraded. */
   review(config: Config): void {
-    if (!this.#readsSpans || !this.#hasPlainKin) return;
+    if (!this.#readsSpans || !this.#hasPlainPeers) return;
     const members = membersOf(config).flatMap((sid) => this.#directory.greetingOf(idOf(config, sid)) ?? []);
-    this.#hasPlainKin = [...members, ...this.#directory.kin].some(isPlain);
+    this.#hasPlainPeers = [...members, ...this.#directory.sameEnsemble].some(isPlain);
   }
 
   /** Tells the leader of a plain client of this instance. Returns true once tokens are zxids. */

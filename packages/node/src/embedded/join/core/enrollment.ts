@@ -1,32 +1,37 @@
-/** Brings an instance from an empty directory to a sid, as `planEntry` decides. */
+/**
+ * Changes which ensemble an instance belongs to, and under which sid. It brings an instance from an
+ * empty directory to a sid, as `planEntry` decides. It also takes it out of its ensemble again.
+ */
 import { formatConfig } from '@quorate/protocol/internal';
 import type { Config } from '@quorate/server';
 import { readConfig } from '@quorate/zab/internal';
 import type { Directory } from './directory.js';
 import { type EntryPlan, planEntry, planUnfounded } from './entry-plan.js';
 import type { Host, Settings } from './host.js';
-import { type Identity, randomId } from './identity.js';
+import { ABANDONED_MAX, type Identity, randomId } from './identity.js';
 import type { IdentityFile, Task } from './identity-file.js';
-import { foundingConfig, idOf, sidOf } from './roster.js';
+import type { OutdatedReason } from './lineage.js';
+import { foundingConfig, holdsSid, idOf, sidOf } from './roster.js';
 
 /** The ticks for which an instance without data waits for one that has vanished. */
 const ORPHAN_TICKS = 20;
 
-interface EntryOptions {
+interface EnrollmentOptions {
   readonly host: Host;
   readonly settings: Settings;
   readonly file: IdentityFile;
   readonly directory: Directory;
   /** A task that stops the server, if one runs. */
   readonly stopServer: Task;
+  onFailure(error: Error): void;
 }
 
-export class Entry {
-  readonly #options: EntryOptions;
+export class Enrollment {
+  readonly #options: EnrollmentOptions;
   /** The time since which the instance has been orphaned without a break. */
   #orphanedSinceMs: number | undefined;
 
-  constructor(options: EntryOptions) {
+  constructor(options: EnrollmentOptions) {
     this.#options = options;
   }
 
@@ -43,6 +48,56 @@ export class Entry {
     const { file, directory, settings } = this.#options;
     const founders = config.voters.map((sid) => idOf(config, sid));
     return this.#carryOut(planUnfounded(file.identity, founders, directory.survey, settings));
+  }
+
+  /** Returns true if an instance may run a server under its sid. Otherwise a task has begun. */
+  keepSid(config: Config): boolean {
+    const { host, file, stopServer } = this.#options;
+    const { identity } = file;
+    if (identity.store === 'INHERITED') file.run((done) => host.files.detachStore(done), file.update({ store: undefined }));
+    else if (identity.isFounded !== true && config.version > 0) file.run(file.update({ isFounded: true }));
+    else if (holdsSid(identity, config)) return true;
+    else {
+      host.log.warn({ sid: identity.admission?.sid }, 'this instance was removed, and joins again as a new member');
+      file.run(stopServer, file.update({ id: randomId(host.random), admission: undefined, config: undefined }));
+    }
+    return false;
+  }
+
+  /** Makes this instance's store the first one of a new ensemble, and abandons the old ensemble. */
+  recover(lastZxid: string, done: () => void): void {
+    const { host, file, stopServer } = this.#options;
+    const { name, ensemble: old, abandoned = [] } = file.identity;
+    const [id, ensemble] = [randomId(host.random), randomId(host.random)];
+    host.log.warn({ ensemble, abandoned: old }, `recovering: a new ensemble continues from txn ${lastZxid}`);
+    const founder: Identity = {
+      name,
+      id,
+      ensemble,
+      isFounded: true,
+      store: 'INHERITED',
+      admission: { sid: 1, version: 0 },
+      config: formatConfig(foundingConfig([id], 1)),
+      abandoned: [...abandoned, ...(old === undefined ? [] : [old])].slice(-ABANDONED_MAX),
+    };
+    file.run(stopServer, file.replace(founder), (next) => {
+      next();
+      done();
+    });
+  }
+
+  /** Leaves the ensemble durably. The instance joins again only where `members` leads. */
+  leave({ reason, abandoned, isFatal }: OutdatedReason, onLeft: () => void): void {
+    const { host, settings, file, stopServer, onFailure } = this.#options;
+    const { name, isFounded, backup } = file.identity;
+    const outdated = isFounded === true && ({ isFounded, store: 'OUTDATED' } as const);
+    const text = `this instance is outdated: ${reason}. Writes that only it has are not in the ensemble; its store is kept in ${settings.dataDir}`;
+    file.run(stopServer, file.replace({ name, id: randomId(host.random), abandoned, backup, ...outdated }), (done) => {
+      onLeft();
+      if (isFatal === true) onFailure(new Error(`${text}. Restart it, and it joins as a new member`));
+      else if (outdated !== false) host.log.warn({ dataDir: settings.dataDir }, `${text}. It joins again as a new member`);
+      done();
+    });
   }
 
   #carryOut(plan: EntryPlan | undefined): string | undefined {

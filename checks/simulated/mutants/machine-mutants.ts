@@ -82,7 +82,7 @@ export const MACHINE_MUTANTS: readonly Mutant[] = [
     ...COMMON,
     id: 'done-drops-siblings',
     title: 'the report of one effect also drops the later effects of its command',
-    edits: [{ file: `${CORE}/state/replicated-state.ts`, find: 'ordinal: record[3] }', replace: 'ordinal: Infinity }' }],
+    edits: [{ file: `${CORE}/state/replicated-state.ts`, find: '{ index, ordinal })', replace: '{ index, ordinal: Infinity })' }],
     expects: 'Effects',
   },
   {

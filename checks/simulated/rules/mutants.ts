@@ -70,9 +70,9 @@ export const MUTANTS: readonly Mutant[] = [
     test: { file: 'packages/machine/test/barriers.test.ts', name: 'a read that waits through a reconnection' },
     edits: [
       {
-        file: 'packages/machine/src/core/machine-core.ts',
-        find: '    this.#barriers.repeat();\n',
-        replace: "    if (this.#stage === 'OPEN') this.onSynced(Infinity);\n",
+        file: 'packages/machine/src/core/replica/pending-calls.ts',
+        find: '    this.barriers.repeat();\n',
+        replace: '    if (this.#synced > 0) this.onSynced(Infinity);\n',
       },
     ],
   },

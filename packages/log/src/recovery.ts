@@ -63,7 +63,11 @@ export function* recover(disk: Disk, store: ManifestStore): Steps<Recovered> {
   return {
     ...history,
     image: {
-      ...{ acceptedEpoch, currentEpoch, snapshot, runs, mark },
+      acceptedEpoch,
+      currentEpoch,
+      snapshot,
+      runs,
+      mark,
       ...(damage !== undefined && { damage: describeDamage(damage) }),
       ...(salvaged !== undefined && { salvage: salvaged }),
     },

@@ -2,8 +2,8 @@
 
 export type { EffectsOf } from './core/acting-context.js';
 export { checkMachine } from './core/definition.js';
-export { LOG_BYTES } from './core/machine-core.js';
 export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
+export { LOG_BYTES } from './core/replica/state-copies.js';
 export { flattenResult } from './core/values/flattener.js';
 export { encodeState } from './core/values/state-codec.js';
 export { entriesOf, ZnodeLayout } from './core/znode-layout.js';

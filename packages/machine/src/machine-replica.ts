@@ -1,12 +1,13 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
+import { endsWithin, onAbort } from '@quorate/client/internal';
 import { type Clock, realClock, realRandom } from '@quorate/ports';
 import { platformWarning } from '@quorate/ports/internal';
-import { abortError, CallSignals } from './call-signals.js';
+import { checkNames } from '@quorate/protocol/internal';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
 import { MachineCore } from './core/machine-core.js';
-import { badCall, isMachineError, MachineError, messageOf } from './core/machine-error.js';
-import { type Call, resolveCall } from './core/replica/call.js';
+import { abortError, badCall, isMachineError, MachineError, messageOf } from './core/machine-error.js';
+import { type PendingCall, resolveCall } from './core/replica/call.js';
 import { type Encoded, encodeReset } from './core/replica/command-encoding.js';
 import type { Submission } from './core/replica/outbox.js';
 import { checkEffectName } from './core/state/command-runner.js';
@@ -17,22 +18,15 @@ import { attemptsOf, type EffectContext } from './effect-handler.js';
 import { checkBackupFile, writeBackup } from './operating/backup-file.js';
 import { checkRegistry, ReplicaMetrics } from './operating/replica-metrics.js';
 import { StatusListeners } from './operating/status-listeners.js';
-import {
-  type ClosableLog,
-  checkOptions,
-  type MachineReplicaOptions,
-  type MachineStatus,
-  NO_OPTIONS,
-  READ_OPTIONS,
-  type ReadOptions,
-  SUBMIT_OPTIONS,
-  type SubmitOptions,
-  WAIT_OPTIONS,
-  type WaitOptions,
-} from './replica-options.js';
+import type { ClosableLog, MachineReplicaOptions, MachineStatus, ReadOptions, SubmitOptions, WaitOptions } from './replica-options.js';
 
 /** The parameters of `submit` after the name. The argument is optional if it may be undefined. */
 type SubmitParameters<Args> = undefined extends Args ? [args?: Args, options?: SubmitOptions] : [args: Args, options?: SubmitOptions];
+
+const NO_OPTIONS = {};
+const WAIT_OPTIONS: readonly (keyof WaitOptions)[] = ['signal', 'timeoutMs'];
+const SUBMIT_OPTIONS: readonly (keyof SubmitOptions)[] = ['id', 'shrinks', 'signal', 'timeoutMs'];
+const READ_OPTIONS: readonly (keyof ReadOptions)[] = ['stale', 'signal', 'timeoutMs'];
 
 /** The longest time for which `close` waits for the first snapshot of a new version. */
 const SNAPSHOT_WAIT_MS = 60_000;
@@ -68,9 +62,8 @@ export class MachineReplica<State = unknown, C = unknown> {
   readonly #listeners: StatusListeners<MachineStatus>;
   readonly #metrics: ReplicaMetrics | undefined;
   /** The calls that wait for the next change of the state, or only for the end. */
-  readonly #followers = new Set<Call>();
-  readonly #waits = new Set<Call>();
-  readonly #signals = new CallSignals((call, error) => this.#core.cancel(call, error));
+  readonly #followers = new Set<PendingCall>();
+  readonly #waits = new Set<PendingCall>();
   #stopped: MachineError | undefined;
   #isResetting = false;
 
@@ -127,7 +120,7 @@ export class MachineReplica<State = unknown, C = unknown> {
         onClockAhead: () => this.#followClock(),
         onStopped: (error) => {
           this.#stopped = error;
-          for (const call of [...this.#followers, ...this.#waits]) this.#core.cancel(call, error);
+          for (const call of [...this.#followers, ...this.#waits]) this.#core.calls.cancel(call, error);
           this.#metrics?.close();
           this.#listeners.look();
           end(error.code === 'CLOSED' ? undefined : error);
@@ -179,9 +172,9 @@ export class MachineReplica<State = unknown, C = unknown> {
 
   #submit(name: string, args: unknown, options: SubmitOptions): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      checkOptions(options, SUBMIT_OPTIONS);
+      checkOptionNames('submit', options, SUBMIT_OPTIONS);
       const deadlineMs = this.#deadlineOf(options);
-      const encoded = this.#core.encode({ name, args, id: options.id }, options.shrinks === true);
+      const encoded = this.#core.calls.encode({ name, args, id: options.id }, options.shrinks === true);
       this.#send(encoded, { resolve, reject, deadlineMs }, options.signal);
     });
   }
@@ -214,7 +207,7 @@ export class MachineReplica<State = unknown, C = unknown> {
   resetNow(options: WaitOptions = NO_OPTIONS): Promise<number> {
     return new Promise<unknown>((resolve, reject) => {
       const deadlineMs = this.#deadlineOf(options);
-      this.#core.checkRoom();
+      this.#core.calls.checkRoom();
       this.#send(encodeReset(), { resolve, reject, deadlineMs }, options.signal);
     }) as Promise<number>;
   }
@@ -231,7 +224,7 @@ export class MachineReplica<State = unknown, C = unknown> {
 
   async #read<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions): Promise<Result> {
     checkQuery(query);
-    checkOptions(options, READ_OPTIONS);
+    checkOptionNames('read', options, READ_OPTIONS);
     this.#deadlineOf(options);
     if (options.stale !== true) await this.synced(options);
     if (this.#core.needsPreview) await this.waitFor(options, (call) => this.#core.preview(call));
@@ -246,7 +239,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    */
   async *follow<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): AsyncGenerator<Result, void, void> {
     checkQuery(query);
-    checkOptions(options, READ_OPTIONS);
+    checkOptionNames('follow', options, READ_OPTIONS);
     try {
       if (options.stale !== true) await this.synced(options);
       for (let last: readonly Token[] | undefined; ; ) {
@@ -280,11 +273,11 @@ export class MachineReplica<State = unknown, C = unknown> {
    */
   async backup(file: string, options: WaitOptions = NO_OPTIONS): Promise<void> {
     checkBackupFile(file, 'the argument of backup');
-    checkOptions(options, WAIT_OPTIONS);
+    checkOptionNames('backup', options, WAIT_OPTIONS);
     await this.synced(options);
     const { signal } = options;
     await writeBackup(file, { clock: this.#clock, signal, snapshot: () => this.#core.snapshot() }).catch((error) => {
-      throw signal?.aborted === true ? abortError(signal) : error;
+      throw signal?.aborted === true ? abortError(signal.reason) : error;
     });
   }
 
@@ -295,7 +288,8 @@ export class MachineReplica<State = unknown, C = unknown> {
    */
   async close(): Promise<void> {
     const stored = this.isStopped ? undefined : this.#log.beforeClose?.();
-    if (stored !== undefined) await this.#awaitSnapshot(stored);
+    if (stored !== undefined && !(await endsWithin(this.#clock, SNAPSHOT_WAIT_MS, Promise.race([stored, this.ended]))))
+      this.#warn({}, `replica ${this.#log.replica} closes before it has stored a snapshot of its version: keep previous at its next start`);
     this.#core.leave(closedError());
     await this.ended;
   }
@@ -326,9 +320,9 @@ export class MachineReplica<State = unknown, C = unknown> {
   /** Waits until this replica has applied every command completed so far. */
   protected synced(options: WaitOptions): Promise<void> {
     return new Promise((resolve, reject) => {
-      const call: Call = { resolve: () => resolve(), reject, deadlineMs: this.#deadlineOf(options), isSettled: false };
-      this.#core.checkRoom();
-      this.#core.sync(this.#signals.abortable(call, options.signal));
+      const call: PendingCall = { resolve: () => resolve(), reject, deadlineMs: this.#deadlineOf(options), isSettled: false };
+      this.#core.calls.checkRoom();
+      this.#core.calls.sync(this.#abortable(call, options.signal));
     });
   }
 
@@ -338,7 +332,11 @@ export class MachineReplica<State = unknown, C = unknown> {
    *
    * @param changes true if the call may have an effect even then.
    */
-  protected async waitFor<Value = void>(options: WaitOptions, begin: (call: Call) => void, { changes = false } = {}): Promise<Value> {
+  protected async waitFor<Value = void>(
+    options: WaitOptions,
+    begin: (call: PendingCall) => void,
+    { changes = false } = {},
+  ): Promise<Value> {
     try {
       return (await this.#waitIn(this.#waits, options, begin)) as Value;
     } catch (error) {
@@ -366,37 +364,40 @@ export class MachineReplica<State = unknown, C = unknown> {
       .then(() => (this.#isResetting = false));
   }
 
-  #awaitSnapshot(stored: Promise<void>): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.#clock.setTimer(SNAPSHOT_WAIT_MS, () => {
-        this.#warn(
-          {},
-          `replica ${this.#log.replica} closes before it has stored a snapshot of its version: keep previous at its next start`,
-        );
-        resolve();
-      });
-      void Promise.race([stored, this.ended]).then(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
+  /** Returns a call that the signal cancels. */
+  #abortable<Kind extends PendingCall>(plain: Kind, signal: AbortSignal | undefined): Kind {
+    if (signal === undefined) return plain;
+    let ignoreSignal = (): void => {};
+    const ending =
+      <Value>(settle: (value: Value) => void) =>
+      (value: Value): void => {
+        ignoreSignal();
+        settle(value);
+      };
+    const call: Kind = { ...plain, resolve: ending(plain.resolve), reject: ending(plain.reject) };
+    ignoreSignal = onAbort(signal, (reason) => this.#core.calls.cancel(call, abortError(reason)));
+    return call;
   }
 
-  #send({ record, isExtended }: Encoded, { resolve, reject, deadlineMs }: Omit<Call, 'isSettled'>, signal: AbortSignal | undefined): void {
+  #send(
+    { record, isExtended }: Encoded,
+    { resolve, reject, deadlineMs }: Omit<PendingCall, 'isSettled'>,
+    signal: AbortSignal | undefined,
+  ): void {
     const submission: Submission = { resolve, reject, deadlineMs, isSettled: false, record, isExtended, isSent: false };
-    this.#core.submit(this.#signals.abortable(submission, signal));
+    this.#core.calls.submit(this.#abortable(submission, signal));
   }
 
   #run(query: (state: Readonly<State>) => unknown): Token[] {
     return flatten(query(this.#core.view() as State), 'result');
   }
 
-  #waitIn(calls: Set<Call>, options: WaitOptions, begin?: (call: Call) => void): Promise<unknown> {
+  #waitIn(calls: Set<PendingCall>, options: WaitOptions, begin?: (call: PendingCall) => void): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (this.#stopped !== undefined) throw this.#stopped;
       const deadlineMs = this.#deadlineOf(options);
       const leave = (): boolean => calls.delete(call);
-      const call: Call = this.#signals.abortable(
+      const call: PendingCall = this.#abortable(
         { resolve: (value) => leave() && resolve(value), reject: (error) => leave() && reject(error), deadlineMs, isSettled: false },
         options.signal,
       );
@@ -411,8 +412,17 @@ export class MachineReplica<State = unknown, C = unknown> {
     const { signal, timeoutMs = this.#core.limits.timeoutMs } = options;
     if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) throw badCall('timeoutMs must be a number above 0');
     if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw badCall('signal must be an AbortSignal');
-    if (signal?.aborted === true) throw abortError(signal);
+    if (signal?.aborted === true) throw abortError(signal.reason);
     return this.#clock.now() + timeoutMs;
+  }
+}
+
+/** Refuses an unknown option as BAD_CALL. A misspelt `id` would let a retry be applied twice. */
+function checkOptionNames(call: string, options: object, names: readonly string[]): void {
+  try {
+    if (options !== NO_OPTIONS && typeof options === 'object' && options !== null) checkNames(call, options, names);
+  } catch (error) {
+    throw badCall(messageOf(error));
   }
 }
 

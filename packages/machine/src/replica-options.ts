@@ -1,7 +1,7 @@
 /** The log, the options and the status of a replica, and the options of its calls. */
 import type { ClientLogger } from '@quorate/client';
 import type { Clock, Random } from '@quorate/ports';
-import { badCall, type MachineError } from './core/machine-error.js';
+import type { MachineError } from './core/machine-error.js';
 import type { MachineOptions } from './core/machine-options.js';
 import type { OrderedLog } from './core/ordered-log.js';
 import type { Labels, MetricsRegistry } from './operating/shared-metric.js';
@@ -74,16 +74,4 @@ export interface MachineStatus {
   readonly effects?: number;
   /** The size of the entries that this replica has yet to apply, to either copy of the state. */
   readonly backlogBytes?: number;
-}
-
-export const NO_OPTIONS = {};
-export const WAIT_OPTIONS: readonly (keyof WaitOptions)[] = ['signal', 'timeoutMs'];
-export const SUBMIT_OPTIONS: readonly (keyof SubmitOptions)[] = ['id', 'shrinks', 'signal', 'timeoutMs'];
-export const READ_OPTIONS: readonly (keyof ReadOptions)[] = ['stale', 'signal', 'timeoutMs'];
-
-/** Refuses an unknown option. A misspelt `id` would let a retry be applied twice. */
-export function checkOptions(options: object, names: readonly string[]): void {
-  if (typeof options !== 'object' || options === null || options === NO_OPTIONS) return;
-  for (const name of Object.keys(options))
-    if (!names.includes(name)) throw badCall(`${name} is not an option of this call: use ${names.join(', ')}`);
 }

@@ -42,12 +42,12 @@ export interface ActingContext<Later = Undeclared, Effects = Undeclared> extends
 /** A value whose type nobody has declared. Like parsed JSON, it fits every use. */
 export type Undeclared = ReturnType<JSON['parse']>;
 
-type After<Later> = <Name extends keyof Later & string>(delayMs: number, command: Name, ...rest: Rest<Later[Name], Keyed>) => void;
-type Monitor<Later> = <Name extends keyof Later & string>(command: Name, ...rest: Rest<Later[Name], Keyed>) => void;
-type Emit<Effects> = <Name extends keyof Effects & string>(effect: Name, ...rest: Rest<Effects[Name], []>) => void;
+type After<Later> = <Name extends keyof Later & string>(delayMs: number, command: Name, ...rest: AfterName<Later[Name], Keyed>) => void;
+type Monitor<Later> = <Name extends keyof Later & string>(command: Name, ...rest: AfterName<Later[Name], Keyed>) => void;
+type Emit<Effects> = <Name extends keyof Effects & string>(effect: Name, ...rest: AfterName<Effects[Name], []>) => void;
 
 /** The parameters after a name. The argument is optional if it may be undefined. */
-type Rest<Args, Options extends unknown[]> = undefined extends Args ? [args?: Args, ...Options] : [args: Args, ...Options];
+type AfterName<Args, Options extends unknown[]> = undefined extends Args ? [args?: Args, ...Options] : [args: Args, ...Options];
 
 /** A key replaces the timer or monitor that has it, and `cancel` takes it. */
 type Keyed = [options?: { readonly key?: string | number | undefined }];

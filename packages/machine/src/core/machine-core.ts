@@ -9,16 +9,13 @@ import { isMachineError, MachineError, messageOf } from './machine-error.js';
 import { type Limits, limitsOf, type MachineOptions } from './machine-options.js';
 import type { LogHandler, OrderedLog } from './ordered-log.js';
 import { Alarm } from './replica/alarm.js';
-import { Barriers } from './replica/barriers.js';
-import { type Call, rejectCall, resolveCall } from './replica/call.js';
-import { type Command, type Encoded, encodeCommand } from './replica/command-encoding.js';
+import type { PendingCall } from './replica/call.js';
 import { Comparison } from './replica/comparison.js';
 import { Dispatcher } from './replica/dispatcher.js';
-import { Outbox, type Submission } from './replica/outbox.js';
-import { Patience } from './replica/patience.js';
+import { Outbox } from './replica/outbox.js';
+import { PendingCalls } from './replica/pending-calls.js';
 import { Planner } from './replica/planner.js';
 import { Presence } from './replica/presence.js';
-import { ENTRY_OVERHEAD_BYTES, sizeOfPieces } from './replica/rest.js';
 import { HEADER_BYTES_MAX, Sender } from './replica/sender.js';
 import { type CopyEvents, StateCopies } from './replica/state-copies.js';
 import { warnOfClock, warnOfForgetting, warnOfMismatch, warnOfReplay, warnOfSilence, warnOfTimer } from './replica/troubles.js';
@@ -26,13 +23,9 @@ import { Warnings } from './replica/warnings.js';
 import { WorkQueue } from './replica/work-queue.js';
 import { formatOf, idLifetimeOf, type Ledger } from './state/ledger.js';
 import { Type } from './state/records.js';
-import { CROWDED_LIFETIME_MS, sizeOfIds } from './state/used-ids.js';
+import { CROWDED_LIFETIME_MS } from './state/used-ids.js';
 import type { Format } from './values/tokens.js';
 
-/** The interval at which waiting calls are looked after. */
-const TICK_MS = 250;
-/** The size of the entries that is worth a snapshot, unless the last snapshot was large. */
-export const LOG_BYTES = 16 * 1024 * 1024;
 /** The rank from which on all replicas wait equally long before they send what all would send. */
 const RANK_MAX = 8;
 /** The time for which a closing replica waits for its handler, and then again for the log. */
@@ -60,6 +53,7 @@ export interface CoreEvents {
 
 export class MachineCore implements LogHandler {
   readonly limits: Limits;
+  readonly calls: PendingCalls;
   readonly dispatcher: Dispatcher;
   readonly #machine: Machine;
   readonly #log: OrderedLog;
@@ -73,8 +67,6 @@ export class MachineCore implements LogHandler {
   readonly #sender: Sender;
   readonly #planner: Planner;
   readonly #presence: Presence;
-  readonly #outbox = new Outbox();
-  readonly #barriers = new Barriers();
   /**
    * A replica replays the log up to its own greeting, tries its migration, checks itself against
    * the others, and agrees with them on the version and the terms. Only then does it send calls.
@@ -84,42 +76,42 @@ export class MachineCore implements LogHandler {
   #stopped: MachineError | undefined;
   /** The session that a closing replica is giving up. */
   #leaving: { readonly session: number; readonly error: MachineError; timer: Timer } | undefined;
-  #timer: Timer | undefined;
-  readonly #appendPatience = new Patience();
-  readonly #syncPatience = new Patience();
-  /** The tag of the last answered `sync`. */
-  #synced = 0;
   #reportedRevision = 0;
   #reportedFormat: Format = 1;
-  #snapshotBytes = 0;
-  /** The weight of the entries since the last snapshot. */
-  #logBytes = 0;
 
   /** @throws TypeError if the machine or an option is invalid, or MachineError BAD_VALUE. */
   constructor(machine: Machine, log: OrderedLog, options: CoreOptions, events: CoreEvents) {
     checkMachine(machine);
     const { clock, random } = options;
-    const limits = limitsOf(options);
-    this.limits = { ...limits, commandBytesMax: Math.min(limits.commandBytesMax, log.entryBytesMax - HEADER_BYTES_MAX) };
+    const given = limitsOf(options);
+    const limits = { ...given, commandBytesMax: Math.min(given.commandBytesMax, log.entryBytesMax - HEADER_BYTES_MAX) };
+    this.limits = limits;
     this.#machine = machine;
     this.#log = log;
     this.#clock = clock;
     this.#events = events;
-    this.#queue = new WorkQueue(clock, { onTurnEnd: () => this.#endTurn(), onFailure: (error) => this.onFailure(error) });
-    const wake = this.#queue.schedule;
+    const queue = new WorkQueue(clock, { onTurnEnd: () => this.#endTurn(), onFailure: (error) => this.onFailure(error) });
+    this.#queue = queue;
+    const wake = queue.schedule;
     const alarm = new Alarm(clock, wake);
     const warnings = new Warnings(clock, (fields, message) => events.onWarning(fields, `${this.#name}: ${message}`));
     this.#alarm = alarm;
     this.#warnings = warnings;
-    this.#copies = new StateCopies(machine, this.#queue, this.#copyEvents());
+    const copies = new StateCopies(machine, queue, this.#copyEvents());
+    this.#copies = copies;
     const comparison = new Comparison(log, clock, correctionOf(machine), {
       afterBacklog: (task) => this.afterBacklog(task),
       onDiverged: (err) => (limits.onDivergence === 'stop' ? this.stop(err) : warnings.lasting('diverged', { err }, err.message)),
       onOtherReplay: (place) => warnOfReplay(warnings, place),
     });
     this.#comparison = comparison;
-    this.#sender = new Sender({ machine, log, clock, alarm, random, limits, comparison, live: this.#copies.live, outbox: this.#outbox });
-    const { proposals } = this.#sender;
+    const outbox = new Outbox();
+    const sender = new Sender({ machine, log, clock, alarm, random, limits, comparison, live: copies.live, outbox });
+    this.#sender = sender;
+    const { checkRunning } = this;
+    const timeoutError = (): MachineError => new MachineError('TIMEOUT', `${this.#name} has waited for timeoutMs: ${this.#obstacle}`);
+    this.calls = new PendingCalls({ machine, clock, limits, queue, copies, outbox, sender, checkRunning, timeoutError });
+    const { proposals } = sender;
     this.#planner = new Planner({ clock, alarm, proposals, limits });
     this.#presence = new Presence({ clock, alarm, proposals, replica: log.replica, goneAfterMs: limits.goneAfterMs });
     this.dispatcher = new Dispatcher({ clock, alarm, proposals, warnings, wake, presence: this.#presence });
@@ -137,12 +129,12 @@ export class MachineCore implements LogHandler {
     const { ledger } = this.#copies.live;
     const { live, trailing } = this.#queue;
     return {
-      ...{ format: formatOf(ledger), index: ledger?.index ?? 0, stateBytes: this.stateBytes },
-      ...{
-        timers: ledger?.timers.count ?? 0,
-        effects: ledger?.effects.count ?? 0,
-        backlogBytes: live.backlogBytes + trailing.backlogBytes,
-      },
+      format: formatOf(ledger),
+      index: ledger?.index ?? 0,
+      stateBytes: this.stateBytes,
+      timers: ledger?.timers.count ?? 0,
+      effects: ledger?.effects.count ?? 0,
+      backlogBytes: live.backlogBytes + trailing.backlogBytes,
     };
   }
 
@@ -175,50 +167,12 @@ export class MachineCore implements LogHandler {
   }
 
   /** Resolves a call once `view` shows the present state or a later one. */
-  preview(call: Call): void {
-    this.#queue.live.add(this.#makePreview(call, this.revision));
-  }
-
-  /**
-   * Copies a command into a record for `submit`.
-   *
-   * @throws MachineError if the command is refused.
-   */
-  encode(command: Command, shrinks: boolean): Encoded {
-    const { commandBytesMax, stateBytesMax, callBytesMax } = this.limits;
-    this.checkRoom();
-    const encoded = encodeCommand(this.#machine, command, commandBytesMax);
-    if (this.stateBytes > stateBytesMax && !shrinks) {
-      // There may be ids to forget by now.
-      this.#queue.schedule();
-      const size = `${this.stateBytes} bytes, about ${sizeOfIds((this.#copies.live.ledger as Ledger).ids)} of them for used ids`;
-      const advice = 'raise the limit, lower idLifetimeMs, or submit commands that remove data with { shrinks: true }';
-      throw new MachineError('STATE_TOO_LARGE', `the state has ${size}, and stateBytesMax is ${stateBytesMax}: ${advice}`);
-    }
-    if (this.#outbox.bytes + encoded.record.length > callBytesMax)
-      throw new MachineError('BUSY', `${this.#outbox.bytes} bytes of commands wait, and callBytesMax is ${callBytesMax}: await some first`);
-    return encoded;
-  }
-
-  submit(submission: Submission): void {
-    this.#outbox.add(submission);
-    this.#queue.schedule();
-  }
-
-  /** Resolves a call once this replica has applied every command that had completed before. */
-  sync(call: Call): void {
-    this.#barriers.add(call);
-    this.#queue.schedule();
+  preview(call: PendingCall): void {
+    this.#copies.preview(call);
   }
 
   afterBacklog(task: () => void): void {
     this.#copies.afterBacklog(task);
-  }
-
-  /** Ends the wait of a call. */
-  cancel(call: Call | Submission, error: MachineError): void {
-    if ('record' in call) this.#outbox.fail(call, error);
-    else rejectCall(call, error);
   }
 
   /** Stops, but first gives up what this replica holds, so that the others need not wait for it. */
@@ -244,32 +198,31 @@ export class MachineCore implements LogHandler {
     this.#queue.stop();
     this.#alarm.stop();
     this.#comparison.reset();
-    this.#timer?.cancel();
     this.#leaving?.timer.cancel();
-    this.#failOverdue(Number.POSITIVE_INFINITY, () => error);
+    this.calls.stop(error);
     this.#events.onStopped(error);
     this.dispatcher.abort(error);
   }
 
   deliver(entry: Uint8Array, timeMs: number): void {
-    this.#logBytes += entry.length + ENTRY_OVERHEAD_BYTES;
     this.#planner.onEntry(timeMs);
     this.#copies.deliver(entry, timeMs);
   }
 
   restore(pieces: readonly Uint8Array[]): void {
-    this.#logBytes = 0;
-    this.#snapshotBytes = sizeOfPieces(pieces);
     this.#copies.restore(pieces);
   }
 
   snapshot(): Iterable<Uint8Array> {
-    this.#logBytes = 0;
     return this.#copies.snapshot(this.checkRunning);
   }
 
   get wantsSnapshot(): boolean {
-    return this.#logBytes > Math.max(LOG_BYTES, 2 * this.#snapshotBytes);
+    return this.#copies.wantsSnapshot;
+  }
+
+  get stateBytes(): number {
+    return this.#copies.stateBytes;
   }
 
   get backlogBytes(): number {
@@ -277,19 +230,13 @@ export class MachineCore implements LogHandler {
   }
 
   onSynced(tag: number): void {
-    this.#synced = tag;
-    this.#queue.live.addTask(() => {
-      for (const call of this.#barriers.release(tag)) resolveCall(call, undefined);
-    });
+    this.calls.onSynced(tag);
   }
 
   onConnected(): void {
     if (!this.#isConnected) this.#presence.onReconnected();
     this.#isConnected = true;
-    this.#appendPatience.reset();
-    this.#syncPatience.reset();
-    this.#sender.repeat();
-    this.#barriers.repeat();
+    this.calls.repeat();
     this.#queue.schedule();
     this.#events.onStatus();
   }
@@ -313,24 +260,8 @@ export class MachineCore implements LogHandler {
     if (this.#stopped !== undefined) throw this.#stopped;
   };
 
-  /** @throws MachineError if the replica takes no further call. */
-  checkRoom(): void {
-    this.checkRunning();
-    const { callsMax } = this.limits;
-    if (this.#outbox.count + this.#barriers.count >= callsMax)
-      throw new MachineError('BUSY', `${callsMax} calls wait, which is callsMax: await some before the next`);
-  }
-
   get #name(): string {
     return `replica ${this.#log.replica} of ${this.#machine.name}`;
-  }
-
-  /** The size of the state and its ids when it was last compared, and of the timers and effects. */
-  get stateBytes(): number {
-    const { live, speaker } = this.#copies;
-    if (live.ledger === undefined) return 0;
-    // A trailing copy that has just been woken has no ledger yet.
-    return (speaker.ledger ?? live.ledger).measured.bytes + live.ledger.timers.bytes + live.ledger.effects.bytes;
   }
 
   #copyEvents(): CopyEvents {
@@ -343,18 +274,12 @@ export class MachineCore implements LogHandler {
         if (timeMs !== undefined && isNews()) this.#checkClock(timeMs);
       },
       onGap: (session, missing) => this.#sender.onGap(session, missing),
-      onUpgraded: () => {
-        this.#logBytes = Number.POSITIVE_INFINITY;
-        this.#log.onUpgraded?.();
-      },
+      onUpgraded: () => this.#log.onUpgraded?.(),
       onTimerFailed: (command, failure) => void (isNews() && warnOfTimer(warnings, command, failure)),
       onSilent: (session) => void (session === this.#sender.session && warnOfSilence(warnings)),
       onMismatch: (place, wasQueried) => {
         warnOfMismatch(warnings, place, wasQueried);
         return this.limits.onDivergence === 'stop';
-      },
-      onSnapshot: (bytes) => {
-        this.#snapshotBytes = bytes;
       },
       speaker: {
         onCommand: ({ name }, results) => this.#comparison.onCommand(name, results),
@@ -393,17 +318,6 @@ export class MachineCore implements LogHandler {
     this.#stage = 'CHECKING';
   }
 
-  /** Migrates a copy in steps, unless an earlier call has done so since this one began. */
-  *#makePreview(call: Call, sinceRevision: number): Steps {
-    try {
-      if (!call.isSettled) yield* this.#copies.preview(sinceRevision);
-      resolveCall(call, undefined);
-    } catch (error) {
-      if (!isMachineError(error)) throw error;
-      rejectCall(call, error);
-    }
-  }
-
   #endTurn(): void {
     const sender = this.#sender;
     const { ledger, revision } = this.#copies.live;
@@ -419,7 +333,7 @@ export class MachineCore implements LogHandler {
       sender.proposals.endTurn();
     }
     if (this.#stopped !== undefined) return;
-    if (this.#timer === undefined && this.#needsTicks) this.#timer = this.#clock.setTimer(TICK_MS, this.#onTick);
+    this.calls.endTurn(this.#isConnected);
     if (formatOf(ledger) !== this.#reportedFormat) this.#events.onStatus();
     this.#reportedFormat = formatOf(ledger);
     if (revision === this.#reportedRevision) return;
@@ -436,7 +350,7 @@ export class MachineCore implements LogHandler {
     if (hasAgreed) this.#stage = 'OPEN';
     this.#queue.pauses = this.#stage === 'OPEN';
     sender.sendCommands(ledger, hasAgreed);
-    const tag = this.#stage === 'OPEN' ? this.#barriers.takeTag() : undefined;
+    const tag = this.#stage === 'OPEN' ? this.calls.barriers.takeTag() : undefined;
     if (tag !== undefined) this.#log.sync(tag);
     const rank = Math.min(RANK_MAX, Math.max(0, this.#log.replicas.indexOf(this.#log.replica)));
     // The next comparison depends on the size that the last one finds.
@@ -459,33 +373,9 @@ export class MachineCore implements LogHandler {
     this.#presence.watch(ledger, session, rank);
   }
 
-  get #needsTicks(): boolean {
-    return this.#outbox.count + this.#barriers.count > 0 || (this.#isConnected && this.#sender.isWaiting);
-  }
-
-  readonly #onTick = (): void => {
-    const { own } = this.#sender;
-    this.#timer = undefined;
-    // An entry may take long, and its first callers need not wait for its last command.
-    if (own !== undefined) this.#outbox.settle(own);
-    this.#failOverdue(this.#clock.now(), () => new MachineError('TIMEOUT', `${this.#name} has waited for timeoutMs: ${this.#obstacle}`));
-    // The answers may be among the entries that wait to be applied.
-    if (this.#queue.live.isIdle) {
-      const isWaiting = this.#outbox.sent.length > 0 || (this.#queue.trailing.isIdle && this.#sender.isWaiting);
-      if (this.#appendPatience.hasRunOut(isWaiting, this.#outbox.answered)) this.#sender.repeat();
-      if (this.#syncPatience.hasRunOut(this.#barriers.count > 0, this.#synced)) this.#barriers.repeat();
-    }
-    this.#queue.schedule();
-  };
-
   get #obstacle(): string {
     const isBusy = !this.#queue.live.isIdle || (this.#stage !== 'OPEN' && !this.#queue.trailing.isIdle);
     const own = isBusy ? 'it is still applying earlier commands' : 'the log has not answered';
     return this.#log.obstacle ?? (this.#isConnected ? own : 'the log is out of reach');
-  }
-
-  #failOverdue(nowMs: number, error: () => MachineError): void {
-    this.#outbox.failOverdue(nowMs, error);
-    this.#barriers.failOverdue(nowMs, error);
   }
 }

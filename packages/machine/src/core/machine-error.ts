@@ -67,6 +67,10 @@ export function badCall(message: string): MachineError {
   return Object.defineProperty(error, BRAND, { value: true }) as MachineError;
 }
 
+export function abortError(reason: unknown): MachineError {
+  return new MachineError('ABORTED', `the call was aborted: ${messageOf(reason)}`, { cause: reason });
+}
+
 /** The index signature keeps it narrower than `MachineError`, even if `Code` may be any code. */
 type Coded<Code> = { readonly code: Code; readonly [brand: symbol]: unknown };
 

@@ -26,7 +26,7 @@ export function mustRestore({ generation }: Head, position: Position | undefined
 }
 
 /** A replica that has reached the open segment. */
-export interface Standing {
+export interface SegmentProgress {
   /** The weight of the segment so far. */
   readonly weight: number;
   /** The weight that is worth a snapshot, unless the last snapshot was larger. */
@@ -41,14 +41,14 @@ export interface Standing {
  * Returns true if a replica is to write a snapshot. The first replica does that. The others wait
  * for longer, and step in if it is frozen or slow.
  */
-export function isSnapshotDue(head: Head, { weight, segmentBytes, rank, version }: Standing): boolean {
+export function isSnapshotDue(head: Head, { weight, segmentBytes, rank, version }: SegmentProgress): boolean {
   // After this snapshot a new replica no longer needs the definitions of earlier versions.
   if (rank === 0 && weight > 0 && version > (head.snapshot?.version ?? 1)) return true;
   return weight > (1 + Math.min(rank, RANK_MAX)) * usualWeight(head, segmentBytes);
 }
 
 /** Returns true if entries must wait for a snapshot. Every replica is writing one by then. */
-export function isSegmentFull(head: Head, { weight, segmentBytes }: Pick<Standing, 'weight' | 'segmentBytes'>): boolean {
+export function isSegmentFull(head: Head, { weight, segmentBytes }: Pick<SegmentProgress, 'weight' | 'segmentBytes'>): boolean {
   return weight > (2 + RANK_MAX) * usualWeight(head, segmentBytes);
 }
 

@@ -1,4 +1,5 @@
 /** Builds the state of a machine from its history, without a replica. */
+import { pause } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import type { Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../core/definition.js';
@@ -33,7 +34,7 @@ export async function replay<State>(machine: Machine<State>, history: MachineHis
     const step = steps.next();
     if (step.done === true) return { state: step.value as State, version: copy.machine.version, index: copy.ledger?.index ?? 0 };
     if (!isTurnOver()) continue;
-    await new Promise<void>((resolve) => clock.setTimer(0, resolve));
+    await pause(clock, 0);
     turnEndMs = clock.now() + TURN_MS;
   }
 }

@@ -1,7 +1,7 @@
 import type { Sid } from '@quorate/zab';
 import { checkMachine, type Machine } from '../core/definition.js';
 import { MachineError } from '../core/machine-error.js';
-import { type Call, rejectCall, resolveCall } from '../core/replica/call.js';
+import { type PendingCall, rejectCall, resolveCall } from '../core/replica/call.js';
 import { MachineReplica } from '../machine-replica.js';
 import type { MachineStatus, WaitOptions } from '../replica-options.js';
 import { checkedChange, type MemberChange } from './member-changes.js';
@@ -49,8 +49,12 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
     const { zab, obstacle } = this.#log;
     const { connected, ...figures } = super.status;
     return {
-      ...{ sid: zab.sid, connected, leader: connected ? zab.status.leader : undefined },
-      ...{ voters: [...zab.config.voters], votes: zab.status.votes, ...figures },
+      sid: zab.sid,
+      connected,
+      leader: connected ? zab.status.leader : undefined,
+      voters: [...zab.config.voters],
+      votes: zab.status.votes,
+      ...figures,
       waitingFor: this.isStopped ? undefined : obstacle,
     };
   }
@@ -109,7 +113,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
   async #until(condition: () => boolean, options: WaitOptions): Promise<void> {
     if (condition()) return;
     const cleanups: (() => void)[] = [];
-    const begin = (call: Call): void => {
+    const begin = (call: PendingCall): void => {
       cleanups.push(this.#log.watch(() => condition() && resolveCall(call, undefined)));
       if (call.deadlineMs === Number.POSITIVE_INFINITY) return;
       const { clock } = this.#log;

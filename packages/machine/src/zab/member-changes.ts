@@ -7,7 +7,7 @@ import type { Clock, Timer } from '@quorate/ports';
 import { epochOf, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import { type Config, isChangeComplete, type Replica, type Sid } from '@quorate/zab/internal';
 import { badCall, MachineError } from '../core/machine-error.js';
-import { type Call, rejectCall, resolveCall } from '../core/replica/call.js';
+import { type PendingCall, rejectCall, resolveCall } from '../core/replica/call.js';
 import { pack, unpackAll } from '../core/values/tokens.js';
 
 /** The interval at which a change is asked for. */
@@ -25,7 +25,7 @@ type Question = readonly [id: number, version: number, voters: readonly Sid[]];
 type Answer = readonly [id: number, obstacle: string];
 
 interface Waiting {
-  readonly call: Call;
+  readonly call: PendingCall;
   readonly change: MemberChange;
   /** The leader's last answer. */
   obstacle: string;
@@ -53,7 +53,7 @@ export class MemberChanges {
     this.#host = host;
   }
 
-  add(change: MemberChange, call: Call): void {
+  add(change: MemberChange, call: PendingCall): void {
     this.#waiting.set(++this.#lastId, { call, change, obstacle: 'the leader has not answered', hasAsked: false });
     this.#poll();
   }

@@ -1,4 +1,4 @@
-import { checkBoolean, type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
+import { checkBoolean, checkWhole, type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
 import type { Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import { checkBackupFile } from '../operating/backup-file.js';
 import type { MachineReplicaOptions } from '../replica-options.js';
@@ -51,15 +51,13 @@ export interface MemberHost {
 /** @throws TypeError that names an invalid option. */
 export function checkMemberOptions(options: MachineMemberOptions): void {
   const { sid, voters, transport, storage, restore, autocreate = true } = Object(options) as MachineMemberOptions;
-  if (!isSids([sid])) throw new TypeError(`sid must be a whole number from 1 to ${SID_MAX}, not ${String(sid)}`);
+  checkWhole('sid', sid, 1, SID_MAX);
   if (!isSids(voters) || voters.length === 0 || new Set(voters).size < voters.length)
     throw new TypeError(`voters must list different sids from 1 to ${SID_MAX}, as in [1, 2, 3]`);
   if (typeof transport?.notify !== 'function') throw new TypeError('transport must be a Transport of quorate/zab');
   if (typeof storage?.recover !== 'function') throw new TypeError('storage must be a Storage of quorate/zab');
   checkBoolean('autocreate', autocreate);
   if (restore !== undefined) checkBackupFile(restore, 'restore');
-  for (const name of ['tickTimeMs', 'initLimit', 'syncLimit', 'snapshotEvery'] as const) {
-    const { [name]: value = 1 } = options;
-    if (!Number.isSafeInteger(value) || value < 1) throw new TypeError(`${name} must be a whole number from 1, not ${String(value)}`);
-  }
+  for (const name of ['tickTimeMs', 'initLimit', 'syncLimit', 'snapshotEvery'] as const)
+    if (options[name] !== undefined) checkWhole(name, options[name], 1);
 }

@@ -92,7 +92,10 @@ export class ZabLog implements ClosableLog {
     const { tickTimeMs = TICK_TIME_MS, initLimit = INIT_LIMIT, syncLimit = 5, snapshotEvery } = this.#options;
     this.#handler = handler;
     this.#storage = new MachineStorage(storage, {
-      ...{ name: this.#machine.name, mayFound: autocreate, handler, clock: this.clock },
+      name: this.#machine.name,
+      mayFound: autocreate,
+      handler,
+      clock: this.clock,
       backup: restore === undefined ? undefined : () => backupToRestore(restore, this.#machine),
       onRecovered: (image) => this.#onRecovered(image),
       onSaved: (tookMs) => {
@@ -102,7 +105,14 @@ export class ZabLog implements ClosableLog {
     });
     this.zab = new Replica({
       ...this.#options.zab,
-      ...{ sid, transport, tickTimeMs, initLimit, syncLimit, clock: this.clock, config: this.#initial, copyBytes: false },
+      sid,
+      transport,
+      tickTimeMs,
+      initLimit,
+      syncLimit,
+      clock: this.clock,
+      config: this.#initial,
+      copyBytes: false,
       snapshotEvery,
       storage: this.#storage,
       founding: { id: foundingIdOf(random), fromNothing: autocreate },

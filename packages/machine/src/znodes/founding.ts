@@ -6,9 +6,8 @@
  * under names that only the backup decides. So several replicas share the work, and the next one
  * continues a restore that was interrupted.
  */
-import { MultiError, type Operation, unless } from '@quorate/client/internal';
+import { MultiError, type Operation, pause, unless } from '@quorate/client/internal';
 import { decodeUtf8, joinPath } from '@quorate/protocol/internal';
-import { pause } from '@quorate/recipes';
 import { type Machine, versionsOf } from '../core/definition.js';
 import { encodeHead, type Head, pieceNamed, type StoredSnapshot, snapshotName } from '../core/znode-layout.js';
 import { backupToRestore } from '../operating/backup-file.js';
@@ -44,11 +43,9 @@ export async function foundOrFind(access: Access, founding: Founding): Promise<v
   }
 }
 
-function headOf({ client, layout, once }: Access): Promise<Head | undefined> {
-  return unless(
-    'NO_NODE',
-    client.getData(layout.head, once).then(({ data, stat }) => layout.decodeHead(data, stat)),
-  );
+async function headOf({ client, layout, once }: Access): Promise<Head | undefined> {
+  const znode = await unless('NO_NODE', client.getData(layout.head, once));
+  return znode && layout.decodeHead(znode.data, znode.stat);
 }
 
 /** Creates the machine, unless another is faster. Returns false if a restore is in the way. */

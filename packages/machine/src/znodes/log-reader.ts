@@ -2,9 +2,8 @@
  * Reads a log from its znodes, and gives each entry to the machine once and in order. It keeps its
  * position from one session to the next.
  */
-import { unless } from '@quorate/client/internal';
+import { pause, unless } from '@quorate/client/internal';
 import type { Stat } from '@quorate/protocol';
-import { pause } from '@quorate/recipes';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import { entriesOf, type Head, type Position, type StoredSnapshot } from '../core/znode-layout.js';

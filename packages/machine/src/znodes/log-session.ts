@@ -2,9 +2,9 @@
  * The work of a replica during one session of a client: it registers, watches, reads, appends and
  * compacts. One loop does all the reading. Events only note what is due, and wake it.
  */
-import { isFinal, type Operation, type PersistentWatch, unless, type WatchEvent } from '@quorate/client/internal';
+import { isFinal, type Operation, onAbort, type PersistentWatch, pause, unless, type WatchEvent } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
-import { pause, persevere } from '@quorate/recipes';
+import { persevere } from '@quorate/recipes';
 import type { Machine } from '../core/definition.js';
 import { messageOf } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
@@ -98,7 +98,7 @@ export class LogSession {
   async run(): Promise<void> {
     const { client, signal } = this.#access;
     const unsubscribe = client.onState(() => this.#startOver());
-    signal.addEventListener('abort', () => this.#wake());
+    onAbort(signal, () => this.#wake());
     while (!signal.aborted) {
       if (this.#mayClose) this.#releaseClosers();
       if (client.state === 'CONNECTED' && this.#hasWork) await this.#work().catch((error) => this.#recover(error));
@@ -293,14 +293,9 @@ export class LogSession {
     const { client, layout, replica } = this.#access;
     if (isFinal(client.state)) return;
     const path = joinPath(layout.replicas, replica);
+    const unregister = (): Promise<unknown> => persevere(client, () => client.delete(path));
     try {
-      await Promise.all([
-        this.#watch?.remove(),
-        unless(
-          'NO_NODE',
-          persevere(client, () => client.delete(path)),
-        ),
-      ]);
+      await Promise.all([this.#watch?.remove(), unless('NO_NODE', unregister())]);
     } catch (err) {
       // A client that is being closed refuses calls before its state says so.
       if (isFinal(client.state) || isZooKeeperError(err, 'SESSION_EXPIRED')) return;

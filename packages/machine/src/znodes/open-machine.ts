@@ -1,8 +1,8 @@
 /** Opens a replica of a machine whose log is kept in znodes. */
 import type { Client, ClientLogger } from '@quorate/client';
-import { type Acl, checkOptions, formatSessionId, pathFault } from '@quorate/protocol/internal';
+import { type Acl, checkOptions, checkString, checkWhole, formatSessionId, pathFault } from '@quorate/protocol/internal';
 import { checkMachine, type Machine } from '../core/definition.js';
-import { MachineError, messageOf } from '../core/machine-error.js';
+import { abortError } from '../core/machine-error.js';
 import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
 import { MachineReplica } from '../machine-replica.js';
 import { checkBackupFile } from '../operating/backup-file.js';
@@ -88,14 +88,13 @@ function checkArguments(path: string, machine: Machine, options: OpenMachineOpti
   checkMachine(machine);
   checkOptions('openMachine', options, OPTIONS);
   limitsOf(options);
-  const { acl, label, logger, restore, segmentBytes = SEGMENT_BYTES, signal } = options;
-  if (!Number.isSafeInteger(segmentBytes) || segmentBytes < 1) throw new TypeError('segmentBytes must be a whole number from 1');
+  const { acl, label, logger, restore, segmentBytes = SEGMENT_BYTES } = options;
+  checkWhole('segmentBytes', segmentBytes, 1);
   if (acl !== undefined && !Array.isArray(acl)) throw new TypeError('acl must be an array, such as CREATOR_ALL_ACL');
-  if (label !== undefined && typeof label !== 'string') throw new TypeError('label must be a string');
+  if (label !== undefined) checkString('label', label);
   if (logger !== undefined && (typeof logger?.warn !== 'function' || typeof logger.error !== 'function'))
     throw new TypeError('logger must have the methods warn and error, like a logger of pino');
   if (restore !== undefined) checkBackupFile(restore, 'restore');
-  if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw new TypeError('signal must be an AbortSignal');
 }
 
 async function firstClient(current: CurrentClient, signal = new AbortController().signal): Promise<Client> {
@@ -103,7 +102,7 @@ async function firstClient(current: CurrentClient, signal = new AbortController(
     signal.throwIfAborted();
     return await current({ signal });
   } catch (cause) {
-    throw signal.aborted ? new MachineError('ABORTED', `the call was aborted: ${messageOf(cause)}`, { cause }) : cause;
+    throw signal.aborted ? abortError(cause) : cause;
   }
 }
 

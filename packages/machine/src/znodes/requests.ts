@@ -1,5 +1,5 @@
 /** The common parts of the requests of a log in znodes. */
-import { type CallOptions, type Client, isTransient, type Operation } from '@quorate/client/internal';
+import { type CallOptions, type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { type Acl, isZooKeeperError } from '@quorate/protocol';
 import type { ZnodeLayout } from '../core/znode-layout.js';
 
@@ -43,10 +43,5 @@ export function inGeneration({ head }: ZnodeLayout, generation: number): Operati
 
 /** Returns the names of the children of a znode; none if it does not exist. */
 export async function childrenOf({ client, once }: Access, path: string): Promise<string[]> {
-  try {
-    return (await client.getChildren(path, once)).children;
-  } catch (error) {
-    if (isZooKeeperError(error, 'NO_NODE')) return [];
-    throw error;
-  }
+  return (await unless('NO_NODE', client.getChildren(path, once)))?.children ?? [];
 }

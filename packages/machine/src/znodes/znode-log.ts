@@ -1,8 +1,7 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
-import { type Client, type ClientLogger, isFinal } from '@quorate/client/internal';
-import { allowManyListeners, platformWarning } from '@quorate/ports/internal';
-import { type Acl, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
-import { pause } from '@quorate/recipes';
+import { type Client, type ClientLogger, endsWithin, forwardAbort, isFinal, nextClient, onEnd } from '@quorate/client/internal';
+import { platformWarning } from '@quorate/ports/internal';
+import { type Acl, ZooKeeperError } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
 import { type MachineError, messageOf } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
@@ -136,41 +135,28 @@ export class ZnodeLog implements ClosableLog {
   async #serve(client: Client, lasting: Lasting): Promise<void> {
     const { path, acl, replica, segmentBytes } = this.#options;
     const ending = new AbortController();
-    const end = (): void => ending.abort();
-    const unsubscribe = client.onState((state) => isFinal(state) && end());
-    this.#closing.signal.addEventListener('abort', end);
-    if (isFinal(client.state) || this.#closing.signal.aborted) end();
-    allowManyListeners(ending.signal);
+    const stops = [onEnd(client, () => ending.abort()), forwardAbort(ending, this.#closing.signal)];
     this.#session = new LogSession(
       { client, layout: new ZnodeLayout(path), acl, replica, segmentBytes, signal: ending.signal, once: onceOn(client) },
       lasting,
     );
     await this.#session.run();
     this.#session = this.#refusal = undefined;
-    this.#closing.signal.removeEventListener('abort', end);
-    unsubscribe();
+    for (const stop of stops) stop();
   }
 
-  async #nextClient(next: CurrentClient): Promise<Client> {
+  #nextClient(next: CurrentClient): Promise<Client> {
     const { signal } = this.#closing;
-    for (;;) {
-      try {
-        const client = await next({ signal });
-        if (!isFinal(client.state)) return client;
-      } catch (error) {
-        if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
-        this.#refusal = error;
-      }
-      await pause(this.#client.clock, ASK_AGAIN_MS, { signal });
-    }
+    const ask = async (): Promise<Client | undefined> => {
+      const client = await next({ signal });
+      return isFinal(client.state) ? undefined : client;
+    };
+    return nextClient(ask, { clock: this.#client.clock, pauseMs: ASK_AGAIN_MS, signal, onUnreachable: (error) => (this.#refusal = error) });
   }
 
   /** Waits for a task while a server is connected, and for `CLOSE_MS_MAX` at most. */
   async #briefly(task: Promise<void> | undefined): Promise<void> {
-    if (task === undefined || this.#client.state !== 'CONNECTED') return;
-    const done = new AbortController();
-    void task.then(() => done.abort());
-    await pause(this.#client.clock, CLOSE_MS_MAX, { signal: done.signal }).catch(() => {});
+    if (task !== undefined && this.#client.state === 'CONNECTED') await endsWithin(this.#client.clock, CLOSE_MS_MAX, task);
   }
 }
 

@@ -1,9 +1,9 @@
 /** Finds the newest version and the terms that all replicas have in common. */
 import { type Machine, versionsOf } from '../definition.js';
 import type { Ledger, Session } from '../state/ledger.js';
-import { type Terms, type TermsRecord, Type, type UpgradeRecord } from '../state/records.js';
+import { Term, type TermsRecord, Type, type UpgradeRecord } from '../state/records.js';
 
-export interface Standing {
+export interface Situation {
   /** This replica's definition, and its version that is in force. */
   readonly newest: Machine;
   readonly inForce: Machine;
@@ -22,34 +22,38 @@ export interface Agreement {
 
 export const NO_AGREEMENT: Agreement = { upgrade: undefined, terms: undefined, isPartial: false };
 
-export function agreementOf(standing: Standing): Agreement {
-  const { ledger, replicas } = standing;
+export function agreementOf(situation: Situation): Agreement {
+  const { ledger, replicas } = situation;
   const newest = new Map([...ledger.sessions.values()].map((session) => [session.replica, session]));
   const present = replicas.flatMap((replica) => newest.get(replica) ?? []);
   const isPartial = present.length < replicas.length;
   if (present.length === 0 || (isPartial && (ledger.index > 0 || ledger.terms !== undefined))) return NO_AGREEMENT;
-  return { upgrade: isPartial ? undefined : upgradeOf(standing, present), terms: termsOf(standing, present), isPartial };
+  return { upgrade: isPartial ? undefined : upgradeOf(situation, present), terms: termsOf(situation, present), isPartial };
 }
 
-function upgradeOf({ newest, inForce }: Standing, sessions: readonly Session[]): UpgradeRecord | undefined {
+function upgradeOf({ newest, inForce }: Situation, sessions: readonly Session[]): UpgradeRecord | undefined {
   const common = Math.min(...sessions.map(({ version }) => version));
   const next = versionsOf(newest).findLast(({ version }) => version <= common);
   return next !== undefined && next.version > inForce.version ? [Type.UPGRADE, next.version, commonCommands(next, sessions)] : undefined;
 }
 
-function termsOf({ inForce, ledger: { terms } }: Standing, sessions: readonly Session[]): TermsRecord | undefined {
+function termsOf({ inForce, ledger: { terms } }: Situation, sessions: readonly Session[]): TermsRecord | undefined {
   const offers = sessions.flatMap(({ offer }) => (offer === undefined ? [] : [offer.terms]));
   if (offers.length < sessions.length) return undefined;
   // A replica announces only the commands of its newest version.
-  const mayAdd = terms === undefined || terms[0].length === 0 || sessions.every(({ version }) => version === inForce.version);
+  const mayAdd = terms === undefined || terms[Term.COMMANDS].length === 0 || sessions.every(({ version }) => version === inForce.version);
   const commands = mayAdd ? commonCommands(inForce, sessions) : [];
-  const wanted: Terms = [commands, Math.max(...offers.map((offer) => offer[1])), Math.max(...offers.map((offer) => offer[2]))];
-  const isInForce = terms?.[1] === wanted[1] && terms[2] === wanted[2] && commands.every((name) => terms[0].includes(name));
-  return isInForce ? undefined : [Type.TERMS, inForce.version, wanted];
+  const idLifetimeMs = Math.max(...offers.map((offer) => offer[Term.ID_LIFETIME_MS]));
+  const effectsMax = Math.max(...offers.map((offer) => offer[Term.EFFECTS_MAX]));
+  const hasLimits = terms?.[Term.ID_LIFETIME_MS] === idLifetimeMs && terms[Term.EFFECTS_MAX] === effectsMax;
+  const isInForce = hasLimits && commands.every((name) => terms[Term.COMMANDS].includes(name));
+  return isInForce ? undefined : [Type.TERMS, inForce.version, [commands, idLifetimeMs, effectsMax]];
 }
 
 /** Returns the commands of a version that no replica is known to lack. */
 function commonCommands({ version, commands }: Machine, sessions: readonly Session[]): string[] {
-  const lists = sessions.flatMap((session) => (session.version === version && session.offer !== undefined ? [session.offer.terms[0]] : []));
+  const lists = sessions.flatMap((session) =>
+    session.version === version && session.offer !== undefined ? [session.offer.terms[Term.COMMANDS]] : [],
+  );
   return Object.keys(commands as object).filter((name) => lists.every((list) => list.includes(name)));
 }

@@ -4,11 +4,11 @@
  */
 
 import type { MachineError } from '../machine-error.js';
-import { type Call, rejectCall } from './call.js';
+import { type PendingCall, rejectCall } from './call.js';
 
 export class Barriers {
   /** The calls in order, each with the first tag that was sent after it. */
-  #calls: { readonly tag: number; readonly call: Call }[] = [];
+  #calls: { readonly tag: number; readonly call: PendingCall }[] = [];
   #lastTag = 0;
   #needsSync = false;
 
@@ -16,7 +16,7 @@ export class Barriers {
     return this.#calls.length;
   }
 
-  add(call: Call): void {
+  add(call: PendingCall): void {
     this.#calls.push({ tag: this.#lastTag + 1, call });
     this.#needsSync = true;
   }
@@ -34,7 +34,7 @@ export class Barriers {
   }
 
   /** Removes and returns the calls that this `sync` serves. */
-  release(tag: number): readonly Call[] {
+  release(tag: number): readonly PendingCall[] {
     const end = this.#calls.findIndex((waiting) => waiting.tag > tag);
     return this.#calls.splice(0, end === -1 ? this.#calls.length : end).map(({ call }) => call);
   }

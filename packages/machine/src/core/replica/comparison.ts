@@ -49,7 +49,9 @@ interface Round extends RoundEnd {
 
 interface Vote {
   readonly replica: string;
-  readonly record: VoteRecord;
+  readonly results: number;
+  readonly state: number | null;
+  readonly trail: Uint8Array | null;
 }
 
 interface ComparisonHost {
@@ -128,10 +130,10 @@ export class Comparison {
     }
   }
 
-  onVote(session: number, replica: string, record: VoteRecord): void {
-    const round = this.#rounds.get(record[1]);
-    if (round === undefined || record[5] !== this.#correction || (record[6] ?? false) !== round.hasCodec) return;
-    round.votes.set(session, { replica, record });
+  onVote(session: number, replica: string, [, number, results, state, trail, correction, hasCodec]: VoteRecord): void {
+    const round = this.#rounds.get(number);
+    if (round === undefined || correction !== this.#correction || (hasCodec ?? false) !== round.hasCodec) return;
+    round.votes.set(session, { replica, results, state, trail });
     if (!this.#isReplaying) this.#consider(round);
   }
 
@@ -180,9 +182,9 @@ export class Comparison {
     const haveAllVoted = replicas.every((name) => votes.some((vote) => vote.replica === name));
     // A former replica may have been outvoted among more replicas than there are now. So its vote
     // makes no majority against this one.
-    const counted = leadingVotes(round).filter((vote) => replicas.includes(vote.replica) || agrees(round, vote.record));
+    const counted = leadingVotes(round).filter((vote) => replicas.includes(vote.replica) || agrees(round, vote));
     if (haveAllVoted || new Set(counted.map((vote) => vote.replica)).size * 2 > replicas.length) this.#decide(round);
-    else if (votes.some(({ record }) => !agrees(round, record)))
+    else if (votes.some((vote) => !agrees(round, vote)))
       round.timer ??= this.#clock.setTimer(VOTES_WAIT_MS, () => this.#host.afterBacklog(() => this.#decide(round)));
   }
 
@@ -207,8 +209,8 @@ export class Comparison {
   #noteDifference(round: Round): void {
     if (this.#difference !== undefined || round.votes.size === 0) return;
     const right = leadingVotes(round);
-    const { record } = right[0] as Vote;
-    if (record[2] !== round.results || !agrees(round, record)) this.#difference = placeOf(round, right);
+    const vote = right[0] as Vote;
+    if (vote.results !== round.results || !agrees(round, vote)) this.#difference = placeOf(round, right);
   }
 
   #dropPast(round: Round): void {
@@ -224,23 +226,23 @@ export class Comparison {
 }
 
 /** The results of the past do not count, because only the state lasts. */
-function agrees({ isPast, results, state }: Round, vote: VoteRecord): boolean {
-  return (isPast || vote[2] === results) && vote[3] === (state?.digest ?? null);
+function agrees({ isPast, results, state }: Round, vote: Vote): boolean {
+  return (isPast || vote.results === results) && vote.state === (state?.digest ?? null);
 }
 
 function agreesWithLeaders(round: Round): boolean {
-  return round.votes.size === 0 || agrees(round, (leadingVotes(round)[0] as Vote).record);
+  return round.votes.size === 0 || agrees(round, leadingVotes(round)[0] as Vote);
 }
 
 function placeOf(round: Round, right: readonly Vote[]): string {
-  return (right[0] as Vote).record[2] === round.results ? placeOfState(round) : placeOfResult(round, right);
+  return (right[0] as Vote).results === round.results ? placeOfState(round) : placeOfResult(round, right);
 }
 
 /** Returns the largest group of equal votes, and among equally large ones the first. */
 function leadingVotes({ votes }: Round): readonly Vote[] {
   const groups = new Map<string, Vote[]>();
   for (const vote of votes.values()) {
-    const key = `${vote.record[2]} ${vote.record[3]}`;
+    const key = `${vote.results} ${vote.state}`;
     groups.set(key, [...(groups.get(key) ?? []), vote]);
   }
   return [...groups.values()].reduce((best, group) => (group.length > best.length ? group : best));
@@ -252,7 +254,7 @@ function placeOfState({ index, state }: Round): string {
 }
 
 function placeOfResult({ firstIndex, index, skipped, trail }: Round, right: readonly Vote[]): string {
-  const bytes = right.find(({ record }) => record[4] !== null)?.record[4] ?? new Uint8Array(0);
+  const bytes = right.find((vote) => vote.trail !== null)?.trail ?? new Uint8Array(0);
   const theirs = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const at = trail.digests.findIndex(
     (digest, step) => 2 * (skipped + step) < bytes.length && theirs.getUint16(2 * (skipped + step)) !== digest,

@@ -8,7 +8,7 @@ import { inDoubt, type MachineError } from '../machine-error.js';
 import type { Session } from '../state/ledger.js';
 import { errorOf, type Outcome } from '../state/outcome.js';
 import { assemble } from '../values/assembler.js';
-import { type Call, rejectCall, resolveCall } from './call.js';
+import { type PendingCall, rejectCall, resolveCall } from './call.js';
 import type { Encoded } from './command-encoding.js';
 
 /** The size above which a batch takes no further command. */
@@ -16,7 +16,7 @@ const BATCH_BYTES = 256 * 1024;
 /** The size of the commands that may be on their way. */
 const WINDOW_BYTES = 4 * 1024 * 1024;
 
-export interface Submission extends Call, Encoded {
+export interface Submission extends PendingCall, Encoded {
   isSent: boolean;
 }
 

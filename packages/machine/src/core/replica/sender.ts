@@ -42,7 +42,8 @@ export class Sender {
   /** The number of this replica's session; 0 while it has none. */
   session = 0;
   readonly #parts: SenderParts;
-  #hello: HelloRecord;
+  /** The number by which this replica recognizes its session in the log. */
+  #nonce: number;
   #repeatsBatches = false;
   /** The missing command for which the batches were last repeated. */
   #gapAt = 0;
@@ -54,7 +55,7 @@ export class Sender {
   constructor(parts: SenderParts) {
     const { machine, log, clock, alarm } = parts;
     this.#parts = parts;
-    this.#hello = this.#newHello();
+    this.#nonce = nonceOf(parts.random);
     this.proposals = new Proposals(clock, alarm, (records) => this.#appendRecords(records));
     if (pack(this.#hello).length + HEADER_BYTES_MAX > log.entryBytesMax)
       throw new TypeError(`the names of the commands of ${machine.name} exceed the ${log.entryBytesMax} bytes of an entry: shorten them`);
@@ -70,7 +71,7 @@ export class Sender {
   get own(): Session | undefined {
     const session = this.#parts.live.ledger?.sessions.get(this.session);
     // In the snapshot of a log that has gone back, the number may be that of another replica.
-    return session?.nonce === this.#hello[4] ? session : undefined;
+    return session?.nonce === this.#nonce ? session : undefined;
   }
 
   /**
@@ -81,7 +82,7 @@ export class Sender {
     const { live, outbox, log } = this.#parts;
     if (this.session === 0) {
       for (const [number, { replica, nonce }] of live.ledger?.sessions ?? [])
-        if (nonce === this.#hello[4] && replica === log.replica) this.session = number;
+        if (nonce === this.#nonce && replica === log.replica) this.session = number;
       return;
     }
     const { own } = this;
@@ -89,7 +90,7 @@ export class Sender {
     const message = 'this replica was cut off for so long that the outcome of its command is forgotten';
     outbox.renumber(hasSkipped ? new MachineError('OUTCOME_LOST', message) : undefined);
     this.session = this.#gapAt = 0;
-    this.#hello = this.#newHello();
+    this.#nonce = nonceOf(this.#parts.random);
     this.repeat();
   }
 
@@ -116,10 +117,10 @@ export class Sender {
    */
   greet(): void {
     const { ledger } = this.#parts.live;
-    const hello = this.#hello;
-    if (this.session === 0) this.proposals.propose(`hello ${hello[4]}`, hello);
-    else if (hello[5] !== undefined && ledger?.terms === undefined && this.own?.offer?.lastSession !== ledger?.lastSession)
-      this.proposals.propose(`offer ${ledger?.lastSession}`, hello);
+    const mayOffer = this.#parts.limits.formatMax > 1 && ledger?.terms === undefined;
+    if (this.session === 0) this.proposals.propose(`hello ${this.#nonce}`, this.#hello);
+    else if (mayOffer && this.own?.offer?.lastSession !== ledger?.lastSession)
+      this.proposals.propose(`offer ${ledger?.lastSession}`, this.#hello);
   }
 
   sendVotes(): void {
@@ -130,8 +131,8 @@ export class Sender {
   agree(ledger: Ledger): boolean {
     const { machine, log, clock, alarm, live } = this.#parts;
     if (this.#agreed?.membership !== live.membership) {
-      const standing = { newest: machine, inForce: live.machine, ledger, replicas: log.replicas };
-      this.#agreed = { membership: live.membership, agreement: log.replicas.includes(log.replica) ? agreementOf(standing) : NO_AGREEMENT };
+      const situation = { newest: machine, inForce: live.machine, ledger, replicas: log.replicas };
+      this.#agreed = { membership: live.membership, agreement: log.replicas.includes(log.replica) ? agreementOf(situation) : NO_AGREEMENT };
     }
     const { terms, upgrade, isPartial } = this.#agreed.agreement;
     // The terms come first, because the new version may need format 2.
@@ -155,9 +156,9 @@ export class Sender {
     for (let batch = next(); batch !== undefined; batch = next()) this.#appendBatch(batch);
   }
 
-  #newHello(): HelloRecord {
-    const { machine, log, random, limits } = this.#parts;
-    const hello = [Type.HELLO, machine.name, machine.version, log.replica, nonceOf(random)] as const;
+  get #hello(): HelloRecord {
+    const { machine, log, limits } = this.#parts;
+    const hello = [Type.HELLO, machine.name, machine.version, log.replica, this.#nonce] as const;
     return limits.formatMax === 1 ? hello : [...hello, [Object.keys(machine.commands as object), limits.idLifetimeMs, limits.effectsMax]];
   }
 
@@ -166,10 +167,8 @@ export class Sender {
   }
 
   #appendBatch({ first, submissions }: Batch): void {
-    this.#append(
-      first,
-      submissions.map(({ record }) => record),
-    );
+    const records = submissions.map(({ record }) => record);
+    this.#append(first, records);
   }
 
   #append(first: number, records: readonly Uint8Array[]): void {

@@ -3,7 +3,7 @@
  * and answers the queries. The trailing copy applies each entry after it, and is the one that
  * stands still for a comparison or a snapshot. No query touches it, so it speaks for the replica.
  *
- * Until the first query, and while the state is small, the trailing copy rests, and the live one
+ * Until the first query, and while the state is small, the trailing copy is dormant, and the live one
  * speaks for the replica.
  */
 import { assert, finish, type Steps } from '@quorate/protocol/internal';
@@ -13,7 +13,8 @@ import type { Invocation } from '../state/command-runner.js';
 import { decodeEntry, type Records } from '../state/records.js';
 import { type Measure, ReplicatedState, type RoundEnd, type StateHost } from '../state/replicated-state.js';
 import { measureState } from '../values/state-codec.js';
-import { type Applied, collect, Rest, SMALL_BYTES_MAX, sizeOfPieces } from './rest.js';
+import { type PendingCall, rejectCall, resolveCall } from './call.js';
+import { type Applied, collect, DormantCopy, ENTRY_OVERHEAD_BYTES, SMALL_BYTES_MAX, sizeOfPieces } from './dormant-copy.js';
 import { Suspects } from './suspects.js';
 import type { WorkQueue } from './work-queue.js';
 
@@ -25,6 +26,8 @@ const SLOW_MS = 100;
 const DECODED_BYTES_MAX = 512 * 1024;
 /** The lag of the trailing copy that does not slow down the reading of the log. */
 const LAG_BYTES_MAX = 64 * 1024 * 1024;
+/** The size of the entries that is worth a snapshot, unless the last snapshot was large. */
+export const LOG_BYTES = 16 * 1024 * 1024;
 
 const NOT_READY = new Uint8Array(0);
 
@@ -38,7 +41,6 @@ export interface CopyEvents extends Required<Pick<StateHost, 'onGap' | 'onUpgrad
   };
   /** Reports that the copies differ. Returns true if the live one is to be replaced. */
   onMismatch(place: string, wasQueried: boolean): boolean;
-  onSnapshot(bytes: number): void;
 }
 
 /** A snapshot between its maker and its reader. */
@@ -55,8 +57,8 @@ export class StateCopies {
   readonly #queue: WorkQueue;
   readonly #events: CopyEvents;
   readonly #suspects = new Suspects();
-  /** Undefined once the trailing copy works. It never rests again. */
-  #rest: Rest | undefined = new Rest();
+  /** Undefined once the trailing copy works. It is never dormant again. */
+  #dormant: DormantCopy | undefined = new DormantCopy();
   /** The live copy has spoken for the commands up to `index`, and the rounds before `round`. */
   #handover = { index: 0, round: 0 };
   /** The entry that each copy is applying. */
@@ -68,12 +70,15 @@ export class StateCopies {
   #wasQueried = false;
   #isUnchecked = false;
   /** The size of the state when the trailing copy was last walked. */
-  #stateBytes = 0;
+  #walkedBytes = 0;
   #differs = false;
   /** True from a mismatch until the live copy is replaced. */
   isMending = false;
   /** The state in the newest version's form, while an older version is in force. */
   #preview: { readonly revision: number; readonly state: unknown } | undefined;
+  #snapshotBytes = 0;
+  /** The weight of the entries since the last snapshot. */
+  #logBytes = 0;
 
   /** @throws MachineError BAD_VALUE, or the error of `initial` or of the codec. */
   constructor(machine: Machine, queue: WorkQueue, events: CopyEvents) {
@@ -91,15 +96,16 @@ export class StateCopies {
       measure: () => this.#measureLive(),
       onCommand: (invocation, results) => {
         this.#ahead.results.push(results);
-        if (this.#rest !== undefined) events.speaker.onCommand(invocation, results);
+        if (this.#dormant !== undefined) events.speaker.onCommand(invocation, results);
       },
       onRoundEnd: (end) => {
         this.#ahead.state = end.state?.digest;
-        if (this.#rest !== undefined) events.speaker.onRoundEnd(end);
+        if (this.#dormant !== undefined) events.speaker.onRoundEnd(end);
       },
-      onVote: (session, replica, vote) => this.#rest && events.speaker.onVote(session, replica, vote),
+      onVote: (session, replica, vote) => this.#dormant && events.speaker.onVote(session, replica, vote),
       onUpgraded: () => {
         this.#preview = undefined;
+        this.#logBytes = Number.POSITIVE_INFINITY;
         events.onUpgraded();
       },
     });
@@ -115,12 +121,24 @@ export class StateCopies {
 
   /** The copy that speaks for the replica. */
   get speaker(): ReplicatedState {
-    return this.#rest === undefined ? this.#trailing : this.live;
+    return this.#dormant === undefined ? this.#trailing : this.live;
   }
 
   /** The size of the entries that wait, as far as it should slow down the reading of the log. */
   get backlogBytes(): number {
     return this.#queue.live.backlogBytes + Math.max(0, this.#queue.trailing.backlogBytes - LAG_BYTES_MAX);
+  }
+
+  /** The size of the state and its ids when it was last compared, and of the timers and effects. */
+  get stateBytes(): number {
+    const { live, speaker } = this;
+    if (live.ledger === undefined) return 0;
+    // A trailing copy that has just been woken has no ledger yet.
+    return (speaker.ledger ?? live.ledger).measured.bytes + live.ledger.timers.bytes + live.ledger.effects.bytes;
+  }
+
+  get wantsSnapshot(): boolean {
+    return this.#logBytes > Math.max(LOG_BYTES, 2 * this.#snapshotBytes);
   }
 
   /** True if `view` would return an outdated copy. */
@@ -143,18 +161,19 @@ export class StateCopies {
     return this.#preview.state;
   }
 
-  /** Migrates a copy for `view`, unless one was made at `sinceRevision` or later. */
-  *preview(sinceRevision: number): Steps {
-    const { revision } = this.live;
-    if (this.needsPreview && (this.#preview?.revision ?? -1) < sinceRevision)
-      this.#preview = { revision, state: yield* this.live.migrated(this.#newest.version) };
+  /** Resolves a call once `view` shows the present state or a later one. */
+  preview(call: PendingCall): void {
+    this.#queue.live.add(this.#makePreview(call, this.live.revision));
   }
 
   deliver(entry: Uint8Array, timeMs: number): void {
+    this.#logBytes += entry.length + ENTRY_OVERHEAD_BYTES;
     this.#queue.live.add(this.#lead(entry, timeMs), entry.length);
   }
 
   restore(pieces: readonly Uint8Array[]): void {
+    this.#logBytes = 0;
+    this.#snapshotBytes = sizeOfPieces(pieces);
     this.#queue.live.add(this.#restore(pieces));
   }
 
@@ -171,6 +190,7 @@ export class StateCopies {
   /** @param checkRunning throws if the replica has stopped. */
   snapshot(checkRunning: () => void): IterableIterator<Uint8Array> {
     const job: SnapshotJob = { pieces: [], isComplete: false, isAbandoned: false };
+    this.#logBytes = 0;
     this.#queue.live.add(this.#beginSnapshot(job));
     const end = { done: true, value: undefined } as const;
     let taken = 0;
@@ -193,15 +213,28 @@ export class StateCopies {
     return iterator;
   }
 
+  /** Migrates a copy for `view`, unless one was made at `sinceRevision` or later. */
+  *#makePreview(call: PendingCall, sinceRevision: number): Steps {
+    const { revision } = this.live;
+    try {
+      if (!call.isSettled && this.needsPreview && (this.#preview?.revision ?? -1) < sinceRevision)
+        this.#preview = { revision, state: yield* this.live.migrated(this.#newest.version) };
+      resolveCall(call, undefined);
+    } catch (error) {
+      if (!isMachineError(error)) throw error;
+      rejectCall(call, error);
+    }
+  }
+
   /** Lets the trailing copy catch up, and speak for the replica from here on. */
   #wake(): void {
-    const rest = this.#rest;
-    if (rest === undefined) return;
+    const dormant = this.#dormant;
+    if (dormant === undefined) return;
     const { index = 0, round = 0 } = this.live.ledger ?? {};
-    this.#rest = undefined;
+    this.#dormant = undefined;
     this.#handover = { index, round };
-    if (rest.snapshot !== undefined) this.#queue.trailing.add(this.#trailing.restore(rest.snapshot));
-    for (const applied of rest.entries) this.#queue.trailing.add(this.#follow(applied, undefined), applied.entry.length);
+    if (dormant.snapshot !== undefined) this.#queue.trailing.add(this.#trailing.restore(dormant.snapshot));
+    for (const applied of dormant.entries) this.#queue.trailing.add(this.#follow(applied, undefined), applied.entry.length);
   }
 
   #addTrailing(steps: Steps): void {
@@ -216,19 +249,19 @@ export class StateCopies {
     this.#ahead = applied;
     yield* this.live.apply({ records, bytes: entry.length, timeMs });
     this.#events.onApplied(timeMs);
-    if (this.#rest === undefined)
+    if (this.#dormant === undefined)
       return trailing.add(this.#follow(applied, trailing.backlogBytes > DECODED_BYTES_MAX ? undefined : records), entry.length);
-    const isDue = this.#rest.add(applied);
+    const isDue = this.#dormant.add(applied);
     this.#events.speaker.onApplied();
-    if (isDue) yield* this.#renewRest();
+    if (isDue) yield* this.#renewDormant();
   }
 
   /** Returns a snapshot of the live copy, or wakes the trailing one if that will not do. */
-  *#renewRest(): Steps<readonly Uint8Array[] | undefined> {
-    const pieces = this.#rest && (yield* collect(this.live.snapshot(), SMALL_BYTES_MAX));
+  *#renewDormant(): Steps<readonly Uint8Array[] | undefined> {
+    const pieces = this.#dormant && (yield* collect(this.live.snapshot(), SMALL_BYTES_MAX));
     // A query may have come between two steps.
-    if (pieces === undefined || this.#rest === undefined) return void this.#wake();
-    this.#rest = new Rest(pieces);
+    if (pieces === undefined || this.#dormant === undefined) return void this.#wake();
+    this.#dormant = new DormantCopy(pieces);
     return pieces;
   }
 
@@ -248,8 +281,8 @@ export class StateCopies {
   *#restore(pieces: readonly Uint8Array[]): Steps {
     yield* this.live.restore(pieces);
     this.#events.onApplied(undefined);
-    if (this.#rest === undefined) return this.#queue.trailing.add(this.#restoreTrailing(pieces));
-    this.#rest = new Rest(pieces);
+    if (this.#dormant === undefined) return this.#queue.trailing.add(this.#restoreTrailing(pieces));
+    this.#dormant = new DormantCopy(pieces);
     this.#events.speaker.onRestored();
     if (sizeOfPieces(pieces) > SMALL_BYTES_MAX) this.#wake();
   }
@@ -261,11 +294,11 @@ export class StateCopies {
   }
 
   *#beginSnapshot(job: SnapshotJob): Steps {
-    const pieces = yield* this.#renewRest();
+    const pieces = yield* this.#renewDormant();
     if (pieces === undefined) return this.#addTrailing(this.#makeSnapshot(job));
     job.pieces.push(...pieces);
     job.isComplete = true;
-    this.#events.onSnapshot(sizeOfPieces(pieces));
+    this.#snapshotBytes = sizeOfPieces(pieces);
   }
 
   *#makeSnapshot(job: SnapshotJob): Steps {
@@ -278,12 +311,12 @@ export class StateCopies {
       yield;
     }
     job.isComplete = true;
-    this.#events.onSnapshot(bytes);
+    this.#snapshotBytes = bytes;
   }
 
   /** Measures a small state: for the comparison, or to show what queries have done to it. */
   *#measureLive(): Steps<Measure | undefined> {
-    if (this.#rest === undefined && (!this.#isUnchecked || this.#stateBytes > SMALL_BYTES_MAX)) return undefined;
+    if (this.#dormant === undefined && (!this.#isUnchecked || this.#walkedBytes > SMALL_BYTES_MAX)) return undefined;
     this.#isUnchecked = false;
     const walk = measureState(this.live.machine, this.live.state);
     try {
@@ -302,7 +335,7 @@ export class StateCopies {
 
   *#measureTrailing(): Steps<Measure> {
     const measure = yield* measureState(this.#trailing.machine, this.#trailing.state);
-    this.#stateBytes = measure.bytes;
+    this.#walkedBytes = measure.bytes;
     yield* this.#suspects.onStorable(this.#trailing, measure.bytes);
     return measure;
   }

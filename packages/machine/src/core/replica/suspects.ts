@@ -7,7 +7,7 @@ import type { Steps } from '@quorate/protocol/internal';
 import { CommandRunner, type Invocation } from '../state/command-runner.js';
 import type { Contents } from '../state/snapshot-contents.js';
 import { decodeState, encodeState } from '../values/state-codec.js';
-import { collect, SMALL_BYTES_MAX } from './rest.js';
+import { collect, SMALL_BYTES_MAX } from './dormant-copy.js';
 
 /** The number of commands after which a walk renews the copy. */
 const RENEW_COMMANDS = 256;

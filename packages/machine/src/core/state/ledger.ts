@@ -6,7 +6,7 @@ import { CRC32_START, type Steps } from '@quorate/protocol/internal';
 import type { Format } from '../values/tokens.js';
 import { assignEffects, type Effects, lengthOf, noEffects } from './effects.js';
 import { type Outcome, sizeOfOutcome } from './outcome.js';
-import type { HelloRecord, Terms } from './records.js';
+import { type HelloRecord, Term, type Terms } from './records.js';
 import { noTimers, rewindTimers, type Timers, triggerMonitors } from './timers.js';
 import { CROWDED_LIFETIME_MS, dropOldIds, forgetIds, ID_WINDOW_MS, noIds, rewindIds, sizeOfIds, type UsedIds } from './used-ids.js';
 
@@ -100,7 +100,7 @@ export function formatOf(ledger: Ledger | undefined): Format {
 }
 
 export function idLifetimeOf({ terms }: Ledger): number {
-  return terms?.[1] ?? Number.POSITIVE_INFINITY;
+  return terms?.[Term.ID_LIFETIME_MS] ?? Number.POSITIVE_INFINITY;
 }
 
 /** Returns the lifetime of ids in a machine that is full of them. */
@@ -110,7 +110,7 @@ export function crowdedLifetimeOf(ledger: Ledger): number {
 
 /** Returns true if a command must not run, because it may emit while effectsMax is reached. */
 export function mustWaitForEffects({ terms, effects }: Ledger, command: string): boolean {
-  return terms !== undefined && effects.count >= terms[2] && effects.emitters.has(command);
+  return terms !== undefined && effects.count >= terms[Term.EFFECTS_MAX] && effects.emitters.has(command);
 }
 
 /** Opens the session that a replica asks for, unless it is open, and notes the replica's offer. */

@@ -33,10 +33,13 @@ export const Type = {
 
 /** Applies a command. The tokens of its argument follow from `ARGUMENT_AT` on. */
 export type CommandRecord = readonly [type: typeof Type.COMMAND, name: string, id: string | null, ...argument: Token[]];
+export const NAME_AT = 1;
+export const ID_AT = 2;
 export const ARGUMENT_AT = 3;
 
 /** The rules that depend on the replicas' code and options, and so have to be agreed. */
 export type Terms = readonly [commands: readonly string[], idLifetimeMs: number, effectsMax: number];
+export const Term = { COMMANDS: 0, ID_LIFETIME_MS: 1, EFFECTS_MAX: 2 } as const;
 
 /**
  * Opens a session. The first begins the machine. A replica that has format 2 offers its terms, and

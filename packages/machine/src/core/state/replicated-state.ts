@@ -30,10 +30,14 @@ import {
   type BeatRecord,
   type CheckRecord,
   type CommandRecord,
+  type DoneRecord,
   type GoneRecord,
   type HelloRecord,
+  ID_AT,
   type LogRecord,
+  NAME_AT,
   type Records,
+  Term,
   type TermsRecord,
   Type,
   type UpgradeRecord,
@@ -51,7 +55,7 @@ const ENTRY_TIMERS_MAX = 1_000;
 /** The number of slots for ids that one round cleans. */
 const ROUND_SLOTS = 256 * 1024;
 
-export interface Entry {
+export interface DecodedEntry {
   readonly records: Records;
   readonly bytes: number;
   readonly timeMs: number;
@@ -126,7 +130,7 @@ export class ReplicatedState implements Contents {
   }
 
   /** @throws MachineError if this replica cannot go on. */
-  *apply({ records, bytes, timeMs }: Entry): Steps {
+  *apply({ records, bytes, timeMs }: DecodedEntry): Steps {
     const [, number, first, answered] = records[0];
     const session = this.#touch(number, answered, timeMs);
     if (this.ledger !== undefined) this.ledger.unmeasuredBytes += bytes;
@@ -196,7 +200,7 @@ export class ReplicatedState implements Contents {
       case Type.GONE:
         return this.#onGone(record);
       case Type.DONE:
-        return finishEffects(ledger.effects, record[1], { index: record[2], ordinal: record[3] });
+        return onDone(ledger, record);
       case Type.FORGET:
         return yield* forget(ledger, { lifetimeMs: crowdedLifetimeOf(ledger), slotsMax: Infinity });
       default:
@@ -220,9 +224,9 @@ export class ReplicatedState implements Contents {
 
   #onCommand(record: CommandRecord, submitter: Submitter): Outcome {
     const ledger = this.ledger as Ledger;
-    const id = record[2];
-    const name = this.#commandNamed(record[1]);
-    if (name === undefined) return this.#refusalOf(record[1]);
+    const id = record[ID_AT];
+    const name = this.#commandNamed(record[NAME_AT]);
+    if (name === undefined) return this.#refusalOf(record[NAME_AT]);
     if (mustWaitForEffects(ledger, name)) {
       const answer = id === null ? undefined : ledger.answers.get(id);
       const advice = 'see that a replica handles them, and that its handler succeeds';
@@ -243,7 +247,7 @@ export class ReplicatedState implements Contents {
     const { terms } = this.ledger as Ledger;
     const own = this.#runner.find(machine, name);
     if (terms === undefined || (own !== undefined && this.#agreed?.name === own && this.#agreed.terms === terms)) return own;
-    if (!terms[0].includes(name)) return undefined;
+    if (!terms[Term.COMMANDS].includes(name)) return undefined;
     if (own === undefined) {
       const fact = `the log of ${machine.name} has the command ${name}, which version ${machine.version} of this code lacks`;
       throw new MachineError('WRONG_VERSION', `${fact}: deploy code that has it. To remove a command, raise the version`);
@@ -329,7 +333,7 @@ export class ReplicatedState implements Contents {
     const ledger = this.ledger as Ledger;
     this.state = yield* this.migrated(version);
     this.machine = versionOf(this.#newest, this.machine.name, version);
-    ledger.terms &&= [commands, ledger.terms[1], ledger.terms[2]];
+    ledger.terms &&= [commands, ledger.terms[Term.ID_LIFETIME_MS], ledger.terms[Term.EFFECTS_MAX]];
     for (const [number, session] of ledger.sessions) if (session.version < version) endSession(ledger, number);
     this.#host.onUpgraded?.();
     yield* this.#onReplaced();
@@ -344,7 +348,7 @@ export class ReplicatedState implements Contents {
       ledger.results = CRC32_START;
     }
     // A late copy of the record takes no command away.
-    ledger.terms = [[...new Set([...(ledger.terms?.[0] ?? []), ...commands])], idLifetimeMs, effectsMax];
+    ledger.terms = [[...new Set([...(ledger.terms?.[Term.COMMANDS] ?? []), ...commands])], idLifetimeMs, effectsMax];
     this.membership++;
   }
 
@@ -370,6 +374,10 @@ export class ReplicatedState implements Contents {
     this.revision++;
     yield* this.#host.onReplaced?.() ?? [];
   }
+}
+
+function onDone({ effects }: Ledger, [, name, index, ordinal]: DoneRecord): void {
+  finishEffects(effects, name, { index, ordinal });
 }
 
 /** Does what the last command has asked for through its context. */

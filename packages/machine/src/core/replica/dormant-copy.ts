@@ -1,5 +1,5 @@
 /**
- * The trailing copy while it rests: a small snapshot, and the entries since. A small state that no
+ * The trailing copy while it is dormant: a small snapshot, and the entries since. A small state that no
  * query has seen needs no second copy, and this is enough to build one later without a pause.
  */
 import type { Steps } from '@quorate/protocol/internal';
@@ -21,7 +21,7 @@ export interface Applied {
   state: number | undefined;
 }
 
-export class Rest {
+export class DormantCopy {
   /** Undefined if the entries are the first of the log. */
   readonly snapshot: readonly Uint8Array[] | undefined;
   readonly entries: Applied[] = [];

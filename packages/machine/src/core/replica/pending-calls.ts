@@ -1,0 +1,169 @@
+/** The submits and reads of a replica: their limits, their timeouts, and their repetition. */
+import type { Clock, Timer } from '@quorate/ports';
+import type { Machine } from '../definition.js';
+import { MachineError } from '../machine-error.js';
+import type { Limits } from '../machine-options.js';
+import type { Ledger } from '../state/ledger.js';
+import { sizeOfIds } from '../state/used-ids.js';
+import { Barriers } from './barriers.js';
+import { type PendingCall, rejectCall, resolveCall } from './call.js';
+import { type Command, type Encoded, encodeCommand } from './command-encoding.js';
+import type { Outbox, Submission } from './outbox.js';
+import type { Sender } from './sender.js';
+import type { StateCopies } from './state-copies.js';
+import type { WorkQueue } from './work-queue.js';
+
+/** The interval at which waiting calls are looked after. */
+const TICK_MS = 250;
+/** The number of ticks without an answer before the first repetition, and between later ones. */
+const RETRY_TICKS_MIN = 4;
+const RETRY_TICKS_MAX = 16;
+
+interface PendingCallsParts {
+  readonly machine: Machine;
+  readonly clock: Clock;
+  readonly limits: Limits;
+  readonly queue: WorkQueue;
+  readonly copies: StateCopies;
+  readonly outbox: Outbox;
+  readonly sender: Sender;
+  checkRunning(): void;
+  timeoutError(): MachineError;
+}
+
+export class PendingCalls {
+  readonly barriers = new Barriers();
+  readonly #parts: PendingCallsParts;
+  readonly #appendRetries = new RetrySchedule();
+  readonly #syncRetries = new RetrySchedule();
+  /** The tag of the last answered `sync`. */
+  #synced = 0;
+  #timer: Timer | undefined;
+
+  constructor(parts: PendingCallsParts) {
+    this.#parts = parts;
+  }
+
+  /** @throws MachineError if the replica takes no further call. */
+  checkRoom(): void {
+    const { callsMax } = this.#parts.limits;
+    this.#parts.checkRunning();
+    if (this.#count >= callsMax) throw new MachineError('BUSY', `${callsMax} calls wait, which is callsMax: await some before the next`);
+  }
+
+  /**
+   * Copies a command into a record for `submit`.
+   *
+   * @throws MachineError if the command is refused.
+   */
+  encode(command: Command, shrinks: boolean): Encoded {
+    const { machine, limits, queue, copies, outbox } = this.#parts;
+    const { commandBytesMax, stateBytesMax, callBytesMax } = limits;
+    this.checkRoom();
+    const encoded = encodeCommand(machine, command, commandBytesMax);
+    if (copies.stateBytes > stateBytesMax && !shrinks) {
+      // There may be ids to forget by now.
+      queue.schedule();
+      const size = `${copies.stateBytes} bytes, about ${sizeOfIds((copies.live.ledger as Ledger).ids)} of them for used ids`;
+      const advice = 'raise the limit, lower idLifetimeMs, or submit commands that remove data with { shrinks: true }';
+      throw new MachineError('STATE_TOO_LARGE', `the state has ${size}, and stateBytesMax is ${stateBytesMax}: ${advice}`);
+    }
+    if (outbox.bytes + encoded.record.length > callBytesMax)
+      throw new MachineError('BUSY', `${outbox.bytes} bytes of commands wait, and callBytesMax is ${callBytesMax}: await some first`);
+    return encoded;
+  }
+
+  submit(submission: Submission): void {
+    this.#parts.outbox.add(submission);
+    this.#parts.queue.schedule();
+  }
+
+  /** Resolves a call once this replica has applied every command that had completed before. */
+  sync(call: PendingCall): void {
+    this.barriers.add(call);
+    this.#parts.queue.schedule();
+  }
+
+  /** Ends the wait of a call. */
+  cancel(call: PendingCall | Submission, error: MachineError): void {
+    if ('record' in call) this.#parts.outbox.fail(call, error);
+    else rejectCall(call, error);
+  }
+
+  onSynced(tag: number): void {
+    this.#synced = tag;
+    this.#parts.queue.live.addTask(() => {
+      for (const call of this.barriers.release(tag)) resolveCall(call, undefined);
+    });
+  }
+
+  /** Lets the next turn repeat all that an earlier connection may have lost. */
+  repeat(): void {
+    this.#appendRetries.reset();
+    this.#syncRetries.reset();
+    this.#parts.sender.repeat();
+    this.barriers.repeat();
+  }
+
+  /** Sets the timer of the next tick, if anything waits. */
+  endTurn(isConnected: boolean): void {
+    if (this.#timer === undefined && (this.#count > 0 || (isConnected && this.#parts.sender.isWaiting)))
+      this.#timer = this.#parts.clock.setTimer(TICK_MS, this.#onTick);
+  }
+
+  stop(error: MachineError): void {
+    this.#timer?.cancel();
+    this.#failOverdue(Number.POSITIVE_INFINITY, () => error);
+  }
+
+  get #count(): number {
+    return this.#parts.outbox.count + this.barriers.count;
+  }
+
+  readonly #onTick = (): void => {
+    const { clock, queue, outbox, sender, timeoutError } = this.#parts;
+    const { own } = sender;
+    this.#timer = undefined;
+    // An entry may take long, and its first callers need not wait for its last command.
+    if (own !== undefined) outbox.settle(own);
+    this.#failOverdue(clock.now(), timeoutError);
+    // The answers may be among the entries that wait to be applied.
+    if (queue.live.isIdle) {
+      const isWaiting = outbox.sent.length > 0 || (queue.trailing.isIdle && sender.isWaiting);
+      if (this.#appendRetries.isDue(isWaiting, outbox.answered)) sender.repeat();
+      if (this.#syncRetries.isDue(this.barriers.count > 0, this.#synced)) this.barriers.repeat();
+    }
+    queue.schedule();
+  };
+
+  #failOverdue(nowMs: number, error: () => MachineError): void {
+    this.#parts.outbox.failOverdue(nowMs, error);
+    this.barriers.failOverdue(nowMs, error);
+  }
+}
+
+/** Decides when to repeat what the log has not answered. The wait doubles with each repetition. */
+class RetrySchedule {
+  #progress = 0;
+  #ticks = 0;
+  #ticksMax = RETRY_TICKS_MIN;
+
+  /**
+   * Counts a tick, and returns true if it is time to repeat.
+   *
+   * @param progress a number that changes with each answer.
+   */
+  isDue(isWaiting: boolean, progress: number): boolean {
+    if (!isWaiting || progress !== this.#progress) this.reset();
+    this.#progress = progress;
+    if (++this.#ticks <= this.#ticksMax) return false;
+    this.#ticks = 0;
+    this.#ticksMax = Math.min(2 * this.#ticksMax, RETRY_TICKS_MAX);
+    return true;
+  }
+
+  reset(): void {
+    this.#ticks = 0;
+    this.#ticksMax = RETRY_TICKS_MIN;
+  }
+}

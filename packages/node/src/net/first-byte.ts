@@ -9,7 +9,7 @@ import { nextTick } from '@quorate/ports/internal';
  */
 export const TLS_HANDSHAKE = 0x16;
 
-interface FirstByteOptions {
+export interface FirstByteOptions {
   /** The time after which a silent socket is closed. */
   readonly timeoutMs: number;
   readonly onTimeout?: () => void;

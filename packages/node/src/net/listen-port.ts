@@ -1,5 +1,5 @@
-/** Binds ports. Every TCP port of a server goes through here. */
-import type { Server } from 'node:net';
+/** Binds and releases ports. Every TCP port of a server goes through here. */
+import type { Server, Socket } from 'node:net';
 import { listenError } from './listen-error.js';
 
 /**
@@ -23,4 +23,16 @@ export function listenAt(server: Server, host: string, port: number): Promise<vo
     // different servers in turn.
     server.listen({ port, ...(host !== ALL_ADDRESSES && { host }), exclusive: true }, () => resolve());
   });
+}
+
+/** Keeps a socket in a set until it closes. Returns the socket. */
+export function track(sockets: Set<Socket>, socket: Socket): Socket {
+  sockets.add(socket);
+  return socket.once('close', () => sockets.delete(socket));
+}
+
+/** Stops listening and destroys the given sockets. Resolves when all connections have ended. */
+export function closeServer(server: Server, sockets: Iterable<Socket> = []): Promise<void> {
+  for (const socket of sockets) socket.destroy();
+  return new Promise((resolve) => server.close(() => resolve()));
 }

@@ -5,11 +5,13 @@
  * socket, because somebody has replaced the directory or deleted the file. So the server binds a
  * passing name, and the socket gets its real name as a hard link.
  */
+
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { linkSync, rmSync, type Stats, statSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { dirname, join } from 'node:path';
+import { closeServer } from './listen-port.js';
 
 export interface OwnSocket {
   /** Returns true if this socket is at a path; by default, at the one that it was given. */
@@ -35,7 +37,7 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
     rmSync(passing, { force: true });
   } catch {
     // The path exists, which binding reports too, or the file system cannot link sockets.
-    await close(server);
+    await closeServer(server);
     await listen(server, path);
     own = statSync(path);
   }
@@ -49,7 +51,7 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
       } catch {
         // The next owner of the directory removes a dead socket.
       }
-      return close(server);
+      return closeServer(server);
     },
   };
 }
@@ -67,8 +69,4 @@ export function isSameFile(path: string, { dev, ino }: Pick<Stats, 'dev' | 'ino'
 async function listen(server: Server, path: string): Promise<void> {
   // Workers of node:cluster would share the socket.
   await once(server.listen({ path, exclusive: true }), 'listening');
-}
-
-function close(server: Server): Promise<void> {
-  return new Promise((resolve) => server.close(() => resolve()));
 }

@@ -8,10 +8,12 @@
  *     int     0, the end
  *     int     CRC-32 of everything before it
  */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+
+import { closeSync, fstatSync, openSync } from 'node:fs';
 import { MACHINE_BACKUP_MAGIC } from '@quorate/machine/internal';
 import { CRC32_START, crc32Of, crc32OfBytes, formatZxid, isProtocolError, JuteReader, type Zxid } from '@quorate/protocol/internal';
 import type { Snapshot } from '@quorate/server';
+import { readAt } from './read-at.js';
 
 const MAGIC = 0x5142_414b;
 const VERSION = 1;
@@ -136,12 +138,8 @@ function notWritten(reason: string): TypeError {
 }
 
 function readFully(descriptor: number, at: number, length: number): Uint8Array {
-  const bytes = new Uint8Array(length);
-  for (let filled = 0; filled < length; ) {
-    const count = readSync(descriptor, bytes, filled, length - filled, at + filled);
-    if (count === 0) throw new TypeError('the backup became shorter while it was read');
-    filled += count;
-  }
+  const bytes = readAt(descriptor, at, length);
+  if (bytes.length < length) throw new TypeError('the backup became shorter while it was read');
   return bytes;
 }
 

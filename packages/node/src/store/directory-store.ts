@@ -40,9 +40,6 @@ export function openDirectoryStore(
 }
 
 function noticeFields(notice: Notice): object {
-  return notice.type === 'spared'
-    ? { damage: describeDamage(notice.damage) }
-    : notice.type === 'snapshotSkipped'
-      ? { zxid: notice.zxid }
-      : {};
+  if (notice.type === 'spared') return { damage: describeDamage(notice.damage) };
+  return notice.type === 'snapshotSkipped' ? { zxid: notice.zxid } : {};
 }

@@ -6,11 +6,13 @@
  * copied. A file that is removed stays readable, because it is open. The last segment grows, and is
  * copied in an order in which no part can vouch for a record that the copy lacks.
  */
-import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
+
+import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Answered, type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { assert } from '@quorate/protocol';
+import { readAt } from './read-at.js';
 
 const MANIFESTS = ['manifest-a', 'manifest-b'];
 const NUMBERED = /^(?:segment|snapshot)-\d{10}$/;
@@ -115,14 +117,6 @@ function copyOfGrowing(descriptor: number): Uint8Array {
     bytes.set(readAt(descriptor, start, end - start), start);
   }
   return bytes;
-}
-
-function readAt(descriptor: number, offset: number, length: number): Uint8Array {
-  const bytes = new Uint8Array(Math.max(0, length));
-  let filled = 0;
-  for (let count = 1; count > 0 && filled < bytes.length; filled += count)
-    count = readSync(descriptor, bytes, filled, bytes.length - filled, offset + filled);
-  return bytes.subarray(0, filled);
 }
 
 function fileInMemory(bytes: Uint8Array): DiskFile {

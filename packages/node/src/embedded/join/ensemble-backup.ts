@@ -1,6 +1,6 @@
 /** Backup and restore for the ensemble of a service. The file is that of any Quorate server. */
 import { addAbortSignal, PassThrough } from 'node:stream';
-import { checkOption, formatZxid } from '@quorate/protocol/internal';
+import { checkText, formatZxid } from '@quorate/protocol/internal';
 import { type Backup, readBackup, restoredName, writeBackup } from '../../store/backup-file.js';
 import { saveBackup } from '../../store/save-backup.js';
 import { InstanceFiles } from './instance-files.js';
@@ -18,7 +18,7 @@ import { ask, SILENCE_MS_MAX } from './operator-requests.js';
  * await backupEnsemble('shop.backup', { name: 'shop', address: '10.0.0.7:2888', secret });
  */
 export async function backupEnsemble(file: string, access: InstanceAccess): Promise<string> {
-  checkPath('file', file);
+  checkText('file', file);
   const bytes = new PassThrough();
   const [, call] = await ask(access, 'backup', { onBytes: (chunk) => bytes.write(Buffer.from(chunk)), onClose: () => bytes.end() });
   const stalled = setTimeout(() => call.fail('timeout'), SILENCE_MS_MAX);
@@ -49,7 +49,7 @@ export async function backupEnsemble(file: string, access: InstanceAccess): Prom
  */
 export async function restoreEnsemble(file: string, options: Pick<JoinOptions, 'name' | 'dataDir'>): Promise<string> {
   const { name, dataDir } = options ?? {};
-  for (const [option, value] of Object.entries({ file, name, dataDir })) checkPath(option, value);
+  for (const [option, value] of Object.entries({ file, name, dataDir })) checkText(option, value);
   const backup = readBackup(file);
   await restoreInstance(backup, { name, dataDir });
   return formatZxid(backup.zxid);
@@ -66,8 +66,4 @@ export async function restoreInstance(backup: Backup, { name, dataDir }: Pick<Jo
   } finally {
     await files.close();
   }
-}
-
-function checkPath(name: string, value: unknown): void {
-  checkOption(typeof value === 'string' && value !== '', name, 'a string that is not empty', value);
 }

@@ -1,14 +1,16 @@
 /** A small HTTP or HTTPS server that routes by method and path, with short timeouts. */
 
-import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
-import type { AddressInfo, Server, Socket } from 'node:net';
+import type { Server as HttpServer, IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { hostPort } from '@quorate/protocol/internal';
 import type { Logger } from '../../logging/logger.js';
-import { listenAt } from '../listen-port.js';
-import type { ClientTls } from '../tls/client-tls.js';
-import { httpsFront } from './https-front.js';
+import { closeServer, listenAt, track } from '../listen-port.js';
+import { noCounts } from '../listener-counts.js';
+import { type ClientTls, checkClientTls } from '../tls/client-tls.js';
+import { TlsFailures } from '../tls/tls-failures.js';
+import { tlsFront } from '../tls/tls-front.js';
 
 /** A port for HTTP or HTTPS. */
 export interface HttpPort {
@@ -26,6 +28,10 @@ export interface HttpAnswer {
   /** The whole body, or pieces that are pulled as fast as the client reads. */
   readonly body: string | Iterable<Uint8Array>;
   readonly headers?: Readonly<Record<string, string>>;
+}
+
+export function textAnswer(status: number, line: string): HttpAnswer {
+  return { status, type: 'text/plain', body: `${line}\n` };
 }
 
 export interface HttpRequest {
@@ -90,9 +96,19 @@ export async function openHttpPort(
   const server: Server = tls === undefined ? http : httpsFront(http, tls, log);
   const sockets = new Set<Socket>();
   server.maxConnections = CONNECTIONS_MAX;
-  server.on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))));
+  server.on('connection', (socket) => track(sockets, socket));
   await listenAt(server, host, port);
-  return { address: addressOf(server), close: () => closed(server, sockets) };
+  return { address: addressOf(server), close: () => closeServer(server, sockets) };
+}
+
+/** Returns the server that is to listen in place of `http`, to which it passes its connections. */
+function httpsFront(http: HttpServer, tls: ClientTls, log: Logger | undefined): Server {
+  checkClientTls(tls);
+  const take = tlsFront(tls, new TlsFailures(noCounts(), log), { timeoutMs: REQUEST_MS_MAX }, (socket) => http.emit('connection', socket));
+  // An HTTP server enforces its timeouts only between this event and `close`.
+  return createTcpServer(take)
+    .once('listening', () => http.emit('listening'))
+    .once('close', () => http.close());
 }
 
 /** Ends the connection unless the rest of the request arrives soon. */
@@ -124,11 +140,11 @@ async function answerTo(request: IncomingMessage, answer: Answerer): Promise<Htt
   const { method = '', url = '', headers, socket } = request;
   const body = await bodyOf(request);
   const path = pathOf(url);
-  if (path === undefined) return { status: 400, type: 'text/plain', body: 'invalid path\n' };
+  if (path === undefined) return textAnswer(400, 'invalid path');
   try {
     return await answer({ method, path, headers, body, socket });
   } catch {
-    return { status: 500, type: 'text/plain', body: 'internal error\n' };
+    return textAnswer(500, 'internal error');
   }
 }
 
@@ -159,11 +175,4 @@ function pathOf(target: string): string | undefined {
 function addressOf(server: Server): string {
   const { address, port } = server.address() as AddressInfo;
   return hostPort(address, port);
-}
-
-function closed(server: Server, sockets: ReadonlySet<Socket>): Promise<void> {
-  return new Promise((resolve) => {
-    server.close(() => resolve());
-    for (const socket of sockets) socket.destroy();
-  });
 }

@@ -2,7 +2,7 @@
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { realClock } from '@quorate/ports';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
-import { listenAt } from '../listen-port.js';
+import { closeServer, listenAt, track } from '../listen-port.js';
 import { ownNameKnown } from '../peers/own-name.js';
 import { PeerSocket, tuned } from '../peers/peer-socket.js';
 import { parseAddress } from './member-address.js';
@@ -23,13 +23,13 @@ export class MemberPort {
     this.#options = options;
     this.#factory = memberSockets(options);
     this.#server = this.#factory.createServer((socket) => {
-      const channel = new PeerSocket(() => {});
+      const channel = new PeerSocket();
       const handler = accept(channel);
       channel.handle({ onBytes: (bytes) => handler.onBytes(bytes), onClose: () => handler.onClose('it closed the connection') });
       channel.carry(tuned(socket));
     });
     this.#server.maxConnections = CONNECTIONS_MAX;
-    this.#server.on('connection', (socket) => this.#track(socket));
+    this.#server.on('connection', (socket) => track(this.#sockets, socket));
     // Node reports a handshake timeout, but leaves the socket open.
     this.#server.on('tlsClientError', (_, socket: Socket) => socket.destroy());
   }
@@ -52,24 +52,18 @@ export class MemberPort {
   connect(address: string, handler: SocketHandler): ByteChannel {
     return dial(address, handler, (to, onOpen) => {
       if (!this.#server.listening) throw new Error('the port is closed');
-      return this.#track(this.#factory.connect(to, onOpen));
+      return track(this.#sockets, this.#factory.connect(to, onOpen));
     });
   }
 
   close(): Promise<void> {
-    for (const socket of this.#sockets) socket.destroy();
-    return new Promise((resolve) => this.#server.close(() => resolve()));
-  }
-
-  #track(socket: Socket): Socket {
-    this.#sockets.add(socket);
-    return socket.once('close', () => this.#sockets.delete(socket));
+    return closeServer(this.#server, this.#sockets);
   }
 }
 
 /** Connects to an instance. Bytes are held back until the other end is authenticated. */
 export function dial(address: string, handler: SocketHandler, connect: MemberSockets['connect']): ByteChannel {
-  const channel = new PeerSocket(() => {});
+  const channel = new PeerSocket();
   let reason = `it closed the connection: ${SAME_PROTECTION}`;
   /** The socket, until it carries the channel. */
   let connecting: Socket | undefined;

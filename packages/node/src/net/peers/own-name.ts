@@ -1,6 +1,8 @@
 /** Waits for this server's own host name, which Kubernetes DNS may not know when a pod starts. */
+
 import dns from 'node:dns';
 import { isIP } from 'node:net';
+import { pause } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 
 /** How long a server waits for its own name, in milliseconds. */
@@ -16,7 +18,7 @@ export async function ownNameKnown(host: string, clock: Clock): Promise<void> {
   for (let tries = 0; clock.now() < giveUpAtMs; tries++) {
     if (await isKnown(host)) return;
     if (tries === 0) process.emitWarning(`waiting for ${host}, the name of this server, to resolve`);
-    await new Promise<void>((resolve) => clock.setTimer(PAUSE_MS, resolve));
+    await pause(clock, PAUSE_MS);
   }
 }
 

@@ -6,7 +6,7 @@ import type { ChannelPurpose } from '@quorate/zab';
 import { type Logger, loggerOf } from '../../logging/logger.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../first-byte.js';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
-import { listenAt } from '../listen-port.js';
+import { listenAt, track } from '../listen-port.js';
 import { noCounts } from '../listener-counts.js';
 import { TlsFailures } from '../tls/tls-failures.js';
 import { type Endpoint, isLoopback, type PeerAddress } from './peer-address.js';
@@ -127,10 +127,7 @@ export class PeerPorts {
   #createServer(at: Endpoint, take: (socket: Socket) => void): Server {
     const server = this.#context === undefined ? createServer(take) : this.#createSecureServer(this.#context, at, take);
     server.maxConnections = this.#connectionsMax;
-    return server.on('connection', (socket: Socket) => {
-      this.#sockets.add(socket);
-      socket.once('close', () => this.#sockets.delete(socket));
-    });
+    return server.on('connection', (socket: Socket) => track(this.#sockets, socket));
   }
 
   #createSecureServer(context: PeerContext, { host, port }: Endpoint, take: (socket: Socket) => void): Server {

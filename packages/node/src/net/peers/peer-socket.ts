@@ -35,7 +35,7 @@ export class PeerSocket implements ByteChannel {
   readonly #onEnd: (socket: PeerSocket) => void;
 
   /** @param onEnd called once, when the stream is fully closed. */
-  constructor(onEnd: (socket: PeerSocket) => void) {
+  constructor(onEnd: (socket: PeerSocket) => void = () => {}) {
     this.#onEnd = onEnd;
   }
 
@@ -93,6 +93,12 @@ export class PeerSocket implements ByteChannel {
   destroy(): void {
     if (this.#socket === undefined) nextTick(() => this.#finishClose());
     else this.#socket.destroy();
+  }
+
+  /** Closes the stream immediately, without notifying the handler. */
+  abandon(): void {
+    this.close();
+    this.destroy();
   }
 
   /** Closes a stream for which no socket could be connected. */

@@ -149,10 +149,7 @@ export class TcpPeerStreams implements PeerStreams {
   stop(): void {
     this.#stopped = true;
     this.#accept = undefined;
-    for (const stream of [...this.#sockets.keys()]) {
-      stream.close();
-      stream.destroy();
-    }
+    for (const stream of [...this.#sockets.keys()]) stream.abandon();
     this.#ports.stop();
   }
 

@@ -6,7 +6,7 @@
 
 import type { Server, TLSSocket, TlsOptions } from 'node:tls';
 import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
-import { checkOption } from '@quorate/protocol/internal';
+import { checkBoolean, checkOption } from '@quorate/protocol/internal';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import type { PeerAddress } from './peer-address.js';
 
@@ -41,7 +41,7 @@ export interface QuorumTls extends PeerTls {
 
 /** @throws TypeError that names the invalid option. */
 export function checkQuorumTls({ alsoPlain = false, dialPlain = false, verifyHosts = 'ALL' }: QuorumTls): void {
-  checkOption(typeof alsoPlain === 'boolean', 'tls.alsoPlain', 'true or false', alsoPlain);
+  checkBoolean('tls.alsoPlain', alsoPlain);
   checkOption(
     dialPlain === false || (dialPlain === true && alsoPlain),
     'tls.dialPlain',

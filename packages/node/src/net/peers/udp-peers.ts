@@ -99,10 +99,7 @@ class UdpPeers implements ByteTransport {
     if (this.#stopped) return;
     this.#stopped = true;
     this.#accept = undefined;
-    for (const peer of [...this.#peers]) {
-      peer.close();
-      peer.destroy();
-    }
+    for (const peer of [...this.#peers]) peer.abandon();
     // Let the last datagrams go out first.
     setImmediate(() => {
       this.#closed = true;

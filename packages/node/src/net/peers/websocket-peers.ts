@@ -8,9 +8,9 @@ import type { Duplex } from 'node:stream';
 import { HostResolver } from '@quorate/connect';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, FRAME_BODY_BYTES_MAX, type Sid } from '@quorate/zab/internal';
 import { ADDRESS_ATTEMPT_SHARE, CONNECTIONS_PER_PEER_MAX, PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
-import { listenAt } from '../listen-port.js';
+import { closeServer, listenAt, track } from '../listen-port.js';
 import type * as WebSockets from '../websocket-stream.js';
-import { isLoopback } from './peer-address.js';
+import { checkExposure } from './peer-ports.js';
 import { PeerSocket, tuned } from './peer-socket.js';
 import { PeerContext, type PeerTls } from './peer-tls.js';
 
@@ -47,7 +47,7 @@ export interface WebsocketPeersOptions {
  * const transport = framed(await websocketPeers({ sid: 1, servers }), options);
  */
 export async function websocketPeers(options: WebsocketPeersOptions): Promise<ByteTransport> {
-  const { sid, servers, tls, insecurePeers = false } = options;
+  const { sid, servers, tls, insecurePeers } = options;
   const urls = new Map([...servers].map(([peer, text]) => [peer, checkedUrl(text, tls !== undefined)]));
   const own = urls.get(sid);
   if (own === undefined) throw new TypeError(`server ${sid} has no URL: name it in servers`);
@@ -55,10 +55,7 @@ export async function websocketPeers(options: WebsocketPeersOptions): Promise<By
     host: own.hostname.replace(/^\[|\]$/g, ''),
     port: Number(own.port || (tls === undefined ? 80 : 443)),
   };
-  if (tls === undefined && !insecurePeers && !isLoopback(host))
-    throw new TypeError(
-      `other machines reach ${host}, and without TLS any of them could impersonate a server: give { tls }, or { insecurePeers: true } if the network is trusted`,
-    );
+  checkExposure(host, { tls, insecurePeers });
   const peers = new WebsocketPeers(await import('../websocket-stream.js'), urls, tls);
   await peers.bind(host, port);
   return peers;
@@ -97,10 +94,7 @@ class WebsocketPeers implements ByteTransport {
     const times = { headersTimeout: PEER_CONNECT_TIMEOUT_MS, requestTimeout: PEER_CONNECT_TIMEOUT_MS };
     this.#server = this.#context?.server((options) => ws.createSecureServer({ ...options, ...times })) ?? ws.createServer(times);
     this.#server.maxConnections = CONNECTIONS_PER_PEER_MAX * urls.size;
-    this.#server.on('connection', (socket: Socket) => {
-      this.#raw.add(socket);
-      socket.once('close', () => this.#raw.delete(socket));
-    });
+    this.#server.on('connection', (socket: Socket) => track(this.#raw, socket));
     this.#server.on('request', (_, response) => response.writeHead(426, { connection: 'close' }).end());
     this.#server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => this.#acceptUpgrade(request, socket, head));
   }
@@ -125,12 +119,8 @@ class WebsocketPeers implements ByteTransport {
   stop(): void {
     this.#stopped = true;
     this.#accept = undefined;
-    this.#server.close();
-    for (const stream of [...this.#streams]) {
-      stream.close();
-      stream.destroy();
-    }
-    for (const socket of this.#raw) socket.destroy();
+    for (const stream of [...this.#streams]) stream.abandon();
+    void closeServer(this.#server, this.#raw);
   }
 
   #dial(stream: PeerSocket, url: URL): void {

@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import { type Server, TLSSocket, type TlsOptions } from 'node:tls';
 import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
-import { checkOption, type Id } from '@quorate/protocol/internal';
+import { checkBoolean, type Id } from '@quorate/protocol/internal';
 import { plainAddress } from '../plain-address.js';
 import { subjectNames } from './x500-name.js';
 
@@ -33,7 +33,7 @@ export interface ClientTls extends RenewableTls, TlsProtocols {
 
 /** @throws TypeError that names the invalid option. The message never contains key material. */
 export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED', verifyClientAddress = false }: ClientTls): void {
-  checkOption(typeof verifyClientAddress === 'boolean', 'tls.verifyClientAddress', 'true or false', verifyClientAddress);
+  checkBoolean('tls.verifyClientAddress', verifyClientAddress);
   if (!isPem(key)) throw new TypeError('tls.key must be a key as PEM');
   if (!isPem(cert)) throw new TypeError('tls.cert must be a certificate as PEM');
   if (!['REQUIRED', 'OPTIONAL', 'NONE'].includes(clientCertificates))

@@ -1,5 +1,7 @@
 /** ZooKeeper's client protocol on a Unix socket. */
+
 import { createServer, type Socket } from 'node:net';
+import { track } from '../../net/listen-port.js';
 import { listenOwned } from '../../net/own-socket.js';
 import { type Acceptor, newLinks, newListenerShare } from './listen.js';
 import { originOf } from './stream-link.js';
@@ -13,10 +15,7 @@ import { originOf } from './stream-link.js';
 export async function listenUnix(acceptor: Acceptor, path: string): Promise<AsyncDisposable> {
   const link = newLinks(acceptor, {}, newListenerShare({}));
   const sockets = new Set<Socket>();
-  const server = createServer((socket) => {
-    sockets.add(socket.once('close', () => sockets.delete(socket)));
-    link(socket, { ...originOf(socket), isLocal: true });
-  });
+  const server = createServer((socket) => link(track(sockets, socket), { ...originOf(socket), isLocal: true }));
   const own = await listenOwned(server, path);
   return {
     [Symbol.asyncDispose]() {

@@ -2,16 +2,15 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { checkWhole, hostPort } from '@quorate/protocol/internal';
 import { type ClientLink, Server as QuorateServer } from '@quorate/server';
 import { type Logger, loggerOf } from '../../logging/logger.js';
-import { onFirstByte, TLS_HANDSHAKE } from '../../net/first-byte.js';
-import { listenAt } from '../../net/listen-port.js';
+import { closeServer, listenAt, track } from '../../net/listen-port.js';
 import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';
 import { plainAddress } from '../../net/plain-address.js';
-import { type ClientTls, certificateFault, checkClientTls, tlsServer } from '../../net/tls/client-tls.js';
+import { type ClientTls, checkClientTls } from '../../net/tls/client-tls.js';
 import { TlsFailures } from '../../net/tls/tls-failures.js';
+import { tlsFront } from '../../net/tls/tls-front.js';
 import { answerHarmlessWord } from '../reports/harmless-words.js';
 import { ConnectionsByAddress } from './connections-by-address.js';
 import { EventFrames } from './event-frames.js';
@@ -119,8 +118,7 @@ export async function bind(server: Server, options: ListenOptions, { turns, coun
   server.prependListener('connection', (socket: Socket) => {
     turns.onNewcomer();
     const address = plainAddress(socket.remoteAddress);
-    sockets.add(socket);
-    socket.once('close', () => sockets.delete(socket));
+    track(sockets, socket);
     const isOutOfFiles = isBeyond(socket, numbers);
     if (isOutOfFiles || !addresses.enter(address)) {
       refuse(address, isOutOfFiles ? 'files' : 'address');
@@ -176,25 +174,9 @@ function newSockets(acceptor: Acceptor, options: ListenOptions, share: ListenerS
     socket.setNoDelay(true);
     begin(socket, originOf(socket));
   };
-  if (tls === undefined) return (socket) => socket.destroyed || link(socket);
-  const secure = tlsServer((tlsOptions) => createTlsServer(tlsOptions), tls, handshakeTimeoutMs);
-  const failures = new TlsFailures(share.counts, loggerOf(options));
-  const refuse = (socket: TLSSocket, error: Error): void => {
-    failures.record(socket, error);
-    socket.destroy();
-  };
-  secure.on('secureConnection', (socket) => {
-    const fault = certificateFault(socket, tls);
-    if (fault === undefined) link(socket);
-    else refuse(socket, fault);
-  });
-  secure.on('tlsClientError', (error, socket) => refuse(socket, error));
   const wait = { timeoutMs: handshakeTimeoutMs, onTimeout: () => void share.counts.handshakesExpired++ };
-  return (socket) => {
-    if (socket.destroyed) return;
-    if (tls.alsoPlain !== true) secure.emit('connection', socket);
-    else onFirstByte(socket, wait, (byte) => (byte === TLS_HANDSHAKE ? secure.emit('connection', socket) : link(socket)));
-  };
+  const take = tls === undefined ? link : tlsFront(tls, new TlsFailures(share.counts, loggerOf(options)), wait, link);
+  return (socket) => socket.destroyed || take(socket);
 }
 
 /** A bound port. */
@@ -240,7 +222,7 @@ export class Listener {
 
   /** Releases the port but leaves the connections open. Resolves when the last one has closed. */
   stopListening(): Promise<void> {
-    this.#closed ??= new Promise((resolve) => this.#server.close(() => resolve()));
+    this.#closed ??= closeServer(this.#server);
     return this.#closed;
   }
 

@@ -11,14 +11,22 @@ import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
 import { type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
-import type { Answerer, HttpAnswer, HttpRequest } from '../../net/http/http-port.js';
+import { type Answerer, type HttpAnswer, type HttpRequest, textAnswer } from '../../net/http/http-port.js';
 import { plainAddress } from '../../net/plain-address.js';
 import { writeBackup } from '../../store/backup-file.js';
 import { ensembleConfigOf } from '../config/ensemble-config.js';
 import { rounded } from '../reports/server-report.js';
 import { FULL_VERSION } from '../reports/server-version.js';
 import { type Access, denialOf } from './admin-access.js';
-import { configurationOf, confText, environmentOf, grouped } from './four-letter-words.js';
+import {
+  configurationOf,
+  confText,
+  environmentOf,
+  ephemeralsBySession,
+  type Groups,
+  watchesByPath,
+  watchesBySession,
+} from './four-letter-words.js';
 import { answerMayStop } from './may-stop.js';
 import { operationName } from './operation-names.js';
 import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from './server-view.js';
@@ -56,8 +64,8 @@ const commands: ReadonlyMap<string, AdminCommand> = new Map<string, AdminCommand
   ['stats', { access: 'READ', run: (view) => ({ ...serverStats(view), connections: view.server.connections.map(connectionJson) }) }],
   ['voting_view', { access: 'READ', run: votingView }],
   ['watch_summary', { access: 'OPEN', run: watchSummary }],
-  ['watches', { access: 'READ', run: watches }],
-  ['watches_by_path', { access: 'READ', run: watchesByPath }],
+  ['watches', { access: 'READ', run: ({ server }) => ({ session_id_to_watched_paths: listsOf(watchesBySession(server)) }) }],
+  ['watches_by_path', { access: 'READ', run: ({ server }) => ({ path_to_session_ids: listsOf(watchesByPath(server)) }) }],
   ['zabstate', { access: 'OPEN', always: true, run: zabState }],
 ]);
 
@@ -92,12 +100,13 @@ export function adminAnswerer(view: ServerView): Answerer {
 
 function answerAdmin(view: ServerView, request: HttpRequest, log: Logger): HttpAnswer {
   const { path, headers, socket } = request;
-  if (path === '/health') return plain(200, 'ok\n');
-  if (path === '/ready') return view.server.isReadOnly || view.isReady() ? plain(200, `${modeOf(view)}\n`) : plain(503, 'not serving\n');
+  if (path === '/health') return textAnswer(200, 'ok');
+  if (path === '/ready')
+    return view.server.isReadOnly || view.isReady() ? textAnswer(200, `${modeOf(view)}`) : textAnswer(503, 'not serving');
   if (path === '/may-stop') return answerMayStop(view);
   if (path === '/commands' || path === '/commands/') return index();
   const asked = /^\/commands\/([a-z_]+)$/.exec(path)?.[1];
-  if (asked === undefined) return plain(404, 'the commands are at /commands, and the dashboard is at /dashboard/\n');
+  if (asked === undefined) return textAnswer(404, 'the commands are at /commands, and the dashboard is at /dashboard/');
   const name = shortNames.get(asked) ?? asked;
   const command = commands.get(name);
   if (command === undefined) return refused(404, name, `Unknown command: ${name}`);
@@ -133,10 +142,6 @@ function backup({ server }: ServerView): HttpAnswer {
 function index(): HttpAnswer {
   const links = [...commands.keys()].map((name) => `<a href="/commands/${name}">${name}</a>\n<br/>\n`);
   return { status: 200, type: 'text/html', body: links.join('') };
-}
-
-function plain(status: number, body: string): HttpAnswer {
-  return { status, type: 'text/plain', body };
 }
 
 function json(status: number, body: object): HttpAnswer {
@@ -186,10 +191,9 @@ function dirs(view: ServerView): object {
 }
 
 function dump({ server }: ServerView): object {
-  const paths = grouped(server.tree.ephemerals(), ([session, path]) => [formatSessionId(session), path]);
   return {
     session_id_to_timeout: Object.fromEntries([...server.sessions].map(([id, timeoutMs]) => [formatSessionId(id), timeoutMs])),
-    session_id_to_ephemeral_paths: listsOf(paths),
+    session_id_to_ephemeral_paths: listsOf(ephemeralsBySession(server)),
   };
 }
 
@@ -286,14 +290,6 @@ function watchSummary({ server }: ServerView): object {
   return { num_connections: connections, num_paths: paths, num_total_watches: watches };
 }
 
-function watches({ server }: ServerView): object {
-  return { session_id_to_watched_paths: listsOf(grouped(server.watches(), ({ session, path }) => [formatSessionId(session), path])) };
-}
-
-function watchesByPath({ server }: ServerView): object {
-  return { path_to_session_ids: listsOf(grouped(server.watches(), ({ session, path }) => [path, formatSessionId(session)])) };
-}
-
 function zabState({ server }: ServerView): object {
   const { sid, lastZxid } = server;
   const { state, leader, serving, votes, epoch } = server.status;
@@ -309,7 +305,7 @@ function zabState({ server }: ServerView): object {
   };
 }
 
-function listsOf(groups: ReadonlyMap<string, ReadonlySet<string>>): object {
+function listsOf(groups: Groups): object {
   // Without a prototype, a path called __proto__ is a key like any other.
   const lists = Object.create(null) as Record<string, readonly string[]>;
   for (const [key, values] of groups) lists[key] = [...values];

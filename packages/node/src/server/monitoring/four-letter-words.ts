@@ -7,7 +7,7 @@
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
 import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
-import type { ConnectionInfo, WatchEntry } from '@quorate/server';
+import type { ConnectionInfo, Server } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
 import { enviText, isroText, mntrText, NOT_RUNNING, notAllowedText, srvrText } from '../reports/server-report.js';
 import { FULL_VERSION } from '../reports/server-version.js';
@@ -41,24 +41,8 @@ const whileRunning: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
   ['srst', srst],
   ['srvr', (view) => srvrText(view.server, modeOf(view))],
   ['stat', (view) => srvrText(view.server, modeOf(view), clientsText(view))],
-  [
-    'wchc',
-    (view: ServerView) =>
-      watchText(
-        view,
-        ({ session }) => formatSessionId(session),
-        ({ path }) => path,
-      ),
-  ],
-  [
-    'wchp',
-    (view: ServerView) =>
-      watchText(
-        view,
-        ({ path }) => path,
-        ({ session }) => formatSessionId(session),
-      ),
-  ],
+  ['wchc', ({ server }) => watchText(server, watchesBySession(server))],
+  ['wchp', ({ server }) => watchText(server, watchesByPath(server))],
   ['wchs', wchs],
 ]);
 
@@ -197,8 +181,7 @@ function wchs({ server }: ServerView): string {
   return `${connections} connections watching ${paths} paths\nTotal watches:${watches}\n`;
 }
 
-function watchText({ server }: ServerView, keyOf: (entry: WatchEntry) => string, valueOf: (entry: WatchEntry) => string): string {
-  const groups = grouped(server.watches(), (entry) => [keyOf(entry), valueOf(entry)]);
+function watchText(server: Server, groups: Groups): string {
   return `${groupText(groups, '')}${cutText(server.watchCount, 'watches')}\n`;
 }
 
@@ -206,14 +189,13 @@ function watchText({ server }: ServerView, keyOf: (entry: WatchEntry) => string,
 function dump({ server }: ServerView): string {
   const sessions = [...server.sessions];
   const { tree } = server;
-  const ephemerals = grouped(tree.ephemerals(), ([session, path]) => [formatSessionId(session), path]);
   const connections = server.connections.slice(0, WORD_LINES_MAX);
   return [
     `SessionTracker dump:\nGlobal Sessions(${sessions.length}):\n`,
     ...sessions.slice(0, WORD_LINES_MAX).map(([id, timeoutMs]) => `${formatSessionId(id)}\t${timeoutMs}ms\n`),
     cutText(sessions.length, 'sessions'),
     `ephemeral nodes dump:\nSessions with Ephemerals (${tree.ephemeralSessionCount}):\n`,
-    groupText(ephemerals, ':'),
+    groupText(ephemeralsBySession(server), ':'),
     cutText(tree.ephemeralCount, 'ephemerals'),
     `Connections dump:\nConnections Sets (1)/(${server.connectionCount}):\n`,
     ...connections.map(
@@ -222,24 +204,33 @@ function dump({ server }: ServerView): string {
   ].join('');
 }
 
+export type Groups = ReadonlyMap<string, ReadonlySet<string>>;
+
+export function ephemeralsBySession({ tree }: Server): Groups {
+  return grouped(tree.ephemerals(), ([session, path]) => [formatSessionId(session), path]);
+}
+
+export function watchesBySession(server: Server): Groups {
+  return grouped(server.watches(), ({ session, path }) => [formatSessionId(session), path]);
+}
+
+export function watchesByPath(server: Server): Groups {
+  return grouped(server.watches(), ({ session, path }) => [path, formatSessionId(session)]);
+}
+
 /** Groups the first `WORD_LINES_MAX` entries by key, without duplicate values. */
-export function grouped<T>(
-  entries: Iterable<T>,
-  split: (entry: T) => readonly [key: string, value: string],
-): ReadonlyMap<string, ReadonlySet<string>> {
+function grouped<T>(entries: Iterable<T>, split: (entry: T) => readonly [key: string, value: string]): Groups {
   const groups = new Map<string, Set<string>>();
   let count = 0;
   for (const entry of entries) {
     if (count++ === WORD_LINES_MAX) break;
     const [key, value] = split(entry);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, new Set([value]));
-    else group.add(value);
+    groups.set(key, (groups.get(key) ?? new Set<string>()).add(value));
   }
   return groups;
 }
 
-function groupText(groups: ReadonlyMap<string, ReadonlySet<string>>, behindKey: string): string {
+function groupText(groups: Groups, behindKey: string): string {
   let text = '';
   for (const [key, values] of groups) text += `${key}${behindKey}\n${[...values].map((value) => `\t${value}\n`).join('')}`;
   return text;

@@ -2,7 +2,7 @@
 import type { Sid } from '@quorate/server';
 import { hasQuorum } from '@quorate/zab';
 import { waitingText } from '../../logging/waiting-text.js';
-import type { HttpAnswer } from '../../net/http/http-port.js';
+import { type HttpAnswer, textAnswer } from '../../net/http/http-port.js';
 import type { ServerView } from './server-view.js';
 
 /** Returns 200 if a quorum remains without this server, 503 if not yet, and 409 if it never can. */
@@ -12,20 +12,16 @@ export function answerMayStop({ server }: ServerView): HttpAnswer {
   const { sid, members, noLeaderReasons } = server;
   const staysWith = (others: readonly Sid[]): boolean => hasQuorum(ensemble, (each) => each !== sid && others.includes(each));
   if (!staysWith(voters))
-    return plain(
+    return textAnswer(
       409,
       voters.length === 1 ? `server ${sid} is the only one that votes` : `a quorum of ${voters.join(', ')} needs server ${sid}`,
     );
   if (members.length === 0)
-    return plain(503, `there is no leader${noLeaderReasons ? `: ${waitingText(noLeaderReasons, voters.length)}` : ''}`);
-  if (staysWith(members)) return plain(200, `a quorum stays without server ${sid}`);
+    return textAnswer(503, `there is no leader${noLeaderReasons ? `: ${waitingText(noLeaderReasons, voters.length)}` : ''}`);
+  if (staysWith(members)) return textAnswer(200, `a quorum stays without server ${sid}`);
   const missing = voters.filter((each) => each !== sid && !members.includes(each));
-  return plain(
+  return textAnswer(
     503,
     `without server ${sid} there is no quorum: ${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not up to date, or not there`,
   );
-}
-
-function plain(status: number, text: string): HttpAnswer {
-  return { status, type: 'text/plain', body: `${text}\n` };
 }

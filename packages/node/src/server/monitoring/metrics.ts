@@ -2,7 +2,7 @@
  * Prometheus metrics. Server metrics have ZooKeeper's names, and process metrics have those of
  * prom-client.
  */
-import type { Answerer } from '../../net/http/http-port.js';
+import { type Answerer, textAnswer } from '../../net/http/http-port.js';
 import { type MetricFamily, type MetricRegistry, singleValue } from '../exporter/metric-registry.js';
 import { totalsOf } from '../exporter/summaries.js';
 import { FIRED_WATCHES, SERVER_COUNTERS } from './server-counters.js';
@@ -22,8 +22,8 @@ export function metricsAnswerer(view: ServerView, registry: MetricRegistry): Ans
       values: totalsOf(name, view.server.counts[of]),
     }));
   return async ({ method, path }) => {
-    if (path !== '/metrics') return { status: 404, type: 'text/plain', body: 'the metrics are at /metrics\n' };
-    if (method !== 'GET' && method !== 'HEAD') return { status: 405, type: 'text/plain', body: 'metrics require GET\n' };
+    if (path !== '/metrics') return textAnswer(404, 'the metrics are at /metrics');
+    if (method !== 'GET' && method !== 'HEAD') return textAnswer(405, 'metrics require GET');
     return { status: 200, ...(await registry.expose()) };
   };
 }

@@ -9,7 +9,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'the tasks of a worker that has died are forgotten',
     origin: 'this code',
     level: 'tasks lives',
-    edits: [{ file: `${FOLDER}/queues/machine/runs.ts`, find: 'tasks.filter((task) => task !== failed),', replace: 'tasks.slice(0, 0),' }],
+    edits: [{ file: `${FOLDER}/queues/machine/runs.ts`, find: 'tasks.filter((task) => task !== failed);', replace: 'tasks.slice(0, 0);' }],
   },
   {
     id: 'given-back-is-done',

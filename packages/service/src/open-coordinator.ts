@@ -1,13 +1,14 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
+
 import { hostname } from 'node:os';
 import type { ClientLogger } from '@quorate/client';
 import { EXIT_TIMEOUT_MS, hostLogger, openPlace, parseWhere, safeLogger, type Where } from '@quorate/node/internal';
 import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
-import { type Acl, checkOption, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
+import { type Acl, checkMs, checkOption, checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { onAbort, RecipeError } from '@quorate/recipes/internal';
 import { checkChosenOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
-import { type AbortOptions, checkOptionalMs, checkOptions } from './coordinator/arguments.js';
+import type { AbortOptions } from './coordinator/arguments.js';
 import type { Context } from './coordinator/context.js';
 import { Coordinator, type Settings } from './coordinator/coordinator.js';
 import { FencingTokens, warnIfUnused } from './coordinator/fencing-tokens.js';
@@ -144,7 +145,7 @@ export function checkCoordinatorOptions(caller: string, options: CoordinatorOpti
   checkOption(hasMethods(logger, 'info', 'warn', 'error'), 'logger', 'an object with info, warn and error, like pino or console', logger);
   checkOption(hasMethods(registry, 'registerMetric', 'getSingleMetric'), 'registry', 'a Registry of prom-client', registry);
   if (sessionTimeoutMs !== undefined) checkWhole('sessionTimeoutMs', sessionTimeoutMs, 1, 2 ** 31 - 1);
-  checkOptionalMs('closeTimeoutMs', options.closeTimeoutMs);
+  if (options.closeTimeoutMs !== undefined) checkMs('closeTimeoutMs', options.closeTimeoutMs);
   if (options.minFencingToken !== undefined) checkChosenOption('minFencingToken', options.minFencingToken);
   if (options.exitTimeoutMs !== undefined) checkWhole('exitTimeoutMs', options.exitTimeoutMs, 0, 2 ** 31 - 1);
 }

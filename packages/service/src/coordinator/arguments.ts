@@ -1,19 +1,10 @@
 /** Checks of the arguments that only a coordinator takes. Each throws a TypeError. */
-import { checkNames, checkOption, checkString } from '@quorate/protocol/internal';
+import { checkMs, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
 
 /** The options of a call that only takes a signal. */
 export interface AbortOptions {
   /** A signal that ends the wait. The call then rejects with its reason. */
   readonly signal?: AbortSignal | undefined;
-}
-
-/** Refuses anything but an object with the given options, and a `signal` that is none. */
-export function checkOptions(call: string, options: unknown, names: readonly string[]): void {
-  const isObject = typeof options === 'object' && options !== null && !Array.isArray(options) && !('aborted' in options);
-  checkOption(isObject, `the options of ${call}`, `an object like { ${names.join(', ')} }`, options);
-  checkNames(call, options as object, names);
-  const { signal } = options as AbortOptions;
-  checkOption(signal === undefined || typeof signal?.throwIfAborted === 'function', 'signal', 'an AbortSignal', signal);
 }
 
 /** Returns the signal of a call that has no other option. */
@@ -26,8 +17,11 @@ export function checkName(what: string, name: unknown): void {
   checkString(`the name of ${what}`, name);
 }
 
-export function checkOptionalMs(name: string, value: unknown): void {
-  checkOption(value === undefined || (Number.isFinite(value) && (value as number) >= 0), name, 'milliseconds, 0 or more', value);
+/** Returns the `timeoutMs` of a call that has no other option. */
+export function timeoutOf(call: string, options: { readonly timeoutMs?: number | undefined } = {}): number | undefined {
+  checkOptions(call, options, ['timeoutMs']);
+  if (options.timeoutMs !== undefined) checkMs('timeoutMs', options.timeoutMs);
+  return options.timeoutMs;
 }
 
 /** The length of the longest key, and of the longest id of a task. */

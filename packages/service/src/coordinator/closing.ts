@@ -1,4 +1,5 @@
 /** The waits of a coordinator that closes, or of a worker that stops. */
+import { endsWithin } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 
 /** The time that aborted tasks get to end before their holds are given up, in milliseconds. */
@@ -9,18 +10,7 @@ export const LEAVE_MS = 1_000;
 
 /** Waits for tasks. If they take too long, it aborts them, and waits a moment more. */
 export async function finishOrAbort(clock: Clock, timeoutMs: number, finished: Promise<unknown>, abort: () => unknown): Promise<void> {
-  if (await within(clock, timeoutMs, finished)) return;
+  if (await endsWithin(clock, timeoutMs, finished)) return;
   await abort();
-  await within(clock, GRACE_MS, finished);
-}
-
-/** Returns true if work that never rejects ends in time. */
-export function within(clock: Clock, ms: number, work: Promise<unknown>): Promise<boolean> {
-  return new Promise((resolve) => {
-    const timer = clock.setTimer(ms, () => resolve(false));
-    void work.then(() => {
-      timer.cancel();
-      resolve(true);
-    });
-  });
+  await endsWithin(clock, GRACE_MS, finished);
 }

@@ -1,20 +1,20 @@
 /** The one object through which a service coordinates with its other instances. */
-import type { Client, StandardSchema } from '@quorate/client';
+
+import { type Client, checkSchema, endsWithin, type StandardSchema, unlessAborted } from '@quorate/client/internal';
 import type { Machine, MachineReplica } from '@quorate/machine';
 import type { Place } from '@quorate/node/internal';
 import { allowManyListeners } from '@quorate/ports/internal';
-import { checkFunction, joinPath } from '@quorate/protocol/internal';
-import { RecipeError, unlessAborted } from '@quorate/recipes/internal';
-import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from './arguments.js';
-import { finishOrAbort, LEAVE_MS, within } from './closing.js';
+import { checkFunction, checkOptions, joinPath } from '@quorate/protocol/internal';
+import { RecipeError } from '@quorate/recipes/internal';
+import { type AbortOptions, checkName, timeoutOf } from './arguments.js';
+import { finishOrAbort, LEAVE_MS } from './closing.js';
 import type { Context } from './context.js';
 import type { Job } from './jobs/job.js';
 import { type JobHandle, SharedJob } from './jobs/job-handle.js';
 import { type JobOptions, type JobSchedule, jobRulesOf } from './jobs/job-options.js';
 import type { JobRun } from './jobs/job-run.js';
 import { Jobs } from './jobs/jobs.js';
-import type { Leadership, Term } from './leaders/leader-candidate.js';
-import { LeaderCandidates } from './leaders/leader-candidates.js';
+import { LeaderCandidate, type Leadership, type Term } from './leaders/leader-candidate.js';
 import { boundsOf, type Limit } from './limits/limit.js';
 import { type Limiter, limiterOf } from './limits/limiter.js';
 import { Permits } from './limits/permits.js';
@@ -22,17 +22,18 @@ import { type LockManager, lockManager } from './locks/lock-manager.js';
 import { LockTable } from './locks/lock-table.js';
 import { Machines, type ReplicaOptions } from './machines.js';
 import { Registry } from './members/registry.js';
+import { NamedLoops } from './named-loops.js';
 import { quoted } from './names.js';
 import { isolation, OpenQueue } from './queues/open-queue.js';
 import { type Queue, type QueueOptions, queueOf, queueSettingsOf } from './queues/queue.js';
-import { ANY_JSON, checkSchema } from './schemas.js';
-import type { Session, SessionLoop } from './session-loops/session-loop.js';
-import { SessionLoops } from './session-loops/session-loops.js';
+import { LOOPS_MAX, RunningLoop, type Session, type SessionLoop } from './session-loops/session-loop.js';
 import { inTurns } from './turns.js';
 import { LiveValue, type Value } from './value.js';
 
 /** The number of values that one coordinator follows. */
 const VALUES_MAX = 10_000;
+
+const ANY_JSON: StandardSchema = { '~standard': { version: 1, vendor: 'quorate', validate: (value) => ({ value }) } };
 
 export interface ValueOptions<Input> extends AbortOptions {
   /** The value to store if there is none. */
@@ -65,8 +66,9 @@ export class Coordinator implements AsyncDisposable {
   readonly #queues: Registry<OpenQueue>;
   readonly #limiters: Registry<Permits>;
   readonly #closing = new AbortController();
-  readonly #candidates: LeaderCandidates;
-  readonly #sessionLoops: SessionLoops;
+  readonly #leaderLocks: LockTable;
+  readonly #candidates = new NamedLoops<LeaderCandidate>();
+  readonly #sessionLoops = new NamedLoops<Pick<RunningLoop<unknown>, 'ended' | 'withdraw'>>();
   /** The open values by name and schema. */
   readonly #values = new Map<string, Map<object, { readonly value: AsyncDisposable; readonly opened: Promise<unknown> }>>();
   readonly #namedListeners = new Map<string, () => void>();
@@ -79,13 +81,12 @@ export class Coordinator implements AsyncDisposable {
     this.#place = place;
     this.#settings = settings;
     this.#locks = locks;
-    this.#candidates = new LeaderCandidates(context, new LockTable(context, joinPath(context.root, 'leaders')));
+    this.#leaderLocks = new LockTable(context, joinPath(context.root, 'leaders'));
     this.#machines = new Machines(context, { replace: settings.replacesByName });
     this.#jobs = new Jobs(context);
     const isolated = isolation();
     this.#queues = new Registry('queues', (name) => new OpenQueue(context, name, isolated));
     this.#limiters = new Registry('limiters', (name) => new Permits(context, name));
-    this.#sessionLoops = new SessionLoops(context, { closing: this.closing, closeTimeoutMs: settings.closeTimeoutMs });
     this.locks = lockManager(context, locks);
     allowManyListeners(this.#closing.signal);
   }
@@ -153,7 +154,11 @@ export class Coordinator implements AsyncDisposable {
     checkName('a leadership', name);
     checkFunction('the task of a leader', task);
     this.#checkOpen();
-    return this.#candidates.add(name, task, { replace: this.#settings.replacesByName });
+    const former = this.#candidates.newest.get(name);
+    const candidate = new LeaderCandidate(this.#context, this.#leaderLocks, name, task);
+    this.#candidates.add(name, candidate);
+    if (this.#settings.replacesByName) former?.retire();
+    return candidate;
   }
 
   /**
@@ -175,7 +180,7 @@ export class Coordinator implements AsyncDisposable {
   value<Input, T>(name: string, schema: StandardSchema<Input, T>, options?: AbortOptions): Promise<Value<T | undefined, Input>>;
   async value(name: string, schema: StandardSchema, options: ValueOptions<unknown> = {}): Promise<unknown> {
     checkName('a value', name);
-    checkSchema(schema);
+    checkSchema('schema', schema);
     checkOptions('value', options, ['initial', 'signal']);
     this.#context.sessions.ended.throwIfAborted();
     const opened = this.#values.get(name)?.get(schema)?.opened ?? this.#openValue(name, schema, options.initial);
@@ -198,7 +203,7 @@ export class Coordinator implements AsyncDisposable {
   queue<T = unknown>(name: string, schema?: undefined, options?: QueueOptions): Promise<Queue<T>>;
   async queue(name: string, schema: StandardSchema = ANY_JSON, options: QueueOptions = {}): Promise<Queue<unknown>> {
     checkName('a queue', name);
-    checkSchema(schema);
+    checkSchema('schema', schema);
     const settings = queueSettingsOf(schema, options);
     options.signal?.throwIfAborted();
     const queue = this.#queues.get(name);
@@ -247,9 +252,20 @@ export class Coordinator implements AsyncDisposable {
   forEachSession<T>(task: (session: Session) => T | PromiseLike<T>, options: { readonly name?: string | undefined } = {}): SessionLoop<T> {
     checkFunction('the task of forEachSession', task);
     checkOptions('forEachSession', options, ['name']);
-    if (options.name !== undefined) checkName('a task', options.name);
+    const { name } = options;
+    if (name !== undefined) checkName('a task', name);
     this.#checkOpen();
-    return this.#sessionLoops.add(options.name, task);
+    const key = name ?? Symbol();
+    const { newest } = this.#sessionLoops;
+    if (!newest.has(key) && newest.size >= LOOPS_MAX) {
+      const advice = 'make several recipes in one task, stop those that are unused, or give a name to one that is reloaded';
+      throw new RecipeError('FULL', `forEachSession has ${LOOPS_MAX} tasks: ${advice}`);
+    }
+    const former = newest.get(key)?.withdraw();
+    const { closeTimeoutMs } = this.#settings;
+    const loop = new RunningLoop(this.#context, { name, live: task, former, closing: this.closing, closeTimeoutMs });
+    this.#sessionLoops.add(key, loop);
+    return loop;
   }
 
   /**
@@ -257,9 +273,8 @@ export class Coordinator implements AsyncDisposable {
    * running after the timeout are aborted. Then it gives up everything that this instance holds.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    checkOptions('close', options, ['timeoutMs']);
-    checkOptionalMs('timeoutMs', options.timeoutMs);
-    this.#closed ??= Promise.resolve().then(() => this.#close(options.timeoutMs ?? this.#settings.closeTimeoutMs));
+    const timeoutMs = timeoutOf('close', options) ?? this.#settings.closeTimeoutMs;
+    this.#closed ??= Promise.resolve().then(() => this.#close(timeoutMs));
     return this.#closed;
   }
 
@@ -292,7 +307,7 @@ export class Coordinator implements AsyncDisposable {
   async #close(timeoutMs: number): Promise<void> {
     const { sessions, tasks, logger } = this.#context;
     const reason = closedError();
-    const loops = [this.#jobs.close(reason), this.#candidates.withdraw()];
+    const loops = [this.#jobs.close(reason), ...Array.from(this.#candidates.all, (candidate) => candidate.withdraw())];
     for (const queue of this.#queues.all) queue.retire(reason);
     this.#closing.abort(reason);
     const refuse = (): void => {
@@ -313,9 +328,9 @@ export class Coordinator implements AsyncDisposable {
     const groups = [this.#queues, this.#limiters];
     const left = Promise.all([this.#machines.close(reason), ...groups.map((each) => each.leave(reason))]);
     if (this.#machines.isOpen || groups.some(({ all }) => all.length > 0))
-      await within(sessions.clock, Math.max(timeoutMs, LEAVE_MS), left);
+      await endsWithin(sessions.clock, Math.max(timeoutMs, LEAVE_MS), left);
     await Promise.all(groups.map((each) => each.close(reason)));
-    await Promise.all([left, sessions.close(reason), this.#sessionLoops.ended()]);
+    await Promise.all([left, sessions.close(reason), ...Array.from(this.#sessionLoops.all, ({ ended }) => ended)]);
     const values = [...this.#values.values()].flatMap((bySchema) => [...bySchema.values()]);
     await Promise.allSettled(values.map(({ value }) => value[Symbol.asyncDispose]()));
     await this.#place.close();

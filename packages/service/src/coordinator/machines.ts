@@ -1,4 +1,6 @@
 /** The replicas of a coordinator. They go on from one of its sessions to the next. */
+
+import { unlessAborted, withSignals } from '@quorate/client/internal';
 import {
   MACHINE_OPTIONS,
   type Machine,
@@ -7,11 +9,11 @@ import {
   type OpenMachineOptions,
   openMachine,
 } from '@quorate/machine/internal';
-import { checkOption, joinPath } from '@quorate/protocol/internal';
-import { RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
-import { type AbortOptions, checkOptions } from './arguments.js';
+import { checkOption, checkOptions } from '@quorate/protocol/internal';
+import { RecipeError } from '@quorate/recipes/internal';
+import type { AbortOptions } from './arguments.js';
 import type { Context } from './context.js';
-import { quoted, znodeName } from './names.js';
+import { namedPath, quoted } from './names.js';
 
 /** The number of replicas that one coordinator runs. */
 const REPLICAS_MAX = 1_000;
@@ -55,10 +57,8 @@ export class Machines {
     const namesake = this.#replaces ? [...this.#replicas.keys()].findLast(({ name }) => name === machine.name) : undefined;
     const found = this.#replicas.get(namesake ?? machine);
     const opened = found === undefined || isLater(machine, namesake ?? machine) ? this.#start(machine, limits, found) : found;
-    return (await withSignals([signal, this.#closing.signal], (either) => unlessAborted(opened, { signal: either }))) as MachineReplica<
-      State,
-      C
-    >;
+    const replica = await withSignals([signal, this.#closing.signal], (either) => unlessAborted(opened, { signal: either }));
+    return replica as MachineReplica<State, C>;
   }
 
   /** Closes every replica. Never rejects. */
@@ -68,13 +68,12 @@ export class Machines {
   }
 
   #start(machine: Machine, limits: ReplicaOptions, former: Promise<MachineReplica> | undefined): Promise<MachineReplica> {
-    const { sessions, root, acl, instance, logger, telemetry } = this.#context;
     const { name } = machine;
     if (this.#replicas.size >= REPLICAS_MAX)
       throw new RecipeError('FULL', `${REPLICAS_MAX} machines are open: define ${quoted(name)} only once, or close those that are unused`);
-    const path = joinPath(joinPath(root, 'machines'), znodeName(name));
-    const label = `${instance.host}:${instance.pid}`;
-    const options = { ...limits, acl, label, logger, registry: telemetry.registry(), signal: this.#closing.signal };
+    const { sessions, root, telemetry } = this.#context;
+    const path = namedPath(root, 'machines', name);
+    const options = { ...limits, ...replicaOptionsOf(this.#context), signal: this.#closing.signal };
     const open = (): Promise<MachineReplica> => telemetry.detached(() => openMachine(sessions.current, path, machine, options));
     // A version begins only when no replica lacks it.
     const opened = former?.then((replica) => replica.close()).then(open, open) ?? open();
@@ -88,6 +87,11 @@ export class Machines {
     opened.then((replica) => live(replica).then(forget), forget);
     return opened;
   }
+}
+
+/** Returns the options that every replica takes from its coordinator. */
+export function replicaOptionsOf({ acl, instance, logger, telemetry }: Context): OpenMachineOptions {
+  return { acl, label: `${instance.host}:${instance.pid}`, logger, registry: telemetry.registry() };
 }
 
 function isLater(a: Machine, b: Machine): boolean {

@@ -1,5 +1,6 @@
 /** The znode for a name, which may be any string. */
 import { createHash } from 'node:crypto';
+import { joinPath } from '@quorate/protocol';
 
 /** The length of the longest name of a znode that spells its name out. */
 const SPELT_LENGTH_MAX = 512;
@@ -14,6 +15,11 @@ export function znodeName(name: string): string {
     if (spelt.length <= SPELT_LENGTH_MAX) return spelt;
   }
   return `#${createHash('sha256').update(name, 'utf16le').digest('hex')}`;
+}
+
+/** Returns the path for a name in a folder of the coordinator, such as `jobs`. */
+export function namedPath(root: string, folder: string, name: string): string {
+  return joinPath(joinPath(root, folder), znodeName(name));
 }
 
 /** Returns true if a result of `znodeName` is a hash. */

@@ -1,4 +1,6 @@
 /** The replica of a machine of the coordinator's own. If it fails, another takes its place. */
+
+import { pause } from '@quorate/client/internal';
 import {
   type ArgumentsOf,
   isMachineError,
@@ -11,8 +13,9 @@ import {
   type ResultOf,
 } from '@quorate/machine/internal';
 import { allowManyListeners, inRootContext } from '@quorate/ports/internal';
-import { pause, RecipeError } from '@quorate/recipes/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from './context.js';
+import { replicaOptionsOf } from './machines.js';
 import { textOf } from './runs/failure.js';
 
 /** The pause before a replica is opened again. It doubles with each failure. */
@@ -94,10 +97,10 @@ export class ReopeningReplica<State, C> {
   }
 
   #open(pauseMs: number): Promise<OpenReplica<State, C>> {
-    const { sessions, acl, instance, logger, telemetry } = this.#context;
+    const { sessions, telemetry } = this.#context;
     const { machine, path } = this.#spec;
     const { signal } = this.#closing;
-    const options = { ...OPTIONS, acl, label: `${instance.host}:${instance.pid}`, logger, registry: telemetry.registry(), signal };
+    const options = { ...OPTIONS, ...replicaOptionsOf(this.#context), signal };
     const open = async (): Promise<OpenReplica<State, C>> => {
       if (pauseMs > 0) await pause(sessions.clock, pauseMs, { signal });
       return this.#adopt(await openMachine(sessions.current, path, machine, options));

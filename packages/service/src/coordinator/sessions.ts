@@ -1,13 +1,35 @@
 /** The sessions of a coordinator, one after the other. */
-import { type Client, explainAbort, forEachSession, isFinal, messagesOf } from '@quorate/client/internal';
+import {
+  type Client,
+  closeWithin,
+  explainAbort,
+  forEachSession,
+  isFinal,
+  messagesOf,
+  onAbort,
+  onEnd,
+  pause,
+  waitFor,
+  withSignals,
+} from '@quorate/client/internal';
 import type { Place, SessionOptions } from '@quorate/node/internal';
 import { type Clock, inRootContext } from '@quorate/ports/internal';
 import { assert, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
-import { onAbort, persevere, RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
+import { persevere, RecipeError } from '@quorate/recipes/internal';
 import { type Outage, Outages } from './outages.js';
 
-/** The time that the servers get to confirm the end of the session, in milliseconds. */
-const CLOSE_MS = 1_000;
+/** The time that the servers get to confirm the end of a session. Otherwise it expires. */
+export const CLOSE_MS = 1_000;
+
+interface Repetition {
+  readonly signal: AbortSignal;
+  /** The pause after a failure. */
+  readonly pauseMs: number;
+  /** Reports a failure that the end of the repetition has not caused. */
+  onError(error: unknown): void;
+  /** Returns true if the work is no longer needed. */
+  isDone?(): boolean;
+}
 
 export class Sessions {
   readonly #ending = new AbortController();
@@ -111,16 +133,8 @@ export class Sessions {
     signal?.throwIfAborted();
     this.ended.throwIfAborted();
     if (this.isConnected) return this.#client;
-    const stops: (() => void)[] = [];
-    try {
-      return await new Promise((resolve, reject) => {
-        stops.push(this.onConnected(resolve), onAbort(signal, reject), onAbort(this.ended, reject));
-      });
-    } catch (error) {
-      return this.explain(error);
-    } finally {
-      for (const stop of stops) stop();
-    }
+    const next = (either: AbortSignal): Promise<Client> => waitFor(either, (resolve) => this.onConnected(resolve));
+    return withSignals([signal, this.ended], next).catch(this.explain);
   }
 
   /**
@@ -136,10 +150,24 @@ export class Sessions {
           return await persevere(client, () => work(client, signal), { signal });
         } catch (error) {
           if (!isZooKeeperError(error, 'SESSION_EXPIRED')) this.explain(error);
-          await untilFinal(client);
+          await waitFor<void>(undefined, (resolve) => onEnd(client, resolve));
         }
       }
     });
+  }
+
+  /** Runs work again and again, until the signal or `ended` aborts. Never rejects. */
+  async repeat({ signal, pauseMs, onError, isDone }: Repetition, work: () => Promise<unknown>): Promise<void> {
+    const isOver = (): boolean => signal.aborted || this.ended.aborted;
+    while (!isOver() && isDone?.() !== true) {
+      try {
+        await work();
+      } catch (error) {
+        if (isOver()) return;
+        onError(error);
+        await pause(this.clock, pauseMs, { signal }).catch(() => {});
+      }
+    }
   }
 
   /**
@@ -157,7 +185,7 @@ export class Sessions {
   /** Ends the session, and with it everything that it holds. Never rejects. */
   close(reason: RecipeError): Promise<void> {
     this.#ending.abort(reason);
-    return closeSoon(this.#client);
+    return closeWithin(this.#client, CLOSE_MS);
   }
 
   #withSuspicion(problem: string): string {
@@ -186,7 +214,7 @@ export class Sessions {
     };
     client.onState(announce);
     announce();
-    await unlessAborted(untilFinal(client), { signal: this.ended });
+    await waitFor<void>(this.ended, (resolve) => onEnd(client, resolve));
     if (client.state === 'AUTH_FAILED') throw client.disconnectReason ?? new ZooKeeperError('AUTH_FAILED', 'its credentials were refused');
     if (client.state === 'CLOSED') throw new Error('its client was closed, for example with its ensemble');
   }
@@ -204,19 +232,4 @@ export class Sessions {
       throw new ZooKeeperError('CONNECTION_LOSS', message, { cause });
     }
   }
-}
-
-/** Closes a client. If the servers do not confirm that in time, its session expires. */
-export async function closeSoon(client: Client): Promise<void> {
-  const impatience = new AbortController();
-  const timer = client.clock.setTimer(CLOSE_MS, () => impatience.abort());
-  await client.close({ signal: impatience.signal }).catch(() => {});
-  timer.cancel();
-}
-
-export function untilFinal(client: Client): Promise<void> {
-  return new Promise((resolve) => {
-    if (isFinal(client.state)) return resolve();
-    client.onState((state) => isFinal(state) && resolve());
-  });
 }

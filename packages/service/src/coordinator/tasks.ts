@@ -1,8 +1,8 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
-import { type Client, checkedController } from '@quorate/client/internal';
+import { type Client, checkedController, onAbort } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
-import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 
 const RELEASED = new RecipeError('RELEASED', 'the callback has ended, so it holds nothing any more');
 

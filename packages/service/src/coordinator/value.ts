@@ -1,21 +1,20 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
-import { type CallOptions, type Client, EventStream, type StandardSchema, unless } from '@quorate/client/internal';
+import { type CallOptions, type Client, EventStream, type StandardSchema, unless, validate, withSignals } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { assert, checkFunction, isZooKeeperError, joinPath, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
+import { assert, checkFunction, checkOptions, isZooKeeperError, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import {
   decodeValue,
   isRecipeError,
+  jsonOf,
   onOneConnection,
-  pause,
+  outputOf,
   RecipeError,
   SharedValue,
   type VersionedValue,
-  withSignals,
 } from '@quorate/recipes/internal';
-import { type AbortOptions, checkName, checkOptions, signalOf } from './arguments.js';
+import { type AbortOptions, checkName, signalOf } from './arguments.js';
 import type { Context } from './context.js';
-import { quoted, znodeName } from './names.js';
-import { jsonOf, outputOf } from './schemas.js';
+import { namedPath, quoted } from './names.js';
 
 /** The pause after the servers have refused to show the value, in milliseconds. */
 const PAUSE_MS = 5_000;
@@ -94,7 +93,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   constructor(context: Context, parts: ValueParts<T, Input>) {
     this.#context = context;
     this.#parts = parts;
-    this.#path = joinPath(joinPath(context.root, 'values'), znodeName(parts.name));
+    this.#path = namedPath(context.root, 'values', parts.name);
   }
 
   /** Reads the value, and begins to follow it. */
@@ -194,15 +193,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
         'CONNECTION_LOSS',
         withSignals([either, client.connectionSignal], (signal) => followConnection(client, { signal })),
       );
-    while (!signal.aborted && !sessions.ended.aborted) {
-      try {
-        await sessions.run(followWhileConnected, signal);
-      } catch (error) {
-        if (signal.aborted || sessions.ended.aborted) break;
-        report(error);
-        await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
-      }
-    }
+    await sessions.repeat({ signal, pauseMs: PAUSE_MS, onError: report }, () => sessions.run(followWhileConnected, signal));
     this.#changes.end();
   }
 
@@ -298,7 +289,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     const { name, schema } = this.#parts;
     const subject = `the value ${quoted(name)}`;
     const text = jsonOf(subject, input);
-    return { value: outputOf(subject, await schema['~standard'].validate(JSON.parse(text))), text };
+    return { value: outputOf(`${subject}, as JSON,`, await validate(subject, schema, JSON.parse(text))), text };
   }
 
   #sharedOf(client: Client): SharedValue<T, Input> {

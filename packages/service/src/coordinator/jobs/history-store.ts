@@ -5,12 +5,13 @@
  * any child of it for a run. Only the instance that has taken a step reads and writes the history,
  * afterwards. The others step in if that instance has died, or runs that release.
  */
+
 import { type Client, isTransient, unless } from '@quorate/client/internal';
-import { isZooKeeperError, joinPath } from '@quorate/protocol';
+import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError } from '@quorate/recipes';
 import type { Schedule } from '../../cron/schedule.js';
 import type { Context } from '../context.js';
-import { quoted, znodeName } from '../names.js';
+import { namedPath, quoted } from '../names.js';
 import { decodeHistory, encodeHistory, type JobHistory, merged, type ZnodeCreation } from './job-history.js';
 import { storedScheduleOf } from './job-planner.js';
 import { type JobRecord, type Success, successOf } from './job-record.js';
@@ -19,9 +20,13 @@ import type { StoredJob } from './job-store.js';
 /** The number of times that a write is tried while other instances are faster. */
 const WRITES_MAX = 10;
 
+/** The history after a write; undefined if the write was not made. */
+type Appended = JobHistory | undefined;
+
 export class HistoryStore {
   readonly #context: Context;
   readonly #name: string;
+  readonly #path: string;
   readonly #schedule: Schedule | undefined;
   #success: Success | undefined;
   /** The state of the record for which this instance has last stepped in. */
@@ -31,6 +36,7 @@ export class HistoryStore {
   constructor(context: Context, name: string, schedule: Schedule | undefined) {
     this.#context = context;
     this.#name = name;
+    this.#path = namedPath(context.root, 'job-history', name);
     this.#schedule = schedule;
   }
 
@@ -61,15 +67,10 @@ export class HistoryStore {
   }
 
   /** Adds records to the history. If the servers refuse that, the job goes on without. */
-  async append(
-    client: Client,
-    creation: ZnodeCreation,
-    records: readonly JobRecord[],
-    signal: AbortSignal,
-  ): Promise<JobHistory | undefined> {
+  async append(client: Client, job: ZnodeCreation, records: readonly JobRecord[], signal: AbortSignal): Promise<Appended> {
     try {
       for (let attempt = 1; ; attempt++) {
-        const history = await this.#tryToAppend(client, creation, records, signal);
+        const history = await this.#tryToAppend(client, job, records, signal);
         if (history !== undefined || attempt === WRITES_MAX) return history;
       }
     } catch (err) {
@@ -86,21 +87,12 @@ export class HistoryStore {
     return merged(history, record, this.#schedule ?? storedScheduleOf(record, this.#context.scheduleOf));
   }
 
-  get #path(): string {
-    return joinPath(joinPath(this.#context.root, 'job-history'), znodeName(this.#name));
-  }
-
-  /** Returns undefined if another instance was faster. */
-  async #tryToAppend(
-    client: Client,
-    creation: ZnodeCreation,
-    records: readonly JobRecord[],
-    signal: AbortSignal,
-  ): Promise<JobHistory | undefined> {
+  /** Tries once to write the history. Returns undefined if another instance was faster. */
+  async #tryToAppend(client: Client, job: ZnodeCreation, records: readonly JobRecord[], signal: AbortSignal): Promise<Appended> {
     const path = this.#path;
     const found = await unless('NO_NODE', client.getData(path, { signal }));
     const before = String(found?.data ?? '');
-    const history = records.reduce((sum, record) => this.#merged(sum, record), decodeHistory(path, before, creation));
+    const history = records.reduce((sum, record) => this.#merged(sum, record), decodeHistory(path, before, job));
     const text = encodeHistory(history);
     if (text === before || history.runs.length + history.skips.length === 0) return history;
     const written =

@@ -1,7 +1,6 @@
 /** The schedule and the options of a job, as the application gives them. */
-import { checkBoolean, checkOption } from '@quorate/protocol/internal';
+import { checkBoolean, checkOption, checkOptions } from '@quorate/protocol/internal';
 import { plainScheduleOf } from '../../cron/plain-schedules.js';
-import { checkOptions } from '../arguments.js';
 import { RETRY_OPTIONS, type RetryOptions, retryRulesOf } from '../runs/retries.js';
 import type { NamedRules, ScheduleOf } from './job-planner.js';
 

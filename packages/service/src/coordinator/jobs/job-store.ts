@@ -13,11 +13,12 @@
  *
  * A leader with a timer would lose or repeat the time that falls into a change of leaders.
  */
+
 import { type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import { onOneConnection, RecipeError, Watchpost } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { znodeName } from '../names.js';
+import { namedPath } from '../names.js';
 import type { ObservedRecord } from './job-planner.js';
 import { decodeRecord, encodeRecord, isSameAttempt, type JobRecord, type RunRecord } from './job-record.js';
 
@@ -47,7 +48,7 @@ export class JobStore {
   readonly #acl: Context['acl'];
 
   constructor({ root, acl }: Context, name: string) {
-    this.path = joinPath(joinPath(root, 'jobs'), znodeName(name));
+    this.path = namedPath(root, 'jobs', name);
     this.#root = root;
     this.#acl = acl;
   }

@@ -37,8 +37,8 @@ export interface JobHost {
   readonly timers: WallTimers<ScheduledJob>;
   /** The jobs that are in a step, or have a run here. */
   readonly active: Set<ScheduledJob>;
-  /** Returns the reason why no job starts any more, if there is one. */
-  closing(): RecipeError | undefined;
+  /** True if no job starts any more. */
+  readonly isClosing: boolean;
   /** Frees the name of a job that has ended. */
   forget(name: string, job: ScheduledJob): void;
 }
@@ -135,7 +135,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   get #isScheduled(): boolean {
-    return this.#stopped === undefined && this.#host.closing() === undefined;
+    return this.#stopped === undefined && !this.#host.isClosing;
   }
 
   async #step(queuedMs: number): Promise<void> {
@@ -206,7 +206,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   /** Claims a time, and starts its run, unless another instance was first. */
   async #claim(client: Client, before: StoredJob, decision: Extract<Decision, { type: 'claim' }>): Promise<void> {
-    const { context, closing } = this.#host;
+    const { context } = this.#host;
     const { sessions, tokens, tasks, instance } = context;
     const record: RunRecord = { ...decision.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
     const claim = await this.store.claim(client, { ...decision.record, run: record }, before);
@@ -225,7 +225,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     assert(this.#current === undefined, 'an instance has one run of a job at a time');
     this.#current = current;
     if (this.#stopped !== undefined) run.stop(this.#stopped.reason);
-    if (closing() !== undefined) this.#excuse(current);
+    if (this.#host.isClosing) this.#excuse(current);
     void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#requestRecording(current));
   }
 
@@ -284,11 +284,11 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   /** Ends a stopped job once it is idle. */
   #endIfStopped(): void {
-    const { context, active, timers, closing, forget } = this.#host;
+    const { context, active, timers, isClosing } = this.#host;
     if (this.#stopped === undefined || active.has(this) || this.#former !== undefined) return;
     timers.delete(this);
-    if (closing() === undefined) this.store.unwatch(context.sessions.client, this.#wake);
-    forget(this.#name, this);
+    if (!isClosing) this.store.unwatch(context.sessions.client, this.#wake);
+    this.#host.forget(this.#name, this);
     this.#stopped.end();
   }
 }

@@ -1,5 +1,6 @@
 /** A candidate for a leadership, which is an exclusive lock that is requested again and again. */
-import { onAbort, pause, RecipeError } from '@quorate/recipes/internal';
+import { onAbort, pause } from '@quorate/client/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context, Instance } from '../context.js';
 import type { Grant, LockTable } from '../locks/lock-table.js';
@@ -9,6 +10,9 @@ import { isCausedBy, type Task } from '../tasks.js';
 
 /** The least time between the beginnings of two terms of one instance, in milliseconds. */
 const TERM_INTERVAL_MS = 1_000;
+
+/** The time after which a replaced task that still runs is logged, in milliseconds. */
+const WARN_AFTER_MS = 5_000;
 
 /** A time during which this instance leads. It ends when the task does. */
 export interface Term {
@@ -32,7 +36,7 @@ export interface Leadership {
 
 export class LeaderCandidate implements Leadership {
   /** Resolves when the candidate has withdrawn. */
-  readonly stopped: Promise<void>;
+  readonly ended: Promise<void>;
   readonly #context: Context;
   readonly #table: LockTable;
   readonly #name: string;
@@ -43,7 +47,7 @@ export class LeaderCandidate implements Leadership {
     this.#context = context;
     this.#table = table;
     this.#name = name;
-    this.stopped = context.telemetry.detached(() => this.#campaign(lead));
+    this.ended = context.telemetry.detached(() => this.#campaign(lead));
   }
 
   get isLeader(): boolean {
@@ -67,25 +71,32 @@ export class LeaderCandidate implements Leadership {
   /** Stops standing, and resolves when the task has ended. */
   withdraw(): Promise<void> {
     this.#stopping.abort(new RecipeError('DISPOSED', `this instance no longer stands for ${quoted(this.#name)}`));
-    return this.stopped;
+    return this.ended;
   }
 
-  async #campaign(lead: (term: Term) => unknown): Promise<void> {
+  /** Withdraws for a new candidate. The task keeps the leadership until it has ended. */
+  retire(): void {
+    const { sessions, logger } = this.#context;
+    const fact = `the replaced task of the leader ${quoted(this.#name)} still runs, and the new one waits for it`;
+    const timer = sessions.clock.setTimer(WARN_AFTER_MS, () =>
+      logger.warn({ leadership: this.#name }, `${fact}: let the task end when its signal aborts, and restart the process`),
+    );
+    timer.unref?.();
+    void this.withdraw().then(() => timer.cancel());
+  }
+
+  #campaign(lead: (term: Term) => unknown): Promise<void> {
     const { sessions, logger, telemetry } = this.#context;
     const { signal } = this.#stopping;
+    const onError = (err: unknown): void =>
+      logger.error({ err, leadership: this.#name }, `this instance cannot stand for ${quoted(this.#name)}, and will try again`);
     telemetry.leading(this.#name, 0);
-    while (!signal.aborted && !sessions.ended.aborted) {
-      let beganAtMs = sessions.clock.now();
-      try {
-        const grant = (await this.#table.acquire(this.#name, { mode: 'exclusive', ifAvailable: false, signal })) as Grant;
-        beganAtMs = sessions.clock.now();
-        await this.#runTerm(grant, lead);
-      } catch (err) {
-        if (signal.aborted || sessions.ended.aborted) return;
-        logger.error({ err, leadership: this.#name }, `this instance cannot stand for ${quoted(this.#name)}, and will try again`);
-      }
-      await pause(sessions.clock, Math.max(0, beganAtMs + TERM_INTERVAL_MS - sessions.clock.now()), { signal }).catch(() => {});
-    }
+    return sessions.repeat({ signal, pauseMs: TERM_INTERVAL_MS, onError }, async () => {
+      const grant = (await this.#table.acquire(this.#name, { mode: 'exclusive', ifAvailable: false, signal })) as Grant;
+      const nextAtMs = sessions.clock.now() + TERM_INTERVAL_MS;
+      await this.#runTerm(grant, lead);
+      await pause(sessions.clock, Math.max(0, nextAtMs - sessions.clock.now()), { signal });
+    });
   }
 
   async #runTerm({ task, fencingToken, release }: Grant, lead: (term: Term) => unknown): Promise<void> {

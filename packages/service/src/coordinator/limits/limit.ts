@@ -1,6 +1,5 @@
 /** The limit of a limiter or a queue, as its user gives it and as its machine applies it. */
-import { checkWhole } from '@quorate/protocol/internal';
-import { checkOptions } from '../arguments.js';
+import { checkRequiredOptions, checkWhole } from '@quorate/protocol/internal';
 
 /** The greatest `count`. The state has a timer for each grant that still counts. */
 const COUNT_MAX = 1_000_000;
@@ -24,12 +23,12 @@ export const UNBOUNDED: Bounds = { atOnce: Infinity, count: Infinity, perMs: 0 }
 
 /** @throws TypeError if the limit is invalid. */
 export function boundsOf(call: string, limit: Limit): Bounds {
-  checkOptions(call, limit, ['atOnce', 'rate']);
+  checkRequiredOptions(call, limit, ['atOnce', 'rate']);
   const { atOnce, rate } = limit;
   if (atOnce === undefined && rate === undefined) throw new TypeError(`${call} needs atOnce, rate or both`);
   if (atOnce !== undefined) checkWhole('atOnce', atOnce, 1);
   if (rate === undefined) return { ...UNBOUNDED, atOnce: atOnce as number };
-  checkOptions('rate', rate, ['count', 'perMs']);
+  checkRequiredOptions('rate', rate, ['count', 'perMs']);
   checkWhole('rate.count', rate.count, 1, COUNT_MAX);
   checkWhole('rate.perMs', rate.perMs, 1);
   return { atOnce: atOnce ?? Infinity, count: rate.count, perMs: rate.perMs };

@@ -1,7 +1,7 @@
 /** The calls of a limiter. */
 import { bindContext } from '@quorate/ports/internal';
-import { checkBoolean, checkFunction } from '@quorate/protocol/internal';
-import { type AbortOptions, checkOptionalKey, checkOptions } from '../arguments.js';
+import { checkBoolean, checkFunction, checkOptions } from '@quorate/protocol/internal';
+import { type AbortOptions, checkOptionalKey } from '../arguments.js';
 import type { Context } from '../context.js';
 import type { Task } from '../tasks.js';
 import type { Bounds } from './limit.js';
@@ -62,7 +62,10 @@ export function limiterOf({ sessions }: Context, bounds: Bounds, permits: () => 
         }
       };
       permits().ask({
-        ...{ key: key ?? null, bounds, ifAvailable, signal },
+        key: key ?? null,
+        bounds,
+        ifAvailable,
+        signal,
         onGranted: bindContext((task, release) => resolve(perform(task, release))),
         onRefused: (retryAfterMs) => resolve({ isGranted: false, retryAfterMs }),
         onFailure: (error) => resolve(Promise.reject(error).catch(sessions.explain)),

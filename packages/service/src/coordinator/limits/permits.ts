@@ -1,11 +1,11 @@
 /** The requests of this instance to one limiter. Those that wait outlive its sessions. */
-import { joinPath } from '@quorate/protocol';
-import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import { onAbort, untilAborted } from '@quorate/client/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 import type { Context, WaitOutcome } from '../context.js';
 import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
-import { quoted, znodeName } from '../names.js';
+import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { type AskArguments, type LimiterCommands, type LimiterState, type LimiterUser, limiterMachine } from './limiter-machine.js';
 import { summarizeLimiter } from './limiter-summary.js';
@@ -41,11 +41,11 @@ export class Permits implements Registered {
   #lastTicket = 0;
   #lastBounds: PermitCall['bounds'] | undefined;
   #member: LimiterMember | undefined;
-  #isEntering = false;
+  #isServing = false;
   #refusal: RecipeError | undefined;
 
   constructor(context: Context, name: string) {
-    const path = joinPath(joinPath(context.root, 'limiters'), znodeName(name));
+    const path = namedPath(context.root, 'limiters', name);
     this.#context = context;
     this.#name = name;
     context.telemetry.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
@@ -63,7 +63,7 @@ export class Permits implements Registered {
     const stopListening = onAbort(call.signal, (reason) => this.#fail(ticket, reason));
     this.#waiting.set(ticket, { call, sinceMs: this.#context.sessions.clock.now(), stopListening });
     if (this.#member !== undefined) this.#send(this.#member, ticket, call);
-    else this.#enter();
+    else if (!this.#isServing) void this.#context.telemetry.detached(() => this.#serve());
   }
 
   /** Fails the calls that wait, and all later ones. */
@@ -73,41 +73,30 @@ export class Permits implements Registered {
   }
 
   async leave(reason: RecipeError): Promise<void> {
-    const member = this.#member;
     this.refuse(reason);
-    await member?.send('leave', { member: member.znode.name, isOrderly: true });
-    member?.end(reason);
+    await this.#member?.leave(reason);
   }
 
-  #enter(): void {
-    if (this.#isEntering || this.#waiting.size === 0) return;
-    this.#isEntering = true;
-    void this.#context.telemetry
-      .detached(() => this.#serve())
-      .catch((error) => this.#failAll(error))
-      .then(() => {
-        this.#isEntering = false;
-        this.#enter();
-      });
+  /** Makes this instance a member, and again in each session while calls wait. */
+  async #serve(): Promise<void> {
+    this.#isServing = true;
+    while (this.#waiting.size > 0) await this.#join().catch((error) => this.#failAll(error));
+    this.#isServing = false;
   }
 
   /** Joins, and resolves when the member has ended. */
-  async #serve(): Promise<void> {
+  async #join(): Promise<void> {
     const member = await this.group.enter();
-    const ended = new Promise<unknown>((resolve) =>
-      onAbort(member.ended, (reason) => {
-        this.#member = undefined;
-        for (const task of this.#running) task.abort(reason);
-        resolve(reason);
-      }),
-    );
+    onAbort(member.ended, (reason) => {
+      this.#member = undefined;
+      for (const task of this.#running) task.abort(reason);
+    });
     await member.send('join', { member: member.znode.name, ...this.#context.instance });
-    if (!member.ended.aborted) {
-      this.#member = member;
-      for (const [ticket, { call }] of this.#waiting) this.#send(member, ticket, call);
-      member.follow((user) => this.#onStateChange(member, user));
-    }
-    await ended;
+    if (member.ended.aborted) return;
+    this.#member = member;
+    for (const [ticket, { call }] of this.#waiting) this.#send(member, ticket, call);
+    member.follow((user) => this.#onStateChange(member, user));
+    await untilAborted(member.ended);
   }
 
   #send(member: LimiterMember, ticket: number, { key, bounds, ifAvailable }: PermitCall): void {

@@ -1,5 +1,6 @@
 /** Ends the wait for a lock after `timeoutMs`, with an error that says why it took so long. */
-import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import { onAbort } from '@quorate/client/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 import { quoted } from '../names.js';
 import type { Sessions } from '../sessions.js';
 import { type ObservedEntry, readHolders } from './query.js';

@@ -1,8 +1,9 @@
 /** Locks among all instances, in the shape of the Web Locks API of the W3C. */
-import { checkBoolean, checkFunction, checkOption, formatSessionId } from '@quorate/protocol/internal';
-import { unlessAborted } from '@quorate/recipes/internal';
+
+import { unlessAborted } from '@quorate/client/internal';
+import { checkBoolean, checkFunction, checkMs, checkOption, checkOptions, formatSessionId } from '@quorate/protocol/internal';
 import { dateOf } from '../../dates.js';
-import { type AbortOptions, checkName, checkOptionalMs, checkOptions } from '../arguments.js';
+import { type AbortOptions, checkName } from '../arguments.js';
 import type { Context } from '../context.js';
 import { LockDeadlines } from './deadlines.js';
 import type { LockMode } from './entries.js';
@@ -55,6 +56,8 @@ export interface LockManager {
   /** Returns who holds and who waits in all instances, with every earlier request of this one. */
   query(options?: LockQueryOptions): Promise<LockSnapshot>;
 }
+
+const REQUEST_OPTIONS = ['mode', 'ifAvailable', 'signal', 'timeoutMs'];
 
 type Callback = (lock: HeldLock | null) => unknown;
 
@@ -124,15 +127,9 @@ export function lockManager(context: Context, table: LockTable): LockManager {
 function checkRequestOptions(options: LockRequestOptions & { readonly steal?: unknown }): void {
   if (options?.steal)
     throw new TypeError('steal cannot be safe, because the holder may still be writing: wait for the lock, with timeoutMs or a signal');
-  checkOptions('locks.request', options, [
-    'mode',
-    'ifAvailable',
-    'signal',
-    'timeoutMs',
-    ...(options && 'steal' in Object(options) ? ['steal'] : []),
-  ]);
+  checkOptions('locks.request', options, 'steal' in Object(options) ? [...REQUEST_OPTIONS, 'steal'] : REQUEST_OPTIONS);
   const { mode = 'exclusive' } = options;
   checkOption(mode === 'exclusive' || mode === 'shared', 'mode', "'exclusive' or 'shared'", mode);
   if (options.ifAvailable !== undefined) checkBoolean('ifAvailable', options.ifAvailable);
-  checkOptionalMs('timeoutMs', options.timeoutMs);
+  if (options.timeoutMs !== undefined) checkMs('timeoutMs', options.timeoutMs);
 }

@@ -11,11 +11,13 @@
  * The recipes' locks would not do: they end with their session, and each of them makes its own
  * writes, while the requests of one turn share theirs here.
  */
-import { type Client, isTransient } from '@quorate/client/internal';
+
+import { backOff, type Client, isTransient } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { assert, joinPath } from '@quorate/protocol';
-import { backOffMs, pause, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
+import { RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { FencingTokens } from '../fencing-tokens.js';
+import { take } from '../take.js';
 import type { Task } from '../tasks.js';
 import type { InContext, LockBatch } from './batch.js';
 import type { LockDirectory, OwnEntry } from './directory.js';
@@ -179,12 +181,12 @@ export class LockQueue {
       else this.#advance(client, line, beganAtMs);
       if (line.some(({ sequence }) => sequence > SEQUENCE_MAX)) {
         this.#directory.remove(client);
-        await pause(client.clock, backOffMs(client.random, ++this.#retries));
+        await backOff(client, ++this.#retries);
       } else this.#retries = 0;
     } catch (error) {
       const isRetried = isTransient(error, 'SESSION_EXPIRED');
       if (!isRetried) this.failWaiting(error);
-      else if (client.state === 'CONNECTED') await pause(client.clock, backOffMs(client.random, ++this.#retries));
+      else if (client.state === 'CONNECTED') await backOff(client, ++this.#retries);
       this.#needsRound = isRetried;
     }
     this.#isInRound = false;
@@ -331,13 +333,7 @@ export class LockQueue {
 
   /** Returns the waiting requests that have an entry, or should have one. */
   #front(): QueuedRequest[] {
-    const size = Math.min(WAITING_ENTRIES_MAX, ENTRIES_MAX - this.#holders.size);
-    const front: QueuedRequest[] = [];
-    for (const request of this.waiting) {
-      if (front.length >= size) break;
-      front.push(request);
-    }
-    return front;
+    return take(this.waiting, Math.min(WAITING_ENTRIES_MAX, ENTRIES_MAX - this.#holders.size));
   }
 
   /** Returns true if a new request would have to wait for another one of this instance. */

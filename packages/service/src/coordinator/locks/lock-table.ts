@@ -1,7 +1,9 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
+
+import { onAbort } from '@quorate/client/internal';
 import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
-import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
@@ -86,7 +88,7 @@ export class LockTable {
   }
 
   /**
-   * Waits for a lock. Returns undefined if it is wished `ifAvailable`, and is not.
+   * Waits for a lock. Returns undefined if a request with `ifAvailable` would have to wait.
    *
    * @throws the signal's reason; RecipeError FULL or DISPOSED; a refusal of the servers.
    */

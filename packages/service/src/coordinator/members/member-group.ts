@@ -4,7 +4,7 @@
  */
 import { type Client, unless } from '@quorate/client/internal';
 import { CreateMode, formatSessionId, joinPath, type Stat } from '@quorate/protocol/internal';
-import { isRecipeError, pause, Watchpost } from '@quorate/recipes/internal';
+import { isRecipeError, Watchpost } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { type MachineSpec, type OpenReplica, ReopeningReplica } from '../reopening-replica.js';
 import { type ReportedMachine, Reporter } from '../summaries/reporter.js';
@@ -85,21 +85,19 @@ export class MemberGroup<State extends MemberTable, C extends Commands<unknown>>
   }
 
   /** Lets a member leave once its znode has gone. Never rejects. */
-  async #watch(opened: OpenReplica<State, C>, member: string): Promise<void> {
+  #watch(opened: OpenReplica<State, C>, member: string): Promise<void> {
     const { sessions, logger } = this.#context;
     const path = joinPath(this.#members, member);
     const signal = opened.ended;
-    while (opened.state.members.has(member) && !signal.aborted && !sessions.ended.aborted) {
-      try {
-        await sessions.run((client, either) => untilGone(client, path, either), signal);
-        if (opened.state.members.has(member))
-          this.#onDeath((await this.replica.submit('leave', { member, isOrderly: false } as never)) as never);
-      } catch (err) {
-        if (isRecipeError(err, 'DISPOSED') || signal.aborted) return;
+    const hasLeft = (): boolean => !opened.state.members.has(member);
+    const onError = (err: unknown): void => {
+      if (!isRecipeError(err, 'DISPOSED'))
         logger.error({ err, path }, `this instance cannot tell whether a member of ${this.spec.subject} is alive, and will try again`);
-        await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
-      }
-    }
+    };
+    return sessions.repeat({ signal, pauseMs: PAUSE_MS, onError, isDone: hasLeft }, async () => {
+      await sessions.run((client, either) => untilGone(client, path, either), signal);
+      if (!hasLeft()) this.#onDeath((await this.replica.submit('leave', { member, isOrderly: false } as never)) as never);
+    });
   }
 }
 

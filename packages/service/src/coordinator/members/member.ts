@@ -2,11 +2,12 @@
  * This instance as a member of a machine, during one session and with one replica. What the state
  * gives to a member stays with it for as long as its ephemeral znode exists.
  */
-import { type Client, isFinal, unless } from '@quorate/client/internal';
+
+import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/internal';
 import type { ArgumentsOf, ResultOf } from '@quorate/machine';
-import { onAbort, persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
+import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { OpenReplica } from '../reopening-replica.js';
-import type { MemberTable } from './member-table.js';
+import type { LeaveArguments, MemberTable } from './member-table.js';
 
 type EntryOf<State> = State extends MemberTable<infer Entry> ? Entry : never;
 
@@ -22,17 +23,15 @@ export class Member<State extends MemberTable, C> {
   readonly znode: MemberZnode;
   readonly #opened: OpenReplica<State, C>;
   readonly #ending = new AbortController();
-  readonly #stops: (() => void)[] = [];
   #untilLease: Promise<void> | undefined;
 
   constructor(znode: MemberZnode, opened: OpenReplica<State, C>) {
     this.znode = znode;
     this.#opened = opened;
     const { client } = znode;
-    const look = (): void => void (isFinal(client.state) && this.end(client.leaseSignal.reason));
-    this.#stops.push(client.onState(look));
-    this.#stops.push(onAbort(opened.ended, (reason) => this.end(reason)));
-    look();
+    const ignoreClient = onEnd(client, () => this.end(client.leaseSignal.reason));
+    const ignoreReplica = onAbort(opened.ended, (reason) => this.end(reason));
+    for (const stop of [ignoreClient, ignoreReplica]) onAbort(this.ended, stop);
   }
 
   /** A signal that aborts before anything that this member has is given to another. */
@@ -54,7 +53,7 @@ export class Member<State extends MemberTable, C> {
       else this.end(new RecipeError('LOST', `the znode ${this.znode.path} was deleted, so others get what this instance had`));
     };
     if (this.ended.aborted) return;
-    this.#stops.push(this.#opened.onChange(look));
+    onAbort(this.ended, this.#opened.onChange(look));
     look();
   }
 
@@ -69,12 +68,18 @@ export class Member<State extends MemberTable, C> {
     void this.#untilLease.then(() => this.withLease(task));
   }
 
+  /** Gives back what this member has, and ends it when the log has that. Never rejects. */
+  async leave(reason: RecipeError): Promise<void> {
+    const args: LeaveArguments = { member: this.znode.name, isOrderly: true };
+    if (!this.ended.aborted) await this.send('leave' as never, args as never);
+    this.end(reason);
+  }
+
   /** Gives up the znode. Whoever sees that lets the member leave, unless it has left. */
   end(reason: unknown): void {
     const { client, path } = this.znode;
     if (this.ended.aborted) return;
     this.#ending.abort(reason);
-    for (const stop of this.#stops.splice(0)) stop();
     if (isFinal(client.state)) return;
     persevere(client, () => unless('NO_NODE', client.delete(path))).catch((err) => {
       if (client.state === 'CONNECTED' && err?.code !== 'SESSION_EXPIRED')

@@ -1,10 +1,10 @@
 /** A queue as this instance has it open: one replica, which all its producers and workers share. */
-import { joinPath } from '@quorate/protocol';
+
 import type { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
-import { quoted, znodeName } from '../names.js';
+import { namedPath, quoted } from '../names.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import type { QueueState } from './machine/state.js';
 import { QueueLog } from './queue-log.js';
@@ -31,7 +31,7 @@ export class OpenQueue implements Registered {
   readonly #workers = new Set<Worker>();
 
   constructor(context: Context, name: string, isolated: Isolation) {
-    const path = joinPath(joinPath(context.root, 'queues'), znodeName(name));
+    const path = namedPath(context.root, 'queues', name);
     this.#context = context;
     this.name = name;
     this.isolated = isolated;

@@ -1,12 +1,11 @@
 /** Checks the tasks for a queue, and hands them on in the order of the calls. */
-import type { SchemaResult, StandardSchema } from '@quorate/client';
+import { type SchemaResult, type StandardSchema, validate } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
-import { checkMs, checkOption, checkWhole } from '@quorate/protocol/internal';
-import { RecipeError } from '@quorate/recipes';
+import { checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
+import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import { msOfDate } from '../../dates.js';
-import { type AbortOptions, checkOptionalKey, checkOptions } from '../arguments.js';
+import { type AbortOptions, checkOptionalKey } from '../arguments.js';
 import type { Context } from '../context.js';
-import { isLater, jsonOf, outputOf } from '../schemas.js';
 import type { Capacity, NewTask } from './machine/queue-machine.js';
 import { OWN_ID_PREFIX, sizeOf } from './machine/tasks.js';
 import type { OpenQueue } from './open-queue.js';
@@ -59,21 +58,18 @@ export class Producer {
       const subject = `a task of ${this.#queue.group.spec.subject}`;
       const data = jsonOf(subject, input);
       if (data.length > DATA_LENGTH_MAX) {
-        const advice = 'store the data elsewhere, and add a task that names it';
-        throw new RecipeError(
-          'INVALID_DATA',
-          `${subject} has ${data.length} characters as JSON, and may have ${DATA_LENGTH_MAX}: ${advice}`,
-        );
+        const fact = `${subject} has ${data.length} characters as JSON, and may have ${DATA_LENGTH_MAX}`;
+        throw new RecipeError('INVALID_DATA', `${fact}: store the data elsewhere, and add a task that names it`);
       }
       const task = options === undefined && trace === undefined ? data : this.#taskOf(data, trace, options);
       const bytes = sizeOf(data, typeof task === 'string' ? null : task);
       const accept = (result: SchemaResult<unknown>): void => {
-        outputOf(subject, result);
+        outputOf(`${subject}, as JSON,`, result);
         options?.signal?.throwIfAborted();
         this.#queue.submitter.add({ task, bytes, capacity: this.#settings, resolve, reject });
       };
-      const result = this.#settings.schema['~standard'].validate(JSON.parse(data));
-      if (this.#checked === undefined && !isLater(result)) return accept(result);
+      const result = validate(subject, this.#settings.schema, JSON.parse(data));
+      if (this.#checked === undefined && !(result instanceof Promise)) return accept(result);
       const checked: Promise<unknown> = Promise.allSettled([result, this.#checked])
         .then(async () => accept(await result))
         .catch(reject)

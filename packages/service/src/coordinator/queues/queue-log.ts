@@ -74,11 +74,8 @@ export class QueueLog {
   }
 
   cannotJoin(err: unknown): void {
-    if (this.#isDue('join'))
-      this.#context.logger.error(
-        { err, queue: this.#queue },
-        `this instance cannot work on ${this.#subject}, and keeps trying: ${textOf(err)}`,
-      );
+    const message = `this instance cannot work on ${this.#subject}, and keeps trying: ${textOf(err)}`;
+    if (this.#isDue('join')) this.#context.logger.error({ err, queue: this.#queue }, message);
   }
 
   #ofTask(level: 'warn' | 'error', { id, attempt }: LoggedRun, what: string, fields: object): void {

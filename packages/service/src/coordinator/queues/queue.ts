@@ -1,8 +1,8 @@
 /** The calls of a queue. Each object has its own schema and options. */
-import type { StandardSchema } from '@quorate/client';
-import { checkFunction, checkMs, checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal';
-import { unlessAborted } from '@quorate/recipes/internal';
-import { type AbortOptions, checkOptions, KEY_LENGTH_MAX, signalOf } from '../arguments.js';
+
+import { type StandardSchema, unlessAborted } from '@quorate/client/internal';
+import { checkFunction, checkMs, checkOneOf, checkOptions, checkString, checkWhole } from '@quorate/protocol/internal';
+import { type AbortOptions, KEY_LENGTH_MAX, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { boundsOf, type Limit, UNBOUNDED } from '../limits/limit.js';
 import { RETRY_OPTIONS, retryRulesOf } from '../runs/retries.js';

@@ -1,6 +1,7 @@
 /** The work of a worker as one member of its queue: it runs what the state gives that member. */
+import { onAbort, validate } from '@quorate/client/internal';
 import { inRootContext } from '@quorate/ports/internal';
-import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import { outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { existing } from '../members/chain.js';
 import type { Member } from '../members/member.js';
@@ -8,7 +9,6 @@ import { quoted } from '../names.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { failureOf, textOf } from '../runs/failure.js';
 import { pauseAfter } from '../runs/retries.js';
-import { isLater, outputOf } from '../schemas.js';
 import type { Task } from '../tasks.js';
 import type { QueueCommands } from './machine/queue-machine.js';
 import type { QueueState, StoredRun, StoredTask, WorkerEntry } from './machine/state.js';
@@ -17,7 +17,7 @@ import type { OpenQueue } from './open-queue.js';
 import { TurnBatch } from './turn-batch.js';
 import type { TaskRun, WorkerConfig } from './worker.js';
 
-export type QueueMember = Member<QueueState, QueueCommands>;
+type QueueMember = Member<QueueState, QueueCommands>;
 
 /** A run, from its assignment until the state has its end. */
 interface AssignedRun {
@@ -90,12 +90,10 @@ export class WorkerSession {
   }
 
   /** Reports what has ended, and gives back the rest. Never rejects. */
-  async leave(reason: RecipeError): Promise<void> {
-    const member = this.#member;
+  leave(reason: RecipeError): Promise<void> {
     this.abort(reason);
     this.#succeeded.flush();
-    if (!member.ended.aborted) await member.send('leave', { member: member.znode.name, isOrderly: true });
-    member.end(reason);
+    return this.#member.leave(reason);
   }
 
   #onStateChange({ runs }: WorkerEntry, { running }: QueueState): void {
@@ -166,9 +164,9 @@ export class WorkerSession {
       return work(argumentOf(run, data, attempt));
     };
     const checkAndCall = (): unknown => {
-      const result = schema['~standard'].validate(JSON.parse(run.data));
-      if (!isLater(result)) return call(outputOf('its data', result));
-      return result.then((later) => (task.check() ? call(outputOf('its data', later)) : task.signal.throwIfAborted()));
+      const result = validate('its data', schema, JSON.parse(run.data));
+      if (!(result instanceof Promise)) return call(outputOf('its data, as JSON,', result));
+      return result.then((later) => (task.check() ? call(outputOf('its data, as JSON,', later)) : task.signal.throwIfAborted()));
     };
     run.stage = 'running';
     run.live = { task, attempt };

@@ -1,8 +1,9 @@
 /** A worker of a queue. It is a new member in each session. */
-import type { StandardSchema } from '@quorate/client';
-import { onAbort, pause, RecipeError } from '@quorate/recipes/internal';
-import { checkOptionalMs, checkOptions } from '../arguments.js';
-import { finishOrAbort, LEAVE_MS, within } from '../closing.js';
+
+import { endsWithin, type StandardSchema, untilAborted } from '@quorate/client/internal';
+import { RecipeError } from '@quorate/recipes/internal';
+import { timeoutOf } from '../arguments.js';
+import { finishOrAbort, LEAVE_MS } from '../closing.js';
 import type { Context } from '../context.js';
 import type { Bounds } from '../limits/limit.js';
 import type { RetryOptions, RetryRules } from '../runs/retries.js';
@@ -61,9 +62,9 @@ export class Worker implements QueueWorker {
   readonly #queue: OpenQueue;
   readonly #config: WorkerConfig;
   readonly #retiring = new AbortController();
-  /** The newest shift, and the earlier ones that still have a task running. */
-  readonly #workerSessions = new Set<WorkerSession>();
-  /** Resolves once a `join` that is under way has led to a shift. */
+  /** The newest session, and the earlier ones that still have a task running. */
+  readonly #sessions = new Set<WorkerSession>();
+  /** Resolves once a `join` that is under way has led to a session. */
   #joining: Promise<unknown> | undefined;
   #stopped: Promise<void> | undefined;
 
@@ -71,13 +72,13 @@ export class Worker implements QueueWorker {
     this.#context = context;
     this.#queue = queue;
     this.#config = config;
-    void context.telemetry.detached(() => this.#serve());
+    const repetition = { signal: this.#retiring.signal, pauseMs: PAUSE_MS, onError: (error: unknown) => queue.log.cannotJoin(error) };
+    void context.telemetry.detached(() => context.sessions.repeat(repetition, () => this.#work()));
   }
 
   async stop(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    checkOptions('stop', options, ['timeoutMs']);
-    checkOptionalMs('timeoutMs', options.timeoutMs);
-    this.#stopped ??= this.#stop(options.timeoutMs ?? this.#config.closeTimeoutMs);
+    const timeoutMs = timeoutOf('stop', options) ?? this.#config.closeTimeoutMs;
+    this.#stopped ??= this.#stop(timeoutMs);
     return this.#stopped;
   }
 
@@ -88,13 +89,13 @@ export class Worker implements QueueWorker {
   /** Starts no further task. */
   retire(reason: RecipeError): void {
     this.#retiring.abort(reason);
-    for (const session of this.#workerSessions) session.retire(reason);
+    for (const session of this.#sessions) session.retire(reason);
   }
 
   /** Gives back what is left, and resolves when the log has that. Never rejects. */
   async leave(reason: RecipeError): Promise<void> {
     await this.#joining;
-    await Promise.all([...this.#workerSessions].map((session) => session.leave(reason)));
+    await Promise.all([...this.#sessions].map((session) => session.leave(reason)));
     this.#queue.forget(this);
   }
 
@@ -102,26 +103,12 @@ export class Worker implements QueueWorker {
     const { clock } = this.#context.sessions;
     const reason = new RecipeError('DISPOSED', `the worker of ${this.#queue.group.spec.subject} was stopped`);
     this.retire(reason);
-    const idle = Promise.all([...this.#workerSessions].map((session) => session.idle()));
+    const idle = Promise.all([...this.#sessions].map((session) => session.idle()));
     await finishOrAbort(clock, timeoutMs, idle, () => {
       this.#queue.log.overdue(timeoutMs);
-      for (const session of this.#workerSessions) session.abort(reason);
+      for (const session of this.#sessions) session.abort(reason);
     });
-    await within(clock, Math.max(timeoutMs, LEAVE_MS), this.leave(reason));
-  }
-
-  async #serve(): Promise<void> {
-    const { sessions } = this.#context;
-    const { signal } = this.#retiring;
-    while (!signal.aborted && !sessions.ended.aborted) {
-      try {
-        await this.#work();
-      } catch (error) {
-        if (signal.aborted || sessions.ended.aborted) return;
-        this.#queue.log.cannotJoin(error);
-        await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
-      }
-    }
+    await endsWithin(clock, Math.max(timeoutMs, LEAVE_MS), this.leave(reason));
   }
 
   /** Joins the queue, and resolves when that member has ended. */
@@ -134,13 +121,13 @@ export class Worker implements QueueWorker {
     const settings = { ...this.#context.instance, slots, attempts: rules.attempts, failedMax, bounds };
     const joining = member.send('join', { member: name, fencingToken, ...settings }).then(() => {
       const session = new WorkerSession(this.#context, this.#queue, this.#config, member);
-      this.#workerSessions.add(session);
+      this.#sessions.add(session);
       if (signal.aborted) session.retire(signal.reason);
       return session;
     });
     this.#joining = joining;
     const session = await joining;
-    await new Promise((resolve) => onAbort(member.ended, resolve));
-    void session.idle().then(() => this.#workerSessions.delete(session));
+    await untilAborted(member.ended);
+    void session.idle().then(() => this.#sessions.delete(session));
   }
 }

@@ -1,7 +1,6 @@
 /** The options and the errors that decide whether, and when, a task that has thrown runs again. */
 import type { Random } from '@quorate/ports';
-import { checkMs, checkOption, checkWhole } from '@quorate/protocol/internal';
-import { checkOptions } from '../arguments.js';
+import { checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { fieldOf } from './failure.js';
 
 /** `instanceof` fails between two copies of a package, and a registered symbol does not. */

@@ -4,16 +4,31 @@
  * The sessions are its own. So whatever its recipes hold can be given up by ending the session, and
  * nothing that it does to its client harms the locks and jobs of the coordinator.
  */
-import { type Client, isFinal } from '@quorate/client/internal';
-import { type Acl, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
-import { isRecipeError, onAbort, pause, RecipeError, unlessAborted, withSignals } from '@quorate/recipes/internal';
+
+import {
+  type Client,
+  closeWithin,
+  endsWithin,
+  forwardAbort,
+  isFinal,
+  onEnd,
+  pause,
+  unlessAborted,
+  untilAborted,
+  waitFor,
+  withSignals,
+} from '@quorate/client/internal';
+import { type Acl, isZooKeeperError } from '@quorate/protocol/internal';
+import { isRecipeError, RecipeError } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, signalOf } from '../arguments.js';
-import { within } from '../closing.js';
 import type { Context } from '../context.js';
-import { quoted, znodeName } from '../names.js';
+import { namedPath, quoted } from '../names.js';
 import { textOf } from '../runs/failure.js';
-import { closeSoon, untilFinal } from '../sessions.js';
+import { CLOSE_MS } from '../sessions.js';
 import { isCausedBy, type Task } from '../tasks.js';
+
+/** The number of loops. Each has a connection, and by default a server takes 60 per address. */
+export const LOOPS_MAX = 50;
 
 /** The pauses before the next session, which double while sessions end early. */
 const PAUSE_MS_MIN = 500;
@@ -46,7 +61,7 @@ export interface SessionLoop<T = unknown> {
   stop(): Promise<void>;
 }
 
-export interface LoopOptions<T> {
+interface LoopOptions<T> {
   readonly name: string | undefined;
   readonly live: (session: Session) => T | PromiseLike<T>;
   /** The end of the loop that this one replaces. */
@@ -64,18 +79,13 @@ interface CurrentSession<T> {
   result?: { readonly value: T };
 }
 
-interface Waiter<T> {
-  resolve(value: T): void;
-  reject(error: unknown): void;
-}
-
 export class RunningLoop<T> implements SessionLoop<T> {
   /** Resolves when the last session has ended. */
   readonly ended: Promise<void>;
   readonly #context: Context;
   readonly #options: LoopOptions<T>;
   readonly #stopping = new AbortController();
-  readonly #waiters = new Set<Waiter<T>>();
+  readonly #waiters = new Set<{ resolve(value: T): void; reject(error: unknown): void }>();
   #current: CurrentSession<T> | undefined;
   /** The reason why the last attempt to open a session has failed. */
   #refusal: string | undefined;
@@ -94,11 +104,13 @@ export class RunningLoop<T> implements SessionLoop<T> {
     for (const signal of [callers, this.#stopping.signal, sessions.ended]) signal?.throwIfAborted();
     // A job that finishes during `close` may still need the recipes.
     if (this.#current?.result !== undefined && !isFinal(this.#current.client.state)) return this.#current.result.value;
-    let waiter!: Waiter<T>;
-    const next = new Promise<T>((resolve, reject) => this.#waiters.add((waiter = { resolve, reject })));
-    return withSignals([callers, this.#stopping.signal, this.#options.closing, sessions.ended], (signal) => unlessAborted(next, { signal }))
-      .catch(sessions.explain)
-      .finally(() => this.#waiters.delete(waiter));
+    const next = (signal: AbortSignal): Promise<T> =>
+      waitFor(signal, (resolve, reject) => {
+        const waiter = { resolve, reject };
+        this.#waiters.add(waiter);
+        return () => this.#waiters.delete(waiter);
+      });
+    return withSignals([callers, this.#stopping.signal, this.#options.closing, sessions.ended], next).catch(sessions.explain);
   }
 
   stop(): Promise<void> {
@@ -146,8 +158,8 @@ export class RunningLoop<T> implements SessionLoop<T> {
   async #serve(client: Client, stopping: AbortSignal): Promise<boolean> {
     const { sessions, tasks } = this.#context;
     const ending = new AbortController();
-    const stopFollowing = onAbort(stopping, (reason) => ending.abort(reason));
-    void untilFinal(client).then(() => ending.abort(client.leaseSignal.reason));
+    const stopFollowing = forwardAbort(ending, stopping);
+    onEnd(client, () => ending.abort(client.leaseSignal.reason));
     const task = tasks.begin({ leaseSignal: ending.signal });
     this.#current = { client, task };
     const done = this.#perform(this.#current);
@@ -157,10 +169,9 @@ export class RunningLoop<T> implements SessionLoop<T> {
     await this.#awaitTask(done);
     task.end();
     // The session stays for as long as that of a coordinator that closes.
-    if (this.#options.closing.aborted)
-      await withSignals([this.#stopping.signal, sessions.ended], (signal) => new Promise((resolve) => onAbort(signal, resolve)));
+    if (this.#options.closing.aborted) await untilAborted(this.#stopping.signal, sessions.ended);
     this.#current = undefined;
-    await closeSoon(client);
+    await closeWithin(client, CLOSE_MS);
     return wasClosed;
   }
 
@@ -170,7 +181,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
     const { client, task } = current;
     const pathOf = (name: string): string => {
       checkName('a recipe', name);
-      return joinPath(joinPath(root, 'recipes'), znodeName(name));
+      return namedPath(root, 'recipes', name);
     };
     if (task.wasAborted) return;
     try {
@@ -192,12 +203,10 @@ export class RunningLoop<T> implements SessionLoop<T> {
     const { sessions } = this.#context;
     const { closing, closeTimeoutMs } = this.#options;
     const isOver = unlessAborted(done, { signal: sessions.ended }).catch(() => {});
-    if (await within(sessions.clock, closeTimeoutMs, isOver)) return;
+    if (await endsWithin(sessions.clock, closeTimeoutMs, isOver)) return;
     if (closing.aborted) return isOver;
-    this.#log(
-      'warn',
-      `still runs ${closeTimeoutMs} ms after its signal has aborted, and is left behind: pass the signal to what it awaits`,
-    );
+    const fact = `still runs ${closeTimeoutMs} ms after its signal has aborted, and is left behind`;
+    this.#log('warn', `${fact}: pass the signal to what it awaits`);
   }
 
   #log(level: 'warn' | 'error', what: string, fields: object = {}): void {

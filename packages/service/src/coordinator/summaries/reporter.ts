@@ -4,13 +4,13 @@
  * Of the instances that have the machine open, the owner of the ephemeral `reporter` writes the
  * summary and carries out orders. The summary decides nothing, and an idle machine writes none.
  */
-import { type CallOptions, type Client, unless } from '@quorate/client/internal';
+import { type CallOptions, type Client, firstOf, pause, unless, waitFor, withSignals } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
-import { firstOf, pause, unlessAborted, Watchpost, withSignals } from '@quorate/recipes/internal';
+import { Watchpost } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
-import { type ExecuteOrder, Orders } from './orders.js';
+import { type ExecuteOrder, serveOrders } from './orders.js';
 import { type Summary, SummaryWriter } from './summary.js';
 
 /** The time from a change until the summary has it. */
@@ -40,7 +40,7 @@ export class Reporter<State, C> {
     this.#znodePath = joinPath(spec.path, 'reporter');
   }
 
-  /** Stands for the seat for as long as a replica runs. */
+  /** Tries to become the reporter, for as long as a replica runs. */
   begin(opened: OpenReplica<State, C>): void {
     this.#serving = this.#serve(opened);
   }
@@ -53,21 +53,17 @@ export class Reporter<State, C> {
 
   async #serve(opened: OpenReplica<State, C>): Promise<void> {
     const { sessions } = this.#context;
-    await withSignals([opened.ended, this.#leaving.signal, sessions.ended], async (signal) => {
-      while (!signal.aborted) {
-        await sessions
-          .run((client, either) => this.#reportOrWait(client, opened, { signal: either }), signal)
-          .catch(async (error) => {
-            if (!signal.aborted) this.#warn(error);
-            await pause(sessions.clock, PAUSE_MS, { signal }).catch(() => {});
-          });
-      }
-    });
+    await withSignals([opened.ended, this.#leaving.signal, sessions.ended], (signal) =>
+      sessions.repeat({ signal, pauseMs: PAUSE_MS, onError: (error) => this.#warn(error) }, () =>
+        sessions.run((client, either) => this.#reportOrWait(client, opened, { signal: either }), signal),
+      ),
+    );
     await sessions.run((client, signal) => this.#resign(client, opened, { signal })).catch((error) => this.#warn(error));
   }
 
-  /** Resolves when the seat is vacant again. Until then it reports, if the seat is its own. */
+  /** Resolves when the reporter's znode has gone. Until then it reports, if that is its own. */
   async #reportOrWait(client: Client, opened: OpenReplica<State, C>, options: CallOptions): Promise<void> {
+    const { acl, logger } = this.#context;
     const { path, execute } = this.#spec;
     const znode = await this.#createOrRead(client, options);
     if (znode === undefined) return;
@@ -82,9 +78,11 @@ export class Reporter<State, C> {
     const writer = this.#writerOf(client, opened);
     const loops = [untilGone, (bounds: CallOptions) => this.#report(writer, opened, bounds)];
     if (execute !== undefined) {
-      const orders = new Orders(this.#context, { client, path, znode, writer, execute: (order) => execute(opened, order) });
-      await orders.open(options);
-      loops.push((bounds) => orders.serve(bounds));
+      const folder = joinPath(path, 'orders');
+      await unless('NODE_EXISTS', client.create(folder, '', { ...options, acl }));
+      loops.push((bounds) =>
+        serveOrders({ client, logger, path, znode, writer, execute: (order) => execute(opened, order) }, folder, bounds),
+      );
     }
     await firstOf(options, loops);
   }
@@ -99,20 +97,13 @@ export class Reporter<State, C> {
   /** Listens only for the first change after each summary, so a busy machine pays for no other. */
   async #report(writer: SummaryWriter, opened: OpenReplica<State, C>, options: CallOptions): Promise<never> {
     for (;;) {
-      let stopListening!: () => void;
-      const changed = new Promise<void>((resolve) => (stopListening = opened.onChange(resolve)));
-      try {
-        await writer.write(options);
-        this.#refusal = undefined;
-        await unlessAborted(changed, options);
-      } finally {
-        stopListening();
-      }
+      const changed = waitFor<void>(options.signal, (resolve) => opened.onChange(resolve));
+      await Promise.all([changed, writer.write(options).then(() => (this.#refusal = undefined))]);
       await pause(this.#context.sessions.clock, REPORT_MS, options);
     }
   }
 
-  /** Gives the seat up. A process that only adds a task and closes has not reported that yet. */
+  /** Stops being the reporter. A process that only adds a task has not reported that yet. */
   async #resign(client: Client, opened: OpenReplica<State, C>, options: CallOptions): Promise<void> {
     const znode = await (opened.ended.aborted ? client.exists(this.#znodePath, options) : this.#createOrRead(client, options));
     if (znode?.ephemeralOwner !== client.sessionId) return;

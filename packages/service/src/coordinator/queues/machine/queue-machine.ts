@@ -132,11 +132,7 @@ export const queueMachine = defineMachine({
 
     /** Reports that runs which count for the rate have started. */
     start(state, { member, tokens }: RunsArguments, context: QueueContext) {
-      const runs = state.members.get(member)?.runs;
-      noteStarts(
-        tokens.map((token) => runs?.get(token)),
-        context,
-      );
+      noteStarts(state.members.get(member), tokens, context);
     },
 
     /** Announces that a run is about to start alone, so that a death is its fault. */

@@ -3,7 +3,7 @@ import { assert } from '@quorate/protocol/internal';
 import { stricterOf, UNBOUNDED } from '../../limits/limit.js';
 import { existing } from '../../members/chain.js';
 import { enqueue, takeNext } from './lines.js';
-import { extrasOf, type QueueContext, type QueueState, type StoredRun, type StoredTask, type WorkerEntry } from './state.js';
+import { extrasOf, type QueueContext, type QueueState, type StoredTask, type WorkerEntry } from './state.js';
 import { drop, keepFailed } from './tasks.js';
 
 /** The number of deaths that a task may share with others. After them it runs alone. */
@@ -28,9 +28,10 @@ export function assign(state: QueueState, now: number): void {
 }
 
 /** Lets runs count for the rate from now on, because they have started by now if they ever do. */
-export function noteStarts(runs: Iterable<StoredRun | undefined>, { after }: QueueContext): void {
+export function noteStarts(worker: WorkerEntry | undefined, tokens: readonly number[], { after }: QueueContext): void {
   let [count, perMs] = [0, 0];
-  for (const run of runs) {
+  for (const token of tokens) {
+    const run = worker?.runs.get(token);
     if (run === undefined || run.perMs === 0) continue;
     count++;
     perMs = Math.max(perMs, run.perMs);
@@ -48,10 +49,7 @@ export function endRuns(
 ): StoredTask[] {
   const tasks: StoredTask[] = [];
   if (worker === undefined) return tasks;
-  noteStarts(
-    tokens.map((token) => worker.runs.get(token)),
-    context,
-  );
+  noteStarts(worker, tokens, context);
   for (const token of tokens) {
     const run = worker.runs.get(token);
     if (run === undefined) continue;
@@ -84,11 +82,8 @@ export function recordDeath(state: QueueState, worker: WorkerEntry, context: Que
     more.failure = { error: `${fact}: see whether the task ends its process, or blocks it for longer than a session lasts` };
     if (task !== failed) more.attempt = attempt + 1;
   }
-  giveBack(
-    state,
-    tasks.filter((task) => task !== failed),
-    context.now,
-  );
+  const others = tasks.filter((task) => task !== failed);
+  giveBack(state, others, context.now);
   assert(worker.runs.size === 0, 'a worker that has died has no run');
   return failed === undefined ? { dropped: 0 } : { failed, dropped: keepFailed(state, failed, worker.failedMax, context.now) };
 }

@@ -117,10 +117,24 @@ export type QueueContext = ActingContext<{ due: DueArguments; refill: number; re
 
 export function emptyQueue(): QueueState {
   return {
-    ...{ members: new Map(), joins: 0 },
-    ...{ waiting: new Map(), deferred: new Map(), running: new Map(), failed: new Map(), rejected: new Map() },
-    ...{ lines: new Map(), turns: new Map(), priorities: [], ids: new Map(), usedIds: new Map() },
-    ...{ lastNumber: 0, lastToken: 0, bytes: 0, isPaused: false, bounds: UNBOUNDED, spent: 0 },
+    members: new Map(),
+    joins: 0,
+    waiting: new Map(),
+    deferred: new Map(),
+    running: new Map(),
+    failed: new Map(),
+    rejected: new Map(),
+    lines: new Map(),
+    turns: new Map(),
+    priorities: [],
+    ids: new Map(),
+    usedIds: new Map(),
+    lastNumber: 0,
+    lastToken: 0,
+    bytes: 0,
+    isPaused: false,
+    bounds: UNBOUNDED,
+    spent: 0,
   };
 }
 

@@ -33,6 +33,8 @@ interface Repetition {
 
 export class Sessions {
   readonly #ending = new AbortController();
+  /** Ends the client. It aborts after `ended`, whose listeners may still send something. */
+  readonly #closing = new AbortController();
   readonly #listeners = new Set<(client: Client) => void>();
   readonly #place: Place;
   readonly #options: SessionOptions;
@@ -58,7 +60,7 @@ export class Sessions {
     const next = async (): Promise<Client> =>
       this.#client.state === 'EXPIRED' ? this.#connectAgain(place, { ...this.#options, signal }) : first;
     inRootContext(() => {
-      forEachSession(next, (client) => this.#live(client), { signal }).catch((cause) => {
+      forEachSession(next, (client) => this.#live(client), { signal: this.#closing.signal }).catch((cause) => {
         if (signal.aborted) return;
         const error = new RecipeError('DISPOSED', `the coordinator has stopped for good: ${(cause as Error)?.message}`, { cause });
         logger?.error({ err: cause }, error.message);
@@ -185,6 +187,7 @@ export class Sessions {
   /** Ends the session, and with it everything that it holds. Never rejects. */
   close(reason: RecipeError): Promise<void> {
     this.#ending.abort(reason);
+    this.#closing.abort(reason);
     return closeWithin(this.#client, CLOSE_MS);
   }
 

@@ -7,7 +7,7 @@ import { SimProcess } from '../src/world/sim-process.js';
 test('a disk that has failed takes no further write, also before its busy process knows', () => {
   const clock = new VirtualClock();
   const observer = { onFlushed: vi.fn(), onSnapshotSaved() {}, onRecovered() {}, onStoreLost() {}, onPowerLost() {} };
-  const times = { clock, random: new SeededRandom(1), flushMinMs: 1, flushMaxMs: 1, spikePermille: 0 };
+  const times = { clock, random: new SeededRandom(1), knobs: { flushMinMs: 1, flushMaxMs: 1, flushSpikePermille: 0 } };
   const disk = new SimDisk({ ...times, sid: 1, observer, mark: undefined });
   const process = new SimProcess(clock);
   const storage = disk.open(process);

@@ -92,8 +92,8 @@ export class LiveEnsemble {
   }
 
   #connect(): Client {
-    const { clock, network, ensemble, streams, stage } = this.#world;
-    const connector = this.#recorder.tap('shell', simulatedConnector(network, 'shell', { clock, sids: ensemble.sids }));
+    const { clock, streams, stage } = this.#world;
+    const connector = this.#recorder.tap('shell', simulatedConnector(this.#world, 'shell'));
     return new Client({ connector, clock, random: streams.stream('shell'), sessionTimeoutMs: stage.sessionTimeoutMs });
   }
 }

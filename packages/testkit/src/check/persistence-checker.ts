@@ -3,9 +3,10 @@
  * contradict each other, and must never go backwards. The disk itself reports what is durable, so
  * the checker also detects a storage that signals completion too early.
  */
+
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab/internal';
-import { type DiskOrder, givesVote } from '../world/disk-content.js';
+import { type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab/internal';
+import { type DiskOrder, givesVote, lastZxidIn } from '../world/disk-content.js';
 import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, type Witness } from './witness.js';
 
 export class PersistenceChecker {
@@ -206,8 +207,7 @@ export class PersistenceChecker {
         this.#checkCut(sid, cutAt(view.flushed, order.zxid), 'TRUNC');
         return;
       case 'installSnapshot': {
-        const last = order.runs[order.runs.length - 1];
-        const end = this.#witness.find(last === undefined ? order.snapshot.zxid : lastZxidOf(last));
+        const end = this.#witness.find(lastZxidIn(order));
         if (end !== undefined) this.#checkCut(sid, end, 'SNAP');
         return;
       }

@@ -2,18 +2,14 @@
  * The faults of servers, disks and links as plain values, and the one function that performs them.
  * `RandomFaults` draws such values from a seed, and `SchedulePlayer` takes them from a schedule.
  */
+
 import type { Random } from '@quorate/ports';
 import { unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
+import { SimWorld } from '../sim-world.js';
 import type { Part } from '../world/disk-content.js';
 import type { EarlierContent } from '../world/server-disk.js';
-import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
-import type { Route, SimNetwork } from '../world/sim-network.js';
-
-export interface FaultyWorld {
-  readonly ensemble: SimEnsemble<Machine>;
-  readonly network: SimNetwork;
-}
+import type { Route } from '../world/sim-network.js';
 
 /** A fault that lasts until it is ended. */
 export type LastingFault =
@@ -26,7 +22,7 @@ export type LastingFault =
 
 /** A change that happens at once. A disk can be wiped, rot or be restored only while it is closed. */
 export type InstantFault =
-  | { readonly type: 'start' | 'failFlush' | 'wipeDisk' | 'healServer'; readonly server: Sid }
+  | { readonly type: 'start' | 'failFlush' | 'wipeDisk' | 'healServer' | 'retire' | 'recall' | 'reinstall'; readonly server: Sid }
   | { readonly type: 'rotDisk'; readonly server: Sid; readonly part: Part; readonly at: number }
   | { readonly type: 'restoreDisk'; readonly backup: EarlierContent }
   | { readonly type: 'restoreAllDisks'; readonly backups: readonly EarlierContent[] }
@@ -40,15 +36,21 @@ export type InstantFault =
  *
  * @param random the stream from which the resets of a cut are drawn.
  */
-export function injectFault(world: FaultyWorld, fault: LastingFault, random?: Random): () => void;
-export function injectFault(world: FaultyWorld, fault: InstantFault): void;
-export function injectFault({ ensemble, network }: FaultyWorld, fault: LastingFault | InstantFault, random?: Random): unknown {
+export function injectFault(world: SimWorld, fault: LastingFault, random?: Random): () => void;
+export function injectFault(world: SimWorld, fault: InstantFault): void;
+export function injectFault({ ensemble, network }: SimWorld, fault: LastingFault | InstantFault, random?: Random): unknown {
   switch (fault.type) {
     case 'crash':
       ensemble.crash(fault.server);
       return () => ensemble.start(fault.server);
     case 'start':
       return ensemble.start(fault.server);
+    case 'retire':
+      return ensemble.retire(fault.server);
+    case 'recall':
+      return ensemble.recall(fault.server);
+    case 'reinstall':
+      return ensemble.reinstall(fault.server);
     case 'pause': {
       const process = ensemble.process(fault.server);
       process?.pause();
@@ -65,9 +67,10 @@ export function injectFault({ ensemble, network }: FaultyWorld, fault: LastingFa
     case 'fullDisk':
       return override(ensemble.disk(fault.server), 'isFull', true, false);
     case 'slowDisk':
-      return override(ensemble.disk(fault.server), 'slowness', fault.factor, 1);
+      return override(ensemble.disk(fault.server).flushes, 'slowness', fault.factor, 1);
     case 'failFlush':
-      return ensemble.disk(fault.server).failOnce('EIO: i/o error, fsync');
+      ensemble.disk(fault.server).failure = 'EIO: i/o error, fsync';
+      return;
     case 'wipeDisk':
       return ensemble.disk(fault.server).wipe();
     case 'rotDisk':

@@ -1,16 +1,16 @@
 /** The load for whole servers: clients that read, write and watch, and the faults on their side. */
-import type { Random, VirtualClock } from '@quorate/ports';
+
+import type { Random } from '@quorate/ports';
 import { ErrorCode, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { TICKS_TO_ANSWER, TICKS_TO_EXPIRE, TICKS_TO_SWEEP } from '../check/calm-checker.js';
-import type { ClientChecker } from '../check/client-checker.js';
-import type { Sometimes } from '../check/sometimes.js';
-import type { Verdict } from '../check/verdict.js';
-import type { Knobs } from '../world/knobs.js';
-import { between, chance, millis, pick, type RandomStreams, STREAMS } from '../world/random-streams.js';
-import { bothWays, hostOf, oneWay, type Route, type SimNetwork } from '../world/sim-network.js';
+import { injectFault } from '../faults/inject-fault.js';
+import { SimWorld } from '../sim-world.js';
+import { between, chance, millis, pick, STREAMS } from '../world/random-streams.js';
+import { bothWays, hostOf, oneWay, type Route } from '../world/sim-network.js';
 import { ClientWire } from './client-wire.js';
 import type { Load } from './load.js';
+import { accountsOf } from './server-machine.js';
 import { SimClient } from './sim-client.js';
 import { Stranger } from './stranger.js';
 import { TreeSketch } from './tree-sketch.js';
@@ -21,20 +21,9 @@ const REQUESTS_IN_CALM = 4;
 /** A client's longest pause between two attempts to connect. */
 const CLIENT_PAUSE_MS_MAX = 1000;
 
-export interface ClientLoadOptions {
-  readonly knobs: Knobs;
-  readonly clock: VirtualClock;
-  readonly streams: RandomStreams;
-  readonly network: SimNetwork;
-  readonly wire: ClientWire;
-  readonly sids: readonly Sid[];
-  readonly checker: ClientChecker;
-  readonly verdict: Verdict;
-  readonly sometimes: Sometimes;
-}
-
 export class ClientLoad implements Load {
-  readonly #options: ClientLoadOptions;
+  readonly #world: SimWorld;
+  readonly #wire: ClientWire;
   readonly #faultRandom: Random;
   readonly #clients: SimClient[] = [];
   /** The clients whose connection is cut when they receive their next watch event. */
@@ -42,16 +31,18 @@ export class ClientLoad implements Load {
   readonly #stranger: Stranger;
   #settled = false;
 
-  constructor(options: ClientLoadOptions) {
-    this.#options = options;
-    const { knobs, clock, streams, wire, sids, verdict } = options;
-    this.#stranger = new Stranger({ id: knobs.clients + 1, knobs, clock, random: streams.stream('stranger'), wire });
+  constructor(world: SimWorld, wire: ClientWire) {
+    const { knobs, streams } = world;
+    this.#world = world;
+    this.#wire = wire;
+    this.#stranger = new Stranger(wire, knobs.clients + 1);
     this.#faultRandom = streams.stream(STREAMS.clientFaults);
+    wire.onEvent = (client) => this.#onEvent(client);
     wire.onExpiring = (session) => {
       if (!this.#settled) this.#resumeAtExpiry(session);
     };
-    wire.onHolding = (server, numbers) => {
-      if (!this.#settled) for (const number of numbers) this.#strandRequests(server, this.#clients[number - 1]);
+    wire.onHolding = (server, connections) => {
+      if (!this.#settled) for (const { client } of connections) this.#strandRequests(server, this.#clients[client - 1]);
     };
     wire.onReadOnly = (server) => {
       if (!this.#settled && chance(this.#faultRandom, 500))
@@ -59,10 +50,7 @@ export class ClientLoad implements Load {
     };
     const machineRandom = streams.stream('client machines');
     const sketch = new TreeSketch();
-    for (let id = 1; id <= knobs.clients; id++)
-      this.#clients.push(
-        new SimClient({ id, knobs, clock, random: streams.stream(`client ${id}`), machineRandom, wire, sids, sketch, verdict }),
-      );
+    for (let id = 1; id <= knobs.clients; id++) this.#clients.push(new SimClient({ id, wire, machineRandom, sketch }));
   }
 
   /**
@@ -71,9 +59,9 @@ export class ClientLoad implements Load {
    * client needs a second round.
    */
   get searchMsMax(): number {
-    const { knobs, sids } = this.#options;
+    const { knobs, ensemble } = this.#world;
     const timeoutMs = knobs.sessionTimeoutTicks * knobs.tickTimeMs;
-    return timeoutMs + 2 * (timeoutMs + 2 * sids.length * CLIENT_PAUSE_MS_MAX);
+    return timeoutMs + 2 * (timeoutMs + 2 * ensemble.sids.length * CLIENT_PAUSE_MS_MAX);
   }
 
   start(): void {
@@ -92,11 +80,11 @@ export class ClientLoad implements Load {
   }
 
   probe(done: () => void): void {
-    const askLater = (): void => void this.#options.clock.setTimer(this.#options.knobs.tickTimeMs, ask);
+    const askLater = (): void => void this.#world.clock.setTimer(this.#world.knobs.tickTimeMs, ask);
     const ask = (): void => {
       const client = this.#clients.find((one) => one.isReady);
       if (client === undefined) return askLater();
-      const { disturbances } = this.#options.wire;
+      const { disturbances } = this.#wire;
       client.submit({ type: OpCode.create, path: '/probe', data: null, acl: OPEN_ACL_UNSAFE, flags: 0 }, (reply) => {
         // An earlier attempt whose reply was lost may have created the znode.
         if (reply === undefined || (reply.err !== ErrorCode.OK && reply.err !== ErrorCode.NODE_EXISTS)) return askLater();
@@ -112,9 +100,9 @@ export class ClientLoad implements Load {
    * then, slow operations from the fault phase, such as a flush, may still be in progress.
    */
   #awaitCalm(zxid: Zxid, disturbances: number): void {
-    const { clock, knobs, network, wire } = this.#options;
-    if (wire.disturbances !== disturbances) return;
-    if (wire.serversHave(zxid) && !network.isLate) this.#beginCalm(disturbances);
+    const { clock, knobs, network } = this.#world;
+    if (this.#wire.disturbances !== disturbances) return;
+    if (accountsOf(this.#world).every(({ lastZxid }) => lastZxid >= zxid) && !network.isLate) this.#beginCalm(disturbances);
     else clock.setTimer(knobs.tickTimeMs, () => this.#awaitCalm(zxid, disturbances));
   }
 
@@ -123,17 +111,18 @@ export class ClientLoad implements Load {
    * be answered, and silent sessions must expire.
    */
   #beginCalm(disturbances: number): void {
-    const { checker, wire, clock, knobs } = this.#options;
+    const { clock, knobs } = this.#world;
+    const { checker } = this.#wire;
     const afterTicks = (ticks: number, check: () => void): void => {
       clock.setTimer(ticks * knobs.tickTimeMs, () => {
-        if (wire.disturbances === disturbances) check();
+        if (this.#wire.disturbances === disturbances) check();
       });
     };
     for (const client of this.#clients) client.askFor(REQUESTS_IN_CALM);
-    checker.calm.begin(wire.accounts());
+    checker.calm.begin(accountsOf(this.#world));
     this.#sendStranger(pick(this.#faultRandom, this.#clients), false);
     afterTicks(TICKS_TO_ANSWER, () => {
-      checker.checkAnswered(wire.accounts());
+      checker.checkAnswered(accountsOf(this.#world));
       checker.calm.beginTakeover();
       this.#sendStranger(pick(this.#faultRandom, this.#clients), true);
     });
@@ -144,27 +133,27 @@ export class ClientLoad implements Load {
   }
 
   /** Cuts a marked connection. A cut between two events of one txn is the hardest for watches. */
-  onEvent(client: number): void {
+  #onEvent(client: number): void {
     if (!this.#cutAtEvent.delete(client)) return;
-    if (this.#clients[client - 1]?.cut() === true) this.#options.sometimes.note('client connection cut at an event');
+    if (this.#clients[client - 1]?.cut() === true) this.#world.sometimes.note('client connection cut at an event');
   }
 
   finish(): void {
-    this.#options.checker.finish();
+    this.#wire.checker.finish();
   }
 
   // Client faults
 
   #scheduleFault(): void {
-    this.#options.clock.setTimer(millis(this.#faultRandom, 200, 5000), () => {
+    this.#world.clock.setTimer(millis(this.#faultRandom, 200, 5000), () => {
       if (this.#settled) return;
-      this.#injectFault(pick(this.#faultRandom, this.#clients));
+      this.#drawFault(pick(this.#faultRandom, this.#clients));
       this.#scheduleFault();
     });
   }
 
-  #injectFault(client: SimClient): void {
-    const { sometimes } = this.#options;
+  #drawFault(client: SimClient): void {
+    const { sometimes } = this.#world;
     const draw = between(this.#faultRandom, 0, 99);
     if (draw < 14) {
       if (client.cut()) sometimes.note('client connection cut');
@@ -184,16 +173,16 @@ export class ClientLoad implements Load {
     }
   }
 
-  #sendStranger({ session }: SimClient, knowsPassword: boolean, sids = this.#options.sids): void {
+  #sendStranger({ session }: SimClient, knowsPassword: boolean, sids = this.#world.ensemble.sids): void {
     if (session !== undefined) this.#stranger.visit(session, knowsPassword, sids);
   }
 
   #pause(client: SimClient): void {
     const { process } = client;
     if (process === undefined || process.isPaused) return;
-    this.#options.sometimes.note('client paused');
+    this.#world.sometimes.note('client paused');
     process.pause();
-    this.#options.clock.setTimer(millis(this.#faultRandom, 50, 3000), () => process.resume());
+    this.#world.clock.setTimer(millis(this.#faultRandom, 50, 3000), () => process.resume());
   }
 
   /**
@@ -215,7 +204,7 @@ export class ClientLoad implements Load {
    */
   #strandRequests(server: Sid, client: SimClient | undefined): void {
     if (client === undefined || !chance(this.#faultRandom, 600)) return;
-    const { clock, sids } = this.#options;
+    const { clock, ensemble } = this.#world;
     client.askFor(2);
     clock.setTimer(millis(this.#faultRandom, 10, 60), () => {
       if (this.#settled) return;
@@ -226,7 +215,7 @@ export class ClientLoad implements Load {
       client.rest(millis(this.#faultRandom, 200, 1500));
       if (chance(this.#faultRandom, 400)) return;
       clock.setTimer(millis(this.#faultRandom, 80, 400), () => {
-        if (!this.#settled) this.#cutOff(client, sids, millis(this.#faultRandom, 300, 3000));
+        if (!this.#settled) this.#cutOff(client, ensemble.sids, millis(this.#faultRandom, 300, 3000));
       });
     });
   }
@@ -239,15 +228,15 @@ export class ClientLoad implements Load {
   }
 
   #cut(routes: readonly Route[], forMs: number): void {
-    this.#options.clock.setTimer(forMs, this.#options.network.cutWithResets(routes));
+    this.#world.clock.setTimer(forMs, injectFault(this.#world, { type: 'cutLinks', routes, resets: true }));
   }
 
   /** Moves a client to another server before its requests reach the leader (ZOOKEEPER-710). */
   #outrunRequests(client: SimClient): void {
-    const { clock, sids, knobs, sometimes } = this.#options;
+    const { clock, ensemble, knobs, sometimes } = this.#world;
     const { serverHost } = client;
     if (serverHost === undefined) return;
-    const away = sids.map(hostOf).filter((host) => host !== serverHost);
+    const away = ensemble.sids.map(hostOf).filter((host) => host !== serverHost);
     this.#cut(oneWay([serverHost], away), millis(this.#faultRandom, knobs.tickTimeMs / 2, knobs.tickTimeMs * 3));
     client.askFor(3);
     clock.setTimer(millis(this.#faultRandom, 5, 20), () => {
@@ -257,7 +246,7 @@ export class ClientLoad implements Load {
 
   /** Cuts a client off from one or all servers, in one or both directions. */
   #isolate(client: SimClient): void {
-    const { sids } = this.#options;
+    const { sids } = this.#world.ensemble;
     const host = ClientWire.hostOf(client.id);
     const servers = chance(this.#faultRandom, 500) ? sids : [pick(this.#faultRandom, sids)];
     const both = chance(this.#faultRandom, 600);

@@ -1,41 +1,30 @@
 /** The load for Zab alone: proposals at the leader, requests at learners, and syncs everywhere. */
-import type { Random, VirtualClock } from '@quorate/ports';
+
+import type { Random } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import type { Sometimes } from '../check/sometimes.js';
 import type { Witness } from '../check/witness.js';
-import type { Knobs } from '../world/knobs.js';
+import { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import type { SimEnsemble } from '../world/sim-ensemble.js';
 import type { LedgerMachine } from './ledger.js';
 import type { Load } from './load.js';
 
 export class LedgerLoad implements Load {
-  readonly #knobs: Knobs;
-  readonly #clock: VirtualClock;
+  readonly #world: SimWorld;
   readonly #random: Random;
   readonly #ensemble: SimEnsemble<LedgerMachine>;
   readonly #witness: Witness;
-  readonly #sometimes: Sometimes;
   /** The length of the committed log when each sync was requested, by tag. */
   readonly #syncs = new Map<number, number>();
   #settled = false;
   #count = 0;
 
-  constructor(options: {
-    readonly knobs: Knobs;
-    readonly clock: VirtualClock;
-    readonly random: Random;
-    readonly ensemble: SimEnsemble<LedgerMachine>;
-    readonly witness: Witness;
-    readonly sometimes: Sometimes;
-  }) {
-    this.#knobs = options.knobs;
-    this.#clock = options.clock;
-    this.#random = options.random;
-    this.#ensemble = options.ensemble;
-    this.#witness = options.witness;
-    this.#sometimes = options.sometimes;
+  constructor(world: SimWorld, ensemble: SimEnsemble<LedgerMachine>, witness: Witness) {
+    this.#world = world;
+    this.#random = world.streams.stream('load');
+    this.#ensemble = ensemble;
+    this.#witness = witness;
   }
 
   start(): void {
@@ -53,7 +42,7 @@ export class LedgerLoad implements Load {
       const leader = this.#ensemble.leader;
       const machine = leader === undefined ? undefined : this.#ensemble.machine(leader);
       if (machine?.replica.isServingLeader === true) machine.propose(payload);
-      this.#clock.setTimer(this.#knobs.tickTimeMs, ask);
+      this.#world.clock.setTimer(this.#world.knobs.tickTimeMs, ask);
     };
     ask();
   }
@@ -68,7 +57,7 @@ export class LedgerLoad implements Load {
     const length = this.#syncs.get(tag);
     if (length === undefined) return;
     this.#syncs.delete(tag);
-    this.#sometimes.note('sync answered');
+    this.#world.sometimes.note('sync answered');
     const delivered = this.#witness.server(sid).delivered.committedIndex;
     if (delivered < length - 1)
       this.#witness.verdict.fail(
@@ -80,7 +69,7 @@ export class LedgerLoad implements Load {
 
   #issueOperations(): void {
     if (this.#settled) return;
-    this.#clock.setTimer(millis(this.#random, 1, this.#knobs.thinkMs), () => this.#issueOperations());
+    this.#world.clock.setTimer(millis(this.#random, 1, this.#world.knobs.thinkMs), () => this.#issueOperations());
     // Always sync at a deposed leader, which is the most likely server to answer with stale state.
     for (const sid of this.#ensemble.sids) if (this.#isDeposed(sid)) this.#sync(this.#ensemble.machine(sid) as LedgerMachine);
     const sid = pick(this.#random, this.#ensemble.sids);

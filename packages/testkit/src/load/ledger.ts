@@ -1,4 +1,5 @@
 /** A minimal replicated state machine: a count of txns and an order-sensitive digest of them. */
+
 import {
   assert,
   concatBytes,
@@ -13,6 +14,7 @@ import {
 } from '@quorate/protocol/internal';
 import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab/internal';
 import type { Machine, MachineContext } from '../world/sim-ensemble.js';
+import { replicaOptionsOf } from '../world/sim-ensemble.js';
 
 /** The size of an ordinary txn. A longer one is the text of a configuration. */
 const TXN_BYTES = 4;
@@ -27,7 +29,7 @@ export function configInLedgerTxn(payload: Uint8Array): Config | undefined {
 /** A server that runs only Zab and the ledger. */
 export class LedgerMachine implements Machine, Application {
   readonly replica: Replica;
-  readonly #onSynced: (tag: number) => void;
+  readonly onSynced: (tag: number) => void;
   readonly #onConfig: () => void;
   #configText: Uint8Array = new Uint8Array();
   #count = 0;
@@ -36,16 +38,11 @@ export class LedgerMachine implements Machine, Application {
   /** The last txn that this server has proposed since it became the leader. */
   #lastProposed = 0 as Zxid;
 
-  constructor(context: MachineContext, onSynced: (sid: Sid, tag: number) => void) {
-    const { knobs, process, onInput, onEffect, onFailure } = context;
-    this.#onSynced = (tag) => onSynced(context.sid, tag);
+  constructor(context: MachineContext, onSynced: (tag: number) => void) {
+    this.onSynced = onSynced;
     this.#onConfig = context.onConfig;
     this.replica = new Replica({
-      sid: context.sid,
-      config: context.config,
-      transport: context.transport,
-      storage: context.storage,
-      clock: process,
+      ...replicaOptionsOf(context),
       application: this,
       // The load recognises its payloads by their identity.
       copyBytes: false,
@@ -54,15 +51,6 @@ export class LedgerMachine implements Machine, Application {
         inSnapshot: ({ pieces }) => configInLedgerTxn(concatBytes(pieces).subarray(STATE_BYTES)),
         proposeNoOp: () => this.propose(new Uint8Array(TXN_BYTES)),
       },
-      tickTimeMs: knobs.tickTimeMs,
-      initLimit: knobs.initLimit,
-      syncLimit: knobs.syncLimit,
-      ...(knobs.snapshotEvery !== undefined && { snapshotEvery: knobs.snapshotEvery }),
-      limits: knobs.limits,
-      founding: context.founding,
-      onInput,
-      onEffect,
-      onFailure,
     });
   }
 
@@ -151,9 +139,5 @@ export class LedgerMachine implements Machine, Application {
 
   onRequest(_from: Sid, payload: Uint8Array): void {
     if (this.replica.isServingLeader) this.propose(payload);
-  }
-
-  onSynced(tag: number): void {
-    this.#onSynced(tag);
   }
 }

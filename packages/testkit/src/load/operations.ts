@@ -1,4 +1,5 @@
 /** Generates client requests. They use few paths, so that different clients conflict. */
+
 import type { Random } from '@quorate/ports';
 import {
   type Acl,
@@ -18,6 +19,7 @@ import {
 } from '@quorate/protocol/internal';
 import { ANN, BOB } from '../check/identities.js';
 import { limitsPathOf, quotaPathOf, statsPathOf } from '../check/quota-model.js';
+import type { Knobs } from '../world/knobs.js';
 import { between, chance, pick } from '../world/random-streams.js';
 import { largeRequests } from './large-requests.js';
 import type { TreeSketch } from './tree-sketch.js';
@@ -70,11 +72,11 @@ export class Operations {
   readonly #quotas: boolean;
   #count = 0;
 
-  constructor(options: { readonly random: Random; readonly sketch: TreeSketch; readonly ttlMs: number; readonly quotas: boolean }) {
-    this.#random = options.random;
-    this.#sketch = options.sketch;
-    this.#ttlMs = options.ttlMs;
-    this.#quotas = options.quotas;
+  constructor(random: Random, sketch: TreeSketch, knobs: Knobs) {
+    this.#random = random;
+    this.#sketch = sketch;
+    this.#ttlMs = knobs.ttlTicksMin * knobs.tickTimeMs;
+    this.#quotas = knobs.quotas !== 'none';
   }
 
   next(): Request {

@@ -1,11 +1,12 @@
 /** A simulated client: the real `ClientMachine`, with its workload and its faults. */
+
 import { Call, ClientMachine, type SessionIdentity } from '@quorate/client/internal';
-import type { Random, VirtualClock } from '@quorate/ports';
+import type { Random } from '@quorate/ports';
 import { type AuthRequest, type ErrorName, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { ANN, BOB, type Identity } from '../check/identities.js';
 import type { Verdict } from '../check/verdict.js';
-import type { Knobs } from '../world/knobs.js';
+import { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import { SimProcess } from '../world/sim-process.js';
 import type { ClientEnd, ClientWire } from './client-wire.js';
@@ -23,21 +24,17 @@ const INITIAL_IDENTITIES: readonly (readonly Identity[])[] = [[], [], [ANN], [AN
 
 export interface SimClientOptions {
   readonly id: number;
-  readonly knobs: Knobs;
-  readonly clock: VirtualClock;
-  readonly random: Random;
   /** A separate stream for the `ClientMachine`, so that its draws do not change the workload. */
   readonly machineRandom: Random;
   readonly wire: ClientWire;
-  readonly sids: readonly Sid[];
   /** The clients' shared guess at the tree. */
   readonly sketch: TreeSketch;
-  readonly verdict: Verdict;
 }
 
 export class SimClient {
   readonly id: number;
   readonly #options: SimClientOptions;
+  readonly #world: SimWorld;
   readonly #random: Random;
   readonly #operations: Operations;
   #process: SimProcess | undefined;
@@ -51,9 +48,9 @@ export class SimClient {
   constructor(options: SimClientOptions) {
     this.id = options.id;
     this.#options = options;
-    this.#random = options.random;
-    const { random, sketch, knobs } = options;
-    this.#operations = new Operations({ random, sketch, ttlMs: knobs.ttlTicksMin * knobs.tickTimeMs, quotas: knobs.quotas !== 'none' });
+    this.#world = options.wire.world;
+    this.#random = this.#world.streams.stream(`client ${this.id}`);
+    this.#operations = new Operations(this.#random, options.sketch, this.#world.knobs);
   }
 
   get process(): SimProcess | undefined {
@@ -72,7 +69,7 @@ export class SimClient {
 
   /** The host of the newest connection, which may still be opening. */
   get serverHost(): string | undefined {
-    return [...this.#ends].at(-1)?.peerHost;
+    return [...this.#ends].at(-1)?.outgoing.link.to;
   }
 
   /** True if the client is connected and is not closing its session. */
@@ -117,16 +114,17 @@ export class SimClient {
 
   /** Suspends the client's own workload for a while. */
   rest(ms: number): void {
-    this.#quietUntilMs = this.#options.clock.now() + ms;
+    this.#quietUntilMs = this.#world.clock.now() + ms;
   }
 
   /** Submits a request. `done` gets the reply, or undefined if none will come. */
   submit(request: Request, done: (reply: ReplyMessage | undefined) => void): void {
-    this.#machine?.submit(new SimCall(request, this.#options.verdict, done));
+    this.#machine?.submit(new SimCall(request, this.#world.verdict, done));
   }
 
   #startSession(): void {
-    const { clock, knobs, wire, id, machineRandom } = this.#options;
+    const { clock, knobs } = this.#world;
+    const { wire, id, machineRandom } = this.#options;
     const process = new SimProcess(clock);
     this.#ends = new Set();
     this.#closing = false;
@@ -147,8 +145,8 @@ export class SimClient {
 
   /** Returns the servers to try. Favours one server if a local session is known only there. */
   #chooseServers(): readonly Sid[] {
-    const { knobs, sids } = this.#options;
-    if (knobs.sessions === 'ensemble' || chance(this.#random, 300)) return sids;
+    const { sids } = this.#world.ensemble;
+    if (this.#world.knobs.sessions === 'ensemble' || chance(this.#random, 300)) return sids;
     const home = pick(this.#random, sids);
     return [...sids, ...sids.map(() => home)];
   }
@@ -157,13 +155,13 @@ export class SimClient {
     if (this.#machine === undefined) return;
     this.#machine = undefined;
     this.#process = undefined;
-    this.#options.clock.setTimer(millis(this.#random, 1, 500), () => {
+    this.#world.clock.setTimer(millis(this.#random, 1, 500), () => {
       if (this.#machine === undefined) this.#startSession();
     });
   }
 
   #issueRequests(): void {
-    const { clock, knobs } = this.#options;
+    const { clock, knobs } = this.#world;
     if (this.#settled) return;
     clock.setTimer(millis(this.#random, 1, knobs.thinkMs * 2), () => this.#issueRequests());
     const machine = this.#machine;
@@ -195,7 +193,7 @@ export class SimClient {
   #readFreshly(count: number): void {
     if (count === 0 || this.#settled || this.#closing) return;
     for (const request of this.#operations.freshRead()) this.submit(request, () => {});
-    this.#process?.setTimer(millis(this.#random, 0, this.#options.knobs.thinkMs), () => this.#readFreshly(count - 1));
+    this.#process?.setTimer(millis(this.#random, 0, this.#world.knobs.thinkMs), () => this.#readFreshly(count - 1));
   }
 
   /**
@@ -205,7 +203,7 @@ export class SimClient {
   #authenticate(identity: Identity | undefined): void {
     const auth = identity?.auth ?? new Uint8Array(0);
     const request: AuthRequest = { type: OpCode.auth, authType: 0, scheme: identity === undefined ? 'nobody' : 'digest', auth };
-    this.#machine?.addAuth(new SimCall(request, this.#options.verdict, () => {}) as SimCall & { readonly request: AuthRequest });
+    this.#machine?.addAuth(new SimCall(request, this.#world.verdict, () => {}) as SimCall & { readonly request: AuthRequest });
   }
 
   #sendRequest(request: Request): void {

@@ -48,9 +48,11 @@ export async function runMachine(
     throw new TypeError(`${type} loses commands, which the rules of a machine forbid: open the machine in play instead`);
   const knobs = steadyKnobs(schedule, options);
   const world = new ScenarioSimulator({
-    knobs: { ...knobs, runMs: plan.reduce((ms, { atMs }) => Math.max(ms, atMs), knobs.runMs) },
-    ...{ eventsKept: 1, record: true, usesPromises: true },
-    ...(options.through !== 'client' && { simulateServers: (parts) => simulateMembers(parts, () => load) }),
+    knobs: { ...knobs, founds: options.through !== 'client', runMs: plan.reduce((ms, { atMs }) => Math.max(ms, atMs), knobs.runMs) },
+    eventsKept: 1,
+    record: true,
+    usesPromises: true,
+    ...(options.through !== 'client' && { simulateServers: (own) => simulateMembers(own, () => load) }),
   });
   const load: MachineLoad = new MachineLoad(world, options, { tally, schedule });
   const player = new SchedulePlayer(schedule, world);
@@ -67,7 +69,10 @@ export async function runMachine(
     focusOn: lastCalls,
   });
   return {
-    ...{ schedule: run.schedule, violation: run.violation, virtualMs: run.virtualMs, plan },
+    schedule: run.schedule,
+    violation: run.violation,
+    virtualMs: run.virtualMs,
+    plan,
     run: Object.assign(run, { calls, applied: load.checker.commands, commands: tally.counts }),
     choiceOf: (call) => load.choices.choiceOf(call),
   };

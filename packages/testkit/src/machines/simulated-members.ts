@@ -1,53 +1,50 @@
 /** The servers of a simulation as replicas of a machine on Zab alone. */
+
 import { MachineMember } from '@quorate/machine';
 import type { Zxid } from '@quorate/protocol';
 import { type Effect, lastZxidOf, type Status } from '@quorate/zab/internal';
-import type { SimulatedServersOptions } from '../scenario/simulated-servers.js';
+import { SimWorld } from '../sim-world.js';
 import type { Trace } from '../trace/trace.js';
-import { DiskError } from '../world/sim-disk.js';
+import { DiskError } from '../world/server-disk.js';
 import { type EnsembleObserver, type MachineContext, type Machine as Server, SimEnsemble } from '../world/sim-ensemble.js';
 import type { AnyReplica } from './machine-checker.js';
 import type { MachineLoad } from './machine-load.js';
 
 /** Returns an ensemble whose members found the machine on empty disks. */
-export function simulateMembers(options: SimulatedServersOptions, load: () => MachineLoad): SimEnsemble<Server> {
-  const { trace, knobs } = options;
-  const ensemble: SimEnsemble<Server> = new SimEnsemble({
-    ...options,
-    knobs: { ...knobs, founds: true },
-    observer: tracing(trace),
-    createMachine: (context) => new SimulatedMember(context, { load: load(), ensemble, trace }),
+export function simulateMembers(world: SimWorld, load: () => MachineLoad): SimEnsemble<Server> {
+  return new SimEnsemble(world, {
+    observer: tracing(world.trace),
+    createMachine: (context) => new SimulatedMember(context, world, load()),
   });
-  return ensemble;
-}
-
-interface Surroundings {
-  readonly load: MachineLoad;
-  readonly ensemble: SimEnsemble<Server>;
-  readonly trace: Trace;
 }
 
 class SimulatedMember implements Server {
   status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   lastZxid = 0 as Zxid;
   readonly #context: MachineContext;
-  readonly #surroundings: Surroundings;
+  readonly #world: SimWorld;
+  readonly #load: MachineLoad;
   #member: MachineMember | undefined;
 
-  constructor(context: MachineContext, surroundings: Surroundings) {
+  constructor(context: MachineContext, world: SimWorld, load: MachineLoad) {
     this.#context = context;
-    this.#surroundings = surroundings;
+    this.#world = world;
+    this.#load = load;
   }
 
   start(): void {
     const { sid, config, process, transport, storage, random, knobs, onInput, onFailure } = this.#context;
     const { tickTimeMs, initLimit, syncLimit, snapshotEvery, limits } = knobs;
-    const { load, ensemble, trace } = this.#surroundings;
-    const { machine, options, onStarted, onStopped } = load.prepare(sid, (ms) => process.spend(ms));
+    const { ensemble, trace } = this.#world;
+    const { machine, options, onStarted, onStopped } = this.#load.prepare(sid, (ms) => process.spend(ms));
     const note = (text: string): void => void trace.recorder?.add({ lane: `S${sid}`, topic: 'note', text });
+    const ports = { transport, storage, random, clock: process };
+    const settings = { tickTimeMs, initLimit, syncLimit, snapshotEvery, ...options };
     const member = new MachineMember(machine, {
-      ...{ sid, voters: config.voters, transport, storage, random, clock: process, tickTimeMs, initLimit, syncLimit, snapshotEvery },
-      ...options,
+      sid,
+      voters: config.voters,
+      ...ports,
+      ...settings,
       logger: { warn: (_fields, message) => note(`warns: ${message}`) },
       zab: { limits, onInput, onEffect: (effect) => this.#onEffect(effect) },
     });
@@ -92,7 +89,6 @@ class SimulatedMember implements Server {
 
 /** Returns an observer that only records. The checkers of Zab cannot read a machine's txns. */
 function tracing(trace: Trace): EnsembleObserver {
-  const ignore = (): void => {};
   return {
     onInput: (sid, input) => trace.onInput(sid, input),
     onEffect: (sid, effect) => trace.onEffect(sid, effect),
@@ -100,6 +96,5 @@ function tracing(trace: Trace): EnsembleObserver {
     onDown: (sid) => trace.recorder?.onDown(sid),
     onFlushed: (sid, order) => trace.recorder?.onFlushed(sid, order),
     onRecovered: (sid, image) => trace.recorder?.onRecovered(sid, image),
-    ...{ onStart: ignore, onSpoilt: ignore, onViolation: ignore, onSnapshotSaved: ignore, onStoreLost: ignore, onPowerLost: ignore },
   };
 }

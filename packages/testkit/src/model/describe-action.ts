@@ -1,9 +1,10 @@
 /** Describes the steps of a counterexample. */
+
 import type { Notification, Sid } from '@quorate/zab';
 import { describeMessage, describeRun } from '../trace/describe-message.js';
+import type { DiskOrder } from '../world/disk-content.js';
 import type { Action } from './actions.js';
 import { name } from './properties.js';
-import type { LaneOrder } from './store.js';
 import type { World } from './world.js';
 
 export function describeAction(world: World, action: Action): string {
@@ -60,7 +61,7 @@ function describeChannelAction(world: World, action: Action & { readonly type: '
   return `${arrow} ${(action.end === 'leader' && !opened) || message === undefined ? 'open' : describeMessage(message, name)}`;
 }
 
-function ordersOf(world: World, sid: Sid): readonly LaneOrder[] {
+function ordersOf(world: World, sid: Sid): readonly DiskOrder[] {
   return world.servers[sid - 1]?.lane ?? [];
 }
 
@@ -68,7 +69,7 @@ function describeNotification({ state, electionEpoch, vote }: Notification): str
   return `${state} round ${electionEpoch} vote ${vote.leader} (${name(vote.zxid)} of epoch ${vote.peerEpoch})`;
 }
 
-function describeOrder(order: LaneOrder): string {
+function describeOrder(order: DiskOrder): string {
   switch (order.type) {
     case 'append':
       return `append ${describeRun(order.run, name)}`;

@@ -2,6 +2,7 @@
  * A world during one step. The draft copies the parts that the step changes, feeds inputs to the
  * real `Peer`, performs its effects and checks the properties.
  */
+
 import { InvariantError } from '@quorate/protocol';
 import {
   type ChannelId,
@@ -14,6 +15,7 @@ import {
   type Sid,
   type TimerName,
 } from '@quorate/zab/internal';
+import type { DiskOrder } from '../world/disk-content.js';
 import { configReader, initialConfig, snapshotBytes } from './change.js';
 import type { Printer } from './print.js';
 import {
@@ -28,7 +30,7 @@ import {
   type Ghosts,
 } from './properties.js';
 import type { Scope, Used } from './scope.js';
-import { EMPTY_STORE, type Entry, entriesOf, flushed, imageOf, type LaneOrder, lastZxidOfEntries } from './store.js';
+import { EMPTY_STORE, type Entry, entriesOf, flushed, imageOf, lastZxidOfEntries } from './store.js';
 import { fail } from './violation.js';
 import { NO_TIMERS, printOfServer, printOfWire, type Server, type Wire, type World } from './world.js';
 
@@ -153,7 +155,7 @@ export class Draft implements Ghosts {
   #flush(sid: Sid): void {
     const server = this.server(sid);
     const before = server.store;
-    server.store = flushed(before, server.lane[0] as LaneOrder, this.committed);
+    server.store = flushed(before, server.lane[0] as DiskOrder, this.committed);
     server.lane = server.lane.slice(1);
     checkFlushed(this, server, before);
   }

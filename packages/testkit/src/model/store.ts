@@ -1,6 +1,8 @@
 /** The store of a server in the model. It is immutable, so worlds can share it. */
+
 import type { Zxid } from '@quorate/protocol';
-import { type Effect, extendChain, type Gap, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab/internal';
+import { extendChain, type Gap, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab/internal';
+import type { DiskOrder } from '../world/disk-content.js';
 import { fail } from './violation.js';
 
 /** A txn. Its content is a number that is unique within a world. */
@@ -8,12 +10,6 @@ export interface Entry {
   readonly zxid: Zxid;
   readonly content: number;
 }
-
-/** A write on the ordered lane of the `Storage` port. */
-export type LaneOrder = Extract<
-  Effect,
-  { readonly type: 'append' | 'truncate' | 'saveAcceptedEpoch' | 'saveCurrentEpoch' | 'installSnapshot' | 'mend' | 'saveMark' }
->;
 
 /** The data that would survive a crash. */
 export interface Store {
@@ -72,7 +68,7 @@ export function entriesOf(runs: readonly Run[]): Entry[] {
  *
  * @param committed the global log. A snapshot is just the length of a prefix of it.
  */
-export function flushed(store: Store, order: LaneOrder, committed: readonly Entry[]): Store {
+export function flushed(store: Store, order: DiskOrder, committed: readonly Entry[]): Store {
   switch (order.type) {
     case 'append':
       if (order.run.zxid <= lastZxidOfEntries(store.entries)) fail('HistoryConsistency', 'a transaction was stored after a later one', 17);

@@ -7,11 +7,13 @@
  * may fire at any time. A learner's channel numbers are left out, because a closed channel delivers
  * nothing.
  */
+
 import type { Zxid } from '@quorate/protocol';
 import type { ChannelId, Input, Message, Notification, Peer, Sid, TimerName } from '@quorate/zab';
+import type { DiskOrder } from '../world/disk-content.js';
 import type { Print, Printer } from './print.js';
 import type { Used } from './scope.js';
-import type { Entry, LaneOrder, Store } from './store.js';
+import type { Entry, Store } from './store.js';
 
 export interface Server {
   readonly sid: Sid;
@@ -19,7 +21,7 @@ export interface Server {
   peer: Peer | undefined;
   store: Store;
   /** The pending storage orders. */
-  lane: readonly LaneOrder[];
+  lane: readonly DiskOrder[];
   timers: Timers;
   /** The driver's answers that the core has not received yet. */
   answers: readonly Input[];

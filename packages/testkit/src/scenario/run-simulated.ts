@@ -3,7 +3,6 @@
  * virtual time, and everything follows from one seed.
  */
 
-import { Sometimes } from '../check/sometimes.js';
 import type { Violation } from '../check/verdict.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
 import type { RunRecord } from '../trace/run-record.js';
@@ -53,17 +52,15 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
   const { seed, turn, eventsKept = 256, record = false } = options;
   const knobs = scenarioKnobs(options);
   const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => serverFaults.onEffect(sid, effect) });
-  const { clock, streams, network, ensemble, trace, stage } = world;
+  const { clock, streams, ensemble, trace, stage } = world;
   stage.interruption = options.interruption;
   stage.batchesMessages = options.calm !== true;
   const programFaults = new RandomProgramFaults({ clock, random: streams.stream(STREAMS.programFaults), run: stage });
-  const serverFaults: RandomFaults = new RandomFaults({
-    ...{ clock, streams, network, ensemble, trace, sometimes: new Sometimes() },
+  const serverFaults: RandomFaults = new RandomFaults(world, {
     clients: [],
     losesOnlyRestorableDisks: true,
     gentle: true,
     isReplaceable: () => false,
-    faultEveryMs: knobs.faultEveryMs,
   });
   await world.run(scenario, {
     start() {

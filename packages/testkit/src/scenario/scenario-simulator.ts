@@ -1,37 +1,26 @@
 /** The simulated world of one run of a scenario. The caller decides which faults happen in it. */
-import { VirtualClock } from '@quorate/ports';
-import type { Effect, Sid } from '@quorate/zab';
-import { Verdict } from '../check/verdict.js';
+
+import { SimWorld } from '../sim-world.js';
 import { RunRecorder } from '../trace/run-recorder.js';
-import { Trace } from '../trace/trace.js';
-import { type Knobs, linkConditionsOf } from '../world/knobs.js';
-import { RandomStreams } from '../world/random-streams.js';
+import { type Knobs } from '../world/knobs.js';
 import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
-import { SimNetwork } from '../world/sim-network.js';
+import { ZnodeServer } from '../world/znode-server.js';
 import { nextTurn } from './next-turn.js';
 import type { Scenario } from './scenario.js';
 import { ScenarioRun } from './scenario-run.js';
-import {
-  SimulatedServer,
-  type SimulatedServersOptions,
-  simulatedConnector,
-  simulateServers,
-  type TransportFactory,
-} from './simulated-servers.js';
+import type { SimulatedServersOptions } from './simulated-servers.js';
+import { simulatedConnector, simulateServers } from './simulated-servers.js';
 
-export interface ScenarioSimulatorOptions {
+export interface ScenarioSimulatorOptions extends SimulatedServersOptions {
   readonly knobs: Knobs;
   readonly eventsKept: number;
   /** True to give the trace a recorder. */
   readonly record: boolean;
   readonly turn?: (() => Promise<void>) | undefined;
-  readonly transport?: TransportFactory | undefined;
   /** Builds other servers than those of znodes. */
-  readonly simulateServers?: (options: SimulatedServersOptions) => SimEnsemble<Machine>;
+  readonly simulateServers?: (world: SimWorld) => SimEnsemble<Machine>;
   /** True if any task may settle a promise, and not only a program's. Default: with `transport`. */
   readonly usesPromises?: boolean;
-  /** Called before a server performs an effect. */
-  readonly onEffect?: (sid: Sid, effect: Effect) => void;
 }
 
 /** The faults of a run. */
@@ -47,12 +36,7 @@ export const ENDING_MS = 60_000;
 /** The number of tasks in one virtual second above which a run counts as an endless loop. */
 const TASKS_PER_SECOND_MAX = 500_000;
 
-export class ScenarioSimulator {
-  readonly clock = new VirtualClock();
-  readonly verdict = new Verdict();
-  readonly streams: RandomStreams;
-  readonly trace: Trace;
-  readonly network: SimNetwork;
+export class ScenarioSimulator extends SimWorld {
   readonly ensemble: SimEnsemble<Machine>;
   readonly stage: ScenarioRun;
   readonly #options: ScenarioSimulatorOptions;
@@ -62,28 +46,26 @@ export class ScenarioSimulator {
   #tasksCountedFromMs = 0;
 
   constructor(options: ScenarioSimulatorOptions) {
-    const { knobs, transport, onEffect = () => {} } = options;
-    const { clock, verdict } = this;
-    const streams = new RandomStreams(knobs.seed);
-    const trace = new Trace(() => clock.now(), options.eventsKept);
-    const network = new SimNetwork({ clock, random: streams.stream('network'), conditions: linkConditionsOf(knobs) });
-    const ensemble = (options.simulateServers ?? simulateServers)({ knobs, clock, streams, network, trace, verdict, transport, onEffect });
-    if (options.record) trace.recorder = new RunRecorder({ clock, ensemble, network, verdict });
+    const { knobs } = options;
+    super(knobs.seed, knobs, options.eventsKept);
+    const { clock, streams, verdict, trace } = this;
+    const ensemble = options.simulateServers?.(this) ?? simulateServers(this, options);
     this.#options = options;
-    this.streams = streams;
-    this.trace = trace;
-    this.network = network;
     this.ensemble = ensemble;
+    if (options.record) trace.recorder = new RunRecorder(this);
     this.stage = new ScenarioRun({
-      ...{ clock, streams, verdict, sessionTimeoutMs: knobs.sessionTimeoutTicks * knobs.tickTimeMs },
+      clock,
+      streams,
+      verdict,
+      sessionTimeoutMs: knobs.sessionTimeoutTicks * knobs.tickTimeMs,
       connector: (id) => {
-        const connector = simulatedConnector(network, id, { clock, sids: ensemble.sids });
+        const connector = simulatedConnector(this, id);
         return trace.recorder?.tap(id, connector) ?? connector;
       },
       beginFault: (fault) => trace.recorder?.beginFault(fault),
       expire: ({ sessionId }) => {
         const leader = ensemble.leader === undefined ? undefined : ensemble.machine(ensemble.leader);
-        return leader instanceof SimulatedServer && leader.server.expireSession(sessionId);
+        return leader instanceof ZnodeServer && leader.server.expireSession(sessionId);
       },
       onTaskRun: () => {
         this.#hasRunProgram = true;
@@ -95,7 +77,7 @@ export class ScenarioSimulator {
   /** Runs a scenario until it returns or fails. The outcome is in `verdict`. */
   async run(scenario: Pick<Scenario, 'play'>, faults: FaultSource): Promise<void> {
     const { stage, ensemble } = this;
-    const { runMs } = this.#options.knobs;
+    const { runMs } = this.knobs;
     let hasReturned = false;
     const play = async (): Promise<void> => {
       for (const sid of ensemble.sids) ensemble.start(sid);

@@ -74,7 +74,7 @@ export class SchedulePlayer implements FaultSource {
         // The server may learn only after the pause that a write has failed.
         return void this.#beginOutage(`S${server} is paused`, { type: 'pause', server }, fault.forMs, restart);
       case 'slowDisk':
-        if (disk.slowness !== 1) return;
+        if (disk.flushes.slowness !== 1) return;
         return void this.#beginOutage(`the disk of S${server} is ${fault.factor} times slower`, { ...fault, server }, fault.forMs);
       case 'fullDisk':
         if (disk.isFull) return;

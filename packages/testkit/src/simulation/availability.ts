@@ -5,23 +5,17 @@
  * needs syncLimit to detect a silent crash. During a change of the members, a quorum of both
  * configurations must be healthy.
  */
-import type { VirtualClock } from '@quorate/ports';
-import { type Config, type Effect, hasQuorum, type Sid, type Timing } from '@quorate/zab';
-import type { Verdict } from '../check/verdict.js';
-import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
-import type { SimNetwork } from '../world/sim-network.js';
+
+import { type Config, type Effect, hasQuorum, type Sid } from '@quorate/zab';
+import { SimWorld } from '../sim-world.js';
+import type { Link } from '../world/link.js';
 import { hostOf } from '../world/sim-network.js';
 import { outageTicksMax } from './outage-limit.js';
 
 const SAMPLES_PER_TICK = 4;
 
 export class Availability {
-  readonly #timing: Timing;
-  readonly #tickTimeMs: number;
-  readonly #clock: VirtualClock;
-  readonly #network: SimNetwork;
-  readonly #ensemble: SimEnsemble<Machine>;
-  readonly #verdict: Verdict;
+  readonly #world: SimWorld;
   /** The minimal quorums, from which no server can be removed. */
   #quorums: readonly (readonly Sid[])[] = [];
   /** The versions of the configurations behind `#quorums`, and the time since which they count. */
@@ -39,19 +33,8 @@ export class Availability {
   #couldServeSince: number | undefined;
   readonly #outages: number[] = [];
 
-  constructor(options: {
-    readonly timing: Timing;
-    readonly clock: VirtualClock;
-    readonly network: SimNetwork;
-    readonly ensemble: SimEnsemble<Machine>;
-    readonly verdict: Verdict;
-  }) {
-    this.#timing = options.timing;
-    this.#tickTimeMs = options.timing.tickTimeMs;
-    this.#clock = options.clock;
-    this.#network = options.network;
-    this.#ensemble = options.ensemble;
-    this.#verdict = options.verdict;
+  constructor(world: SimWorld) {
+    this.#world = world;
   }
 
   /** The outages that have ended, each in ticks. */
@@ -62,7 +45,7 @@ export class Availability {
   /** Starts sampling the ensemble several times per tick. */
   start(): void {
     this.#takeSample();
-    this.#clock.setTimer(this.#tickTimeMs / SAMPLES_PER_TICK, () => this.start());
+    this.#world.clock.setTimer(this.#world.knobs.tickTimeMs / SAMPLES_PER_TICK, () => this.start());
   }
 
   /** Notices a leader that begins to serve, because it may crash before the next sample. */
@@ -71,30 +54,31 @@ export class Availability {
     if (effect.type !== 'status') return;
     this.#noteCrashedLeaders();
     if (effect.status.state !== 'LEADING') return void this.#elected.delete(sid);
-    this.#elected.set(sid, this.#ensemble.process(sid));
+    this.#elected.set(sid, this.#world.ensemble.process(sid));
     if (effect.status.serving) this.#noteService();
   }
 
   #noteCrashedLeaders(): void {
     for (const [sid, running] of this.#elected) {
-      if (this.#ensemble.process(sid) === running) continue;
+      if (this.#world.ensemble.process(sid) === running) continue;
       this.#elected.delete(sid);
-      this.#leaderCrashedAt = this.#clock.now();
+      this.#leaderCrashedAt = this.#world.clock.now();
     }
   }
 
   #noteService(): void {
-    const now = this.#clock.now();
-    if (this.#inOutage && this.#couldServeSince !== undefined) this.#outages.push((now - this.#couldServeSince) / this.#tickTimeMs);
+    const now = this.#world.clock.now();
+    if (this.#inOutage && this.#couldServeSince !== undefined)
+      this.#outages.push((now - this.#couldServeSince) / this.#world.knobs.tickTimeMs);
     this.#inOutage = false;
     this.#sawSnapshot = false;
     this.#lastServedAt = now;
   }
 
   #takeSample(): void {
-    const now = this.#clock.now();
-    for (const sid of this.#ensemble.sids) {
-      if (!this.#ensemble.isSound(sid)) this.#soundSince.delete(sid);
+    const now = this.#world.clock.now();
+    for (const sid of this.#world.ensemble.sids) {
+      if (!this.#world.ensemble.isSound(sid)) this.#soundSince.delete(sid);
       else if (!this.#soundSince.has(sid)) this.#soundSince.set(sid, now);
     }
     this.#noteCrashedLeaders();
@@ -105,44 +89,45 @@ export class Availability {
     this.#couldServeSince =
       healthySince === Number.POSITIVE_INFINITY ? undefined : Math.max(healthySince, this.#lastServedAt, this.#leaderCrashedAt);
     if (this.#couldServeSince === undefined) return;
-    const ticks = (now - this.#couldServeSince) / this.#tickTimeMs;
+    const ticks = (now - this.#couldServeSince) / this.#world.knobs.tickTimeMs;
     const limit = this.#ticksMax;
     if (ticks > limit)
-      this.#verdict.fail(
+      this.#world.verdict.fail(
         'Availability',
         `no leader has served for ${ticks.toFixed(1)} ticks although a quorum of servers is healthy and connected; the timers explain ${limit.toFixed(1)}`,
       );
   }
 
   get #ticksMax(): number {
-    const { initLimit, syncLimit } = this.#timing;
-    const voters = new Set(this.#ensemble.required.flatMap((config) => config.voters));
+    const { initLimit, syncLimit } = this.#world.knobs;
+    const voters = new Set(this.#world.ensemble.required.flatMap((config) => config.voters));
     const outsiders = voters.size - Math.min(...this.#quorums.map(({ length }) => length));
     return outageTicksMax({ initLimit, syncLimit, outsiders, sendsSnapshot: this.#sawSnapshot });
   }
 
   #updateQuorums(): void {
-    const { required } = this.#ensemble;
+    const { required } = this.#world.ensemble;
     const versions = String(required.map(({ version }) => version));
     if (versions === this.#required.versions) return;
-    this.#required = { versions, since: this.#clock.now() };
+    this.#required = { versions, since: this.#world.clock.now() };
     this.#quorums = smallestQuorums(required);
   }
 
   /** Returns true if a leader serves and is connected to a serving quorum. */
   #serves(): boolean {
-    const { leader, config } = this.#ensemble;
+    const { ensemble } = this.#world;
+    const { leader, config } = ensemble;
     if (leader === undefined) return false;
-    const epoch = this.#ensemble.machine(leader)?.status.epoch;
+    const epoch = ensemble.machine(leader)?.status.epoch;
     return hasQuorum(config, (sid) => {
-      const status = this.#ensemble.machine(sid)?.status;
-      if (status?.serving !== true || status.epoch !== epoch || this.#ensemble.isPaused(sid)) return false;
-      return sid === leader || (this.#isConnected(leader, sid) && this.#isConnected(sid, leader));
+      const status = ensemble.machine(sid)?.status;
+      if (status?.serving !== true || status.epoch !== epoch || ensemble.isPaused(sid)) return false;
+      return sid === leader || !(this.#link(leader, sid).isCut || this.#link(sid, leader).isCut);
     });
   }
 
-  #isConnected(from: Sid, to: Sid): boolean {
-    return !this.#network.link(hostOf(from), hostOf(to)).isCut;
+  #link(from: Sid, to: Sid): Link {
+    return this.#world.network.link(hostOf(from), hostOf(to));
   }
 
   /** Returns since when these servers have been healthy and fully connected, or Infinity. */
@@ -150,9 +135,8 @@ export class Availability {
     let { since } = this.#required;
     for (const sid of quorum) {
       since = Math.max(since, this.#soundSince.get(sid) ?? Number.POSITIVE_INFINITY);
-      since = Math.max(since, this.#ensemble.process(sid)?.runsSince ?? Number.POSITIVE_INFINITY);
-      for (const other of quorum)
-        if (other !== sid) since = Math.max(since, this.#network.link(hostOf(sid), hostOf(other)).worksSince ?? Number.POSITIVE_INFINITY);
+      since = Math.max(since, this.#world.ensemble.process(sid)?.runsSince ?? Number.POSITIVE_INFINITY);
+      for (const other of quorum) if (other !== sid) since = Math.max(since, this.#link(sid, other).worksSince ?? Number.POSITIVE_INFINITY);
     }
     return since;
   }

@@ -9,13 +9,13 @@
  * If too many disks are lost for a quorum to vote, the ensemble must stay down instead. If a
  * change of the members is under way, the core has a quorum of both configurations.
  */
-import type { Random, VirtualClock } from '@quorate/ports';
+
+import type { Random } from '@quorate/ports';
 import { formatZxid, membersOf } from '@quorate/protocol/internal';
 import { hasQuorum, type Sid } from '@quorate/zab';
-import type { Sometimes } from '../check/sometimes.js';
-import type { Verdict } from '../check/verdict.js';
-import { sameBytes } from '../check/witness.js';
+import { sameBytes, Witness } from '../check/witness.js';
 import type { Load } from '../load/load.js';
+import { SimWorld } from '../sim-world.js';
 import type { Knobs } from '../world/knobs.js';
 import { chance, millis, shuffled } from '../world/random-streams.js';
 import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
@@ -63,44 +63,24 @@ export function chooseCore(ensemble: SimEnsemble<Machine>, random: Random | unde
   return core.sort((a, b) => a - b);
 }
 
-export class Liveness {
-  readonly #knobs: Knobs;
-  readonly #clock: VirtualClock;
-  readonly #pace: Pace;
-  readonly #ensemble: SimEnsemble<Machine>;
-  #healthy: readonly Sid[];
-  readonly #load: Load;
-  readonly #verdict: Verdict;
-  readonly #sometimes: Sometimes;
-  readonly #timesLooked: (sid: Sid) => number;
-  readonly #random: Random;
-  #probed = false;
+interface LivenessParts {
+  readonly pace: Pace;
+  readonly load: Load;
+  readonly witness: Witness;
+}
 
-  constructor(options: {
-    /** The random stream for the fail-overs. */
-    readonly random: Random;
-    readonly knobs: Knobs;
-    readonly clock: VirtualClock;
-    readonly pace: Pace;
-    readonly ensemble: SimEnsemble<Machine>;
-    /** The servers that must recover. */
-    readonly core: readonly Sid[];
-    readonly load: Load;
-    readonly verdict: Verdict;
-    readonly sometimes: Sometimes;
-    /** Returns how often a server has entered LOOKING. */
-    readonly timesLooked: (sid: Sid) => number;
-  }) {
-    this.#random = options.random;
-    this.#knobs = options.knobs;
-    this.#clock = options.clock;
-    this.#pace = options.pace;
-    this.#ensemble = options.ensemble;
-    this.#healthy = options.core;
-    this.#load = options.load;
-    this.#verdict = options.verdict;
-    this.#sometimes = options.sometimes;
-    this.#timesLooked = options.timesLooked;
+export class Liveness {
+  readonly #world: SimWorld;
+  readonly #ensemble: SimEnsemble<Machine>;
+  readonly #parts: LivenessParts;
+  #healthy: readonly Sid[];
+
+  /** @param core the servers that must recover. */
+  constructor(world: SimWorld, parts: LivenessParts, core: readonly Sid[]) {
+    this.#world = world;
+    this.#ensemble = world.ensemble;
+    this.#parts = parts;
+    this.#healthy = core;
   }
 
   /**
@@ -108,7 +88,7 @@ export class Liveness {
    * leader contacts it.
    */
   get #core(): readonly Sid[] {
-    if (this.#knobs.reconfigures !== true) return this.#healthy;
+    if (this.#world.knobs.reconfigures !== true) return this.#healthy;
     const members = membersOf(this.#ensemble.config);
     const knowsMember = (sid: Sid): boolean =>
       this.#ensemble.machine(sid)?.reconfigurer?.config.voters.some((voter) => members.includes(voter) && this.#healthy.includes(voter)) ===
@@ -122,50 +102,55 @@ export class Liveness {
    * normal checks apply instead.
    */
   stayDown(): void {
-    this.#load.settle();
+    this.#parts.load.settle();
     // No disk is lost before a founding is complete, so it must complete now. But a later change
     // may have given the vote to a server whose loss was not noticed yet.
-    if (this.#knobs.founds === true && this.#ensemble.required.every(({ version }) => version === 0)) return this.run();
-    this.#pace.runUntil(this.#clock.now() + livenessBoundMs(this.#knobs) / 4);
+    if (this.#world.knobs.founds === true && this.#ensemble.required.every(({ version }) => version === 0)) return this.run();
+    this.#runFor(livenessBoundMs(this.#world.knobs) / 4);
     const { config } = this.#ensemble;
     const counts = (sid: Sid): boolean => this.#healthy.includes(sid) && this.#ensemble.disk(sid).counts;
     if (this.#ensemble.isQuorum(counts)) return this.run();
     // A leader is possible if only the other configuration of an unfinished change lacks a quorum.
     if (hasQuorum(config, counts)) return;
-    this.#sometimes.note('stays down, for too many disks are lost');
+    this.#world.sometimes.note('stays down, for too many disks are lost');
     for (const sid of this.#core) {
       const status = this.#ensemble.machine(sid)?.status;
       // A server that has missed a change may stand for election among the former voters.
-      const mayBeStale = this.#knobs.reconfigures === true;
+      const mayBeStale = this.#world.knobs.reconfigures === true;
       if (status?.serving === true || (status?.state === 'LEADING' && !mayBeStale))
-        this.#fail(`server ${sid} serves or leads although too few disks are intact for a quorum: ${this.#describeServers()}`, 25);
+        this.#fail(`server ${sid} serves or leads although too few disks are intact for a quorum`, 25);
       const isVoter = mayBeStale ? status?.votes : config.voters.includes(sid);
       if (status !== undefined && status.votes !== (counts(sid) && isVoter))
-        this.#fail(`server ${sid} reports that it has ${status.votes ? 'a' : 'no'} vote, which contradicts its disk`, 25);
+        this.#world.verdict.fail(
+          'Liveness',
+          `server ${sid} reports that it has ${status.votes ? 'a' : 'no'} vote, which contradicts its disk`,
+          25,
+        );
     }
   }
 
   /** Runs until the core has recovered or a check fails. */
   run(): void {
-    const boundMs = livenessBoundMs(this.#knobs);
-    this.#load.settle();
+    const boundMs = livenessBoundMs(this.#world.knobs);
+    this.#parts.load.settle();
     if (!this.#runUntil(() => this.#allServe(), boundMs) && !this.#isLeaderFull())
-      return this.#fail(`not all healthy servers serve ${boundMs} ms after the last fault: ${this.#describeServers()}`);
-    this.#load.probe(() => {
-      this.#probed = true;
+      return this.#fail(`not all healthy servers serve ${boundMs} ms after the last fault`);
+    let isAcknowledged = false;
+    this.#parts.load.probe(() => {
+      isAcknowledged = true;
     });
-    const probeMs = boundMs + (this.#load.searchMsMax ?? 0);
-    if (!this.#runUntil(() => this.#probed, probeMs))
-      return this.#fail(`a write after the last fault was not acknowledged within ${probeMs} ms: ${this.#describeServers()}`);
+    const probeMs = boundMs + (this.#parts.load.searchMsMax ?? 0);
+    if (!this.#runUntil(() => isAcknowledged, probeMs))
+      return this.#fail(`a write after the last fault was not acknowledged within ${probeMs} ms`);
     if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), boundMs))
-      return this.#fail(`the healthy servers did not settle on a healthy leader within ${boundMs} ms: ${this.#describeServers()}`);
+      return this.#fail(`the healthy servers did not settle on a healthy leader within ${boundMs} ms`);
     if (!this.#runUntil(() => this.#sameZxid(), boundMs))
-      return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms: ${this.#describeServers()}`);
+      return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms`);
     this.#compareStates();
     this.#checkLeaderIsStable();
     if (this.#healthy.length < this.#ensemble.inService.length) return;
     this.#checkFailOvers();
-    if (this.#knobs.reconfigures === true && this.#verdict.isClean) this.#checkMove();
+    if (this.#world.knobs.reconfigures === true && this.#world.verdict.isClean) this.#checkMove();
   }
 
   /**
@@ -174,58 +159,60 @@ export class Liveness {
    */
   #checkMove(): void {
     const ensemble = this.#ensemble;
-    const [sleeper, ...voters] = this.#core.filter((sid) => !ensemble.config.voters.includes(sid));
-    if (sleeper === undefined || voters.length === 0) return;
-    ensemble.crash(sleeper);
+    const [observer, ...voters] = this.#core.filter((sid) => !ensemble.config.voters.includes(sid));
+    if (observer === undefined || voters.length === 0) return;
+    ensemble.crash(observer);
     const hasMoved = (): boolean => ensemble.required.every((config) => String(config.voters) === String(voters));
     const insist = (): void => {
       if (hasMoved()) return;
-      ensemble.machine(ensemble.leader ?? 0)?.reconfigurer?.reconfigure({ version: ensemble.config.version, voters, observers: [sleeper] });
-      this.#clock.setTimer(this.#knobs.tickTimeMs, insist);
+      ensemble
+        .machine(ensemble.leader ?? 0)
+        ?.reconfigurer?.reconfigure({ version: ensemble.config.version, voters, observers: [observer] });
+      this.#world.clock.setTimer(this.#world.knobs.tickTimeMs, insist);
     };
     insist();
-    const boundMs = livenessBoundMs(this.#knobs);
-    if (!this.#runUntil(hasMoved, boundMs))
-      return this.#fail(`servers ${voters} did not become the voters within ${boundMs} ms: ${this.#describeServers()}`);
-    this.#sometimes.note('ensemble moved in good weather');
-    this.#healthy = [sleeper, ...voters];
+    const boundMs = livenessBoundMs(this.#world.knobs);
+    if (!this.#runUntil(hasMoved, boundMs)) return this.#fail(`servers ${voters} did not become the voters within ${boundMs} ms`);
+    this.#world.sometimes.note('ensemble moved in good weather');
+    this.#healthy = [observer, ...voters];
     for (const sid of ensemble.sids) if (!this.#healthy.includes(sid)) ensemble.retire(sid);
-    ensemble.start(sleeper);
+    ensemble.start(observer);
     if (!this.#runUntil(() => this.#allServe(), boundMs))
-      this.#fail(`not all members serve ${boundMs} ms after the old voters were retired: ${this.#describeServers()}`, 41);
+      this.#fail(`not all members serve ${boundMs} ms after the old voters were retired`, 41);
   }
 
   /** Checks that a healthy ensemble needs only one election after some servers crash. */
   #checkFailOvers(): void {
-    for (let i = 0; i < FAIL_OVERS && this.#verdict.isClean; i++) {
+    const random = this.#world.streams.stream('fail-over');
+    for (let i = 0; i < FAIL_OVERS && this.#world.verdict.isClean; i++) {
       const { leader, sids } = this.#ensemble;
-      const lost = chance(this.#random, 300) ? sids : sids.filter((sid) => sid === leader || chance(this.#random, 200));
+      const lost = chance(random, 300) ? sids : sids.filter((sid) => sid === leader || chance(random, 200));
       for (const sid of lost) {
         this.#ensemble.crash(sid);
-        this.#clock.setTimer(millis(this.#random, 0, 2 * this.#knobs.tickTimeMs), () => this.#ensemble.start(sid));
+        this.#world.clock.setTimer(millis(random, 0, 2 * this.#world.knobs.tickTimeMs), () => this.#ensemble.start(sid));
       }
-      this.#sometimes.note('servers lost in good weather');
-      const boundMs = failOverBoundMs(this.#knobs);
+      this.#world.sometimes.note('servers lost in good weather');
+      const boundMs = failOverBoundMs(this.#world.knobs);
       if (!this.#runUntil(() => this.#allServe(), boundMs))
-        this.#fail(`not all servers serve ${boundMs} ms after servers ${lost} crashed under leader ${leader}: ${this.#describeServers()}`);
+        this.#fail(`not all servers serve ${boundMs} ms after servers ${lost} crashed under leader ${leader}`);
     }
   }
 
   /** Checks that no server of the core starts an election while the leader is healthy. */
   #checkLeaderIsStable(): void {
-    const { syncLimit, tickTimeMs } = this.#knobs;
+    const { syncLimit, tickTimeMs } = this.#world.knobs;
     // Give the servers time to notice channels that earlier faults have broken.
-    this.#pace.runUntil(this.#clock.now() + (syncLimit + 1) * tickTimeMs);
-    if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), livenessBoundMs(this.#knobs)))
-      return this.#fail(`not all healthy servers serve under a healthy leader: ${this.#describeServers()}`);
+    this.#runFor((syncLimit + 1) * tickTimeMs);
+    if (!this.#runUntil(() => this.#allServe() && this.#isLeaderInCore(), livenessBoundMs(this.#world.knobs)))
+      return this.#fail('not all healthy servers serve under a healthy leader');
     const { leader } = this.#ensemble;
     const core = this.#core;
-    const before = core.map(this.#timesLooked);
-    this.#pace.runUntil(this.#clock.now() + 3 * syncLimit * tickTimeMs);
-    if (!this.#verdict.isClean) return;
-    const restless = core.filter((sid, i) => this.#timesLooked(sid) !== before[i]);
-    if (restless.length > 0)
-      this.#fail(`servers ${restless} started an election although they and leader ${leader} were healthy: ${this.#describeServers()}`);
+    const timesLooked = (sid: Sid): number => this.#parts.witness.server(sid).timesLooked;
+    const before = core.map(timesLooked);
+    this.#runFor(3 * syncLimit * tickTimeMs);
+    if (!this.#world.verdict.isClean) return;
+    const restless = core.filter((sid, i) => timesLooked(sid) !== before[i]);
+    if (restless.length > 0) this.#fail(`servers ${restless} started an election although they and leader ${leader} were healthy`);
   }
 
   /**
@@ -265,27 +252,27 @@ export class Liveness {
     for (let i = 1; i < states.length; i++) {
       if (sameBytes(states[0] as Uint8Array, states[i] as Uint8Array)) continue;
       const which = `${this.#core[0]} and ${this.#core[i]}`;
-      this.#verdict.fail('ReplicaDigest', `servers ${which} ended with the same last transaction but different data`);
+      this.#world.verdict.fail('ReplicaDigest', `servers ${which} ended with the same last transaction but different data`);
     }
   }
 
-  #runUntil(condition: () => boolean, boundMs: number): boolean {
-    const end = this.#clock.now() + boundMs;
-    this.#pace.runUntil(end, () => !condition());
-    return !this.#verdict.isClean || condition();
+  #runFor(ms: number, goOn?: () => boolean): void {
+    this.#parts.pace.runUntil(this.#world.clock.now() + ms, goOn);
   }
 
-  #describeServers(): string {
+  #runUntil(condition: () => boolean, boundMs: number): boolean {
+    this.#runFor(boundMs, () => !condition());
+    return !this.#world.verdict.isClean || condition();
+  }
+
+  /** Fails with a message that ends with the state of each server of the core. */
+  #fail(message: string, rule?: number): void {
     const words = this.#core.map((sid) => {
       const machine = this.#ensemble.machine(sid);
       if (machine === undefined) return `S${sid} down`;
       const { state, epoch, serving, votes } = machine.status;
       return `S${sid} ${state} epoch ${epoch}${serving ? ' serving' : ''}${votes ? '' : ' without a vote'} ${formatZxid(machine.lastZxid)}`;
     });
-    return words.join('; ');
-  }
-
-  #fail(message: string, rule?: number): void {
-    this.#verdict.fail('Liveness', message, rule);
+    this.#world.verdict.fail('Liveness', `${message}: ${words.join('; ')}`, rule);
   }
 }

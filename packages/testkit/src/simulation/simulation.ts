@@ -1,11 +1,10 @@
 /** Runs one seed: sets up the ensemble, the load, the faults and the checkers. */
-import { VirtualClock } from '@quorate/ports';
+
 import type { Sid, Storage, Transport } from '@quorate/zab';
 import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
 import { portableServerState } from '../check/replica-digest-checker.js';
-import { Sometimes } from '../check/sometimes.js';
-import { Verdict, type Violation } from '../check/verdict.js';
+import { type Violation } from '../check/verdict.js';
 import { type Entry, isReplaceable } from '../check/witness.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
@@ -15,13 +14,11 @@ import { configInLedgerTxn, LedgerMachine } from '../load/ledger.js';
 import { LedgerLoad } from '../load/ledger-load.js';
 import type { Load } from '../load/load.js';
 import { configInServerTxn, ServerMachine } from '../load/server-machine.js';
+import { SimWorld } from '../sim-world.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { RunRecorder } from '../trace/run-recorder.js';
-import { Trace } from '../trace/trace.js';
-import { configOf, drawKnobs, type Knobs, linkConditionsOf, sidsOf } from '../world/knobs.js';
-import { RandomStreams } from '../world/random-streams.js';
+import { configOf, drawKnobs, type Knobs, sidsOf } from '../world/knobs.js';
 import { type Machine, type MachineContext, SimEnsemble } from '../world/sim-ensemble.js';
-import { SimNetwork } from '../world/sim-network.js';
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
 import { EnsembleRecorder } from './ensemble-recorder.js';
@@ -84,78 +81,48 @@ export function simulate(options: SimulationOptions): SimulationResult {
   return new Simulation(options).run();
 }
 
-class Simulation {
+interface SystemUnderTest {
+  readonly ensemble: SimEnsemble<Machine>;
+  readonly load: Load;
+}
+
+class Simulation extends SimWorld {
+  readonly ensemble: SimEnsemble<Machine>;
   readonly #options: SimulationOptions;
-  readonly #knobs: Knobs;
-  readonly #streams: RandomStreams;
-  readonly #clock = new VirtualClock();
-  readonly #verdict = new Verdict();
-  readonly #pace = new Pace(this.#clock, this.#verdict);
-  readonly #trace: Trace;
-  readonly #sometimes = new Sometimes();
+  readonly #pace = new Pace(this.clock, this.verdict);
+  readonly #availability = new Availability(this);
   readonly #checker: ZabChecker;
-  readonly #network: SimNetwork;
-  readonly #ensemble: SimEnsemble<Machine>;
   readonly #faults: RandomFaults;
-  readonly #availability: Availability;
   readonly #load: Load;
-  readonly #onLiveness: (() => void) | undefined;
   #onCommitted: ((entry: Entry) => void) | undefined;
 
   constructor(options: SimulationOptions) {
-    const { seed, servers } = options;
+    const { seed, servers, level } = options;
     const knobs: Knobs = { ...drawKnobs(seed, { servers }), ...options.knobs };
-    const clockOf = (sid: Sid): number => this.#ensemble.clock(sid).now();
+    super(seed, knobs, options.eventsKept);
     this.#options = options;
-    this.#onLiveness = options.onLiveness;
-    this.#knobs = knobs;
-    this.#streams = new RandomStreams(seed);
-    this.#trace = new Trace(() => this.#clock.now(), options.eventsKept);
-    const config = configOf(knobs);
-    const configIn = options.level === 'zab' ? configInLedgerTxn : configInServerTxn;
+    const configIn = level === 'zab' ? configInLedgerTxn : configInServerTxn;
     this.#checker = new ZabChecker({
-      config,
+      config: configOf(knobs),
       founds: knobs.founds,
       reconfigurable: knobs.reconfigures === true ? { sids: sidsOf(knobs), configIn } : undefined,
-      verdict: this.#verdict,
-      clockOf,
-      portable: options.level === 'zab' ? undefined : portableServerState,
+      verdict: this.verdict,
+      clockOf: (sid) => this.ensemble.clock(sid).now(),
+      portable: level === 'zab' ? undefined : portableServerState,
       epochTxnsMax: knobs.limits.epochTxnsMax,
       onCommitted: (entry) => this.#onCommitted?.(entry),
     });
-    this.#network = new SimNetwork({
-      clock: this.#clock,
-      random: this.#streams.stream('network'),
-      conditions: linkConditionsOf(knobs),
-    });
-    const { ensemble, load } = options.level === 'zab' ? this.#zabLevel(options) : this.#serverLevel(options);
-    this.#ensemble = ensemble;
+    const { ensemble, load } = level === 'zab' ? this.#zabLevel() : this.#serverLevel();
+    this.ensemble = ensemble;
     this.#load = load;
-    if (options.record)
-      this.#trace.recorder = new RunRecorder({ clock: this.#clock, ensemble, network: this.#network, verdict: this.#verdict });
-    this.#availability = new Availability({
-      timing: knobs,
-      clock: this.#clock,
-      network: this.#network,
-      ensemble,
-      verdict: this.#verdict,
-    });
+    if (options.record) this.trace.recorder = new RunRecorder(this);
     const { witness } = this.#checker;
-    this.#faults = new RandomFaults({
-      clock: this.#clock,
-      streams: this.#streams,
-      network: this.#network,
-      ensemble,
-      trace: this.#trace,
-      sometimes: this.#sometimes,
+    this.#faults = new RandomFaults(this, {
       clients: Array.from({ length: knobs.clients }, (_, i) => ClientWire.hostOf(i + 1)),
       // Once too many disks are lost, their servers would rightly found another ensemble.
       losesOnlyRestorableDisks: (knobs.losesOnlyRestorableDisks ?? knobs.spreads) || knobs.founds === true,
       isReplaceable: (sid) => isReplaceable(witness, ensemble.config, sid),
       settledVersion: (sid) => settledVersion(witness, sid),
-      reconfigures: knobs.reconfigures,
-      founds: knobs.founds,
-      faultEveryMs: knobs.faultEveryMs,
       only: options.onlyFaults,
     });
   }
@@ -163,131 +130,86 @@ class Simulation {
   run(): SimulationResult {
     try {
       this.#safetyPhase();
-      if (this.#verdict.isClean) this.#livenessPhase();
-      if (this.#verdict.isClean) this.#load.finish();
+      if (this.verdict.isClean) this.#livenessPhase();
+      if (this.verdict.isClean) this.#load.finish();
     } catch (error) {
-      this.#verdict.fail('UnexpectedException', (error as Error).stack ?? String(error));
+      this.verdict.fail('UnexpectedException', (error as Error).stack ?? String(error));
     }
     return this.#result();
   }
 
   /** Runs the load while faults are injected. */
   #safetyPhase(): void {
-    for (const sid of this.#ensemble.sids) this.#ensemble.start(sid);
+    for (const sid of this.ensemble.sids) this.ensemble.start(sid);
     this.#load.start();
     this.#faults.start();
     this.#availability.start();
-    this.#pace.runUntil(this.#knobs.runMs);
+    this.#pace.runUntil(this.knobs.runMs);
   }
 
   /** Ends the faults and checks that the ensemble recovers. */
   #livenessPhase(): void {
-    this.#onLiveness?.();
-    const core = chooseCore(this.#ensemble, this.#knobs.coreOnly ? this.#streams.stream('core') : undefined);
-    this.#faults.end(core ?? this.#ensemble.inService);
-    const liveness = new Liveness({
-      random: this.#streams.stream('fail-over'),
-      knobs: this.#knobs,
-      clock: this.#clock,
-      pace: this.#pace,
-      ensemble: this.#ensemble,
-      core: core ?? this.#ensemble.inService,
-      load: this.#load,
-      verdict: this.#verdict,
-      sometimes: this.#sometimes,
-      timesLooked: (sid) => this.#checker.witness.server(sid).timesLooked,
-    });
+    this.#options.onLiveness?.();
+    const core = chooseCore(this.ensemble, this.knobs.coreOnly ? this.streams.stream('core') : undefined);
+    this.#faults.end(core ?? this.ensemble.inService);
+    const liveness = new Liveness(
+      this,
+      { pace: this.#pace, load: this.#load, witness: this.#checker.witness },
+      core ?? this.ensemble.inService,
+    );
     if (core === undefined) liveness.stayDown();
     else liveness.run();
   }
 
-  #zabLevel(options: SimulationOptions): { readonly ensemble: SimEnsemble<Machine>; readonly load: Load } {
+  #zabLevel(): SystemUnderTest {
     const ensemble: SimEnsemble<LedgerMachine> = this.#makeEnsemble(
-      options,
-      (context) => new LedgerMachine(context, (sid, tag) => load.onSynced(sid, tag)),
+      (context) => new LedgerMachine(context, (tag) => load.onSynced(context.sid, tag)),
     );
-    const load = new LedgerLoad({
-      knobs: this.#knobs,
-      clock: this.#clock,
-      random: this.#streams.stream('load'),
-      ensemble,
-      witness: this.#checker.witness,
-      sometimes: this.#sometimes,
-    });
+    const load = new LedgerLoad(this, ensemble, this.#checker.witness);
     return { ensemble, load };
   }
 
-  #serverLevel(options: SimulationOptions): { readonly ensemble: SimEnsemble<Machine>; readonly load: Load } {
+  #serverLevel(): SystemUnderTest {
     const checker = new ClientChecker({
       witness: this.#checker.witness,
-      sometimes: this.#sometimes,
-      rules: { localSessions: this.#knobs.sessions !== 'ensemble', enforcesQuotas: this.#knobs.quotas === 'kept' },
-      clockOf: (sid) => this.#ensemble.clock(sid).now(),
+      sometimes: this.sometimes,
+      rules: { localSessions: this.knobs.sessions !== 'ensemble', enforcesQuotas: this.knobs.quotas === 'kept' },
+      clockOf: (sid) => this.ensemble.clock(sid).now(),
     });
     this.#onCommitted = (entry) => checker.onCommitted(entry);
-    const wire = new ClientWire({
-      network: this.#network,
-      checker,
-      onEvent: (client) => load.onEvent(client),
-      trace: this.#trace,
-      codecs: this.#knobs.codecs,
-    });
-    const ensemble = this.#makeEnsemble(options, (context) => new ServerMachine(context, wire, this.#sometimes));
-    const load: ClientLoad = new ClientLoad({
-      knobs: this.#knobs,
-      clock: this.#clock,
-      streams: this.#streams,
-      network: this.#network,
-      wire,
-      sids: ensemble.sids,
-      checker,
-      verdict: this.#verdict,
-      sometimes: this.#sometimes,
-    });
-    return { ensemble, load };
+    const wire = new ClientWire(this, checker);
+    return { ensemble: this.#makeEnsemble((context) => new ServerMachine(context, wire)), load: new ClientLoad(this, wire) };
   }
 
-  #makeEnsemble<M extends Machine>(options: SimulationOptions, createMachine: (context: MachineContext) => M): SimEnsemble<M> {
-    const recorder = new EnsembleRecorder({
-      trace: this.#trace,
-      checker: this.#checker,
-      sometimes: this.#sometimes,
-      verdict: this.#verdict,
-      onEffect: (sid, effect) => {
+  #makeEnsemble<M extends Machine>(createMachine: (context: MachineContext) => M): SimEnsemble<M> {
+    return new SimEnsemble(this, {
+      observer: new EnsembleRecorder(this, this.#checker, (sid, effect) => {
         this.#availability.onEffect(sid, effect);
         this.#faults.onEffect(sid, effect);
-      },
-      channelsAreLegal: this.#knobs.spoilPermille === 0,
-    });
-    return new SimEnsemble({
-      knobs: this.#knobs,
-      clock: this.#clock,
-      streams: this.#streams,
-      network: this.#network,
-      observer: recorder,
+      }),
       createMachine,
-      required: this.#knobs.reconfigures === true ? () => requiredConfigs(this.#checker.witness) : undefined,
-      wrapStorage: options.wrapStorage,
-      wrapTransport: options.wrapTransport,
+      required: this.knobs.reconfigures === true ? () => requiredConfigs(this.#checker.witness) : undefined,
+      wrapStorage: this.#options.wrapStorage,
+      wrapTransport: this.#options.wrapTransport,
     });
   }
 
   #result(): SimulationResult {
     return {
       seed: this.#options.seed,
-      violation: this.#verdict.violation,
-      traceHash: this.#trace.hash,
-      virtualMs: this.#clock.now(),
+      violation: this.verdict.violation,
+      traceHash: this.trace.hash,
+      virtualMs: this.clock.now(),
       events: this.#pace.events,
-      inputs: this.#trace.inputs,
+      inputs: this.trace.inputs,
       committed: this.#checker.witness.committed.length - 1,
       faults: this.#faults.numbers.length,
       struck: this.#faults.numbers,
-      clients: this.#knobs.clients,
+      clients: this.knobs.clients,
       outages: this.#availability.outages,
-      sometimes: this.#sometimes.entries(),
-      lastEvents: (count, how) => this.#trace.last(count, how),
-      record: this.#trace.recorder?.record({ title: `seed ${this.#options.seed}`, test: seedAsTest(this.#options) }),
+      sometimes: this.sometimes.entries(),
+      lastEvents: (count, how) => this.trace.last(count, how),
+      record: this.trace.recorder?.record({ title: `seed ${this.#options.seed}`, test: seedAsTest(this.#options) }),
     };
   }
 }

@@ -58,7 +58,7 @@ export class FaultSpans {
     else if (unreachable.length > 0) faults.push(`cannot reach S${unreachable.join(' S')}`);
     if (others.length > 0 && others.every((other) => link(sid, other).slowness > 1)) faults.push('slow links');
     if (disk.isFull) faults.push('disk full');
-    if (disk.slowness > 1) faults.push('slow disk');
+    if (disk.flushes.slowness > 1) faults.push('slow disk');
     return faults.join(', ');
   }
 }

@@ -11,12 +11,14 @@
  * It finds faults by inspecting processes, links and disks. If each fault reported itself, a
  * forgotten report would draw a broken server as healthy.
  */
+
 import type { Connector } from '@quorate/client';
 import type { Clock } from '@quorate/ports';
 import { type ClientMessage, formatZxid, OpCode, type ServerMessage, Xid, type Zxid } from '@quorate/protocol/internal';
 import { type Effect, type Input, lastZxidOf, type Run, type Sid, type Status, type StoredImage } from '@quorate/zab/internal';
 import type { Verdict } from '../check/verdict.js';
 import type { DiskOrder } from '../world/disk-content.js';
+import { lastZxidIn } from '../world/disk-content.js';
 import { describeClientMessage, describeServerMessage } from './describe-client-event.js';
 import { describeRun } from './describe-message.js';
 import { FaultSpans, type InspectedWorld } from './fault-spans.js';
@@ -175,14 +177,14 @@ export class RunRecorder {
     } else if (order.type === 'truncate') {
       this.add({ ...event, text: `has cut its log back to ${formatZxid(order.zxid)}`, state: { onDisk: order.zxid } });
     } else if (order.type === 'installSnapshot') {
-      this.add({ ...event, text: `has snapshot ${formatZxid(order.snapshot.zxid)} on disk`, state: { onDisk: endOf(order) } });
+      this.add({ ...event, text: `has snapshot ${formatZxid(order.snapshot.zxid)} on disk`, state: { onDisk: lastZxidIn(order) } });
     } else if ('epoch' in order) {
       this.add({ ...event, text: `has ${order.type === 'saveCurrentEpoch' ? 'current' : 'accepted'}Epoch ${order.epoch} on disk` });
     }
   }
 
   onRecovered(sid: Sid, image: StoredImage): void {
-    const state = { role: 'electing', onDisk: endOf(image), applied: image.snapshot?.zxid ?? 0 } as const;
+    const state = { role: 'electing', onDisk: lastZxidIn(image), applied: image.snapshot?.zxid ?? 0 } as const;
     const text = state.onDisk === 0 ? 'starts with an empty log' : `starts with a log up to ${formatZxid(state.onDisk)}`;
     this.add({ lane: `S${sid}`, topic: 'role', text, state });
   }
@@ -211,9 +213,4 @@ function describeStatus({ state, leader, epoch, serving }: Status): { text: stri
 
 function rangeOf(run: Run): [number, number] {
   return [run.zxid, lastZxidOf(run)];
-}
-
-function endOf({ snapshot, runs }: Pick<StoredImage, 'snapshot' | 'runs'>): Zxid {
-  const last = runs.at(-1);
-  return last === undefined ? (snapshot?.zxid ?? (0 as Zxid)) : lastZxidOf(last);
 }

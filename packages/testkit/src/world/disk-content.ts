@@ -5,18 +5,25 @@
  * A part may be rotten, which means unreadable. As with checksums, a reader always detects that and
  * never gets wrong data.
  */
+
 import { epochOf, type Zxid } from '@quorate/protocol';
-import { extendChain, type Gap, type Mark, type Run, type Salvage, type Snapshot, type StoredImage } from '@quorate/zab/internal';
+import type { Effect } from '@quorate/zab/internal';
+import {
+  extendChain,
+  type Gap,
+  lastZxidOf,
+  type Mark,
+  type Run,
+  type Salvage,
+  type Snapshot,
+  type StoredImage,
+} from '@quorate/zab/internal';
 
 /** A write on the ordered lane of the `Storage` port. */
-export type DiskOrder =
-  | { readonly type: 'append'; readonly run: Run }
-  | { readonly type: 'truncate'; readonly zxid: Zxid }
-  | { readonly type: 'saveAcceptedEpoch'; readonly epoch: number }
-  | { readonly type: 'saveCurrentEpoch'; readonly epoch: number }
-  | { readonly type: 'installSnapshot'; readonly snapshot: Snapshot; readonly runs: readonly Run[] }
-  | { readonly type: 'mend'; readonly runs: readonly Run[] }
-  | { readonly type: 'saveMark'; readonly mark: Mark | undefined };
+export type DiskOrder = Extract<
+  Effect,
+  { readonly type: 'append' | 'truncate' | 'saveAcceptedEpoch' | 'saveCurrentEpoch' | 'installSnapshot' | 'mend' | 'saveMark' }
+>;
 
 /** The parts of a store that can become unreadable. */
 export type Part = 'entry' | 'snapshot' | 'acceptedEpoch' | 'currentEpoch' | 'mark';
@@ -24,6 +31,12 @@ export type Part = 'entry' | 'snapshot' | 'acceptedEpoch' | 'currentEpoch' | 'ma
 /** Returns true if a mark gives its server a vote. A founder's pending mark does not. */
 export function givesVote(mark: Mark | undefined): boolean {
   return mark !== undefined && mark.isPending !== true;
+}
+
+/** Returns the last zxid of a snapshot and the runs after it, or 0 if there is neither. */
+export function lastZxidIn({ snapshot, runs }: Partial<Pick<StoredImage, 'snapshot'>> & Pick<StoredImage, 'runs'>): Zxid {
+  const run = runs.at(-1);
+  return run === undefined ? (snapshot?.zxid ?? (0 as Zxid)) : lastZxidOf(run);
 }
 
 export class DiskContent {

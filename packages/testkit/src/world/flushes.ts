@@ -1,14 +1,13 @@
 /** The timing of a simulated disk. Operations are measured in flushes, and a few are very slow. */
+
 import type { Random, Timer, VirtualClock } from '@quorate/ports';
+import type { Knobs } from './knobs.js';
 import { chance, millis } from './random-streams.js';
 
 export interface FlushTimes {
   readonly clock: VirtualClock;
   readonly random: Random;
-  readonly flushMinMs: number;
-  readonly flushMaxMs: number;
-  /** The share of flushes that take up to forty times as long, per thousand. */
-  readonly spikePermille: number;
+  readonly knobs: Pick<Knobs, 'flushMinMs' | 'flushMaxMs' | 'flushSpikePermille'>;
 }
 
 /** A disk operation in progress. */
@@ -64,7 +63,7 @@ export class Flushes {
 
   #scheduleWork(work: Work): void {
     const flushMs = this.#drawMs();
-    work.isSlow = flushMs > this.#times.flushMaxMs * SLOW;
+    work.isSlow = flushMs > this.#times.knobs.flushMaxMs * SLOW;
     work.timer = this.#times.clock.setTimer(flushMs * work.flushes, () => {
       this.#works.delete(work);
       work.task();
@@ -72,42 +71,8 @@ export class Flushes {
   }
 
   #drawMs(): number {
-    const { random, flushMinMs, flushMaxMs, spikePermille } = this.#times;
-    const flush = millis(random, flushMinMs, flushMaxMs) * this.slowness;
-    return !this.#isHealed && chance(random, spikePermille) ? flush * millis(random, 2, 40) : flush;
-  }
-}
-
-/** The faults that every simulated disk can have: it is slow or full, or a flush fails. */
-export abstract class FaultyDisk {
-  isFull = false;
-  protected readonly flushes: Flushes;
-  /** The error of the next flush. */
-  protected failure: string | undefined;
-
-  constructor(options: FlushTimes) {
-    this.flushes = new Flushes(options);
-  }
-
-  get slowness(): number {
-    return this.flushes.slowness;
-  }
-
-  set slowness(times: number) {
-    this.flushes.slowness = times;
-  }
-
-  get isSlow(): boolean {
-    return this.flushes.isSlow;
-  }
-
-  heal(): void {
-    this.failure = undefined;
-    this.isFull = false;
-    this.flushes.heal();
-  }
-
-  failOnce(error: string): void {
-    this.failure = error;
+    const { random, knobs } = this.#times;
+    const flush = millis(random, knobs.flushMinMs, knobs.flushMaxMs) * this.slowness;
+    return !this.#isHealed && chance(random, knobs.flushSpikePermille) ? flush * millis(random, 2, 40) : flush;
   }
 }

@@ -20,7 +20,7 @@ const LOST_PERMILLE_MAX = 100;
 export class Link {
   readonly from: string;
   readonly to: string;
-  readonly #clock: VirtualClock;
+  readonly clock: VirtualClock;
   readonly #random: Random;
   readonly #conditions: LinkConditions;
   /** The number of faults that currently cut this direction. */
@@ -37,7 +37,7 @@ export class Link {
   constructor(ends: { readonly from: string; readonly to: string }, clock: VirtualClock, random: Random, conditions: LinkConditions) {
     this.from = ends.from;
     this.to = ends.to;
-    this.#clock = clock;
+    this.clock = clock;
     this.#random = random;
     this.#conditions = conditions;
   }
@@ -55,11 +55,7 @@ export class Link {
 
   /** Records a disruption, such as a connection reset. */
   disturb(): void {
-    this.#disturbedAt = this.#clock.now();
-  }
-
-  get clock(): VirtualClock {
-    return this.#clock;
+    this.#disturbedAt = this.clock.now();
   }
 
   drawLatencyMs(): number {
@@ -67,13 +63,13 @@ export class Link {
     let latency = millis(this.#random, latencyMinMs, latencyMaxMs);
     if (chance(this.#random, spikePermille)) latency *= millis(this.#random, 2, 30);
     latency *= this.slowness;
-    if (latency > latencyMaxMs) this.#lateUntil = Math.max(this.#lateUntil, this.#clock.now() + latency);
+    if (latency > latencyMaxMs) this.#lateUntil = Math.max(this.#lateUntil, this.clock.now() + latency);
     return latency;
   }
 
   /** True while a delayed message is in flight. It holds up the later ones on its connection. */
   get isLate(): boolean {
-    return this.#clock.now() < this.#lateUntil;
+    return this.clock.now() < this.#lateUntil;
   }
 
   cut(): void {

@@ -10,11 +10,10 @@ import { inspect, LogStorage } from '@quorate/log';
 import { type DiskCall, type DiskFault, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab/internal';
-import { type DiskOrder, givesVote, type Part } from './disk-content.js';
-import { FaultyDisk } from './flushes.js';
+import { type DiskOrder, givesVote, lastZxidIn, type Part } from './disk-content.js';
 import { between, chance, pick } from './random-streams.js';
-import type { EarlierContent, ServerDisk } from './server-disk.js';
-import { DiskError, type SimDiskOptions } from './sim-disk.js';
+import type { EarlierContent, PowerLoss, ServerDiskOptions } from './server-disk.js';
+import { DiskError, ServerDisk } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
 
 /** The capacity of a segment. It is small, so that a run fills many segments. */
@@ -31,23 +30,18 @@ interface Known {
   last: Zxid;
 }
 
-export class LogDisk extends FaultyDisk implements ServerDisk {
-  readonly options: SimDiskOptions;
+export class LogDisk extends ServerDisk {
   #disk: MemoryDisk;
   #known: Known;
   #storage: LogStorage | undefined;
-  /** The process that has the disk open. */
-  #process: SimProcess | undefined;
   /** Orders that have not completed. */
   #lane: DiskOrder[] = [];
-  readonly #saving = new Set<{ superseded: boolean }>();
   #snapshotsSkipped = 0;
   /** True if pending writes have survived a crash, and no recovery has rewritten them yet. */
   #hasUnconfirmedWrites = false;
 
-  constructor(options: SimDiskOptions) {
+  constructor(options: ServerDiskOptions) {
     super(options);
-    this.options = options;
     this.#disk = founded(options.mark);
     this.#known = knownOf(imageOf(this.#disk));
   }
@@ -64,9 +58,7 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
     return this.#known.marked && !this.#known.damaged;
   }
 
-  open(process: SimProcess): Storage {
-    assert(this.#process === undefined, 'a disk has one user at a time');
-    this.#process = process;
+  protected openStore(process: SimProcess): Omit<Storage, 'close'> {
     let call: DiskCall | undefined;
     this.#disk = this.#disk.reopen({
       onCall: (next) => {
@@ -90,14 +82,14 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
       },
     });
     this.#storage = storage;
-    return this.#observeStorage(storage, process);
+    return this.#observeStorage(storage);
   }
 
   /** Wraps the store so that every completion is reported to the observer. */
-  #observeStorage(storage: LogStorage, process: SimProcess): Storage {
+  #observeStorage(storage: LogStorage): Omit<Storage, 'close'> {
     const { sid, observer, random } = this.options;
     const order = (next: DiskOrder, done: Completion): Completion => {
-      if (next.type === 'installSnapshot') for (const pending of this.#saving) pending.superseded = true;
+      this.supersedeSnapshots(next);
       this.#lane.push(next);
       return (error) => {
         if (error !== undefined) return done(new DiskError(error.message));
@@ -124,14 +116,14 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
         storage.installSnapshot(snapshot, runs, order({ type: 'installSnapshot', snapshot, runs }, done)),
       saveSnapshot: (zxid, pieces, done) => {
         const pending = { superseded: false };
-        this.#saving.add(pending);
+        this.saving.add(pending);
         const taken: Uint8Array[] = [];
         const skipped = this.#snapshotsSkipped;
         storage.saveSnapshot(zxid, copied(pieces, taken), (error) => {
-          this.#saving.delete(pending);
+          this.saving.delete(pending);
           if (error !== undefined) return done(new DiskError(error.message));
           // The notice of a skipped snapshot comes before its completion.
-          if (!pending.superseded && this.#snapshotsSkipped === skipped) observer.onSnapshotSaved(sid, { zxid, pieces: taken });
+          if (!pending.superseded && this.#snapshotsSkipped === skipped) observer.onSnapshotSaved?.(sid, { zxid, pieces: taken });
           done();
         });
       },
@@ -139,9 +131,6 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
         storage.readLog(after, Math.min(bytesMax, between(random, 1, 4000)), (result) =>
           done(result instanceof Error ? new DiskError(result.message) : result),
         ),
-      close: () => {
-        if (this.#process === process) this.#losePower();
-      },
     };
   }
 
@@ -205,11 +194,10 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
   }
 
   #replace(disk: MemoryDisk): void {
-    assert(this.#process === undefined, 'a disk is replaced only while it is closed');
     this.#disk = disk;
     const image = imageOf(disk);
     this.#known = knownOf(image);
-    this.options.observer.onStoreLost(this.options.sid, image);
+    this.reportLoss(image);
   }
 
   // Flushes
@@ -221,11 +209,10 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
 
   // Crashes
 
-  #losePower(): void {
-    const { sid, random, observer } = this.options;
+  protected losePower(): Omit<PowerLoss, 'snapshots'> {
+    const { random } = this.options;
     this.#storage?.close();
     this.#storage = undefined;
-    this.#process = undefined;
     this.flushes.drop();
     this.#disk = this.#disk.crash(random, { clock: new VirtualClock() });
     const lane = this.#lane;
@@ -234,8 +221,7 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
     this.#hasUnconfirmedWrites ||= survivors.length > 0;
     for (const order of survivors) this.#noteFlushed(order);
     const torn = survivors.some((order) => !lane.includes(order));
-    observer.onPowerLost(sid, { unflushed: lane.length, survived: survivors.length, torn, snapshots: this.#saving.size });
-    this.#saving.clear();
+    return { unflushed: lane.length, survived: survivors.length, torn };
   }
 }
 
@@ -244,7 +230,7 @@ export class LogDisk extends FaultyDisk implements ServerDisk {
  * of which may be partial, and any epochs and marks that show in the image.
  */
 function survivorsOf(lane: readonly DiskOrder[], last: Zxid, image: StoredImage): DiskOrder[] {
-  const end = lastOf(image);
+  const end = lastZxidIn(image);
   let best: DiskOrder[] = [];
   const performed: DiskOrder[] = [];
   let at = last;
@@ -274,14 +260,10 @@ function resultOf(order: DiskOrder, { last }: Pick<Known, 'last'>): Partial<Know
       return { last: lastZxidOf(order.run) };
     case 'truncate':
       return { last: order.zxid, damaged: false };
-    case 'mend': {
-      const run = order.runs[order.runs.length - 1];
-      return { ...(run !== undefined && { last: lastZxidOf(run) }), damaged: false };
-    }
-    case 'installSnapshot': {
-      const run = order.runs[order.runs.length - 1];
-      return { last: run === undefined ? order.snapshot.zxid : lastZxidOf(run), damaged: false };
-    }
+    case 'mend':
+      return { last: order.runs.length > 0 ? lastZxidIn(order) : last, damaged: false };
+    case 'installSnapshot':
+      return { last: lastZxidIn(order), damaged: false };
     case 'saveMark':
       return { marked: givesVote(order.mark) };
     default:
@@ -290,12 +272,7 @@ function resultOf(order: DiskOrder, { last }: Pick<Known, 'last'>): Partial<Know
 }
 
 function knownOf(image: StoredImage): Known {
-  return { marked: givesVote(image.mark), damaged: image.damage !== undefined, last: lastOf(image) };
-}
-
-function lastOf({ snapshot, runs }: StoredImage): Zxid {
-  const run = runs[runs.length - 1];
-  return run === undefined ? (snapshot?.zxid ?? (0 as Zxid)) : lastZxidOf(run);
+  return { marked: givesVote(image.mark), damaged: image.damage !== undefined, last: lastZxidIn(image) };
 }
 
 /** Wraps an iterable of pieces so that each piece is also pushed to `taken` when it is read. */
@@ -350,5 +327,5 @@ function isSame(a: StoredImage, b: StoredImage): boolean {
 /** Returns the zxid of the last entry, even if that entry is unreadable. */
 function endOf(image: StoredImage): number {
   const { gaps = [], runs = [] } = image.salvage ?? {};
-  return Math.max(lastOf(image), ...gaps.map(({ before }) => before - 1), ...runs.map(lastZxidOf));
+  return Math.max(lastZxidIn(image), ...gaps.map(({ before }) => before - 1), ...runs.map(lastZxidOf));
 }

@@ -8,16 +8,9 @@
 
 import { type Random, randomBelow } from '@quorate/ports';
 import { concatBytes } from '@quorate/protocol/internal';
-import {
-  type ByteChannel,
-  type ByteChannelHandler,
-  type ByteTransport,
-  framed,
-  type Sid,
-  type Transport,
-  type WireViolation,
-} from '@quorate/zab';
-import { between, chance, millis, pick } from './random-streams.js';
+import type { FramedOptions } from '@quorate/zab';
+import { type ByteChannel, type ByteChannelHandler, type ByteTransport, framed, type Sid, type Transport } from '@quorate/zab';
+import { between, chance, pick } from './random-streams.js';
 import type { SimNetwork } from './sim-network.js';
 import { hostOf } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
@@ -35,25 +28,12 @@ export interface SimByteTransportOptions {
   readonly onSpoilt?: (fault: SpoilFault) => void;
 }
 
-export interface SimFramedOptions extends SimByteTransportOptions {
-  /** The id of the ensemble; unknown if absent. */
-  readonly ensembleId?: string;
-  /** As in `FramedOptions`. */
-  readonly answerTimeoutMs?: number;
-  readonly onViolation?: (violation: WireViolation) => void;
-}
-
 /** Returns a `Transport` that uses the real codec, frames and handshakes on simulated bytes. */
-export function simFramedTransport(options: SimFramedOptions): Transport {
-  const { sid, process, random, ensembleId, answerTimeoutMs, onViolation } = options;
-  return framed(new SimByteTransport(options), {
-    sid,
-    clock: process,
-    random,
-    ...(ensembleId !== undefined && { ensembleId }),
-    ...(answerTimeoutMs !== undefined && { answerTimeoutMs }),
-    ...(onViolation !== undefined && { onViolation }),
-  });
+export function simFramedTransport(
+  options: SimByteTransportOptions & Pick<FramedOptions, 'ensembleId' | 'answerTimeoutMs' | 'onViolation'>,
+): Transport {
+  const { network, process, spoil, onSpoilt, ...framing } = options;
+  return framed(new SimByteTransport(options), { ...framing, clock: process });
 }
 
 type Stream = StreamEnd<Uint8Array, Uint8Array>;
@@ -97,15 +77,11 @@ export class SimByteTransport implements ByteTransport {
     return channel;
   }
 
-  /** Simulates a crash. Some sent bytes may be lost, and some peers see the close only late. */
+  /** Simulates a crash. */
   stop(): void {
     const { network, process, random } = this.#options;
     network.unlisten(this.#address, process);
-    for (const channel of this.#channels) {
-      const unsent = chance(random, 500) ? between(random, 0, channel.end.outgoing.length) : 0;
-      const delayMs = chance(random, 300) ? millis(random, 0, 4000) : 0;
-      channel.end.vanish({ unsent, delayMs });
-    }
+    for (const { end } of this.#channels) end.crash(random, 4000);
     this.#channels.clear();
   }
 

@@ -1,58 +1,18 @@
 /**
  * A model of a server's disk: flushed data survives a crash, and unflushed data may be lost.
  *
- * The disk outlives the server's processes, each of which opens it as a `Storage`. In a crash, a
- * random prefix of the pending log writes survives, and the last of them may be partial. Each
- * pending epoch or mark survives independently. Unfinished background snapshots are lost.
- *
- * The disk can also fail, fill up, slow down, rot, roll back or be wiped.
+ * In a crash, a random prefix of the pending log writes survives, and the last of them may be
+ * partial. Each pending epoch or mark survives independently. Unfinished background snapshots are
+ * lost.
  */
 
 import { assert, type Zxid } from '@quorate/protocol';
-import {
-  type Completion,
-  lastZxidOf,
-  type Mark,
-  type Run,
-  type Sid,
-  type Snapshot,
-  type Storage,
-  type StoredImage,
-} from '@quorate/zab/internal';
+import { type Completion, lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { DiskContent, type DiskOrder, type Part } from './disk-content.js';
-import { FaultyDisk, type FlushTimes } from './flushes.js';
 import { between, chance } from './random-streams.js';
-import type { EarlierContent, ServerDisk } from './server-disk.js';
+import type { EarlierContent, PowerLoss, ServerDiskOptions } from './server-disk.js';
+import { DiskError, ServerDisk } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
-
-/** An injected disk error. A server that stops because of it behaves correctly. */
-export class DiskError extends Error {
-  override readonly name = 'DiskError';
-}
-
-/** Receives the true state of the disk, against which a server's promises are checked. */
-export interface DiskObserver {
-  /** Called when an order has become durable. */
-  onFlushed(sid: Sid, order: DiskOrder): void;
-  /** Called when the server's own snapshot has become durable. */
-  onSnapshotSaved(sid: Sid, snapshot: Snapshot): void;
-  /** Called when a starting server has read its store. */
-  onRecovered(sid: Sid, image: StoredImage): void;
-  /** Called when a fault has destroyed durable data. `image` is what remains. */
-  onStoreLost(sid: Sid, image: StoredImage): void;
-  /** Called after a crash with the counts of pending orders. `torn` is true for a partial write. */
-  onPowerLost(
-    sid: Sid,
-    loss: { readonly unflushed: number; readonly survived: number; readonly torn: boolean; readonly snapshots: number },
-  ): void;
-}
-
-export interface SimDiskOptions extends FlushTimes {
-  readonly sid: Sid;
-  readonly observer: DiskObserver;
-  /** The initial mark, if the server is a founder. */
-  readonly mark: Mark | undefined;
-}
 
 interface Pending {
   readonly order: DiskOrder;
@@ -62,34 +22,21 @@ interface Pending {
 /** The duration of saving a snapshot, in flushes. */
 const SNAPSHOT_FLUSHES = 8;
 
-interface PendingSnapshot {
-  readonly zxid: Zxid;
-  /** True if a snapshot from the leader has replaced the history that this one belongs to. */
-  superseded: boolean;
-}
-
-export class SimDisk extends FaultyDisk implements ServerDisk {
-  readonly options: SimDiskOptions;
+export class SimDisk extends ServerDisk {
   #content: DiskContent;
   #lane: Pending[] = [];
   #flushing = 0;
   /** True from a failed flush until the next `open`. A later write would leave a hole. */
   #hasFailed = false;
-  #saving = new Set<PendingSnapshot>();
-  /** The process that has the disk open. */
-  #process: SimProcess | undefined;
 
-  constructor(options: SimDiskOptions) {
+  constructor(options: ServerDiskOptions) {
     super(options);
-    this.options = options;
     this.#content = new DiskContent(options.mark);
   }
 
-  open(process: SimProcess): Storage {
-    assert(this.#process === undefined, 'a disk has one user at a time');
-    this.#process = process;
+  protected openStore(process: SimProcess): Omit<Storage, 'close'> {
     this.#hasFailed = false;
-    const assertOpen = (): void => assert(this.#process === process, 'storage is not used after close');
+    const assertOpen = (): void => assert(this.process === process, 'storage is not used after close');
     const order = (next: DiskOrder, done: Completion): void => {
       assertOpen();
       if (!this.#hasFailed) this.#enqueueOrder(next, done);
@@ -108,14 +55,11 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
       saveMark: (mark, done) => order({ type: 'saveMark', mark }, done),
       saveSnapshot: (zxid, pieces, done) => {
         assertOpen();
-        this.#saveSnapshot({ zxid, pieces }, done, process);
+        this.#saveSnapshot(zxid, pieces, done, process);
       },
       readLog: (after, _bytesMax, done) => {
         assertOpen();
         this.#readLog(after, done, process);
-      },
-      close: () => {
-        if (this.#process === process) this.#losePower();
       },
     };
   }
@@ -151,7 +95,7 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
     this.#replace(new DiskContent(undefined));
   }
 
-  rot(part: Part, at = 0): void {
+  rot(part: Part, at: number): void {
     // Only server 1's disk forgets the end of its log. If every disk did, the loss would be
     // undetectable (docs/decisions/mending.md).
     this.#content.rot(part, at, this.options.sid === 1);
@@ -159,18 +103,14 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
   }
 
   #replace(content: DiskContent): void {
-    assert(this.#process === undefined, 'a disk is replaced only while it is closed');
     this.#content = content;
-    this.options.observer.onStoreLost(
-      this.options.sid,
-      content.image(() => 50),
-    );
+    this.reportLoss(content.image(() => 50));
   }
 
   // The log lane
 
   #enqueueOrder(order: DiskOrder, done: Completion): void {
-    if (order.type === 'installSnapshot') for (const pending of this.#saving) pending.superseded = true;
+    this.supersedeSnapshots(order);
     this.#lane.push({ order, done });
     if (this.#flushing === 0) {
       this.#flushing = -1;
@@ -182,9 +122,9 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
   readonly #beginFlush = (): void => {
     if (this.#flushing !== -1) return;
     this.#flushing = this.#lane.length;
-    const process = this.#process;
+    const process = this.process;
     this.flushes.after(1, () => {
-      if (this.#process === process && process !== undefined) this.#endFlush(process);
+      if (this.process === process && process !== undefined) this.#endFlush(process);
     });
   };
 
@@ -203,7 +143,7 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
     process.enter(() => {
       for (const { done } of flushed) done();
     });
-    if (this.#lane.length > 0 && this.#process === process) {
+    if (this.#lane.length > 0 && this.process === process) {
       this.#flushing = -1;
       this.#beginFlush();
     }
@@ -217,7 +157,7 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
 
   #perform(order: DiskOrder): void {
     this.#content.perform(order);
-    if (order.type === 'installSnapshot') for (const pending of this.#saving) pending.superseded = true;
+    this.supersedeSnapshots(order);
     this.options.observer.onFlushed(this.options.sid, order);
   }
 
@@ -229,21 +169,17 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
     for (const { order } of this.#lane) content.perform(order);
     const runs = content.read(after, between(this.options.random, 1, 40));
     this.flushes.after(1, () => {
-      if (this.#process === process) process.enter(() => done(runs));
+      if (this.process === process) process.enter(() => done(runs));
     });
   }
 
-  #saveSnapshot(
-    { zxid, pieces }: { readonly zxid: Zxid; readonly pieces: Iterable<Uint8Array> },
-    done: Completion,
-    process: SimProcess,
-  ): void {
-    const pending: PendingSnapshot = { zxid, superseded: false };
-    this.#saving.add(pending);
+  #saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion, process: SimProcess): void {
+    const pending = { superseded: false };
+    this.saving.add(pending);
     this.flushes.after(SNAPSHOT_FLUSHES, () => {
-      if (!this.#saving.delete(pending)) return;
+      if (!this.saving.delete(pending)) return;
       process.enter(() => {
-        if (this.#process !== process) return;
+        if (this.process !== process) return;
         // The pieces are read long after the snapshot was requested.
         if (!pending.superseded) this.#keepSnapshot({ zxid, pieces: [...pieces] });
         done();
@@ -253,20 +189,16 @@ export class SimDisk extends FaultyDisk implements ServerDisk {
 
   #keepSnapshot(snapshot: Snapshot): void {
     this.#content.keepSnapshot(snapshot, chance(this.options.random, 500));
-    this.options.observer.onSnapshotSaved(this.options.sid, snapshot);
+    this.options.observer.onSnapshotSaved?.(this.options.sid, snapshot);
   }
 
   // Crashes
 
-  #losePower(): void {
+  protected losePower(): Omit<PowerLoss, 'snapshots'> {
     const lane = this.#lane;
     this.#lane = [];
     this.#flushing = 0;
-    const { survived, torn } = this.#keepSurvivors(lane);
-    const snapshots = this.#saving.size;
-    this.#saving.clear();
-    this.#process = undefined;
-    this.options.observer.onPowerLost(this.options.sid, { unflushed: lane.length, survived, torn, snapshots });
+    return { unflushed: lane.length, ...this.#keepSurvivors(lane) };
   }
 
   /** Makes some unflushed orders durable: a prefix of the log writes, and any of the others. */

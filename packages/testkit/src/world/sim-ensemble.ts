@@ -1,4 +1,5 @@
 /** The servers of a simulation: real code on simulated ports. They can crash, restart and pause. */
+
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import {
@@ -18,12 +19,12 @@ import {
 import { configOf, type Knobs, sidsOf } from './knobs.js';
 import { LogDisk } from './log-disk.js';
 import { between, type RandomStreams } from './random-streams.js';
-import type { EarlierContent, ServerDisk } from './server-disk.js';
+import type { DiskObserver, EarlierContent, ServerDisk } from './server-disk.js';
 import { simFramedTransport } from './sim-byte-transport.js';
-import { type DiskObserver, SimDisk, type SimDiskOptions } from './sim-disk.js';
+import { SimDisk } from './sim-disk.js';
 import type { SimNetwork } from './sim-network.js';
 import { HostClock, SimProcess } from './sim-process.js';
-import { SimTransport, type TransportDirectory } from './sim-transport.js';
+import { SimTransport } from './sim-transport.js';
 import type { Spoil, SpoilFault } from './spoil.js';
 
 /** One incarnation of a server, from its start to its crash: Zab alone or a whole server. */
@@ -46,6 +47,7 @@ export interface MachineContext {
   readonly sid: Sid;
   readonly config: Config;
   readonly process: SimProcess;
+  readonly network: SimNetwork;
   readonly transport: Transport;
   readonly storage: Storage;
   readonly random: Random;
@@ -59,8 +61,27 @@ export interface MachineContext {
   readonly onFailure: (error: Error) => void;
 }
 
+/** Returns the options that Zab's `Replica` and `Server` have in common. */
+export function replicaOptionsOf({
+  sid,
+  config,
+  transport,
+  storage,
+  process,
+  knobs,
+  founding,
+  onInput,
+  onEffect,
+  onFailure,
+}: MachineContext) {
+  const { tickTimeMs, initLimit, syncLimit, snapshotEvery, limits } = knobs;
+  const ports = { transport, storage, clock: process };
+  const settings = { tickTimeMs, initLimit, syncLimit, limits, ...(snapshotEvery !== undefined && { snapshotEvery }) };
+  return { sid, config, ...ports, ...settings, ...(founding !== undefined && { founding }), onInput, onEffect, onFailure };
+}
+
 export interface EnsembleObserver extends DiskObserver {
-  onStart(sid: Sid, config: Config): void;
+  onStart?(sid: Sid, config: Config): void;
   onInput(sid: Sid, input: Input): void;
   onEffect(sid: Sid, effect: Effect): void;
   /** Called when a server has crashed or stopped. */
@@ -70,9 +91,9 @@ export interface EnsembleObserver extends DiskObserver {
   /** Called when a server stops because of an error. */
   onFailure(sid: Sid, error: Error): void;
   /** Called when a byte channel breaks its contract. */
-  onSpoilt(sid: Sid, fault: SpoilFault): void;
+  onSpoilt?(sid: Sid, fault: SpoilFault): void;
   /** Called when a server detects that a byte channel broke its contract. */
-  onViolation(sid: Sid, violation: WireViolation): void;
+  onViolation?(sid: Sid, violation: WireViolation): void;
 }
 
 const ENSEMBLE_NAME = 'simulated';
@@ -83,11 +104,14 @@ function initialMark({ founds, reconfigures }: Knobs): Mark | undefined {
   return reconfigures === true ? { ensembleId: ENSEMBLE_NAME, begins: 0 as Zxid, isPending: true } : undefined;
 }
 
-export interface SimEnsembleOptions<M extends Machine> {
+interface Environment {
   readonly knobs: Knobs;
   readonly clock: VirtualClock;
   readonly streams: RandomStreams;
   readonly network: SimNetwork;
+}
+
+export interface SimEnsembleOptions<M extends Machine> {
   readonly observer: EnsembleObserver;
   readonly createMachine: (context: MachineContext) => M;
   /** Returns the value of `SimEnsemble.required`. Absent if the members are fixed. */
@@ -102,8 +126,8 @@ interface Host<M> {
   readonly sid: Sid;
   readonly disk: ServerDisk;
   readonly clock: HostClock;
-  process: SimProcess | undefined;
-  machine: M | undefined;
+  process?: SimProcess | undefined;
+  machine?: M | undefined;
   /** The configuration that the server is started with. */
   config: Config;
   isRetired?: boolean;
@@ -114,17 +138,16 @@ export class SimEnsemble<M extends Machine> {
   /** Voters, observers and spares. */
   readonly sids: readonly Sid[];
   readonly #initial: readonly Config[];
-  readonly #options: SimEnsembleOptions<M>;
+  readonly #options: Environment & SimEnsembleOptions<M>;
   readonly #hosts = new Map<Sid, Host<M>>();
-  readonly #directory: TransportDirectory = { current: new Map() };
+  readonly #transports = new Map<Sid, SimTransport>();
   readonly #spoil: Spoil;
   readonly #transportRandom: Random;
   readonly #machineRandom: Random;
   #starts = 0;
 
-  constructor(options: SimEnsembleOptions<M>) {
-    this.#options = options;
-    const { knobs, clock, streams, observer } = options;
+  constructor({ knobs, clock, streams, network }: Environment, options: SimEnsembleOptions<M>) {
+    this.#options = { knobs, clock, streams, network, ...options };
     const config = configOf(knobs);
     this.#initial = [config];
     this.sids = sidsOf(knobs);
@@ -133,25 +156,10 @@ export class SimEnsemble<M extends Machine> {
     this.#machineRandom = streams.stream('machines');
     const skew = streams.stream('wall clocks');
     for (const sid of this.sids) {
-      const diskOptions: SimDiskOptions = {
-        sid,
-        clock,
-        random: streams.stream(`disk ${sid}`),
-        observer,
-        flushMinMs: knobs.flushMinMs,
-        flushMaxMs: knobs.flushMaxMs,
-        spikePermille: knobs.flushSpikePermille,
-        mark: config.voters.includes(sid) ? initialMark(knobs) : undefined,
-      };
+      const mark = config.voters.includes(sid) ? initialMark(knobs) : undefined;
+      const diskOptions = { sid, clock, knobs, mark, random: streams.stream(`disk ${sid}`), observer: options.observer };
       const disk = knobs.logDisks ? new LogDisk(diskOptions) : new SimDisk(diskOptions);
-      this.#hosts.set(sid, {
-        sid,
-        disk,
-        config,
-        clock: new HostClock(clock, between(skew, -5000, 5000)),
-        process: undefined,
-        machine: undefined,
-      });
+      this.#hosts.set(sid, { sid, disk, config, clock: new HostClock(clock, between(skew, -5000, 5000)) });
     }
   }
 
@@ -245,16 +253,17 @@ export class SimEnsemble<M extends Machine> {
   start(sid: Sid): void {
     const host = this.#host(sid);
     if (host.machine !== undefined || host.isRetired === true) return;
-    const { clock, observer, knobs, createMachine, wrapStorage, wrapTransport } = this.#options;
+    const { clock, network, observer, knobs, createMachine, wrapStorage, wrapTransport } = this.#options;
     const process = new SimProcess(clock, host.clock);
     const transport = this.#transport(sid, process);
     const storage = host.disk.open(process);
-    observer.onStart(sid, host.config);
+    observer.onStart?.(sid, host.config);
     host.process = process;
     host.machine = createMachine({
       sid,
       config: host.config,
       process,
+      network,
       transport: wrapTransport?.(transport, sid) ?? transport,
       storage: wrapStorage?.(storage, sid, process) ?? storage,
       random: this.#machineRandom,
@@ -291,7 +300,7 @@ export class SimEnsemble<M extends Machine> {
   isSound(sid: Sid): boolean {
     const { disk, clock } = this.#host(sid);
     const channelsAreLegal = !this.#options.knobs.framed || this.#spoil.permille === 0;
-    return channelsAreLegal && disk.counts && !disk.isSlow && !disk.isFull && clock.rate === 1;
+    return channelsAreLegal && disk.counts && !disk.flushes.isSlow && !disk.isFull && clock.rate === 1;
   }
 
   /** Ends the disk and clock faults of a server, and resumes it if it is paused. */
@@ -327,14 +336,14 @@ export class SimEnsemble<M extends Machine> {
   #wire(sid: Sid, process: SimProcess): Transport {
     const { network, knobs, observer } = this.#options;
     const common = { sid, network, process, random: this.#transportRandom };
-    if (!knobs.framed) return new SimTransport({ ...common, directory: this.#directory });
+    if (!knobs.framed) return new SimTransport({ ...common, transports: this.#transports });
     return simFramedTransport({
       spoil: this.#spoil,
       ...common,
       ensembleId: ENSEMBLE_NAME,
       answerTimeoutMs: knobs.tickTimeMs * 2,
-      onSpoilt: (fault) => observer.onSpoilt(sid, fault),
-      onViolation: (violation) => observer.onViolation(sid, violation),
+      onSpoilt: (fault) => observer.onSpoilt?.(sid, fault),
+      onViolation: (violation) => observer.onViolation?.(sid, violation),
     });
   }
 

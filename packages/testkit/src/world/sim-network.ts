@@ -1,5 +1,6 @@
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
+import { getOrAdd } from '../get-or-add.js';
 import { Link, type LinkConditions } from './link.js';
 import { chance, millis } from './random-streams.js';
 import type { SimProcess } from './sim-process.js';
@@ -51,7 +52,7 @@ export class SimNetwork {
   readonly #conditions: LinkConditions;
   readonly #links = new Map<string, Map<string, Link>>();
   readonly #listening = new Map<string, Listening>();
-  readonly #ends = new Set<StreamEnd<never, never>>();
+  readonly #ends = new Set<StreamEnd>();
   #healed = false;
   /** The functions that undo the active faults. */
   #faults = new Set<() => void>();
@@ -62,13 +63,8 @@ export class SimNetwork {
   }
 
   link(from: string, to: string): Link {
-    const outgoing = this.#links.get(from) ?? new Map<string, Link>();
-    let link = outgoing.get(to);
-    if (link === undefined) {
-      link = new Link({ from, to }, this.#options.clock, this.#options.random, this.#conditions);
-      this.#links.set(from, outgoing.set(to, link));
-    }
-    return link;
+    const outgoing = getOrAdd(this.#links, from, () => new Map());
+    return getOrAdd(outgoing, to, () => new Link({ from, to }, this.#options.clock, this.#options.random, this.#conditions));
   }
 
   listen<Out, In>(address: string, process: SimProcess, listener: StreamListener<Out, In>): void {
@@ -90,41 +86,30 @@ export class SimNetwork {
     readonly to: string;
     readonly service: string;
     readonly handler: StreamHandler<In>;
-    readonly onEnd?: (end: StreamEnd<Out, In>) => void;
+    readonly onEnd?: () => void;
   }): StreamEnd<Out, In> {
     const { from, to, process } = options;
-    const back = new Direction(this.link(to, from), () => near as unknown as StreamEnd<unknown, unknown>);
-    const accept = (): StreamEnd<unknown, unknown> | undefined => {
+    const back = new Direction(this.link(to, from));
+    const near = this.#addEnd<Out, In>(process, new Direction(this.link(from, to)), options.onEnd);
+    near.handle(options.handler);
+    near.outgoing.connect(near, back, () => {
       const listening = this.#listening.get(`${to}/${options.service}`);
       if (listening === undefined) return undefined;
-      const far = new StreamEnd<never, never>({
-        host: to,
-        peerHost: from,
-        process: listening.process,
-        outgoing: back,
-        onEnd: this.#forgetEnd,
-      });
-      this.#ends.add(far);
+      const far = this.#addEnd<never, never>(listening.process, back);
       listening.process.enter(() => far.handle(listening.listener(from, far)));
-      return far as unknown as StreamEnd<unknown, unknown>;
-    };
-    const forth = new Direction(this.link(from, to), () => near as unknown as StreamEnd<unknown, unknown>, accept);
-    forth.refusal = back;
-    const near: StreamEnd<Out, In> = new StreamEnd<Out, In>({
-      host: from,
-      peerHost: to,
-      process,
-      outgoing: forth,
-      onEnd: (end) => {
-        this.#forgetEnd(end as unknown as StreamEnd<never, never>);
-        options.onEnd?.(end);
-      },
+      return far;
     });
-    back.far = near as unknown as StreamEnd<unknown, unknown>;
-    near.handle(options.handler);
-    this.#ends.add(near as unknown as StreamEnd<never, never>);
-    near.dial();
     return near;
+  }
+
+  #addEnd<Out, In>(process: SimProcess, outgoing: Direction, onClosed?: () => void): StreamEnd<Out, In> {
+    const onEnd = (): void => {
+      this.#ends.delete(end);
+      onClosed?.();
+    };
+    const end = new StreamEnd<Out, In>({ process, outgoing, onEnd });
+    this.#ends.add(end);
+    return end;
   }
 
   /** Sends a datagram, which may be lost, duplicated or reordered. */
@@ -186,8 +171,8 @@ export class SimNetwork {
     for (const route of routes) for (const end of [...this.#ends]) if (sendsOn(end, route)) this.#reset(end);
   }
 
-  #reset(end: StreamEnd<never, never>): void {
-    this.link(end.host, end.peerHost).disturb();
+  #reset(end: StreamEnd): void {
+    end.outgoing.link.disturb();
     end.reset();
   }
 
@@ -214,12 +199,8 @@ export class SimNetwork {
     this.#faults.add(once);
     return once;
   }
-
-  readonly #forgetEnd = (end: StreamEnd<never, never>): void => {
-    this.#ends.delete(end);
-  };
 }
 
-function sendsOn({ host, peerHost }: StreamEnd<never, never>, { from, to }: Route): boolean {
-  return host === from && peerHost === to;
+function sendsOn({ outgoing: { link } }: StreamEnd, { from, to }: Route): boolean {
+  return link.from === from && link.to === to;
 }

@@ -1,87 +1,66 @@
 import type { Random } from '@quorate/ports';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
+import { getOrAdd } from '../get-or-add.js';
 import type { Link } from './link.js';
-import { between, chance, millis } from './random-streams.js';
 import { hostOf, type SimNetwork } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
 import type { StreamEnd } from './stream.js';
 
-/** The current transport of each running server. */
-export interface TransportDirectory {
-  readonly current: Map<Sid, SimTransport>;
+interface SimTransportOptions {
+  readonly sid: Sid;
+  readonly network: SimNetwork;
+  readonly process: SimProcess;
+  readonly random: Random;
+  /** The current transport of each running server. */
+  readonly transports: Map<Sid, SimTransport>;
 }
 
 /** A `Transport` over the simulated network, for one server process. */
 export class SimTransport implements Transport {
-  readonly #sid: Sid;
-  readonly #network: SimNetwork;
-  readonly #process: SimProcess;
-  readonly #random: Random;
-  readonly #directory: TransportDirectory;
+  readonly #options: SimTransportOptions;
   readonly #ends = new Set<StreamEnd<Message, Message>>();
   readonly #links = new Map<Sid, Link>();
   #handler: TransportHandler | undefined;
 
-  constructor(options: {
-    readonly sid: Sid;
-    readonly network: SimNetwork;
-    readonly process: SimProcess;
-    readonly random: Random;
-    readonly directory: TransportDirectory;
-  }) {
-    this.#sid = options.sid;
-    this.#network = options.network;
-    this.#process = options.process;
-    this.#random = options.random;
-    this.#directory = options.directory;
+  constructor(options: SimTransportOptions) {
+    this.#options = options;
   }
 
   start(handler: TransportHandler): void {
+    const { sid, network, process, transports } = this.#options;
     this.#handler = handler;
-    this.#directory.current.set(this.#sid, this);
-    this.#network.listen<Message, Message>(`${hostOf(this.#sid)}/peer`, this.#process, (from, end) => {
+    transports.set(sid, this);
+    network.listen<Message, Message>(`${hostOf(sid)}/peer`, process, (from, end) => {
       this.#ends.add(end);
       return handler.onChannel(Number(from.slice(1)), end);
     });
   }
 
   notify(to: Sid, notification: Notification): void {
-    let link = this.#links.get(to);
-    if (link === undefined) {
-      link = this.#network.link(hostOf(this.#sid), hostOf(to));
-      this.#links.set(to, link);
-    }
-    const from = this.#sid;
-    this.#network.datagram(link, () => this.#directory.current.get(to)?.receive(from, notification));
+    const { sid, network, transports } = this.#options;
+    const link = getOrAdd(this.#links, to, () => network.link(hostOf(sid), hostOf(to)));
+    network.datagram(link, () => transports.get(to)?.receive(sid, notification));
   }
 
   open(to: Sid, handler: ChannelHandler): Channel {
-    const end = this.#network.dial<Message, Message>({
-      from: hostOf(this.#sid),
-      process: this.#process,
-      to: hostOf(to),
-      service: 'peer',
-      handler: { onMessage: (message) => handler.onMessage(message), onClose: () => handler.onClose() },
-      onEnd: (ended) => void this.#ends.delete(ended),
-    });
+    const { sid, network, process } = this.#options;
+    const onEnd = (): void => void this.#ends.delete(end);
+    const end = network.dial<Message, Message>({ from: hostOf(sid), process, to: hostOf(to), service: 'peer', handler, onEnd });
     this.#ends.add(end);
     return end;
   }
 
   receive(from: Sid, notification: Notification): void {
-    this.#process.enter(() => this.#handler?.onNotification(from, notification));
+    this.#options.process.enter(() => this.#handler?.onNotification(from, notification));
   }
 
-  /** Simulates a crash. Some sent messages may be lost, and some peers see the close only late. */
+  /** Simulates a crash. */
   stop(): void {
+    const { sid, network, process, random, transports } = this.#options;
     this.#handler = undefined;
-    this.#network.unlisten(`${hostOf(this.#sid)}/peer`, this.#process);
-    if (this.#directory.current.get(this.#sid) === this) this.#directory.current.delete(this.#sid);
-    for (const end of this.#ends) {
-      const unsent = chance(this.#random, 500) ? between(this.#random, 0, end.outgoing.length) : 0;
-      const delayMs = chance(this.#random, 300) ? millis(this.#random, 0, 4000) : 0;
-      end.vanish({ unsent, delayMs });
-    }
+    network.unlisten(`${hostOf(sid)}/peer`, process);
+    if (transports.get(sid) === this) transports.delete(sid);
+    for (const end of this.#ends) end.crash(random, 4000);
     this.#ends.clear();
   }
 }

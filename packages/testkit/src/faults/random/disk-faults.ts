@@ -39,8 +39,10 @@ export function slowDisk(context: FaultContext): void {
   const factor = pick(random, [5, 20, 100]);
   context.seen('slow disk');
   context.note(`the disks of ${sids} are ${factor} times slower`);
-  const forMs = context.outageMs();
-  for (const server of sids) context.begin({ type: 'slowDisk', server, factor }, forMs);
+  const ends = sids.map((server) => context.begin({ type: 'slowDisk', server, factor }));
+  context.later(context.outageMs(), () => {
+    for (const end of ends) end();
+  });
 }
 
 /** Restarts a server with an empty disk. */
@@ -134,15 +136,15 @@ function rotLog(context: FaultContext, server: Sid): void {
  * not have changed either, or the server could revive an old configuration.
  */
 export function goBack(context: FaultContext): void {
-  const { random, ensemble, world } = context;
+  const { random, ensemble, limits } = context;
   const sid = context.victim();
   const earlier = ensemble.disk(sid).remember();
-  const version = world.settledVersion?.(sid);
+  const version = limits.settledVersion?.(sid);
   if (earlier.isRotten || version === undefined) return;
   context.later(version === 0 ? millis(random, 500, 8000) : millis(random, 50, 1000), () => {
-    if (!world.isReplaceable(sid) || !earlier.isMarked || world.settledVersion?.(sid) !== version) return;
+    if (!limits.isReplaceable(sid) || !earlier.isMarked || limits.settledVersion?.(sid) !== version) return;
     context.crash(sid);
-    if (!world.isReplaceable(sid)) return context.restart(sid);
+    if (!limits.isReplaceable(sid)) return context.restart(sid);
     context.seen('disk of earlier days');
     context.note(`the disk of S${sid} goes back to an earlier state`);
     context.inject({ type: 'restoreDisk', backup: earlier });

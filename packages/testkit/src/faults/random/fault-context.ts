@@ -5,20 +5,19 @@
  *
  * Each fault has its own random stream, so shrinking can remove it without changing the others.
  */
-import type { Random, VirtualClock } from '@quorate/ports';
+
+import type { Random } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
-import type { Condition, Sometimes } from '../../check/sometimes.js';
-import type { Trace } from '../../trace/trace.js';
+import type { Condition } from '../../check/sometimes.js';
+import { SimWorld } from '../../sim-world.js';
 import { chance, millis, pick } from '../../world/random-streams.js';
 import type { ServerDisk } from '../../world/server-disk.js';
 import { bothWays, type Route } from '../../world/sim-network.js';
-import { type FaultyWorld, type InstantFault, injectFault, type LastingFault } from '../inject-fault.js';
+import { type InstantFault, injectFault, type LastingFault } from '../inject-fault.js';
 import type { Failpoints } from './failpoints.js';
 
-export interface FaultContextOptions extends FaultyWorld {
-  readonly clock: VirtualClock;
-  readonly trace: Trace;
-  readonly sometimes: Sometimes;
+/** The facts about a run that decide which faults it can take. */
+export interface FaultLimits {
   /** True if a disk is lost only while a quorum of other servers can restore its contents. */
   readonly losesOnlyRestorableDisks: boolean;
   /** The hosts of clients. */
@@ -29,13 +28,13 @@ export interface FaultContextOptions extends FaultyWorld {
   readonly settledVersion?: (sid: Sid) => number | undefined;
 }
 
-/** The world without the methods that only the injector may call. */
-interface WorldView extends Pick<FaultContextOptions, 'clients' | 'isReplaceable' | 'settledVersion'> {
-  readonly network: Pick<FaultyWorld['network'], 'hasStream'>;
-  readonly ensemble: Omit<FaultyWorld['ensemble'], 'crash' | 'start' | 'heal' | 'healChannels' | 'putBack' | 'clock' | 'disk'> & {
-    disk(sid: Sid): Pick<ServerDisk, 'entries' | 'hasSnapshot' | 'remember'>;
-  };
-}
+/** The ensemble without the methods that only the injector may call. */
+type EnsembleView = Omit<
+  SimWorld['ensemble'],
+  'crash' | 'start' | 'heal' | 'healChannels' | 'putBack' | 'retire' | 'recall' | 'reinstall' | 'clock' | 'disk'
+> & {
+  disk(sid: Sid): Pick<ServerDisk, 'entries' | 'hasSnapshot' | 'remember'>;
+};
 
 interface FaultOrigin {
   readonly random: Random;
@@ -47,23 +46,25 @@ interface FaultOrigin {
 }
 
 export class FaultContext {
-  readonly world: WorldView;
-  readonly ensemble: WorldView['ensemble'];
+  readonly limits: FaultLimits;
+  readonly network: Pick<SimWorld['network'], 'hasStream'>;
+  readonly ensemble: EnsembleView;
   readonly sids: readonly Sid[];
   readonly random: Random;
   readonly failpoints: Failpoints;
   readonly isOver: () => boolean;
-  readonly #options: FaultContextOptions;
+  readonly #world: SimWorld;
   readonly #number: number;
 
-  constructor(options: FaultContextOptions, origin: FaultOrigin) {
-    this.world = options;
-    this.ensemble = options.ensemble;
-    this.sids = options.ensemble.sids;
+  constructor(world: SimWorld, limits: FaultLimits, origin: FaultOrigin) {
+    this.limits = limits;
+    this.network = world.network;
+    this.ensemble = world.ensemble;
+    this.sids = world.ensemble.sids;
     this.random = origin.random;
     this.failpoints = origin.failpoints;
     this.isOver = origin.isOver;
-    this.#options = options;
+    this.#world = world;
     this.#number = origin.number;
   }
 
@@ -84,16 +85,16 @@ export class FaultContext {
 
   /** Returns true if this disk may be lost, which normally needs a quorum of other intact disks. */
   canLose(sid: Sid): boolean {
-    return !this.#options.losesOnlyRestorableDisks || this.ensemble.canRestore(sid);
+    return !this.limits.losesOnlyRestorableDisks || this.ensemble.canRestore(sid);
   }
 
   inject(fault: InstantFault): void {
-    injectFault(this.#options, fault);
+    injectFault(this.#world, fault);
   }
 
   /** Begins a fault, which ends after `forMs` or when the returned function is called. */
   begin(fault: LastingFault, forMs?: number): () => void {
-    const end = injectFault(this.#options, fault, this.random);
+    const end = injectFault(this.#world, fault, this.random);
     if (forMs !== undefined) this.later(forMs, end);
     return end;
   }
@@ -135,15 +136,15 @@ export class FaultContext {
   }
 
   seen(condition: Condition): void {
-    this.#options.sometimes.note(condition);
+    this.#world.sometimes.note(condition);
   }
 
   note(text: string): void {
-    this.#options.trace.note(0, this.#number, () => `** ${text} (fault ${this.#number})`);
+    this.#world.trace.note(0, this.#number, () => `** ${text} (fault ${this.#number})`);
   }
 
   later(ms: number, task: () => void): void {
-    this.#options.clock.setTimer(ms, () => {
+    this.#world.clock.setTimer(ms, () => {
       if (!this.isOver()) task();
     });
   }

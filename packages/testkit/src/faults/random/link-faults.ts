@@ -137,7 +137,7 @@ export function slowDown(context: FaultContext): void {
 export function resetChannels(context: FaultContext): void {
   const sid = context.victim();
   const others = context.othersThan(sid).filter(() => chance(context.random, 600));
-  if (oneWay([sid], others).some((route) => context.world.network.hasStream(route))) context.seen('channels reset');
+  if (oneWay([sid], others).some((route) => context.network.hasStream(route))) context.seen('channels reset');
   resetBetween(context, [sid], others);
   context.note(`S${sid} resets its channels to ${others.join(',') || 'no server'}`);
 }

@@ -7,10 +7,12 @@
 
 import type { Random } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
-import { millis, pick, type RandomStreams, STREAMS } from '../../world/random-streams.js';
+import { SimWorld } from '../../sim-world.js';
+import { millis, pick, STREAMS } from '../../world/random-streams.js';
 import { failFlush, fillUp, goBack, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
 import { Failpoints } from './failpoints.js';
-import { FaultContext, type FaultContextOptions } from './fault-context.js';
+import type { FaultLimits } from './fault-context.js';
+import { FaultContext } from './fault-context.js';
 import { disturbFounding } from './founding-faults.js';
 import {
   cutBetweenTwo,
@@ -39,15 +41,9 @@ import {
 import { reconfigure } from './reconfiguration.js';
 import { enableSome, repeatedByWeight, type Weighted } from './swarm.js';
 
-export interface RandomFaultsOptions extends FaultContextOptions {
-  readonly streams: RandomStreams;
-  readonly faultEveryMs: number;
+export interface RandomFaultsOptions extends FaultLimits {
   /** True to spare clocks and disks, so that no session expires early; false if absent. */
   readonly gentle?: boolean | undefined;
-  /** True to change the members too; false if absent. */
-  readonly reconfigures?: boolean | undefined;
-  /** True to disturb the founding of the ensemble too; false if absent. */
-  readonly founds?: boolean | undefined;
   /** The numbers of the faults to inject; all if absent. */
   readonly only?: ReadonlySet<number> | undefined;
 }
@@ -100,6 +96,7 @@ const KIND_PERMILLE = 600;
 const CHANGE_EVERY_MS = [250, 700, 700, 2000];
 
 export class RandomFaults {
+  readonly #world: SimWorld;
   readonly #options: RandomFaultsOptions;
   readonly #failpoints: Failpoints;
   /** The enabled kinds, each repeated according to its weight. */
@@ -108,11 +105,12 @@ export class RandomFaults {
   #drawn = 0;
   readonly #injected: number[] = [];
 
-  constructor(options: RandomFaultsOptions) {
+  constructor(world: SimWorld, options: RandomFaultsOptions) {
+    this.#world = world;
     this.#options = options;
-    this.#failpoints = new Failpoints(options.clock);
+    this.#failpoints = new Failpoints(world.clock);
     const all = KINDS.filter(({ isHarsh }) => options.gentle !== true || isHarsh !== true);
-    const some = enableSome(options.streams.stream(STREAMS.serverFaultKinds), all, KIND_PERMILLE);
+    const some = enableSome(world.streams.stream(STREAMS.serverFaultKinds), all, KIND_PERMILLE);
     this.#kinds = repeatedByWeight([...some, ...(options.losesOnlyRestorableDisks ? [] : DISASTERS)]);
   }
 
@@ -122,17 +120,17 @@ export class RandomFaults {
   }
 
   start(): void {
-    const { streams, faultEveryMs, reconfigures, founds } = this.#options;
-    if (founds === true) this.#drawFault(disturbFounding);
+    const { streams, knobs } = this.#world;
+    if (knobs.founds === true) this.#drawFault(disturbFounding);
     const anyFault: Draw = (context) => pick(context.random, this.#kinds)(context);
     const change: Draw = (context) => reconfigure(context, () => anyFault(context));
-    this.#repeat(anyFault, faultEveryMs, streams.stream(STREAMS.serverFaults));
+    this.#repeat(anyFault, knobs.faultEveryMs, streams.stream(STREAMS.serverFaults));
     const random = streams.stream('changes');
-    if (reconfigures === true) this.#repeat(change, pick(random, CHANGE_EVERY_MS), random);
+    if (knobs.reconfigures === true) this.#repeat(change, pick(random, CHANGE_EVERY_MS), random);
   }
 
   #repeat(draw: Draw, everyMs: number, random: Random): void {
-    this.#options.clock.setTimer(millis(random, everyMs / 8, (everyMs * 15) / 8), () => {
+    this.#world.clock.setTimer(millis(random, everyMs / 8, (everyMs * 15) / 8), () => {
       if (this.#over) return;
       this.#drawFault(draw);
       this.#repeat(draw, everyMs, random);
@@ -146,11 +144,10 @@ export class RandomFaults {
 
   #drawFault(draw: Draw): void {
     const number = ++this.#drawn;
-    const { only, streams } = this.#options;
-    if (only?.has(number) === false) return;
+    if (this.#options.only?.has(number) === false) return;
     this.#injected.push(number);
-    const random = streams.stream(`fault ${number}`);
-    draw(new FaultContext(this.#options, { random, number, failpoints: this.#failpoints, isOver: () => this.#over }));
+    const random = this.#world.streams.stream(`fault ${number}`);
+    draw(new FaultContext(this.#world, this.#options, { random, number, failpoints: this.#failpoints, isOver: () => this.#over }));
   }
 
   /**
@@ -160,9 +157,9 @@ export class RandomFaults {
   end(core: readonly Sid[]): void {
     this.#over = true;
     this.#failpoints.disable();
-    const { ensemble, streams } = this.#options;
+    const { ensemble, streams } = this.#world;
     const random = streams.stream('outsiders');
-    const context = new FaultContext(this.#options, { random, number: 0, failpoints: this.#failpoints, isOver: () => false });
+    const context = new FaultContext(this.#world, this.#options, { random, number: 0, failpoints: this.#failpoints, isOver: () => false });
     context.inject({ type: 'healNetwork' });
     for (const server of ensemble.inService) {
       context.inject({ type: 'healServer', server });

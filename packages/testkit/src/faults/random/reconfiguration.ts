@@ -111,7 +111,7 @@ function loseEndOfLog(context: FaultContext, sid: Sid): void {
 function reinstall(context: FaultContext, sid: Sid): void {
   context.seen('server replaced by a new one');
   context.note(`S${sid} gets an empty disk and the current configuration`);
-  context.ensemble.reinstall(sid);
+  context.inject({ type: 'reinstall', server: sid });
 }
 
 /** Runs a task at some step of a change, from its proposal to the first txn of the next epoch. */
@@ -136,7 +136,7 @@ function dropRemoved(context: FaultContext, before: Config): void {
     if (removed.length === 0) return;
     context.seen('removed server retired');
     context.note(`servers ${removed} are retired`);
-    for (const sid of removed) ensemble.retire(sid);
+    for (const sid of removed) context.inject({ type: 'retire', server: sid });
     if (chance(random, 300)) bounce(context, ensemble.inService);
   });
 }
@@ -146,6 +146,6 @@ function provision(context: FaultContext, sid: Sid): void {
   const { random, ensemble } = context;
   if (ensemble.inService.includes(sid)) return;
   if (chance(random, 500) && context.canLose(sid)) reinstall(context, sid);
-  ensemble.recall(sid);
+  context.inject({ type: 'recall', server: sid });
   context.restart(sid);
 }

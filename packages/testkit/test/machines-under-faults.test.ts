@@ -78,17 +78,17 @@ test.each([
   [{}, 'commands'],
   [{ commands: { ad: fc.nat() } }, 'each key of commands must be one of add'],
   [{ commands: { add: 5 } }, 'commands.add must be an arbitrary'],
-  [{ commands, play: async () => {} }, 'play is not an option for a machine'],
+  [{ commands, play: async () => {} }, 'play is not an option of a run of a machine'],
   [{ commands, through: 'tcp' }, 'through'],
   [{ commands, upgrade: true }, 'upgrade'],
   [{ commands, invariant: true }, 'invariant'],
   [{ commands, handlers: { sent: 1 } }, 'handlers.sent'],
   [{ commands, timeScale: 0 }, 'timeScale'],
   [{ commands, commandMs: -1 }, 'commandMs'],
-  [{ commands, replicaOptions: { goneAfter: 1 } }, 'each key of replicaOptions'],
+  [{ commands, replicaOptions: { goneAfter: 1 } }, 'goneAfter is not an option of replicaOptions'],
   [{ commands, replicaOptions: { goneAfterMs: 1 } }, 'goneAfterMs must be'],
   [{ calls: [{ atMs: 1, replica: 4, command: 'add' }] }, 'calls[0].replica'],
-  [{ calls: [{ atMs: 1, replica: 1, command: 'add', arg: 1 }] }, 'each key of calls[0]'],
+  [{ calls: [{ atMs: 1, replica: 1, command: 'add', arg: 1 }] }, 'arg is not an option of calls[0]'],
 ])('refuses wrong options: %#', async (options, message) => {
   const refusal = underFaults([], { machine: counter, ...options } as never);
   await expect(refusal).rejects.toThrow(TypeError);

@@ -244,7 +244,7 @@ describe('mistakes in a test', () => {
   test.each([
     [{ atMs: 1, type: 'crahs' }, 'schedule[0].type must be one of crash,'],
     [{ atMs: 1, type: 'crash', server: 4 }, "server must be 'leader' or a sid from 1 to 3, not 4"],
-    [{ atMs: 1, type: 'crash', server: 1, ms: 5 }, 'schedule[0].ms is unknown'],
+    [{ atMs: 1, type: 'crash', server: 1, ms: 5 }, 'ms is not an option of schedule[0]'],
     [{ type: 'heal' }, 'atMs must be 0 or more milliseconds'],
     [{ atMs: 1, type: 'disconnect', program: 'b' }, "must be one of ['a'], not 'b'"],
   ])('the fault %j is rejected', async (fault, message) => {

@@ -33,10 +33,6 @@ export function withoutDigests(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id: { scheme, id } }) => ({ perms, id: { scheme, id: scheme === 'digest' ? id.replace(/:.*/, ':x') : id } }));
 }
 
-export function isSameAcl(a: readonly Acl[], b: readonly Acl[]): boolean {
-  return a.length === b.length && a.every((entry, place) => isSameEntry(entry, b[place] as Acl));
-}
-
 function isSameEntry(a: Acl, b: Acl): boolean {
   return a.perms === b.perms && a.id.scheme === b.id.scheme && a.id.id === b.id.id;
 }

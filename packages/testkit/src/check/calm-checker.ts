@@ -85,11 +85,12 @@ export class CalmChecker {
   /** Checks, after TICKS_TO_ANSWER, that connections stayed open and requests were answered. */
   checkAnswered(servers: Iterable<ServerAccount>): void {
     for (const { server, session, isOpen } of this.#open)
-      if (!isOpen) this.#fail('Undisturbed', `server ${server} closed the connection of ${nameOf(session)} although there was no fault`);
+      if (!isOpen)
+        this.#history.fail('Undisturbed', `server ${server} closed the connection of ${nameOf(session)} although there was no fault`);
     const { committed } = this.#history.witness;
     for (const { sid, lastZxid } of servers)
       if (lastZxid < (committed[this.#committed] as Entry).zxid)
-        this.#fail(
+        this.#history.fail(
           'Timeliness',
           `server ${sid} lacks a transaction that was committed ${TICKS_TO_ANSWER} ticks ago, although there was no fault`,
         );
@@ -97,7 +98,7 @@ export class CalmChecker {
       if (!connection.isOpen || connection.serverEnd?.isOpen !== true) continue;
       this.#history.sometimes.note('answered while all is well');
       if (reply === undefined)
-        this.#fail(
+        this.#history.fail(
           'Answered',
           `server ${connection.server} did not answer request ${xid} of ${nameOf(connection.session)} within ${TICKS_TO_ANSWER} ticks, although there was no fault`,
         );
@@ -108,7 +109,11 @@ export class CalmChecker {
   checkExpired(): void {
     for (const session of this.#silent) {
       if (session.closedIndex !== -1) this.#history.sometimes.note('expired while all is well');
-      else this.#fail('Expiry', `${nameOf(session)} did not expire although its client was silent for longer than the session timeout`);
+      else
+        this.#history.fail(
+          'Expiry',
+          `${nameOf(session)} did not expire although its client was silent for longer than the session timeout`,
+        );
     }
   }
 
@@ -129,7 +134,7 @@ export class CalmChecker {
     for (const [session, { server, isOpen }] of this.#taken) {
       this.#history.sometimes.note('taken over while all is well');
       if (isOpen)
-        this.#fail(
+        this.#history.fail(
           'SessionExclusivity',
           `${nameOf(session)} moved to a new connection, but its old connection to server ${server} is still open`,
         );
@@ -145,7 +150,7 @@ export class CalmChecker {
     for (const [path, znode] of this.#expired) {
       sometimes.note('over while all is well');
       if (znodes.at(path, witness.committed.length) === znode)
-        this.#fail('Sweep', `${path} is an expired container or TTL znode, but was not deleted in time`);
+        this.#history.fail('Sweep', `${path} is an expired container or TTL znode, but was not deleted in time`);
     }
   }
 
@@ -160,11 +165,7 @@ export class CalmChecker {
       for (const { request } of unanswered) if (request.type === OpCode.addWatch || ('watch' in request && request.watch)) max++;
     }
     this.#history.sometimes.note('watches counted');
-    if (watchCount > max) this.#fail('WatchLeak', `server ${sid} keeps ${watchCount} watches, but its clients have at most ${max}`);
-  }
-
-  #fail(property: string, message: string): void {
-    this.#history.verdict.fail(property, message);
+    if (watchCount > max) this.#history.fail('WatchLeak', `server ${sid} keeps ${watchCount} watches, but its clients have at most ${max}`);
   }
 }
 

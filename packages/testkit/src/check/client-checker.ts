@@ -127,14 +127,14 @@ export class ClientChecker {
     const { timeOut } = response;
     const { sessionId, lastZxidSeen } = asked;
     if (this.#isForged(asked)) {
-      if (timeOut > 0) this.#fail('Password', `server ${connection.server} accepted a client with the wrong session password`);
+      if (timeOut > 0) this.#history.fail('Password', `server ${connection.server} accepted a client with the wrong session password`);
       return;
     }
     if (timeOut <= 0) this.#checkRefused(sessionId, lastZxid);
     else if (response.readOnly) this.#checkReadOnlyHandshake(connection, asked);
     else this.#checkAccepted(connection, asked, response.sessionId);
     if (timeOut > 0 && lastZxidSeen > lastZxid)
-      this.#fail(
+      this.#history.fail(
         'SingleSystemImage',
         `server ${connection.server} accepted a client that has seen transaction ${formatZxid(lastZxidSeen)}, but has itself applied only up to ${formatZxid(lastZxid)}`,
       );
@@ -151,12 +151,12 @@ export class ClientChecker {
     const applied = this.#history.witness.find(lastZxid)?.committedIndex ?? -1;
     if (createdIndex === -1 || (this.#history.rules.localSessions && createdIndex > applied)) return;
     if (closedIndex === -1)
-      this.#fail('ExpiredOnlyWhenClosed', `${nameOf(session)} was reported as expired before its expiry was committed`);
+      this.#history.fail('ExpiredOnlyWhenClosed', `${nameOf(session)} was reported as expired before its expiry was committed`);
   }
 
   #checkReadOnlyHandshake({ server }: WireConnection, { readOnly }: ConnectRequest): void {
     this.#history.sometimes.note('taken by a server that only reads');
-    if (!readOnly) this.#fail('ReadOnly', `read-only server ${server} accepted a client that does not allow read-only mode`);
+    if (!readOnly) this.#history.fail('ReadOnly', `read-only server ${server} accepted a client that does not allow read-only mode`);
   }
 
   /** Checks that a local session is resumed only at the server incarnation that created it. */
@@ -168,7 +168,10 @@ export class ClientChecker {
       session.home = incarnation;
       if (this.#history.rules.localSessions) this.#history.sometimes.note('local session begun');
     } else if (session.home !== incarnation || session.isOverAtHome) {
-      this.#fail('LocalSession', `server ${server} resumed the local ${nameOf(session)}, which has ended or belongs to another server`);
+      this.#history.fail(
+        'LocalSession',
+        `server ${server} resumed the local ${nameOf(session)}, which has ended or belongs to another server`,
+      );
     } else {
       this.#history.sometimes.note('local session taken up again');
     }
@@ -186,7 +189,7 @@ export class ClientChecker {
     connection.unanswered.push(sent);
     const { session } = connection;
     if (session === undefined || xid <= 0) return;
-    if (session.sent.has(xid)) this.#fail('AtMostOnce', `${nameOf(session)} sent two requests with xid ${xid}`);
+    if (session.sent.has(xid)) this.#history.fail('AtMostOnce', `${nameOf(session)} sent two requests with xid ${xid}`);
     session.sent.set(xid, sent);
   }
 
@@ -221,13 +224,13 @@ export class ClientChecker {
     const session = this.#history.session(response.sessionId);
     session.password ??= response.passwd;
     if (asked !== 0n && asked !== response.sessionId)
-      this.#fail('SessionLifetime', `a client that asked to resume a different session was given ${nameOf(session)}`);
+      this.#history.fail('SessionLifetime', `a client that asked to resume a different session was given ${nameOf(session)}`);
     connection.session = session;
     connection.isReadOnly = response.readOnly;
     // A read-only server cannot fence off the requests that the client sent to other servers.
     if (response.readOnly) return;
     if (session.createdIndex === -1 && !this.#history.rules.localSessions)
-      this.#fail('SessionLifetime', `${nameOf(session)} was given to a client before its creation was committed`);
+      this.#history.fail('SessionLifetime', `${nameOf(session)} was given to a client before its creation was committed`);
     this.#noteMove(session, connection);
     session.established = connection;
   }
@@ -248,13 +251,11 @@ export class ClientChecker {
   #onReply(connection: WireConnection, reply: ReplyMessage): void {
     const { session } = connection;
     const sent = connection.unanswered.shift();
-    if (session === undefined || sent === undefined || sent.xid !== reply.xid) {
-      this.#fail(
+    if (session === undefined || sent === undefined || sent.xid !== reply.xid)
+      return this.#history.fail(
         'FifoClientOrder',
         `${nameOf(session)} received the reply to request ${reply.xid}, but expected ${sent === undefined ? 'no reply' : `the reply to request ${sent.xid}`}`,
       );
-      return;
-    }
     sent.reply = reply;
     // A client that takes over a session has not seen what the owner saw, and sends no requests.
     if (connection.isForeign) return;
@@ -288,7 +289,7 @@ export class ClientChecker {
     const { session } = connection;
     const isOwn = request.type === OpCode.closeSession && session?.createdIndex === -1;
     if (err !== ErrorCode.NOT_READ_ONLY && !(isOwn && err === ErrorCode.OK))
-      this.#fail(
+      this.#history.fail(
         'ReadOnly',
         `${nameOf(session)}: a read-only server answered ${describeRequest(request)} with ${describeError(err)} instead of NOT_READ_ONLY`,
       );
@@ -299,16 +300,12 @@ export class ClientChecker {
   #onAuthReply(connection: WireConnection, request: AuthRequest, err: number): void {
     const expected = request.scheme === 'digest' ? ErrorCode.OK : ErrorCode.AUTH_FAILED;
     if (err !== expected)
-      this.#fail(
+      this.#history.fail(
         'AuthRequest',
         `${nameOf(connection.session)}: auth with the scheme ${request.scheme} returned ${describeError(err)} instead of ${describeError(expected)}`,
       );
     connection.proved = idsAfterAuth(connection.proved, request);
     this.#history.sometimes.note(err === ErrorCode.OK ? 'identity proved' : 'proof refused');
-  }
-
-  #fail(property: string, message: string): void {
-    this.#history.verdict.fail(property, message);
   }
 }
 

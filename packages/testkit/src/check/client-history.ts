@@ -2,11 +2,12 @@
  * The connections, sessions and requests of all clients of a run, as seen on the wire. An "index"
  * is a position in the committed log, `Witness.committed`.
  */
+
 import type { ReplyMessage, Request, Txn, TxnHeader } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
+import { getOrAdd } from '../get-or-add.js';
 import { NOBODY, type ProvedIds } from './identities.js';
 import type { Sometimes } from './sometimes.js';
-import type { Verdict } from './verdict.js';
 import type { Entry, Witness } from './witness.js';
 import { ZnodeHistory } from './znode-history.js';
 
@@ -81,9 +82,7 @@ export class SessionHistory {
   }
 
   hear(server: Sid, nowMs: number): void {
-    const times = this.heardAtMs.get(server);
-    if (times === undefined) this.heardAtMs.set(server, [nowMs]);
-    else times.push(nowMs);
+    getOrAdd(this.heardAtMs, server, () => []).push(nowMs);
   }
 
   /**
@@ -91,9 +90,7 @@ export class SessionHistory {
    * 0. `atMs` itself is excluded, because the order of events at one instant is unknown.
    */
   lastHeard(server: Sid, atMs: number): number {
-    const times = this.heardAtMs.get(server) ?? [];
-    for (let i = times.length - 1; i >= 0; i--) if ((times[i] as number) < atMs) return times[i] as number;
-    return 0;
+    return this.heardAtMs.get(server)?.findLast((heardMs) => heardMs < atMs) ?? 0;
   }
 }
 
@@ -114,7 +111,6 @@ export interface Rules {
 export class ClientHistory {
   readonly witness: Witness;
   readonly rules: Rules;
-  readonly verdict: Verdict;
   readonly sometimes: Sometimes;
   readonly znodes = new ZnodeHistory();
   readonly sessions = new Map<bigint, SessionHistory>();
@@ -128,17 +124,16 @@ export class ClientHistory {
   constructor(witness: Witness, sometimes: Sometimes, rules: Rules) {
     this.witness = witness;
     this.rules = rules;
-    this.verdict = witness.verdict;
     this.sometimes = sometimes;
   }
 
   session(id: bigint): SessionHistory {
-    let session = this.sessions.get(id);
-    if (session === undefined) {
-      session = new SessionHistory(id);
-      this.sessions.set(id, session);
-    }
-    return session;
+    return getOrAdd(this.sessions, id, () => new SessionHistory(id));
+  }
+
+  /** Reports a violation. */
+  fail(property: string, message: string, rule?: number): void {
+    this.witness.fail(property, message, rule);
   }
 }
 

@@ -30,14 +30,14 @@ export class ConfigChecker {
 
   #checkProposal({ entry, config, before }: Change): void {
     const what = `leader ${entry.proposer} proposed ${nameConfig(config)}`;
-    if (entry.prev?.change?.isDecided === false) this.#fail('OneChange', `${what} before ${nameConfig(before)} was committed`, 35);
+    if (entry.prev?.change?.isDecided === false) this.#witness.fail('OneChange', `${what} before ${nameConfig(before)} was committed`, 35);
     // The first configuration only repeats the initial one.
     if (formatConfig({ ...config, version: 0 }) === formatConfig(before)) return;
     const marked = config.voters.filter(
       (sid) => this.#witness.server(sid).marked || this.#witness.server(sid).markedFor.has(entry.proposer),
     );
     if (!hasQuorum(config, (sid) => marked.includes(sid)))
-      this.#fail('NewQuorumReady', `${what} with marked stores at ${describeQuorum(config, marked)}`, 39);
+      this.#witness.fail('NewQuorumReady', `${what} with marked stores at ${describeQuorum(config, marked)}`, 39);
   }
 
   /** Checks the configurations that a server reports. It considers the first one committed. */
@@ -45,27 +45,27 @@ export class ConfigChecker {
     const view = this.#witness.server(sid);
     const config = configs[0] as Config;
     if (config.version < view.config.version)
-      this.#fail('ConfigAgreement', `server ${sid} went back from ${nameConfig(view.config)} to ${nameConfig(config)}`);
+      this.#witness.fail('ConfigAgreement', `server ${sid} went back from ${nameConfig(view.config)} to ${nameConfig(config)}`);
     view.configs = configs;
     if (config.version === 0) return;
     const change = this.#witness.find(config.version as Zxid)?.change;
     if (change === undefined || formatConfig(change.config) !== formatConfig(config))
-      return this.#fail('ConfigAgreement', `server ${sid} uses ${nameConfig(config)} with content that no leader proposed`);
+      return this.#witness.fail('ConfigAgreement', `server ${sid} uses ${nameConfig(config)} with content that no leader proposed`);
     if (change.isDecided) return;
     if (view.state === 'LEADING') this.#decide(sid, change);
-    else this.#fail('ConfigAgreement', `server ${sid} uses ${nameConfig(config)}, which no leader has committed`);
+    else this.#witness.fail('ConfigAgreement', `server ${sid} uses ${nameConfig(config)}, which no leader has committed`);
   }
 
   #decide(leader: Sid, change: Change): void {
     const { entry, before, config } = change;
     const what = `leader ${leader} committed ${nameConfig(config)}`;
     if (entry.prev?.change !== this.#witness.decided)
-      this.#fail('ConfigAgreement', `${what}, which does not follow the last committed one`);
+      this.#witness.fail('ConfigAgreement', `${what}, which does not follow the last committed one`);
     for (const each of [before, config]) {
       const holders = each.voters.filter((sid) => this.#witness.server(sid).hasStored(entry));
       if (hasQuorum(each, (sid) => holders.includes(sid))) continue;
       const which = each === before ? 'old' : 'new';
-      this.#fail('JointQuorum', `${what} without the ${which} voters: it was on disk at ${describeQuorum(each, holders)}`, 34);
+      this.#witness.fail('JointQuorum', `${what} without the ${which} voters: it was on disk at ${describeQuorum(each, holders)}`, 34);
     }
     change.isDecided = true;
     this.#witness.decided = change;
@@ -78,16 +78,23 @@ export class ConfigChecker {
     const { change } = delivered;
     const version = Math.max(provenConfig(this.#witness, ordered).version, change?.config.version ?? 0);
     if (config.version < version)
-      this.#fail('ConfigAgreement', `server ${sid} uses ${nameConfig(config)}, but its history has committed ${nameConfig({ version })}`);
+      this.#witness.fail(
+        'ConfigAgreement',
+        `server ${sid} uses ${nameConfig(config)}, but its history has committed ${nameConfig({ version })}`,
+      );
     if (change === undefined || !leads || !serving) return;
     if (!isEligible(change.config, sid))
-      this.#fail('EpochEnds', `server ${sid} still serves as the leader, although it may not lead in ${nameConfig(change.config)}`, 38);
+      this.#witness.fail(
+        'EpochEnds',
+        `server ${sid} still serves as the leader, although it may not lead in ${nameConfig(change.config)}`,
+        38,
+      );
     else if (epochOf(change.entry.zxid) === flushedCurrentEpoch && changesQuorums(change))
-      this.#fail('EpochEnds', `leader ${sid} still serves in the epoch in which ${nameConfig(change.config)} changed the quorums`, 37);
-  }
-
-  #fail(property: string, message: string, rule?: number): void {
-    this.#witness.verdict.fail(property, message, rule);
+      this.#witness.fail(
+        'EpochEnds',
+        `leader ${sid} still serves in the epoch in which ${nameConfig(change.config)} changed the quorums`,
+        37,
+      );
   }
 }
 

@@ -32,7 +32,10 @@ export class DeliveryChecker {
       if (index < committed.length) {
         if (committed[index] !== entry) {
           const instead = formatZxid((committed[index] as Entry).zxid);
-          this.#fail('Agreement', `server ${sid} applied ${nameTxn(entry.zxid)}, but other servers applied ${instead} at that position`);
+          this.#witness.fail(
+            'Agreement',
+            `server ${sid} applied ${nameTxn(entry.zxid)}, but other servers applied ${instead} at that position`,
+          );
           return;
         }
       } else if (!this.#mayCommit(sid, entry)) {
@@ -53,12 +56,13 @@ export class DeliveryChecker {
   onRestore(sid: Sid, snapshot: Snapshot): void {
     const view = this.#witness.server(sid);
     const entry = this.#witness.find(snapshot.zxid);
-    if (entry === undefined || entry.committedIndex < 0) {
-      this.#fail('CommitConsistency', `server ${sid} restored a snapshot with ${nameTxn(snapshot.zxid)}, which was never committed`);
-      return;
-    }
+    if (entry === undefined || entry.committedIndex < 0)
+      return this.#witness.fail(
+        'CommitConsistency',
+        `server ${sid} restored a snapshot with ${nameTxn(snapshot.zxid)}, which was never committed`,
+      );
     if (view.serving && entry.committedIndex < view.delivered.committedIndex)
-      this.#fail(
+      this.#witness.fail(
         'Integrity',
         `server ${sid} went back from ${nameTxn(view.delivered.zxid)} to ${formatZxid(snapshot.zxid)} while serving clients`,
       );
@@ -69,20 +73,20 @@ export class DeliveryChecker {
   #checkNextEntry(view: ServerView, zxid: Zxid, payload: Uint8Array): Entry | undefined {
     const entry = this.#witness.find(zxid);
     if (entry === undefined || !sameBytes(entry.payload, payload)) {
-      this.#fail('Integrity', `server ${view.sid} applied ${nameTxn(zxid)} with content that no leader proposed`);
+      this.#witness.fail('Integrity', `server ${view.sid} applied ${nameTxn(zxid)} with content that no leader proposed`);
       return undefined;
     }
     if (zxid <= view.delivered.zxid) {
       const again = entry.committedIndex >= 0 && entry.committedIndex <= view.delivered.committedIndex;
       const property = again ? 'Integrity' : 'GlobalPrimaryOrder';
-      this.#fail(
+      this.#witness.fail(
         property,
         `server ${view.sid} applied ${nameTxn(zxid)} ${again ? 'a second time' : 'out of order'}, after ${formatZxid(view.delivered.zxid)}`,
       );
       return undefined;
     }
     if (entry.prev !== view.delivered) {
-      this.#fail(
+      this.#witness.fail(
         'PrefixConsistency',
         `server ${view.sid} applied ${nameTxn(zxid)} right after ${formatZxid(view.delivered.zxid)}, which is not its predecessor`,
       );
@@ -98,7 +102,7 @@ export class DeliveryChecker {
     for (let later = this.#witness.newestEpoch; later > epoch; later--) {
       const establishment = this.#witness.established.get(later);
       if (establishment === undefined || holds(establishment.initial, entry)) continue;
-      this.#fail(
+      this.#witness.fail(
         'InitialHistoryIntegrity',
         `server ${sid} committed ${nameTxn(entry.zxid)}, but a later leader (server ${establishment.leader}, epoch ${later}) started without it`,
       );
@@ -109,7 +113,7 @@ export class DeliveryChecker {
 
   #checkAppliedDurable(view: ServerView, zxid: Zxid): void {
     if (holds(view.flushed, view.delivered)) return;
-    this.#fail(
+    this.#witness.fail(
       'AppliedDurable',
       `server ${view.sid} applied ${nameTxn(zxid)} before it was on its own disk, which ends at ${formatZxid(view.flushed.zxid)}`,
       19,
@@ -122,14 +126,10 @@ export class DeliveryChecker {
     const isHolder = (voter: Sid): boolean => this.#witness.server(voter).hasStored(entry);
     if (hasQuorum(config, isHolder)) return;
     const holders = describeQuorum(config, config.voters.filter(isHolder));
-    this.#fail(
+    this.#witness.fail(
       'QuorumDurability',
       `server ${sid} committed ${nameTxn(entry.zxid)} too early, so a crash could lose it: it was on disk at ${holders}`,
       18,
     );
-  }
-
-  #fail(property: string, message: string, rule?: number): void {
-    this.#witness.verdict.fail(property, message, rule);
   }
 }

@@ -67,7 +67,7 @@ export class ElectionChecker {
     const { said } = election;
     const counts = notification.vote.peerEpoch >= 0;
     if (counts && !this.#witness.votes(sid))
-      this.#witness.verdict.fail('VoteHonesty', `server ${sid} voted in an election although its store is new, wiped or damaged`, 25);
+      this.#witness.fail('VoteHonesty', `server ${sid} voted in an election although its store is new, wiped or damaged`, 25);
     if (
       counts &&
       said !== undefined &&
@@ -177,7 +177,7 @@ export class ElectionChecker {
   }
 
   #fail(message: string, rule?: number): void {
-    this.#witness.verdict.fail('ElectionQuorum', message, rule);
+    this.#witness.fail('ElectionQuorum', message, rule);
   }
 }
 

@@ -24,6 +24,6 @@ export class FoundingChecker {
     if (!votes || view.marked) return;
     view.founds = true;
     if (this.#latecomers.has(sid))
-      this.#witness.verdict.fail('FoundersAreNew', `server ${sid} votes as a founder, but started after the first commit`, 25);
+      this.#witness.fail('FoundersAreNew', `server ${sid} votes as a founder, but started after the first commit`, 25);
   }
 }

@@ -18,13 +18,9 @@ export class HistoryChecker {
   }
 
   /** Checks an append of txns that were proposed earlier. */
-  onAppend(sid: Sid, run: Run): void {
+  onAppend(sid: Sid, runs: readonly Run[]): void {
     const view = this.#witness.server(sid);
-    view.ordered = this.#extendHistory(sid, view.ordered, run) ?? view.ordered;
-  }
-
-  onMend(sid: Sid, runs: readonly Run[]): void {
-    for (const run of runs) this.onAppend(sid, run);
+    for (const run of runs) view.ordered = this.#extendHistory(sid, view.ordered, run) ?? view.ordered;
   }
 
   onTruncate(sid: Sid, zxid: Zxid): void {
@@ -59,7 +55,7 @@ export class HistoryChecker {
     view.beforeDamage = undefined;
     if (holds(before, view.flushed) && holds(view.flushed, lastCommittedOf(before, view.flushedAcceptedEpoch))) return;
     const ends = `ends at ${nameTxn(view.flushed.zxid)}, but ended at ${formatZxid(before.zxid)} before the damage`;
-    this.#witness.verdict.fail('MendedWhole', `server ${sid} repaired its damaged log wrongly: the log ${ends}`, 31);
+    this.#witness.fail('MendedWhole', `server ${sid} repaired its damaged log wrongly: the log ${ends}`, 31);
   }
 
   /** Notes that the disk of a stopped server was wiped, damaged or rolled back. */
@@ -80,7 +76,7 @@ export class HistoryChecker {
     const end = this.#endOf(sid, image.snapshot, image.runs);
     if (end === undefined) return;
     if (end !== view.flushed)
-      this.#witness.verdict.fail(
+      this.#witness.fail(
         'DurableHistory',
         `server ${sid} restarted with a log that ends at ${nameTxn(end.zxid)}, but the log that it had flushed ended at ${formatZxid(view.flushed.zxid)}`,
       );
@@ -95,22 +91,21 @@ export class HistoryChecker {
   }
 
   #extendHistory(sid: Sid, end: Entry, run: Run): Entry | undefined {
-    const { verdict } = this.#witness;
     let last = end;
     for (let i = 0; i < run.payloads.length; i++) {
       const zxid = (run.zxid + i) as Zxid;
       const entry = this.#witness.find(zxid);
       if (entry === undefined) {
-        verdict.fail('Integrity', `server ${sid} stored ${nameTxn(zxid)}, which no leader proposed`);
+        this.#witness.fail('Integrity', `server ${sid} stored ${nameTxn(zxid)}, which no leader proposed`);
         return undefined;
       }
       if (!sameBytes(entry.payload, run.payloads[i] as Uint8Array)) {
-        verdict.fail('Integrity', `server ${sid} stored ${nameTxn(zxid)} with different content than the leader proposed`);
+        this.#witness.fail('Integrity', `server ${sid} stored ${nameTxn(zxid)} with different content than the leader proposed`);
         return undefined;
       }
       if (entry.prev !== last) {
         const before = formatZxid(entry.prev?.zxid ?? (0 as Zxid));
-        verdict.fail(
+        this.#witness.fail(
           'HistoryConsistency',
           `server ${sid} stored ${nameTxn(zxid)} right after ${formatZxid(last.zxid)}, but in the leader's log it follows ${before}`,
           17,
@@ -125,14 +120,14 @@ export class HistoryChecker {
   #truncateHistory(sid: Sid, end: Entry, zxid: Zxid): Entry {
     const result = cutAt(end, zxid);
     if (result.zxid !== zxid)
-      this.#witness.verdict.fail('HistoryConsistency', `server ${sid} truncated its log to ${nameTxn(zxid)}, which is not in that log`, 16);
+      this.#witness.fail('HistoryConsistency', `server ${sid} truncated its log to ${nameTxn(zxid)}, which is not in that log`, 16);
     return result;
   }
 
   #snapshotEnd(sid: Sid, zxid: Zxid): Entry | undefined {
     const entry = this.#witness.find(zxid);
     if (entry !== undefined && entry.committedIndex >= 0) return entry;
-    this.#witness.verdict.fail('CommitConsistency', `server ${sid} has a snapshot with ${nameTxn(zxid)}, which was never committed`);
+    this.#witness.fail('CommitConsistency', `server ${sid} has a snapshot with ${nameTxn(zxid)}, which was never committed`);
     return undefined;
   }
 }

@@ -72,19 +72,17 @@ export class PersistenceChecker {
   onPromise(sid: Sid, leader: Sid, message: Message & { readonly type: 'ACKEPOCH' }): void {
     const view = this.#witness.server(sid);
     const epoch = this.invitedTo(sid);
-    if (this.#observes(sid) ? view.flushedAcceptedEpoch < epoch && view.marked : view.flushedAcceptedEpoch !== epoch) {
-      this.#fail(
+    if (this.#observes(sid) ? view.flushedAcceptedEpoch < epoch && view.marked : view.flushedAcceptedEpoch !== epoch)
+      return this.#witness.fail(
         'AckHonesty',
         `server ${sid} promised to follow the leader of epoch ${epoch} before saving that promise: its disk has epoch ${view.flushedAcceptedEpoch}`,
         6,
       );
-      return;
-    }
     if (message.currentEpoch === -1 || this.#observes(sid)) return;
     const promised = this.#promised.get(sid) ?? new Map<number, Sid>();
     const other = promised.get(epoch);
     if (other !== undefined && other !== leader)
-      this.#fail(
+      this.#witness.fail(
         'PromiseUniqueness',
         `server ${sid} promised to follow two leaders in epoch ${epoch}: first server ${other}, then server ${leader}`,
         7,
@@ -105,28 +103,23 @@ export class PersistenceChecker {
   onAck(sid: Sid, leader: Sid, zxid: Zxid): void {
     const view = this.#witness.server(sid);
     const epoch = epochOf(zxid);
-    if (epoch < view.flushedAcceptedEpoch && !this.#observes(sid)) {
-      this.#fail(
+    if (epoch < view.flushedAcceptedEpoch && !this.#observes(sid))
+      return this.#witness.fail(
         'PersistMonotonicity',
         `server ${sid} sent an acknowledgement to the leader of epoch ${epoch} after promising to follow the later epoch ${view.flushedAcceptedEpoch}`,
         7,
       );
-      return;
-    }
-    if (counterOf(zxid) === 0) {
-      this.#onNewLeaderAck(sid, leader, epoch);
-      return;
-    }
+    if (counterOf(zxid) === 0) return this.#onNewLeaderAck(sid, leader, epoch);
     view.markedFor.add(leader);
     const entry = this.#witness.find(zxid);
     if (!view.marked)
-      this.#fail(
+      this.#witness.fail(
         'AckHonesty',
         `server ${sid} acknowledged ${nameTxn(zxid)} although it has no vote: its store is not marked as complete`,
         25,
       );
     else if (entry === undefined || !holds(view.flushed, entry))
-      this.#fail(
+      this.#witness.fail(
         'AckHonesty',
         `server ${sid} acknowledged ${nameTxn(zxid)} before it was on its disk, which ends at ${formatZxid(view.flushed.zxid)}`,
         18,
@@ -138,21 +131,21 @@ export class PersistenceChecker {
     const key = `${sid} ${epoch}`;
     const other = this.#acknowledged.get(key);
     if (other !== undefined && other !== leader)
-      this.#fail(
+      this.#witness.fail(
         'PrimaryUniqueness',
         `server ${sid} accepted two leaders in epoch ${epoch}: first server ${other}, then server ${leader}`,
         7,
       );
     this.#acknowledged.set(key, leader);
     if (view.flushedCurrentEpoch !== epoch)
-      this.#fail(
+      this.#witness.fail(
         'AckHonesty',
         `server ${sid} confirmed the new leader of epoch ${epoch} before saving that epoch: its disk has epoch ${view.flushedCurrentEpoch}`,
         10,
       );
     const sent = this.#sent.get(`${leader} ${key}`);
     if (sent === undefined || !holds(view.flushed, sent))
-      this.#fail(
+      this.#witness.fail(
         'AckHonesty',
         `server ${sid} confirmed the new leader of epoch ${epoch} before that leader's log was on its disk, as in ZOOKEEPER-4646`,
         10,
@@ -165,7 +158,7 @@ export class PersistenceChecker {
     switch (order.type) {
       case 'saveAcceptedEpoch':
         if (order.epoch < view.flushedAcceptedEpoch)
-          this.#fail(
+          this.#witness.fail(
             'PersistMonotonicity',
             `server ${sid} took back a promise: it lowered acceptedEpoch from ${view.flushedAcceptedEpoch} to ${order.epoch}`,
             7,
@@ -174,13 +167,13 @@ export class PersistenceChecker {
         return;
       case 'saveCurrentEpoch':
         if (order.epoch < view.flushedCurrentEpoch)
-          this.#fail(
+          this.#witness.fail(
             'PersistMonotonicity',
             `server ${sid} went back to an earlier leader: it lowered currentEpoch from ${view.flushedCurrentEpoch} to ${order.epoch}`,
             7,
           );
         if (order.epoch > view.flushedAcceptedEpoch && !this.#observes(sid))
-          this.#fail(
+          this.#witness.fail(
             'PersistMonotonicity',
             `server ${sid} joined epoch ${order.epoch}, but the latest promise on its disk is for epoch ${view.flushedAcceptedEpoch}`,
             6,
@@ -197,15 +190,14 @@ export class PersistenceChecker {
         return;
       case 'append':
         if (epochOf(order.run.zxid) > view.flushedAcceptedEpoch && !this.#observes(sid))
-          this.#fail(
+          this.#witness.fail(
             'PersistMonotonicity',
             `server ${sid} stored ${nameTxn(order.run.zxid)} of epoch ${epochOf(order.run.zxid)}, but the latest promise on its disk is for epoch ${view.flushedAcceptedEpoch}`,
             6,
           );
         return;
       case 'truncate':
-        this.#checkCut(sid, cutAt(view.flushed, order.zxid), 'TRUNC');
-        return;
+        return this.#checkCut(sid, cutAt(view.flushed, order.zxid), 'TRUNC');
       case 'installSnapshot': {
         const end = this.#witness.find(lastZxidIn(order));
         if (end !== undefined) this.#checkCut(sid, end, 'SNAP');
@@ -218,7 +210,7 @@ export class PersistenceChecker {
   #checkRegainedVote(sid: Sid): void {
     const epoch = this.#witness.server(sid).flushedCurrentEpoch;
     if (this.#earlierEpochs.get(sid)?.has(epoch) === true)
-      this.#fail('VoteHonesty', `server ${sid} regained its vote in epoch ${epoch}, which began before the server started`, 25);
+      this.#witness.fail('VoteHonesty', `server ${sid} regained its vote in epoch ${epoch}, which began before the server started`, 25);
   }
 
   /** Records the history that must be durable before this currentEpoch is. */
@@ -227,7 +219,7 @@ export class PersistenceChecker {
     const leader = this.#invited.get(sid)?.leader ?? 0;
     const sent = view.state === 'LEADING' ? view.ordered : this.#sentShortest.get(`${leader} ${sid} ${epoch}`);
     if (sent === undefined)
-      this.#fail(
+      this.#witness.fail(
         'HistoryBeforeEpoch',
         `server ${sid} recorded that it has the log of epoch ${epoch} before the leader had sent that log`,
         10,
@@ -240,7 +232,7 @@ export class PersistenceChecker {
     const { flushed } = this.#witness.server(sid);
     const history = this.#historyOf.get(`${sid} ${epoch}`);
     if (history !== undefined && !holds(flushed, history))
-      this.#fail(
+      this.#witness.fail(
         'HistoryBeforeEpoch',
         `server ${sid} recorded that it has the log of epoch ${epoch} before that log was on its disk, which ends at ${formatZxid(flushed.zxid)}`,
         10,
@@ -251,7 +243,7 @@ export class PersistenceChecker {
     const view = this.#witness.server(sid);
     const entry = this.#witness.find(snapshot.zxid);
     if (entry === undefined || !holds(view.flushed, entry))
-      this.#fail(
+      this.#witness.fail(
         'AppliedDurable',
         `server ${sid} saved a snapshot with ${nameTxn(snapshot.zxid)}, but the log on its disk ends at ${formatZxid(view.flushed.zxid)}`,
         19,
@@ -262,7 +254,7 @@ export class PersistenceChecker {
   #checkCut(sid: Sid, end: Entry, how: 'TRUNC' | 'SNAP'): void {
     const held = lastCommittedOf(this.#witness.server(sid).flushed);
     if (held.committedIndex <= lastCommittedOf(end).committedIndex) return;
-    this.#fail(
+    this.#witness.fail(
       'CommittedLogDurability',
       `server ${sid} removed the committed ${nameTxn(held.zxid)} from its disk by ${how === 'SNAP' ? 'installing a snapshot' : 'truncating its log'}; it now ends at ${formatZxid(end.zxid)}`,
       how === 'SNAP' ? 15 : 16,
@@ -272,9 +264,5 @@ export class PersistenceChecker {
   /** Returns true if the server has no vote, so that its promises are not binding. */
   #observes(sid: Sid): boolean {
     return !this.#witness.participates(sid);
-  }
-
-  #fail(property: string, message: string, rule: number): void {
-    this.#witness.verdict.fail(property, message, rule);
   }
 }

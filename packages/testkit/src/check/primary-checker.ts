@@ -3,8 +3,10 @@
  * in its proposals. These are Local primary order, Global primary order and Primary integrity in
  * the Zab paper, and Leadership and LeaderLogCompleteness in ZooKeeper's TLA+ specification.
  */
+
 import { counterOf, epochOf, formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
 import { type Config, hasQuorum, type Run, type Sid } from '@quorate/zab';
+import { getOrAdd } from '../get-or-add.js';
 import { isEligible, provenConfig, quorumsAt } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
 import { type Entry, holds, nameTxn, type Witness } from './witness.js';
@@ -52,7 +54,7 @@ export class PrimaryChecker {
   onInvitation(leader: Sid, epoch: number): void {
     const { leads, ordered, delivered } = this.#witness.server(leader);
     if (leads && epoch > (this.#lastEpochOf.get(leader) ?? 0) && ordered !== delivered)
-      this.#fail(
+      this.#witness.fail(
         'EpochEnds',
         `leader ${leader} began epoch ${epoch} before finishing the previous one: it had proposed ${nameTxn(ordered.zxid)} but applied only up to ${formatZxid(delivered.zxid)}`,
         24,
@@ -69,7 +71,7 @@ export class PrimaryChecker {
       (marked && (ordered.change?.config ?? this.#witness.config).voters.includes(successor)) ||
       (regained !== undefined && regained === this.#invitedTo.get(leader));
     if (ordered !== delivered || !holds(flushed, ordered) || !counts)
-      this.#fail(
+      this.#witness.fail(
         'HandOverComplete',
         `leader ${leader} handed over to server ${successor}${counts ? '' : ', which has no vote,'} too early: it had proposed up to ${nameTxn(ordered.zxid)} and applied up to ${formatZxid(delivered.zxid)}, and the successor's disk ends at ${formatZxid(flushed.zxid)}`,
         27,
@@ -83,9 +85,7 @@ export class PrimaryChecker {
 
   /** Notes that a learner has promised an epoch for the first time. */
   onPromised(sid: Sid, epoch: number): void {
-    const promised = this.#promised.get(epoch) ?? new Set<Sid>();
-    promised.add(sid);
-    this.#promised.set(epoch, promised);
+    getOrAdd(this.#promised, epoch, () => new Set()).add(sid);
   }
 
   /** Checks that a leader sends its history only after discovery has shown it to be the newest. */
@@ -95,7 +95,7 @@ export class PrimaryChecker {
     if (this.#witness.server(leader).flushedAcceptedEpoch >= epoch) promised.add(leader);
     const lacking = this.#lackingQuorum(leader, promised);
     if (lacking === undefined) return;
-    this.#fail(
+    this.#witness.fail(
       'QuorumPromise',
       `server ${leader} began to send its log as the leader of epoch ${epoch} with promises from ${describeQuorum(lacking, promised)}`,
       7,
@@ -103,9 +103,7 @@ export class PrimaryChecker {
   }
 
   onNewLeaderAcknowledged(sid: Sid, epoch: number): void {
-    const acknowledged = this.#acknowledged.get(epoch) ?? new Set<Sid>();
-    acknowledged.add(sid);
-    this.#acknowledged.set(epoch, acknowledged);
+    getOrAdd(this.#acknowledged, epoch, () => new Set()).add(sid);
   }
 
   /** Checks a leader that begins to serve. */
@@ -114,33 +112,31 @@ export class PrimaryChecker {
     const view = this.#witness.server(sid);
     // A server that a change removes may still be elected to finish that change.
     const configs = [provenConfig(this.#witness, view.ordered), ...quorumsAt(this.#witness, view.ordered)];
-    if (!configs.some((config) => isEligible(config, sid))) {
-      this.#fail(
+    if (!configs.some((config) => isEligible(config, sid)))
+      return this.#witness.fail(
         'LeaderEligibility',
         `server ${sid} became the leader of epoch ${epoch} although it is an observer or its vote has no weight`,
         9,
       );
-      return;
-    }
     const other = established.get(epoch);
-    if (other !== undefined) {
-      this.#fail('PrimaryUniqueness', `epoch ${epoch} got a leader twice: first server ${other.leader}, then server ${sid}`, 7);
-      return;
-    }
+    if (other !== undefined)
+      return this.#witness.fail(
+        'PrimaryUniqueness',
+        `epoch ${epoch} got a leader twice: first server ${other.leader}, then server ${sid}`,
+        7,
+      );
     const last = lastBelowEpoch(committed, epoch);
-    if (!holds(view.ordered, last)) {
-      this.#fail(
+    if (!holds(view.ordered, last))
+      return this.#witness.fail(
         'LeaderCompleteness',
         `server ${sid} became the leader of epoch ${epoch} although it lacks the committed ${nameTxn(last.zxid)}`,
         8,
       );
-      return;
-    }
     const supporters = new Set(this.#acknowledged.get(epoch));
     if (view.flushedCurrentEpoch >= epoch) supporters.add(sid);
     const lacking = this.#lackingQuorum(sid, supporters);
     if (lacking !== undefined)
-      this.#fail(
+      this.#witness.fail(
         'QuorumSynchronization',
         `server ${sid} began to serve as the leader of epoch ${epoch} when its log was confirmed by ${describeQuorum(lacking, supporters)}`,
         20,
@@ -157,44 +153,37 @@ export class PrimaryChecker {
     const view = this.#witness.server(sid);
     const epoch = epochOf(run.zxid);
     const establishment = this.#witness.established.get(epoch);
-    if (establishment === undefined || establishment.leader !== sid) {
-      this.#fail(
+    if (establishment === undefined || establishment.leader !== sid)
+      return this.#witness.fail(
         'PrimaryUniqueness',
         `server ${sid} proposed ${nameTxn(run.zxid)} although it is not the established leader of epoch ${epoch}`,
         20,
       );
-      return;
-    }
     const before = view.ordered;
-    if (run.zxid <= before.zxid) {
-      this.#fail('GlobalPrimaryOrder', `leader ${sid} proposed ${nameTxn(run.zxid)} out of order, after ${formatZxid(before.zxid)}`);
-      return;
-    }
+    if (run.zxid <= before.zxid)
+      return this.#witness.fail(
+        'GlobalPrimaryOrder',
+        `leader ${sid} proposed ${nameTxn(run.zxid)} out of order, after ${formatZxid(before.zxid)}`,
+      );
     const expected = epochOf(before.zxid) === epoch ? counterOf(before.zxid) + 1 : 1;
-    if (counterOf(run.zxid) !== expected) {
-      this.#fail(
+    if (counterOf(run.zxid) !== expected)
+      return this.#witness.fail(
         'LocalPrimaryOrder',
         `leader ${sid} left a gap: it proposed ${nameTxn(run.zxid)} right after ${formatZxid(before.zxid)}`,
         17,
       );
-      return;
-    }
-    if (counterOf(run.zxid) > this.#epochTxnsMax + PROPOSED_MEANWHILE_MAX) {
-      this.#fail(
+    if (counterOf(run.zxid) > this.#epochTxnsMax + PROPOSED_MEANWHILE_MAX)
+      return this.#witness.fail(
         'EpochEnds',
         `leader ${sid} proposed ${nameTxn(run.zxid)} although an epoch must end after ${this.#epochTxnsMax} transactions, as in ZOOKEEPER-1277`,
         23,
       );
-      return;
-    }
     if (expected === 1) this.#checkPrimaryIntegrity(sid, epoch);
     let last = before;
     for (let i = 0; i < run.payloads.length; i++) {
       const zxid = (run.zxid + i) as Zxid;
-      if (this.#witness.find(zxid) !== undefined) {
-        this.#fail('Integrity', `leader ${sid} proposed a second transaction with the number ${formatZxid(zxid)}`);
-        return;
-      }
+      if (this.#witness.find(zxid) !== undefined)
+        return this.#witness.fail('Integrity', `leader ${sid} proposed a second transaction with the number ${formatZxid(zxid)}`);
       last = this.#witness.propose({ proposer: sid, zxid, payload: run.payloads[i] as Uint8Array, prev: last, nowMs });
     }
     view.ordered = last;
@@ -205,15 +194,11 @@ export class PrimaryChecker {
     const last = lastBelowEpoch(this.#witness.committed, epoch);
     const { delivered } = this.#witness.server(sid);
     if (delivered.committedIndex >= last.committedIndex) return;
-    this.#fail(
+    this.#witness.fail(
       'PrimaryIntegrity',
       `leader ${sid} proposed ${nameTxn(makeZxid(epoch, 1))} from a stale state: it had applied up to ${formatZxid(delivered.zxid)}, other servers up to ${formatZxid(last.zxid)}`,
       20,
     );
-  }
-
-  #fail(property: string, message: string, rule?: number): void {
-    this.#witness.verdict.fail(property, message, rule);
   }
 }
 

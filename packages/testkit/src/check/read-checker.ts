@@ -3,6 +3,7 @@
  * goes back to an earlier state. A read after a sync is at least as new as anything that any client
  * had seen when the sync was sent.
  */
+
 import {
   ErrorCode,
   formatZxid,
@@ -17,11 +18,11 @@ import {
   type Response,
   type Stat,
 } from '@quorate/protocol';
-import { isSameAcl, mayDo, withoutDigests } from './acl-model.js';
+import { mayDo, withoutDigests } from './acl-model.js';
 import { type ClientHistory, nameOf, type SentRequest, type SessionHistory } from './client-history.js';
+import { isEqual } from './difference.js';
 import { quotaOfStats } from './quota-model.js';
 import { describeError, describeRequest } from './request-model.js';
-import { sameBytes } from './witness.js';
 import { statFault, type Znode } from './znode-history.js';
 
 /** A read of one path, alone or within a multiRead. */
@@ -42,13 +43,13 @@ export class ReadChecker {
   onShown(session: SessionHistory, { xid, zxid }: ReplyMessage): number {
     const entry = this.#history.witness.find(zxid);
     if (entry === undefined || entry.committedIndex < 0) {
-      this.#fail('CommitConsistency', `${nameOf(session)} saw transaction ${formatZxid(zxid)}, which is not committed`);
+      this.#history.fail('CommitConsistency', `${nameOf(session)} saw transaction ${formatZxid(zxid)}, which is not committed`);
       return -1;
     }
     const index = entry.committedIndex;
     if (xid <= 0) return index;
     if (index < session.shown)
-      this.#fail(
+      this.#history.fail(
         'SingleSystemImage',
         `${nameOf(session)} went back in time: it saw the state at ${formatZxid(entry.zxid)} after a later one`,
       );
@@ -63,7 +64,7 @@ export class ReadChecker {
     if (sent.connection.unanswered.some(({ request }) => request.type === OpCode.sync))
       this.#history.sometimes.note('sync answered while a later one waited');
     if (index < sent.shownBefore)
-      this.#history.verdict.fail(
+      this.#history.fail(
         'SyncFreshness',
         `${nameOf(sent.connection.session)}: sync ${sent.xid} completed with ${index} transactions applied, but a client had seen ${sent.shownBefore} before it was sent`,
         21,
@@ -122,25 +123,23 @@ export class ReadChecker {
     if (response.type === OpCode.whoAmI) {
       const users = proved.map((id) => id.slice(0, id.indexOf(':')));
       const shown = response.clientInfo.map(({ scheme, id }) => (scheme === 'digest' ? id : `${scheme}:${id}`));
-      this.#checkSameItems(sent, index, { what: 'ids', shown, right: users });
+      this.#checkSameItems(sent, index, 'ids', shown, users);
     } else if (response.type === OpCode.getEphemerals) {
       const { prefixPath } = request as GetEphemeralsRequest;
       const own = this.#history.znodes.ephemeralsAt(connection.session?.id ?? 0n, index);
-      this.#checkSameItems(sent, index, {
-        what: 'ephemerals',
-        shown: response.ephemerals,
-        right: own.filter((path) => path.startsWith(prefixPath)),
-      });
+      this.#checkSameItems(
+        sent,
+        index,
+        'ephemerals',
+        response.ephemerals,
+        own.filter((path) => path.startsWith(prefixPath)),
+      );
     }
   }
 
-  #checkSameItems(
-    sent: SentRequest,
-    index: number,
-    lists: { readonly what: string; readonly shown: readonly string[]; readonly right: readonly string[] },
-  ): void {
-    const [shown, right] = [[...lists.shown].sort().join(' '), [...lists.right].sort().join(' ')];
-    if (shown !== right) this.#reportWrongRead(sent, index, `the ${lists.what} [${shown}] instead of [${right}]`);
+  #checkSameItems(sent: SentRequest, index: number, what: string, found: readonly string[], expected: readonly string[]): void {
+    const [shown, right] = [found.toSorted().join(' '), expected.toSorted().join(' ')];
+    if (shown !== right) this.#reportWrongRead(sent, index, `the ${what} [${shown}] instead of [${right}]`);
   }
 
   #checkBody(sent: SentRequest, index: number, shown: { readonly path: string; readonly response: Response }): void {
@@ -152,35 +151,24 @@ export class ReadChecker {
       if (fault !== undefined) this.#reportWrongRead(sent, index, `the wrong ${fault}`);
     }
     if (response.type === OpCode.getData) {
-      if ((response.data === null) !== (znode.data === null) || !sameBytes(response.data ?? NOTHING, znode.data ?? NOTHING))
-        this.#reportWrongRead(sent, index, 'the wrong data');
+      if (!isEqual(response.data, znode.data)) this.#reportWrongRead(sent, index, 'the wrong data');
     } else if (response.type === OpCode.getChildren || response.type === OpCode.getChildren2) {
-      this.#checkSameItems(sent, index, {
-        what: 'children',
-        shown: response.children,
-        right: this.#history.znodes.childrenAt(path, index),
-      });
+      this.#checkSameItems(sent, index, 'children', response.children, this.#history.znodes.childrenAt(path, index));
     } else if (response.type === OpCode.getAllChildrenNumber) {
       const right = this.#history.znodes.countBelow(path, index);
       if (response.totalNumber !== right) this.#reportWrongRead(sent, index, `${response.totalNumber} descendants instead of ${right}`);
     } else if (response.type === OpCode.getACL) {
       const isMasked = !mayDo(znode.acl, Permission.ADMIN, sent.proved);
       if (isMasked && znode.acl.some(({ id }) => id.scheme === 'digest')) this.#history.sometimes.note('digests masked');
-      if (!isSameAcl(response.acl, isMasked ? withoutDigests(znode.acl) : znode.acl)) this.#reportWrongRead(sent, index, 'the wrong ACL');
+      if (!isEqual(response.acl, isMasked ? withoutDigests(znode.acl) : znode.acl)) this.#reportWrongRead(sent, index, 'the wrong ACL');
     }
   }
 
   #reportWrongRead({ connection, xid, request }: SentRequest, index: number, shown: string): void {
     const what = describeRequest(request);
-    this.#fail(
+    this.#history.fail(
       'SequentialRead',
       `${nameOf(connection.session)}: request ${xid} (${what}) read the state after ${index} transactions and returned ${shown}`,
     );
   }
-
-  #fail(property: string, message: string): void {
-    this.#history.verdict.fail(property, message);
-  }
 }
-
-const NOTHING = new Uint8Array(0);

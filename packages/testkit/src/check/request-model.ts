@@ -7,6 +7,7 @@
  * follow `acl-model.ts`. `ZnodeHistory` checks the deletion of ephemerals, containers and TTL
  * znodes.
  */
+
 import {
   CreateMode,
   type CreateRequest,
@@ -19,19 +20,20 @@ import {
   OpCode,
   opCodeName,
   Permission,
+  parentOf,
   type Request,
   type SetAclRequest,
   type SetDataRequest,
   type Txn,
 } from '@quorate/protocol/internal';
-import { aclOf, isSameAcl, mayDo } from './acl-model.js';
+import { aclOf, mayDo } from './acl-model.js';
+import { isEqual } from './difference.js';
 import type { ProvedIds } from './identities.js';
 import { isRefused, limitsPathOf, quotaOver, statsPathOf, type Usage } from './quota-model.js';
-import { sameBytes } from './witness.js';
-import { parentOf, type Znode, type ZnodeHistory } from './znode-history.js';
+import { type Znode, type ZnodeHistory } from './znode-history.js';
 
 /** The sender of a request, and the state in which the leader handles it. */
-export interface Moment {
+export interface RequestContext {
   readonly znodes: ZnodeHistory;
   /** The index of the preceding txn in the committed log. */
   readonly before: number;
@@ -50,13 +52,12 @@ type Outcome = Txn | number;
 type Draft = Pick<Znode, 'data' | 'acl' | 'version' | 'cversion' | 'aversion' | 'childCount' | 'ephemeralOwner'>;
 
 const BUILT_IN: ReadonlySet<string> = new Set(['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']);
-const NOTHING = new Uint8Array(0);
 
 /** Returns the txn that must be committed for a request. */
-export function txnOf(request: Request, moment: Moment): Txn {
+export function txnOf(request: Request, context: RequestContext): Txn {
   // Every request is refused once its session is closed (ZOOKEEPER-1208).
-  if (moment.isClosed) return refusal(ErrorCode.SESSION_EXPIRED);
-  const tree = new DraftTree(moment);
+  if (context.isClosed) return refusal(ErrorCode.SESSION_EXPIRED);
+  const tree = new DraftTree(context);
   switch (request.type) {
     case OpCode.create:
     case OpCode.create2:
@@ -78,50 +79,8 @@ export function txnOf(request: Request, moment: Moment): Txn {
 
 /** Returns true if a committed txn matches the predicted one. */
 export function isSameTxn(txn: Txn, expected: Txn): boolean {
-  switch (expected.type) {
-    case OpCode.create:
-    case OpCode.create2:
-      return (
-        txn.type === expected.type &&
-        txn.path === expected.path &&
-        txn.ephemeral === expected.ephemeral &&
-        txn.parentCVersion === expected.parentCVersion &&
-        isSameData(txn.data, expected.data) &&
-        isSameAcl(txn.acl, expected.acl)
-      );
-    case OpCode.createContainer:
-    case OpCode.createTTL:
-      return (
-        txn.type === expected.type &&
-        txn.path === expected.path &&
-        txn.parentCVersion === expected.parentCVersion &&
-        ('ttl' in txn ? txn.ttl : 0) === ('ttl' in expected ? expected.ttl : 0) &&
-        isSameData(txn.data, expected.data) &&
-        isSameAcl(txn.acl, expected.acl)
-      );
-    case OpCode.delete:
-      return txn.type === OpCode.delete && txn.path === expected.path;
-    case OpCode.setData:
-      return (
-        txn.type === OpCode.setData && txn.path === expected.path && txn.version === expected.version && isSameData(txn.data, expected.data)
-      );
-    case OpCode.setACL:
-      return (
-        txn.type === OpCode.setACL && txn.path === expected.path && txn.version === expected.version && isSameAcl(txn.acl, expected.acl)
-      );
-    case OpCode.check:
-      return txn.type === OpCode.check && txn.path === expected.path && txn.version === expected.version;
-    case OpCode.error:
-      return txn.type === OpCode.error && txn.err === expected.err;
-    case OpCode.multi:
-      return (
-        txn.type === OpCode.multi &&
-        txn.txns.length === expected.txns.length &&
-        expected.txns.every((op, i) => isSameTxn(txn.txns[i] as Txn, op))
-      );
-    default:
-      return txn.type === expected.type;
-  }
+  // `ZnodeHistory` checks the paths of a closeSession.
+  return expected.type === OpCode.closeSession ? txn.type === expected.type : isEqual(txn, expected);
 }
 
 /** Returns the name of an error code, or "OK". */
@@ -174,11 +133,6 @@ function multiTxn({ ops }: MultiRequest, tree: DraftTree): Txn {
 
 function opOutcome(op: MultiOp, tree: DraftTree): Outcome {
   switch (op.type) {
-    case OpCode.create:
-    case OpCode.create2:
-    case OpCode.createContainer:
-    case OpCode.createTTL:
-      return createOutcome(op, tree);
     case OpCode.delete:
       return deleteOutcome(op, tree);
     case OpCode.setData:
@@ -190,6 +144,8 @@ function opOutcome(op: MultiOp, tree: DraftTree): Outcome {
       if (op.version !== -1 && op.version !== znode.version) return ErrorCode.BAD_VERSION;
       return { type: OpCode.check, path: op.path, version: next(znode.version) };
     }
+    default:
+      return createOutcome(op, tree);
   }
 }
 
@@ -197,8 +153,8 @@ function createOutcome(request: CreateRequest | CreateTtlRequest, tree: DraftTre
   const { path: asked, data, flags } = request;
   if (!isModeOf(request)) return ErrorCode.BAD_ARGUMENTS;
   const ephemeral = flags === CreateMode.EPHEMERAL || flags === CreateMode.EPHEMERAL_SEQUENTIAL;
-  if (ephemeral && tree.isLocal) return ErrorCode.EPHEMERAL_ON_LOCAL_SESSION;
-  const acl = aclOf(request.acl, tree.proved);
+  if (ephemeral && tree.context.isLocal) return ErrorCode.EPHEMERAL_ON_LOCAL_SESSION;
+  const acl = aclOf(request.acl, tree.context.proved);
   if (acl === undefined) return ErrorCode.INVALID_ACL;
   const parent = tree.find(parentOf(asked));
   if (parent === undefined) return ErrorCode.NO_NODE;
@@ -208,10 +164,12 @@ function createOutcome(request: CreateRequest | CreateTtlRequest, tree: DraftTre
   if (path !== '/' && path.endsWith('/')) return ErrorCode.BAD_ARGUMENTS;
   if (tree.find(path) !== undefined) return ErrorCode.NODE_EXISTS;
   if (parent.ephemeralOwner !== 0n) return ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;
-  if (!tree.tryAddUsage(path, { count: 1, bytes: lengthOf(data) })) return ErrorCode.QUOTA_EXCEEDED;
+  const change = { count: 1, bytes: lengthOf(data) };
+  if (tree.isRefused(path, change)) return ErrorCode.QUOTA_EXCEEDED;
+  tree.addUsage(path, change);
   const parentCVersion = next(parent.cversion);
   tree.set(parentOf(path), { ...parent, cversion: parentCVersion, childCount: parent.childCount + 1 });
-  tree.set(path, { data, acl, version: 0, cversion: 0, aversion: 0, childCount: 0, ephemeralOwner: ephemeral ? tree.session : 0n });
+  tree.set(path, { data, acl, version: 0, cversion: 0, aversion: 0, childCount: 0, ephemeralOwner: ephemeral ? tree.context.session : 0n });
   if (request.type === OpCode.createTTL) return { type: OpCode.createTTL, path, data, acl, parentCVersion, ttl: request.ttl };
   // create and create2 can make containers too.
   if (request.type === OpCode.createContainer || flags === CreateMode.CONTAINER)
@@ -270,7 +228,7 @@ function setDataOutcome({ path, data, version }: SetDataRequest, tree: DraftTree
 }
 
 function setAclOutcome({ path, acl: asked, version }: SetAclRequest, tree: DraftTree): Outcome {
-  const acl = aclOf(asked, tree.proved);
+  const acl = aclOf(asked, tree.context.proved);
   if (acl === undefined) return ErrorCode.INVALID_ACL;
   const znode = tree.find(path);
   if (znode === undefined) return ErrorCode.NO_NODE;
@@ -281,30 +239,18 @@ function setAclOutcome({ path, acl: asked, version }: SetAclRequest, tree: Draft
 
 /** The tree before a request, plus the changes by the earlier operations of a multi. */
 class DraftTree {
-  readonly #moment: Moment;
+  readonly context: RequestContext;
   readonly #drafts = new Map<string, Draft | undefined>();
   /** The change of usage by the earlier operations, per quota. */
   readonly #changes = new Map<string, Usage>();
 
-  constructor(moment: Moment) {
-    this.#moment = moment;
-  }
-
-  get session(): bigint {
-    return this.#moment.session;
-  }
-
-  get proved(): ProvedIds {
-    return this.#moment.proved;
-  }
-
-  get isLocal(): boolean {
-    return this.#moment.isLocal;
+  constructor(context: RequestContext) {
+    this.context = context;
   }
 
   /** Returns true if a change at this path would exceed an enforced quota. */
   isRefused(path: string, change: Usage): boolean {
-    const { enforcesQuotas, znodes, before } = this.#moment;
+    const { enforcesQuotas, znodes, before } = this.context;
     const quota = quotaOver(path);
     const limits = enforcesQuotas ? this.find(limitsPathOf(quota)) : undefined;
     if (limits === undefined || this.find(statsPathOf(quota)) === undefined) return false;
@@ -317,19 +263,12 @@ class DraftTree {
     this.#changes.set(quota, sum(change, this.#changes.get(quota)));
   }
 
-  /** Records a change of usage and returns true, unless it would exceed a quota. */
-  tryAddUsage(path: string, change: Usage): boolean {
-    if (this.isRefused(path, change)) return false;
-    this.addUsage(path, change);
-    return true;
-  }
-
   permits(znode: Draft, permission: number): boolean {
-    return mayDo(znode.acl, permission, this.proved);
+    return mayDo(znode.acl, permission, this.context.proved);
   }
 
   find(path: string): Draft | undefined {
-    return this.#drafts.has(path) ? this.#drafts.get(path) : this.#moment.znodes.at(path, this.#moment.before);
+    return this.#drafts.has(path) ? this.#drafts.get(path) : this.context.znodes.at(path, this.context.before);
   }
 
   set(path: string, draft: Draft | undefined): void {
@@ -356,8 +295,4 @@ function refusal(err: number): Txn {
 /** Increments a version, wrapping at 32 bits. */
 function next(version: number): number {
   return (version + 1) | 0;
-}
-
-function isSameData(a: Uint8Array | null, b: Uint8Array | null): boolean {
-  return (a === null) === (b === null) && sameBytes(a ?? NOTHING, b ?? NOTHING);
 }

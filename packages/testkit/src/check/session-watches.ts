@@ -22,11 +22,12 @@ export class SessionWatches {
    */
   readonly firedAtRearming = new Set<string>();
   /** The connection on which they are armed. */
-  connection: WireConnection | undefined;
+  connection: WireConnection;
   /** The index up to which all events have been checked for delivery. */
   checked = 0;
 
-  constructor(znodes: ZnodeHistory) {
+  constructor(znodes: ZnodeHistory, connection: WireConnection) {
+    this.connection = connection;
     this.standing = new StandingWatches(znodes);
   }
 

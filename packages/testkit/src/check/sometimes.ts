@@ -187,16 +187,17 @@ export function conditionsOf(level: 'zab' | 'server', { reconfigures = false, fo
   ];
 }
 
+/** Returns true for a condition of clients. */
+export function isCondition(text: string): text is Condition {
+  return (CLIENT_CONDITIONS as readonly string[]).includes(text);
+}
+
 /** Counts how often each condition occurred. */
-export class Sometimes {
+export class Sometimes<Name extends string = Condition> {
   readonly #counts = new Map<string, number>();
 
-  note(condition: Condition, times = 1): void {
-    this.#counts.set(condition, (this.#counts.get(condition) ?? 0) + times);
-  }
-
-  count(condition: Condition): number {
-    return this.#counts.get(condition) ?? 0;
+  note(condition: Name): void {
+    this.#counts.set(condition, (this.#counts.get(condition) ?? 0) + 1);
   }
 
   /** Returns the counts as plain data that can be sent to another process. */

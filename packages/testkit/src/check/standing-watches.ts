@@ -3,8 +3,10 @@
  * a watch was set produces one event of each kind, in commit order, however many watches match.
  * This model shares no code with the server.
  */
+
 import type { Acl } from '@quorate/protocol';
-import { type Change, parentOf, type Trigger, type ZnodeHistory } from './znode-history.js';
+import { parentOf } from '@quorate/protocol';
+import { type Change, type Trigger, type ZnodeHistory } from './znode-history.js';
 
 /** An event that is due. */
 export interface DueEvent extends Trigger {

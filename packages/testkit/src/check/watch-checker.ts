@@ -11,6 +11,7 @@
  * A watcher gets no event for a znode that it may not read at the time of the change
  * (CVE-2024-23944). A one-shot watch is used up anyway, although its client still lists it.
  */
+
 import {
   type Acl,
   AddWatchMode,
@@ -19,12 +20,14 @@ import {
   type EventMessage,
   formatZxid,
   OpCode,
+  opCodeName,
   Permission,
   type SetWatches2Request,
   type SetWatchesRequest,
   type WatcherRequest,
   type Zxid,
 } from '@quorate/protocol/internal';
+import { getOrAdd } from '../get-or-add.js';
 import { mayDo } from './acl-model.js';
 import { type ClientHistory, nameOf, type SentRequest, type SessionHistory, type WireConnection } from './client-history.js';
 import type { ProvedIds } from './identities.js';
@@ -40,6 +43,15 @@ interface Rearming {
   readonly events: EventMessage[];
 }
 
+/** One watch of a setWatches request, with the change that it has missed, if any. */
+interface RearmedWatch extends Pick<Rearming, 'events'> {
+  readonly table: Table;
+  readonly path: string;
+  readonly index: number;
+  readonly expected: TriggerType | undefined;
+  readonly isWithheld: boolean;
+}
+
 export class WatchChecker {
   readonly #history: ClientHistory;
   readonly #sessions = new Map<SessionHistory, SessionWatches>();
@@ -51,9 +63,7 @@ export class WatchChecker {
 
   /** Records a setWatches request. */
   onSetWatches(connection: WireConnection, request: SetWatchesRequest | SetWatches2Request): void {
-    const pending = this.#rearming.get(connection) ?? [];
-    pending.push({ request, proved: connection.claimed, events: [] });
-    this.#rearming.set(connection, pending);
+    getOrAdd(this.#rearming, connection, () => []).push({ request, proved: connection.claimed, events: [] });
   }
 
   /**
@@ -64,7 +74,7 @@ export class WatchChecker {
     const watches = this.#watchesOf(connection);
     if (watches === undefined || watches.connection === connection) return;
     const { data, exist, child, standing } = watches;
-    const removals = watches.connection === undefined ? [] : removalsUnanswered(watches.connection);
+    const removals = removalsUnanswered(watches.connection);
     watches.connection = connection;
     const requests = (this.#rearming.get(connection) ?? []).map(({ request }) => request);
     const kinds = [
@@ -102,7 +112,7 @@ export class WatchChecker {
   /** Arms a persistent watch. */
   onAddWatch(connection: WireConnection, { path, mode }: AddWatchRequest, err: number, index: number): void {
     if (err !== ErrorCode.OK)
-      this.#fail('WatchRequest', `${nameOf(connection.session)}: addWatch of ${path} failed with ${describeError(err)}`);
+      this.#history.fail('WatchRequest', `${nameOf(connection.session)}: addWatch of ${path} failed with ${describeError(err)}`);
     else this.#watchesOf(connection)?.standing.arm(mode === AddWatchMode.persistentRecursive, path, index);
   }
 
@@ -117,9 +127,9 @@ export class WatchChecker {
     const isSet = tables.some((table) => table.get(path) !== SPENT);
     const expected = isSet ? ErrorCode.OK : ErrorCode.NO_WATCHER;
     if (err !== expected)
-      this.#fail(
+      this.#history.fail(
         'WatchRequest',
-        `${nameOf(connection.session)}: ${OpName[type]} of ${path}, type ${watcherType}, returned ${describeError(err)} instead of ${describeError(expected)}`,
+        `${nameOf(connection.session)}: ${opCodeName(type)} of ${path}, type ${watcherType}, returned ${describeError(err)} instead of ${describeError(expected)}`,
       );
     if (type === OpCode.checkWatches) return;
     if (isSet) this.#history.sometimes.note('watch taken back');
@@ -151,7 +161,7 @@ export class WatchChecker {
       znode === undefined ? 'deleted' : znode.pzxid > since ? 'childrenChanged' : undefined,
     );
     for (const event of events)
-      this.#fail(
+      this.#history.fail(
         'WatchNoPhantom',
         `${nameOf(connection.session)}: setWatches caused an unexpected ${TRIGGER_TYPES.get(event.type)} event for ${event.path}`,
       );
@@ -164,18 +174,7 @@ export class WatchChecker {
     this.#history.sometimes.note('watch that stays armed again on another connection');
   }
 
-  #rearm(
-    connection: WireConnection,
-    watch: {
-      readonly table: Table;
-      readonly path: string;
-      readonly index: number;
-      readonly expected: TriggerType | undefined;
-      readonly isWithheld: boolean;
-      readonly events: EventMessage[];
-    },
-  ): void {
-    const { table, path, index, expected, isWithheld, events } = watch;
+  #rearm(connection: WireConnection, { table, path, index, expected, isWithheld, events }: RearmedWatch): void {
     table.delete(path);
     if (expected === undefined) {
       this.#history.sometimes.note('watch armed again on another connection');
@@ -191,7 +190,10 @@ export class WatchChecker {
     const place = events.findIndex((event) => event.path === path && TRIGGER_TYPES.get(event.type) === expected);
     if (place !== -1) events.splice(place, 1);
     else
-      this.#fail('WatchExactlyOnce', `${nameOf(connection.session)}: setWatches did not deliver the missed ${expected} event for ${path}`);
+      this.#history.fail(
+        'WatchExactlyOnce',
+        `${nameOf(connection.session)}: setWatches did not deliver the missed ${expected} event for ${path}`,
+      );
   }
 
   onEvent(connection: WireConnection, event: EventMessage): void {
@@ -220,7 +222,7 @@ export class WatchChecker {
       const others = [...fired, ...(standing === undefined ? [] : [standing])]
         .map((trigger) => `${trigger.type} at ${formatZxid(this.#zxidAt(trigger.index))}`)
         .join(', ');
-      this.#fail(
+      this.#history.fail(
         'WatchNoPhantom',
         `${nameOf(connection.session)} received a ${type} event for ${event.path} at ${formatZxid(event.zxid)}; expected ${others === '' ? 'no event' : others}`,
       );
@@ -245,7 +247,7 @@ export class WatchChecker {
     if (due?.isSure === false) due = standing.skipUnsure(next, isTold);
     if (due === undefined) return undefined;
     if (due.index < index) {
-      this.#fail(
+      this.#history.fail(
         'WatchOrder',
         `${nameOf(connection.session)} received the ${type} event for ${event.path} at ${formatZxid(event.zxid)} before the earlier ${due.type} event for ${due.path} at ${formatZxid(this.#zxidAt(due.index))}`,
       );
@@ -263,9 +265,9 @@ export class WatchChecker {
     if (watches === undefined || watches.connection !== connection || index <= watches.checked) return;
     if ((this.#rearming.get(connection)?.length ?? 0) > 0) return;
     watches.checked = index;
-    this.#checkAllDelivered(connection, { table: watches.data, kind: 'data', index });
-    this.#checkAllDelivered(connection, { table: watches.exist, kind: 'data', index });
-    this.#checkAllDelivered(connection, { table: watches.child, kind: 'child', index });
+    this.#checkAllDelivered(connection, watches.data, 'data', index);
+    this.#checkAllDelivered(connection, watches.exist, 'data', index);
+    this.#checkAllDelivered(connection, watches.child, 'child', index);
     let due = this.#standingDue(connection, watches, index);
     for (; due?.isSure === false; due = this.#standingDue(connection, watches, index)) watches.standing.take();
     if (due !== undefined) this.#reportMissingEvent(connection, due, due.path, index);
@@ -287,11 +289,7 @@ export class WatchChecker {
   }
 
   /** Checks that each fired watch notified its client, unless the ACL forbids that. */
-  #checkAllDelivered(
-    connection: WireConnection,
-    watch: { readonly table: Table; readonly kind: 'data' | 'child'; readonly index: number },
-  ): void {
-    const { table, kind, index } = watch;
+  #checkAllDelivered(connection: WireConnection, table: Table, kind: 'data' | 'child', index: number): void {
     for (const path of table.keys()) {
       const trigger = this.#nextTrigger(table, kind, path);
       if (trigger === undefined || trigger.index > index) continue;
@@ -315,14 +313,14 @@ export class WatchChecker {
   }
 
   #reportLeak(connection: WireConnection, event: EventMessage): void {
-    this.#fail(
+    this.#history.fail(
       'WatchAcl',
       `${nameOf(connection.session)} received a ${TRIGGER_TYPES.get(event.type)} event for ${event.path} at ${formatZxid(event.zxid)} although it may not read that znode`,
     );
   }
 
   #reportMissingEvent(connection: WireConnection, trigger: Trigger, path: string, index: number): void {
-    this.#fail(
+    this.#history.fail(
       'WatchOrder',
       `${nameOf(connection.session)} saw the state at ${formatZxid(this.#zxidAt(index))} before it received the ${trigger.type} event for ${path} at ${formatZxid(this.#zxidAt(trigger.index))}`,
     );
@@ -347,29 +345,16 @@ export class WatchChecker {
 
   #watchesOf(connection: WireConnection): SessionWatches | undefined {
     const { session } = connection;
-    if (session === undefined) return undefined;
-    let watches = this.#sessions.get(session);
-    if (watches === undefined) {
-      watches = new SessionWatches(this.#history.znodes);
-      watches.connection = connection;
-      this.#sessions.set(session, watches);
-    }
-    return watches;
+    return session && getOrAdd(this.#sessions, session, () => new SessionWatches(this.#history.znodes, connection));
   }
 
   #reportLostWatch(connection: WireConnection, kind: string, path: string): void {
-    this.#fail(
+    this.#history.fail(
       'WatchExactlyOnce',
       `${nameOf(connection.session)}: the client did not restore its ${kind} watch on ${path} after reconnecting`,
     );
   }
-
-  #fail(property: string, message: string): void {
-    this.#history.verdict.fail(property, message);
-  }
 }
-
-const OpName = { [OpCode.checkWatches]: 'checkWatches', [OpCode.removeWatches]: 'removeWatches' } as const;
 
 /** Returns the removeWatches requests that were pending when the connection closed. */
 function removalsUnanswered({ unanswered }: WireConnection): WatcherRequest[] {

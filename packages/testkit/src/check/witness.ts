@@ -6,7 +6,7 @@
  * equal pointers mean equal histories, and a prefix test is a short walk. Unlike a comparison of
  * hashes, this is exact.
  */
-import { counterOf, epochOf, formatZxid, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { counterOf, epochOf, formatZxid, hasSameItems, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { type Config, hasQuorum, type ServerState, type Sid } from '@quorate/zab';
 import type { Verdict } from './verdict.js';
 
@@ -27,6 +27,8 @@ export interface Entry {
   /** The last change of the configuration in the history that ends here. */
   change?: Change | undefined;
 }
+
+type Proposal = Pick<Entry, 'proposer' | 'zxid' | 'payload'> & { readonly prev: Entry; readonly nowMs: number };
 
 /** A proposed configuration. */
 export interface Change {
@@ -120,7 +122,7 @@ export class ServerView {
 export class Witness {
   /** The initial configuration. */
   readonly config: Config;
-  readonly verdict: Verdict;
+  readonly #verdict: Verdict;
   readonly root: Entry = {
     zxid: 0 as Zxid,
     payload: new Uint8Array(0),
@@ -145,9 +147,14 @@ export class Witness {
 
   constructor(config: Config, verdict: Verdict, reconfigurable?: Reconfigurable) {
     this.config = config;
-    this.verdict = verdict;
+    this.#verdict = verdict;
     this.#configIn = reconfigurable?.configIn;
     for (const sid of reconfigurable?.sids ?? membersOf(config)) this.servers.set(sid, new ServerView(sid, this.root, config));
+  }
+
+  /** Reports a violation. `rule` is the number of the broken rule in docs/internals/zab.md. */
+  fail(property: string, message: string, rule?: number): void {
+    this.#verdict.fail(property, message, rule);
   }
 
   server(sid: Sid): ServerView {
@@ -171,14 +178,7 @@ export class Witness {
     return zxid === 0 ? this.root : this.#proposed[epochOf(zxid)]?.[counterOf(zxid) - 1];
   }
 
-  propose(proposal: {
-    readonly proposer: Sid;
-    readonly zxid: Zxid;
-    readonly payload: Uint8Array;
-    readonly prev: Entry;
-    readonly nowMs: number;
-  }): Entry {
-    const { proposer, zxid, payload, prev, nowMs } = proposal;
+  propose({ proposer, zxid, payload, prev, nowMs }: Proposal): Entry {
     const depth = prev.depth + 1;
     const entry: Entry = { zxid, payload, prev, depth, proposer, proposedAtMs: nowMs, committedIndex: -1, change: prev.change };
     const config = this.#configIn?.(payload);
@@ -186,12 +186,8 @@ export class Witness {
       entry.change = { entry, config: { ...config, version: zxid }, before: prev.change?.config ?? this.config, isDecided: false };
       this.changes.push(entry.change);
     }
-    const epoch = epochOf(zxid);
-    let entries = this.#proposed[epoch];
-    if (entries === undefined) {
-      entries = [];
-      this.#proposed[epoch] = entries;
-    }
+    const entries = this.#proposed[epochOf(zxid)] ?? [];
+    this.#proposed[epochOf(zxid)] = entries;
     entries[counterOf(zxid) - 1] = entry;
     return entry;
   }
@@ -224,10 +220,8 @@ export function lastCommittedOf(tip: Entry, epochMax = Number.POSITIVE_INFINITY)
 }
 
 export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  if (a === b) return true;
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
+  // Most payloads travel by reference.
+  return a === b || hasSameItems(a, b);
 }
 
 /**

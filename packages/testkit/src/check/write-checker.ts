@@ -12,14 +12,15 @@ import {
   formatZxid,
   type MultiResponse,
   OpCode,
+  parentOf,
   type Stat,
   type Txn,
 } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { type ClientHistory, type CommittedTxn, nameOf, type SentRequest, type SessionHistory } from './client-history.js';
 import { describeError, describeRequest, describeTxn, isSameTxn, txnOf } from './request-model.js';
-import type { Condition } from './sometimes.js';
-import { parentOf, statFault } from './znode-history.js';
+import { isCondition } from './sometimes.js';
+import { statFault } from './znode-history.js';
 
 export class WriteChecker {
   readonly #history: ClientHistory;
@@ -34,12 +35,15 @@ export class WriteChecker {
     const index = entry.committedIndex;
     const session = this.#history.session(header.clientId);
     if (txn.type !== OpCode.error && session.closedIndex !== -1)
-      this.#fail('SessionLifetime', `${nameOf(session)} made a change in transaction ${formatZxid(header.zxid)} after it was closed`);
+      this.#history.fail(
+        'SessionLifetime',
+        `${nameOf(session)} made a change in transaction ${formatZxid(header.zxid)} after it was closed`,
+      );
     if (header.cxid !== 0) this.#checkRequest(session, committed);
     const ephemerals = txn.type === OpCode.closeSession ? this.#history.znodes.ephemeralsOf(header.clientId).size : 0;
     if (txn.type === OpCode.deleteContainer) this.#noteGone(txn.path, index - 1);
     const fault = this.#history.znodes.apply(index, header, txn);
-    if (fault !== undefined) this.#fail('TreeModel', `transaction ${formatZxid(header.zxid)} does not fit the tree: ${fault}`);
+    if (fault !== undefined) this.#history.fail('TreeModel', `transaction ${formatZxid(header.zxid)} does not fit the tree: ${fault}`);
     if (txn.type === OpCode.createSession) {
       session.createdIndex = index;
       session.timeoutMs = txn.timeOut;
@@ -53,48 +57,50 @@ export class WriteChecker {
   }
 
   /** Checks that a client's txn comes from a request of that client, once and in order. */
-  #checkRequest(session: SessionHistory, { entry, header, txn }: CommittedTxn): void {
+  #checkRequest(session: SessionHistory, committed: CommittedTxn): void {
+    const { entry, header, txn } = committed;
     const what = `request ${header.cxid} of ${nameOf(session)}, committed as ${formatZxid(header.zxid)},`;
     const sent = session.sent.get(header.cxid);
-    if (sent === undefined) return this.#fail('Integrity', `${what} was never sent`);
-    if (session.txns.has(header.cxid)) return this.#fail('AtMostOnce', `${what} had been committed before`);
+    if (sent === undefined) return this.#history.fail('Integrity', `${what} was never sent`);
+    if (session.txns.has(header.cxid)) return this.#history.fail('AtMostOnce', `${what} had been committed before`);
     session.txns.set(header.cxid, entry.committedIndex);
-    if (sent.connection.isReadOnly) this.#fail('ReadOnly', `${what} was sent to a read-only server`);
+    if (sent.connection.isReadOnly) this.#history.fail('ReadOnly', `${what} was sent to a read-only server`);
     // A request of a closed session is refused, so its connection and order do not matter.
     const isOver = session.closedIndex !== -1;
     if (header.cxid > session.lastCxid) session.lastCxid = header.cxid;
-    else if (!isOver) this.#fail('FifoClientOrder', `${what} was overtaken by the later request ${session.lastCxid}`);
+    else if (!isOver) this.#history.fail('FifoClientOrder', `${what} was overtaken by the later request ${session.lastCxid}`);
     if (txn.type !== OpCode.error && txn.type !== sent.request.type && txn.type !== OpCode.createContainer)
-      this.#fail('Integrity', `${what} became a transaction of a different type`);
+      this.#history.fail('Integrity', `${what} became a transaction of a different type`);
     // The txn must follow everything that any client had seen when the request was sent.
     if (entry.committedIndex <= sent.shownBefore)
-      this.#fail('Linearizability', `${what} is ordered before a transaction that a client had already seen when the request was sent`);
+      this.#history.fail(
+        'Linearizability',
+        `${what} is ordered before a transaction that a client had already seen when the request was sent`,
+      );
     // A request from an old connection must not interleave with those from the new connection.
     if (!isOver && session.established !== undefined && session.established.ordinal > sent.connection.ordinal)
-      this.#fail('SessionExclusivity', `${what} took effect after its session had moved to another connection`);
-    this.#checkModel(what, { session, sent, txn, before: entry.committedIndex - 1 });
+      this.#history.fail('SessionExclusivity', `${what} took effect after its session had moved to another connection`);
+    this.#checkModel(what, session, sent, committed);
   }
 
   /** Compares the committed txn with the one that the model predicts. */
-  #checkModel(
-    what: string,
-    made: { readonly session: SessionHistory; readonly sent: SentRequest; readonly txn: Txn; readonly before: number },
-  ): void {
-    const { session, sent, txn, before } = made;
+  #checkModel(what: string, session: SessionHistory, sent: SentRequest, { entry, txn }: CommittedTxn): void {
     const { znodes, rules } = this.#history;
-    const { proved } = sent;
     const expected = txnOf(sent.request, {
       znodes,
-      before,
+      before: entry.committedIndex - 1,
       session: session.id,
-      proved,
+      proved: sent.proved,
       isClosed: session.closedIndex !== -1,
       isLocal: session.createdIndex === -1,
       enforcesQuotas: rules.enforcesQuotas,
     });
     if (!isSameTxn(txn, expected)) {
       const asked = describeRequest(sent.request);
-      return this.#fail('RequestModel', `${what} was ${asked}; its result is ${describeTxn(txn)}, but should be ${describeTxn(expected)}`);
+      return this.#history.fail(
+        'RequestModel',
+        `${what} was ${asked}; its result is ${describeTxn(txn)}, but should be ${describeTxn(expected)}`,
+      );
     }
     if (txn.type === OpCode.error) this.#noteRefusal(txn.err);
     else if (txn.type === OpCode.multi) this.#noteMulti(txn.txns);
@@ -114,8 +120,8 @@ export class WriteChecker {
   }
 
   #noteRefusal(err: number): void {
-    const condition = REFUSALS.get(err);
-    if (condition !== undefined) this.#history.sometimes.note(condition);
+    const condition = `refused: ${describeError(err)}`;
+    if (isCondition(condition)) this.#history.sometimes.note(condition);
   }
 
   /**
@@ -135,7 +141,7 @@ export class WriteChecker {
     let silentMs = atMs - sinceMs;
     for (const [fromMs, untilMs] of this.#history.stalls.get(leader) ?? []) silentMs -= Math.max(0, untilMs - Math.max(fromMs, sinceMs));
     if (silentMs < session.timeoutMs)
-      this.#fail(
+      this.#history.fail(
         'NoEarlyExpiry',
         `server ${leader} expired ${nameOf(session)} after ${silentMs} ms of silence, but its timeout is ${session.timeoutMs} ms`,
       );
@@ -152,19 +158,23 @@ export class WriteChecker {
       // Closing a local session needs no txn.
       session.isOverAtHome = true;
       if (reply.err !== ErrorCode.OK)
-        this.#fail('LocalSession', `${what} closes a local session, but failed with ${describeError(reply.err)}`);
+        this.#history.fail('LocalSession', `${what} closes a local session, but failed with ${describeError(reply.err)}`);
       return;
     }
-    if (index === undefined) {
-      this.#fail('Durability', `${what} was answered with zxid ${formatZxid(reply.zxid)} although it is not committed`);
-      return;
-    }
+    if (index === undefined)
+      return this.#history.fail('Durability', `${what} was answered with zxid ${formatZxid(reply.zxid)} although it is not committed`);
     const { header, txn } = this.#history.txns[index] as CommittedTxn;
     if (reply.zxid !== header.zxid)
-      this.#fail('WriteResult', `${what} was answered with zxid ${formatZxid(reply.zxid)}, but committed as ${formatZxid(header.zxid)}`);
+      this.#history.fail(
+        'WriteResult',
+        `${what} was answered with zxid ${formatZxid(reply.zxid)}, but committed as ${formatZxid(header.zxid)}`,
+      );
     const err = txn.type === OpCode.error ? txn.err : ErrorCode.OK;
     if (reply.err !== err)
-      return this.#fail('WriteResult', `${what} returned ${describeError(reply.err)}, but the committed result is ${describeError(err)}`);
+      return this.#history.fail(
+        'WriteResult',
+        `${what} returned ${describeError(reply.err)}, but the committed result is ${describeError(err)}`,
+      );
     this.#history.sometimes.note(err === ErrorCode.OK ? 'write acknowledged' : 'write refused');
     if (err !== ErrorCode.OK) return;
     const { response } = reply;
@@ -172,7 +182,7 @@ export class WriteChecker {
       this.#checkMulti(what, response as MultiResponse, txn, index);
     } else if (isCreation(txn)) {
       const { path } = response as { readonly path: string };
-      if (path !== txn.path) this.#fail('WriteResult', `${what} returned the path ${path}, but created ${txn.path}`);
+      if (path !== txn.path) this.#history.fail('WriteResult', `${what} returned the path ${path}, but created ${txn.path}`);
       if (path !== (request as { readonly path: string }).path) this.#history.sometimes.note('sequential znode created');
       if (request.type !== OpCode.create) this.#checkStat(what, txn.path, index, (response as { readonly stat: Stat }).stat);
     } else if (txn.type === OpCode.setData || txn.type === OpCode.setACL) {
@@ -182,19 +192,19 @@ export class WriteChecker {
 
   #checkMulti(what: string, { results }: MultiResponse, txn: Txn, index: number): void {
     if (txn.type !== OpCode.multi || results.length !== txn.txns.length)
-      return this.#fail('WriteResult', `${what} returned ${results.length} results, which does not match its transaction`);
+      return this.#history.fail('WriteResult', `${what} returned ${results.length} results, which does not match its transaction`);
     for (let i = 0; i < results.length; i++) {
       const result = results[i] as MultiResponse['results'][number];
       const op = txn.txns[i] as Txn;
       if (result.type !== resultType(op))
-        this.#fail('WriteResult', `${what}: result ${i} has type ${result.type} instead of ${resultType(op)}`);
+        this.#history.fail('WriteResult', `${what}: result ${i} has type ${result.type} instead of ${resultType(op)}`);
       else if (result.type === OpCode.error && op.type === OpCode.error && result.err !== op.err)
-        this.#fail(
+        this.#history.fail(
           'WriteResult',
           `${what}: result ${i} is ${describeError(result.err)}, but the committed result is ${describeError(op.err)}`,
         );
       else if ((result.type === OpCode.create || result.type === OpCode.create2) && 'path' in op && result.path !== op.path)
-        this.#fail('WriteResult', `${what}: result ${i} has the path ${result.path}, but ${op.path} was created`);
+        this.#history.fail('WriteResult', `${what}: result ${i} has the path ${result.path}, but ${op.path} was created`);
       else if ('stat' in result && 'path' in op && !isTouched(txn.txns.slice(i + 1), op.path))
         this.#checkStat(what, op.path, index, result.stat);
     }
@@ -203,7 +213,7 @@ export class WriteChecker {
   #checkStat(what: string, path: string, index: number, stat: Stat): void {
     const znode = this.#history.znodes.at(path, index);
     const fault = znode === undefined ? 'existence' : statFault(stat, znode);
-    if (fault !== undefined) this.#fail('WriteResult', `${what} returned a Stat that is wrong about the ${fault} of ${path}`);
+    if (fault !== undefined) this.#history.fail('WriteResult', `${what} returned a Stat that is wrong about the ${fault} of ${path}`);
   }
 
   /** Counts the outcomes of the writes that were never answered. */
@@ -217,10 +227,6 @@ export class WriteChecker {
         );
       }
     }
-  }
-
-  #fail(property: string, message: string): void {
-    this.#history.verdict.fail(property, message);
   }
 }
 
@@ -252,20 +258,6 @@ const WRITES: ReadonlySet<number> = new Set([
   OpCode.setACL,
   OpCode.multi,
   OpCode.closeSession,
-]);
-
-const REFUSALS: ReadonlyMap<number, Condition> = new Map([
-  [ErrorCode.NO_NODE, 'refused: NO_NODE'],
-  [ErrorCode.NODE_EXISTS, 'refused: NODE_EXISTS'],
-  [ErrorCode.NO_CHILDREN_FOR_EPHEMERALS, 'refused: NO_CHILDREN_FOR_EPHEMERALS'],
-  [ErrorCode.NOT_EMPTY, 'refused: NOT_EMPTY'],
-  [ErrorCode.BAD_VERSION, 'refused: BAD_VERSION'],
-  [ErrorCode.BAD_ARGUMENTS, 'refused: BAD_ARGUMENTS'],
-  [ErrorCode.INVALID_ACL, 'refused: INVALID_ACL'],
-  [ErrorCode.SESSION_EXPIRED, 'refused: SESSION_EXPIRED'],
-  [ErrorCode.NO_AUTH, 'refused: NO_AUTH'],
-  [ErrorCode.EPHEMERAL_ON_LOCAL_SESSION, 'refused: EPHEMERAL_ON_LOCAL_SESSION'],
-  [ErrorCode.QUOTA_EXCEEDED, 'refused: QUOTA_EXCEEDED'],
 ]);
 
 /** Returns true if requests of this type become txns. */

@@ -2,6 +2,7 @@
  * Checks an ensemble against the properties of Zab. It receives inputs, effects and disk events in
  * the order in which they happen, and passes each to the checkers that need it.
  */
+import { counterOf, epochOf } from '@quorate/protocol';
 import type { Config, Effect, Input, Message, Sid, Snapshot, StoredImage } from '@quorate/zab';
 import type { DiskOrder } from '../world/disk-content.js';
 import { ConfigChecker } from './config-checker.js';
@@ -91,16 +92,12 @@ export class ZabChecker {
         return;
       }
       case 'learnerClosed':
-        this.#election.onFollowerGone(sid, input.channel);
-        return;
+        return this.#election.onFollowerGone(sid, input.channel);
       case 'snapshotRead':
-        this.#onSnapshotRead(sid, input);
-        return;
+        return this.#onSnapshotRead(sid, input);
       case 'leaderMessage':
         if (input.message.type === 'LEADERINFO')
           this.#persistence.onInvited(sid, this.witness.server(sid).leaders.get(input.channel) as Sid, input.message.epoch);
-        return;
-      default:
         return;
     }
   }
@@ -119,7 +116,7 @@ export class ZabChecker {
       case 'append':
         if (this.#proposing?.sid === sid && this.#proposing.payloads === effect.run.payloads)
           this.#primary.onPropose(sid, effect.run, this.#clockOf(sid));
-        else this.#history.onAppend(sid, effect.run);
+        else this.#history.onAppend(sid, [effect.run]);
         this.#configs.onProposed();
         return;
       case 'setConfigs':
@@ -130,20 +127,15 @@ export class ZabChecker {
         if (this.witness.server(sid).state === 'LEADING') this.#primary.onEpochChosen(sid);
         return;
       case 'truncate':
-        this.#history.onTruncate(sid, effect.zxid);
-        return;
+        return this.#history.onTruncate(sid, effect.zxid);
       case 'mend':
-        this.#history.onMend(sid, effect.runs);
-        return;
+        return this.#history.onAppend(sid, effect.runs);
       case 'installSnapshot':
-        this.#history.onInstall(sid, effect.snapshot, effect.runs);
-        return;
+        return this.#history.onInstall(sid, effect.snapshot, effect.runs);
       case 'saveCurrentEpoch':
-        this.#persistence.onEpochOrdered(sid, effect.epoch);
-        return;
+        return this.#persistence.onEpochOrdered(sid, effect.epoch);
       case 'deliver':
-        this.#delivery.onDeliver(sid, effect.run);
-        return;
+        return this.#delivery.onDeliver(sid, effect.run);
       case 'restore':
         this.#digest.onState(sid, effect.snapshot);
         this.#delivery.onRestore(sid, effect.snapshot);
@@ -152,17 +144,13 @@ export class ZabChecker {
         this.witness.server(sid).leaders.set(effect.channel, effect.to);
         return;
       case 'sendToLeader':
-        this.#onSentToLeader(this.witness.server(sid), effect.channel, effect.message);
-        return;
+        return this.#onSentToLeader(this.witness.server(sid), effect.channel, effect.message);
       case 'sendToLearner':
-        this.#onSentToLearner(sid, effect.channel, effect.message);
-        return;
+        return this.#onSentToLearner(sid, effect.channel, effect.message);
       case 'closeToLearner':
-        this.#election.onFollowerGone(sid, effect.channel);
-        return;
+        return this.#election.onFollowerGone(sid, effect.channel);
       case 'notify':
-        this.#election.onSaid(sid, effect.notification);
-        return;
+        return this.#election.onSaid(sid, effect.notification);
       case 'setTimer':
         if (effect.name === 'finalize') this.#election.onWaits(sid);
         return;
@@ -180,8 +168,6 @@ export class ZabChecker {
           this.#primary.onEstablished(sid, effect.status.epoch, { nowMs: this.#clockOf(sid), renewed });
         return;
       }
-      default:
-        return;
     }
   }
 
@@ -194,23 +180,18 @@ export class ZabChecker {
   #onSentToLearner(sid: Sid, channel: number, message: Message): void {
     switch (message.type) {
       case 'LEADERINFO':
-        this.#primary.onInvitation(sid, message.epoch);
-        return;
+        return this.#primary.onInvitation(sid, message.epoch);
       case 'DIFF':
       case 'TRUNC':
       case 'SNAP':
-        this.#primary.onSynchronize(sid);
-        return;
+        return this.#primary.onSynchronize(sid);
       case 'HANDOVER': {
         const { learners, dead } = this.witness.server(sid);
         if (learners.get(channel) === message.leader && !dead.has(channel)) this.#primary.onHandOver(sid, message.leader);
         return;
       }
       case 'NEWLEADER':
-        this.#persistence.onNewLeaderSent(sid, this.witness.server(sid).learners.get(channel) as Sid, message.epoch);
-        return;
-      default:
-        return;
+        return this.#persistence.onNewLeaderSent(sid, this.witness.server(sid).learners.get(channel) as Sid, message.epoch);
     }
   }
 
@@ -223,8 +204,8 @@ export class ZabChecker {
       else if (view.serving) this.#primary.onRegains(view.sid, epoch);
     } else if (message.type === 'ACK') {
       this.#persistence.onAck(view.sid, leader, message.zxid);
-      if (message.zxid % 0x1_0000_0000 === 0 && this.witness.participates(view.sid))
-        this.#primary.onNewLeaderAcknowledged(view.sid, message.zxid / 0x1_0000_0000);
+      if (counterOf(message.zxid) === 0 && this.witness.participates(view.sid))
+        this.#primary.onNewLeaderAcknowledged(view.sid, epochOf(message.zxid));
     }
   }
 

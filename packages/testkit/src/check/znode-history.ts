@@ -3,6 +3,7 @@
  * znode, keyed by the index of its txn in the committed log. So a read at any index is one binary
  * search. It also lists the changes that fire watches.
  */
+
 import {
   type Acl,
   type CloseSessionTxn,
@@ -11,12 +12,14 @@ import {
   type CreateTxn,
   OPEN_ACL_UNSAFE,
   OpCode,
+  parentOf,
   READ_ACL_UNSAFE,
   type Stat,
   type Txn,
   type TxnHeader,
   type Zxid,
 } from '@quorate/protocol';
+import { getOrAdd } from '../get-or-add.js';
 import { quotaOfStats, statsOf, type Usage } from './quota-model.js';
 
 /** One version of a znode. */
@@ -59,31 +62,23 @@ export interface Change {
 
 /** All versions of the znodes that ever had one path. */
 class PathHistory {
-  readonly indexes: number[] = [];
-  readonly znodes: (Znode | undefined)[] = [];
+  readonly versions: { readonly index: number; readonly znode: Znode | undefined }[] = [];
   readonly dataTriggers: Trigger[] = [];
   readonly childTriggers: Trigger[] = [];
   /** The paths of all past and present children. */
   readonly children = new Set<string>();
 
   get current(): Znode | undefined {
-    return this.znodes[this.znodes.length - 1];
+    return this.versions.at(-1)?.znode;
   }
 
   set(index: number, znode: Znode | undefined): void {
-    if (this.indexes[this.indexes.length - 1] === index) {
-      this.znodes[this.znodes.length - 1] = znode;
-    } else {
-      this.indexes.push(index);
-      this.znodes.push(znode);
-    }
+    this.versions.push({ index, znode });
   }
 
+  /** Returns the znode after the last change up to `index`. A multi may make several. */
   at(index: number): Znode | undefined {
-    let place = this.indexes.length - 1;
-    if (place < 0 || (this.indexes[place] as number) <= index) return this.znodes[place];
-    place = lowerBound(this.indexes, index + 1) - 1;
-    return this.znodes[place];
+    return this.versions[countUpTo(this.versions, index) - 1]?.znode;
   }
 }
 
@@ -173,14 +168,7 @@ export class ZnodeHistory {
 
   /** Returns the number of changes up to and including `index`. */
   changesUpTo(index: number): number {
-    let low = 0;
-    let high = this.changes.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.changes[middle] as Change).index <= index) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countUpTo(this.changes, index);
   }
 
   /** Applies the txn at `index`. Returns a description of the problem if the txn is invalid. */
@@ -241,28 +229,15 @@ export class ZnodeHistory {
     if (parentCVersion !== ((parentZnode.cversion + 1) | 0))
       return `create of ${path} changes the parent's cversion from ${parentZnode.cversion} to ${parentCVersion}`;
     const ephemeralOwner = ephemeral ? clientId : 0n;
-    history.set(index, {
-      data,
-      acl,
-      czxid: zxid,
-      mzxid: zxid,
-      pzxid: zxid,
-      ctime: time,
-      mtime: time,
-      version: 0,
-      cversion: 0,
-      aversion: 0,
-      ephemeralOwner,
-      lifetime: txn.type === OpCode.createContainer ? 'container' : txn.type === OpCode.createTTL ? txn.ttl : undefined,
-      childCount: 0,
-    });
+    const lifetime = txn.type === OpCode.createContainer ? 'container' : txn.type === OpCode.createTTL ? txn.ttl : undefined;
+    history.set(index, { ...newZnode(zxid, time), data, acl, ephemeralOwner, lifetime });
     parent.set(index, { ...parentZnode, cversion: parentCVersion, pzxid: zxid, childCount: parentZnode.childCount + 1 });
     parent.children.add(path);
     history.dataTriggers.push({ index, type: 'created', acl });
     this.changes.push({ index, type: 'created', path, acl, parentAcl: parentZnode.acl });
     parent.childTriggers.push({ index, type: 'childrenChanged', acl: parentZnode.acl });
-    if (txn.type === OpCode.createContainer || txn.type === OpCode.createTTL) this.#mortal.add(path);
-    if (ephemeral) for (const table of [this.#ephemerals, this.#everEphemeral]) addTo(table, clientId, path);
+    if (lifetime !== undefined) this.#mortal.add(path);
+    if (ephemeral) for (const table of [this.#ephemerals, this.#everEphemeral]) getOrAdd(table, clientId, () => new Set()).add(path);
     return undefined;
   }
 
@@ -307,22 +282,12 @@ export class ZnodeHistory {
   }
 
   #historyOf(path: string): PathHistory {
-    let history = this.#paths.get(path);
-    if (history === undefined) {
-      history = new PathHistory();
-      this.#paths.set(path, history);
-    }
-    return history;
+    return getOrAdd(this.#paths, path, () => new PathHistory());
   }
 }
 
+const NO_DATA = new Uint8Array(0);
 const NO_PATHS: ReadonlySet<string> = new Set();
-
-function addTo(table: Map<bigint, Set<string>>, session: bigint, path: string): void {
-  const paths = table.get(session);
-  if (paths === undefined) table.set(session, new Set([path]));
-  else paths.add(path);
-}
 
 /** Returns why an empty container or TTL znode must not be deleted yet, or undefined. */
 function reasonToStay({ lifetime, cversion, mtime }: Znode, wallMs: number): string | undefined {
@@ -350,49 +315,38 @@ export function statFault(stat: Stat, znode: Znode): string | undefined {
 
 function builtIn(path: string): Znode {
   const childCount = path === '/' ? 1 : path === '/zookeeper' ? 2 : 0;
-  const never = 0 as Zxid;
+  return { ...newZnode(0 as Zxid, 0), acl: path === '/zookeeper/config' ? READ_ACL_UNSAFE : OPEN_ACL_UNSAFE, childCount };
+}
+
+/** Returns an empty persistent znode, as the txn with this zxid and time creates it. */
+function newZnode(zxid: Zxid, time: number): Znode {
+  const stamps = { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: time, mtime: time };
   return {
-    data: new Uint8Array(0),
-    acl: path === '/zookeeper/config' ? READ_ACL_UNSAFE : OPEN_ACL_UNSAFE,
-    czxid: never,
-    mzxid: never,
-    pzxid: never,
-    ctime: 0,
-    mtime: 0,
+    data: NO_DATA,
+    acl: [],
+    ...stamps,
     version: 0,
     cversion: 0,
     aversion: 0,
     ephemeralOwner: 0n,
     lifetime: undefined,
-    childCount,
+    childCount: 0,
   };
 }
 
-export function parentOf(path: string): string {
-  const slash = path.lastIndexOf('/');
-  return slash === 0 ? '/' : path.slice(0, slash);
-}
-
 function firstAfter(triggers: readonly Trigger[] | undefined, index: number): Trigger | undefined {
-  if (triggers === undefined || triggers.length === 0) return undefined;
-  if ((triggers[triggers.length - 1] as Trigger).index <= index) return undefined;
-  let low = 0;
-  let high = triggers.length - 1;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((triggers[middle] as Trigger).index > index) high = middle;
-    else low = middle + 1;
-  }
-  return triggers[low];
+  return triggers?.[countUpTo(triggers, index)];
 }
 
-/** Returns the first position whose value is at least `value`. */
-function lowerBound(values: readonly number[], value: number): number {
+/** Returns the number of items up to and including `index`. They are sorted by their indexes. */
+function countUpTo(items: readonly { readonly index: number }[], index: number): number {
   let low = 0;
-  let high = values.length;
+  let high = items.length;
+  // Most questions are about the present.
+  if ((items[high - 1]?.index ?? index) <= index) return high;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((values[middle] as number) < value) low = middle + 1;
+    if ((items[middle]?.index as number) <= index) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -1,4 +1,4 @@
-import { checkBoolean, checkOption, checkWhole } from '@quorate/protocol/internal';
+import { checkBoolean, checkNames, checkOption, checkWhole } from '@quorate/protocol/internal';
 import * as fc from 'fast-check';
 import { type Fault, type FaultSchedule, losesWrites, type ServerTarget } from '../faults/schedule.js';
 import { checkFaultType } from '../schedules/check-schedule.js';
@@ -27,10 +27,8 @@ export interface FaultSchedulesOptions {
  * @throws TypeError for an invalid option.
  */
 export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrary<FaultSchedule> {
-  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, losesDisks = false, goesBack = false, only, except = [], ...rest } = options;
-  const [unknown] = Object.keys(rest);
-  if (unknown !== undefined)
-    throw new TypeError(`${unknown} is not an option: there are servers, faultsMax, withinMs, losesDisks, goesBack, only and except`);
+  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, losesDisks = false, goesBack = false, only, except = [] } = options;
+  checkNames('faultSchedules', options, ['servers', 'faultsMax', 'withinMs', 'losesDisks', 'goesBack', 'only', 'except']);
   checkWhole('servers', servers, 1, SERVERS_MAX);
   checkWhole('faultsMax', faultsMax, 1, 1000);
   checkWhole('withinMs', withinMs, 0, 1e9);

@@ -4,13 +4,13 @@
  */
 
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
+import { ServerMessageReader } from '@quorate/client/internal';
 import {
   type ClientMessage,
   decodeClientMessage,
   decodeConnectRequest,
-  decodeConnectResponse,
-  decodeServerMessage,
   encodeClientMessage,
+  FRAME_BYTES_MAX,
   FrameSplitter,
   JuteWriter,
   type ServerMessage,
@@ -76,7 +76,7 @@ export class ClientWire {
     const { checker } = this;
     const { network, trace, knobs } = this.world;
     const connection = checker.onDialled(client, server, isForeign);
-    const codec = new ClientCodec(this.writer);
+    const reader = new ServerMessageReader(FRAME_BYTES_MAX);
     const end: ClientEnd = network.dial<Parcel<ClientMessage>, Parcel<ServerMessage>>({
       from: ClientWire.hostOf(client),
       process,
@@ -85,7 +85,7 @@ export class ClientWire {
       handler: {
         onOpen: () => handler.onOpen(),
         onMessage: ({ content }) => {
-          const message = content instanceof Uint8Array ? codec.decode(content) : content;
+          const message = content instanceof Uint8Array ? readFrame(reader, content) : content;
           trace.onReceived(client, server, message);
           checker.onReceived(connection, message);
           handler.onMessage(message);
@@ -104,59 +104,31 @@ export class ClientWire {
         if (!end.isOpen) return;
         trace.onSent(client, server, message);
         checker.onSent(connection, message);
-        end.send({ connection, content: knobs.codecs ? codec.encode(message) : message });
+        if (knobs.codecs) reader.noteSent(message);
+        end.send({ connection, content: knobs.codecs ? encodeClientMessage(message, this.writer) : message });
       },
       close: () => end.close(),
     };
   }
 }
 
-/** The client's end of a byte stream. */
-class ClientCodec {
-  readonly #splitter = new FrameSplitter();
-  /** The types of the pending requests, by xid. */
-  readonly #types = new Map<number, number>();
-  readonly #writer: JuteWriter;
-  #handshake = true;
-
-  constructor(writer: JuteWriter) {
-    this.#writer = writer;
-  }
-
-  encode(message: ClientMessage): Uint8Array {
-    if (message.kind === 'request') this.#types.set(message.xid, message.request.type);
-    return encodeClientMessage(message, this.#writer);
-  }
-
-  decode(bytes: Uint8Array): ServerMessage {
-    const body = oneFrame(this.#splitter, bytes);
-    if (this.#handshake) {
-      this.#handshake = false;
-      return decodeConnectResponse(body);
-    }
-    const message = decodeServerMessage(body, (xid) => this.#types.get(xid));
-    if (message.kind === 'reply') this.#types.delete(message.xid);
-    return message;
-  }
-}
-
-/** The server's end. */
+/** Decodes the frames of one client at its server. */
 export class ServerCodec {
   readonly #splitter = new FrameSplitter();
   #handshake = true;
 
   decode(bytes: Uint8Array): ClientMessage {
-    const body = oneFrame(this.#splitter, bytes);
+    const body = readFrame(this.#splitter, bytes);
     if (!this.#handshake) return decodeClientMessage(body);
     this.#handshake = false;
     return decodeConnectRequest(body);
   }
 }
 
-function oneFrame(splitter: FrameSplitter, bytes: Uint8Array): Uint8Array {
-  // Split the frame, as a network might.
+/** Feeds a reader one frame in two halves, as a network might, and returns what it reads. */
+function readFrame<T>(reader: { push(chunk: Uint8Array): void; next(): T | undefined }, bytes: Uint8Array): T {
   const cut = bytes.length >> 1;
-  splitter.push(bytes.subarray(0, cut));
-  splitter.push(bytes.subarray(cut));
-  return splitter.next() as Uint8Array;
+  reader.push(bytes.subarray(0, cut));
+  reader.push(bytes.subarray(cut));
+  return reader.next() as T;
 }

@@ -60,7 +60,7 @@ export class LedgerLoad implements Load {
     this.#world.sometimes.note('sync answered');
     const delivered = this.#witness.server(sid).delivered.committedIndex;
     if (delivered < length - 1)
-      this.#witness.verdict.fail(
+      this.#witness.fail(
         'SyncFreshness',
         `server ${sid} completed a sync with ${delivered} transactions applied, but ${length - 1} were committed before the sync began`,
         21,

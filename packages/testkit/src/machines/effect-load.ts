@@ -2,7 +2,8 @@
  * The handlers of one run. Until the faults are over, some of their calls are slow and some fail.
  * At times a handler is removed for a while, so that another replica takes over.
  */
-import type { Clock, Random } from '@quorate/ports';
+import { pause } from '@quorate/client/internal';
+import type { Random } from '@quorate/ports';
 import { between, chance, pick } from '../world/random-streams.js';
 import type { AnyHandler } from './action-checker.js';
 import { textOfCall } from './recorded-context.js';
@@ -12,7 +13,7 @@ import type { ReplicaProcess } from './replica-process.js';
 const PAUSES_MS = [10, 50, 300, 1_000, 6_000];
 const REMOVED_MS_MAX = 1_500;
 
-interface Surroundings {
+interface HandlingOptions {
   /** The user's handler. */
   readonly handler: AnyHandler | undefined;
   readonly random: Random;
@@ -20,15 +21,16 @@ interface Surroundings {
 }
 
 /** Gives a replica its handler of an effect, in a later task. */
-export function handleUnreliably(process: ReplicaProcess, effect: string, { handler, random, isCalm }: Surroundings): void {
+export function handleUnreliably(process: ReplicaProcess, effect: string, { handler, random, isCalm }: HandlingOptions): void {
   const { replica, clock, note, hasEnded } = process;
   let remove: (() => void) | undefined;
   const add = (): void => {
     if (!hasEnded()) remove = replica.handle(effect, unreliable);
   };
-  const stumble = async (signal: AbortSignal): Promise<void> => {
+  const delayOrFail = async (signal: AbortSignal): Promise<void> => {
     if (isCalm()) return;
-    if (chance(random, 200)) await sleep(clock, between(random, 1, pick(random, PAUSES_MS)), chance(random, 500) ? signal : undefined);
+    if (chance(random, 200))
+      await pause(clock, between(random, 1, pick(random, PAUSES_MS)), { signal: chance(random, 500) ? signal : undefined });
     if (chance(random, 60)) throw new Error('the test kit has made this call fail');
   };
   const unreliable: AnyHandler = async (args, context) => {
@@ -41,10 +43,10 @@ export function handleUnreliably(process: ReplicaProcess, effect: string, { hand
       clock.setTimer(between(random, 0, REMOVED_MS_MAX), add);
     }
     try {
-      await stumble(signal);
+      await delayOrFail(signal);
       await handler?.(args, context);
       // The work is done, but the replica may never learn that.
-      await stumble(signal);
+      await delayOrFail(signal);
     } catch (error) {
       note(`fails to handle ${id}${signal.aborted ? ', after an abort' : ''}`);
       throw error;
@@ -52,11 +54,4 @@ export function handleUnreliably(process: ReplicaProcess, effect: string, { hand
     note(`has handled ${id}${signal.aborted ? ', after an abort' : ''}`);
   };
   clock.defer(add);
-}
-
-function sleep(clock: Clock, ms: number, signal: AbortSignal | undefined): Promise<void> {
-  return new Promise((resolve, reject) => {
-    clock.setTimer(ms, resolve);
-    signal?.addEventListener('abort', () => reject(signal.reason), { once: true });
-  });
 }

@@ -2,8 +2,8 @@
 
 import type { EffectContext, Machine, MachineOptions } from '@quorate/machine';
 import { type EffectsOf, limitsOf, MACHINE_OPTIONS } from '@quorate/machine/internal';
-import { checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
-import { checkRunOption, type FaultOptions, SERVERS } from '../schedules/run-schedule.js';
+import { checkByRules, checkFunction, checkNames, checkOption, checkWhole } from '@quorate/protocol/internal';
+import { type FaultOptions, RUN_OPTION_RULES, SERVERS } from '../schedules/run-schedule.js';
 import type { CommandArbitraries, MachineCall } from './machine-calls.js';
 
 type Handlers<Effects> = { readonly [Name in keyof Effects]?: (args: Effects[Name], context: EffectContext) => unknown };
@@ -38,18 +38,6 @@ export interface MachineFaultOptions<State = unknown, C = unknown> extends Pick<
 
 /** The number of programs that are replicas through a client. */
 const PROGRAMS = 3;
-const OWN_OPTIONS = [
-  'machine',
-  'commands',
-  'calls',
-  'invariant',
-  'through',
-  'upgrade',
-  'handlers',
-  'timeScale',
-  'commandMs',
-  'replicaOptions',
-];
 const CALL_FIELDS = ['atMs', 'replica', 'command', 'args', 'id', 'timeoutMs'];
 
 export function isForMachine(options: FaultOptions | MachineFaultOptions): options is MachineFaultOptions {
@@ -63,61 +51,53 @@ export function replicasOf({ through, servers = SERVERS }: MachineFaultOptions):
 /** @throws TypeError for an option that no replica has, or whose value is invalid. */
 export function checkedReplicaOptions(options: MachineOptions = {}): MachineOptions {
   checkOption(typeof options === 'object' && options !== null, 'replicaOptions', 'an object, or a function that returns one', options);
-  const names: readonly string[] = MACHINE_OPTIONS;
-  for (const name of Object.keys(options))
-    checkOption(names.includes(name), 'each key of replicaOptions', `one of ${names.join(', ')}`, name);
+  checkNames('replicaOptions', options, MACHINE_OPTIONS);
   limitsOf(options);
   return options;
 }
 
 /** Throws a TypeError for an option that is unknown or invalid. */
 export function checkMachineFaultOptions(options: MachineFaultOptions): void {
-  for (const [name, value] of Object.entries(options))
-    if (value !== undefined && !OWN_OPTIONS.includes(name) && !checkRunOption(name, value))
-      throw new TypeError(`${name} is not an option for a machine: there are ${OWN_OPTIONS.join(', ')}, servers, runMs, runs and seed`);
-  const {
-    machine,
-    commands = {},
-    calls,
-    through = 'zab',
-    upgrade = false,
-    handlers = {},
-    timeScale = 1,
-    commandMs = 0,
-    replicaOptions,
-  } = options;
+  const { machine, commands = {}, calls } = options;
   checkOption(typeof machine?.commands === 'object', 'machine', 'the result of defineMachine', machine);
-  checkOption(through === 'zab' || through === 'client', 'through', "'zab' or 'client'", through);
-  checkOption(
-    upgrade === false || (upgrade === true && machine.previous !== undefined),
-    'upgrade',
-    'false, or true for a machine with previous',
-    upgrade,
-  );
-  checkOption(typeof handlers === 'object' && handlers !== null, 'handlers', 'an object with a function for each effect', handlers);
-  for (const [name, handler] of Object.entries(handlers)) checkFunction(`handlers.${name}`, handler);
-  checkWhole('timeScale', timeScale, 1, 1e9);
-  checkWhole('commandMs', commandMs, 0, 1e9);
-  if (typeof replicaOptions !== 'function') checkedReplicaOptions(replicaOptions);
+  const checkedElsewhere = (): void => {};
+  checkByRules('a run of a machine', options, {
+    machine: checkedElsewhere,
+    commands: checkedElsewhere,
+    calls: (name, value) => checkOption(Array.isArray(value), name, 'an array', value),
+    invariant: checkedElsewhere,
+    through: (name, value) => checkOption(value === 'zab' || value === 'client', name, "'zab' or 'client'", value),
+    upgrade: (name, value) =>
+      checkOption(
+        value === false || (value === true && machine.previous !== undefined),
+        name,
+        'false, or true for a machine with previous',
+        value,
+      ),
+    handlers: checkHandlers,
+    timeScale: (name, value) => checkWhole(name, value, 1, 1e9),
+    commandMs: (name, value) => checkWhole(name, value, 0, 1e9),
+    replicaOptions: (_, value) => typeof value === 'function' || checkedReplicaOptions(value as MachineOptions),
+    ...RUN_OPTION_RULES,
+  });
   const names = Object.keys(machine.commands as object);
   const checkName = (what: string, name: string): void => checkOption(names.includes(name), what, `one of ${names.join(', ')}`, name);
   for (const [name, arbitrary] of Object.entries(commands)) {
     checkName('each key of commands', name);
-    checkOption(
-      typeof arbitrary === 'function' || 'generate' in Object(arbitrary),
-      `commands.${name}`,
-      'an arbitrary of fast-check, such as fc.constant(undefined), or a function of the state that returns one',
-      arbitrary,
-    );
+    const rule = 'an arbitrary of fast-check, such as fc.constant(undefined), or a function of the state that returns one';
+    checkOption(typeof arbitrary === 'function' || 'generate' in Object(arbitrary), `commands.${name}`, rule, arbitrary);
   }
   if (calls === undefined)
     return checkOption(Object.keys(commands).length > 0, 'commands', 'an object with an arbitrary for each command', options.commands);
-  checkOption(Array.isArray(calls), 'calls', 'an array', calls);
   for (const [index, call] of calls.entries()) {
     checkWhole(`calls[${index}].atMs`, call?.atMs, 0, 1e9);
     checkWhole(`calls[${index}].replica`, call.replica, 1, replicasOf(options));
     checkName(`calls[${index}].command`, call.command);
-    for (const key of Object.keys(call))
-      checkOption(CALL_FIELDS.includes(key), `each key of calls[${index}]`, `one of ${CALL_FIELDS.join(', ')}`, key);
+    checkNames(`calls[${index}]`, call, CALL_FIELDS);
   }
+}
+
+function checkHandlers(name: string, handlers: unknown): void {
+  checkOption(typeof handlers === 'object' && handlers !== null, name, 'an object with a function for each effect', handlers);
+  for (const [effect, handler] of Object.entries(handlers as object)) checkFunction(`${name}.${effect}`, handler);
 }

@@ -2,6 +2,7 @@
  * Makes the calls of one run on whichever replicas are up. Each completed command is followed by a
  * read at another replica, which must see it. In the end, all replicas must catch up and agree.
  */
+import { pause } from '@quorate/client/internal';
 import { isMachineError, type Machine, type MachineError, type MachineErrorCode, type MachineOptions } from '@quorate/machine';
 import type { FaultSchedule } from '../faults/schedule.js';
 import { ENDING_MS, type ScenarioSimulator } from '../scenario/scenario-simulator.js';
@@ -108,14 +109,14 @@ export class MachineLoad {
     const { clock, stage } = this.#world;
     const { machine } = this.#options;
     for (const planned of calls) clock.setTimer(planned.atMs, () => void this.#make(planned).catch((error) => stage.failWith(error)));
-    while (!stage.isOver) await this.#sleep(POLL_MS);
+    while (!stage.isOver) await pause(clock, POLL_MS);
     const deadlineMs = clock.now() + ENDING_MS - 10 * COMPARISON_MS;
     const untilAll = async (fault: string, holds: (running: Running) => boolean): Promise<void> => {
       const lagging = (): number[] =>
         this.numbers.filter((number) => this.#up(number) === undefined || !holds(this.#up(number) as Running));
       while (lagging().length > 0) {
         if (clock.now() > deadlineMs) stage.fail('Progress', `long after the last fault, replica ${lagging().join(' and ')} ${fault}`);
-        await this.#sleep(POLL_MS);
+        await pause(clock, POLL_MS);
       }
     };
     await untilAll('is down', () => true);
@@ -125,7 +126,7 @@ export class MachineLoad {
     // The second round is for what the timers and monitors of the first have emitted.
     for (const withinMs of [TIMERS_AWAITED_MS, Number.NEGATIVE_INFINITY])
       await this.#collect(this.checker.actions.debts(withinMs), deadlineMs);
-    await this.#sleep(COMPARISON_MS);
+    await pause(clock, COMPARISON_MS);
     // Timers may go on for ever.
     const { commands } = this.checker;
     await untilAll('has not caught up', ({ replica: { status } }) => status.connected && status.index >= commands);
@@ -137,7 +138,7 @@ export class MachineLoad {
     for (const { property, fault } of debts) {
       while (fault() !== undefined) {
         if (clock.now() > deadlineMs) stage.fail(property, `long after the last fault, ${fault()}`);
-        await this.#sleep(POLL_MS);
+        await pause(clock, POLL_MS);
       }
     }
   }
@@ -201,10 +202,6 @@ export class MachineLoad {
   #onRejected(running: Running, error: unknown): void {
     if (!isMachineError(error) || MISTAKES.includes(error.code)) this.#world.stage.failWith(error);
     else if (!running.hasEnded()) running.note(`gets ${error.code}${detailOf(error)}`);
-  }
-
-  #sleep(ms: number): Promise<void> {
-    return new Promise((resolve) => this.#world.clock.setTimer(ms, resolve));
   }
 }
 

@@ -3,7 +3,7 @@
 import { type Machine, MachineMember, type MachineOptions, type MachineReplicaOptions } from '@quorate/machine';
 import { MACHINE_OPTIONS } from '@quorate/machine/internal';
 import { type Clock, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports';
-import { checkOption, checkWhole } from '@quorate/protocol/internal';
+import { checkNames, checkOption, checkWhole } from '@quorate/protocol/internal';
 import { MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
 import { EagerClock } from '../scenario/eager-clock.js';
@@ -87,7 +87,7 @@ export async function testReplicas<State, C>(
  *
  * @example
  * await using group = await virtualReplicas(boxOffice);
- * await group.replica(1).submit('hold', { seat: 'A1', buyer: 'ann', seconds: 600 });
+ * await group.replica(1).submit('hold', { host: 'A1', buyer: 'ann', seconds: 600 });
  * await group.advance(601_000); // The timer of the hold fires.
  */
 export async function virtualReplicas<State, C>(
@@ -103,7 +103,7 @@ export async function virtualReplicas<State, C>(
   });
 }
 
-interface Seat {
+interface Host {
   readonly sid: Sid;
   machine: Machine;
   storage: MemoryStorage;
@@ -115,7 +115,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
   readonly #random: Random;
   readonly #options: MachineReplicaOptions;
   readonly #network: MemoryNetwork;
-  readonly #seats: readonly Seat[];
+  readonly #hosts: readonly Host[];
   readonly #verdict = new Verdict();
   readonly #checker: MachineChecker;
   /** True once a replica has crashed, or the network has been split. */
@@ -127,14 +127,13 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
     const { clock, random } = ports;
     checkWhole('replicas', replicas, 1, REPLICAS_MAX);
     this.#checker = new MachineChecker({ verdict: this.#verdict, machine, invariant });
-    for (const name of Object.keys(limits) as (keyof MachineOptions)[])
-      checkOption(MACHINE_OPTIONS.includes(name), 'each option', `one of replicas, invariant, logger, ${MACHINE_OPTIONS.join(', ')}`, name);
+    checkNames('the replicas', options, ['replicas', 'invariant', 'logger', ...MACHINE_OPTIONS]);
     this.#checker.onOptions(limits);
     this.clock = clock;
     this.#random = random;
     this.#options = { ...limits, logger };
     this.#network = new MemoryNetwork({ clock });
-    this.#seats = Array.from({ length: replicas }, (_, at) => ({
+    this.#hosts = Array.from({ length: replicas }, (_, at) => ({
       sid: at + 1,
       machine,
       storage: new MemoryStorage({ clock }),
@@ -144,23 +143,23 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
 
   async start(): Promise<void> {
     try {
-      const members = this.#seats.map(({ sid }) => this.restart(sid));
+      const members = this.#hosts.map(({ sid }) => this.restart(sid));
       await Promise.all(members.map((member) => member.ready({ timeoutMs: START_MS_MAX })));
     } catch (error) {
-      for (const { member } of this.#seats) member?.stop();
+      for (const { member } of this.#hosts) member?.stop();
       throw error;
     }
   }
 
   get leader(): Sid | undefined {
-    const leaders = this.#seats.map(({ member }) => member?.status.leader);
+    const leaders = this.#hosts.map(({ member }) => member?.status.leader);
     return leaders.find(
       (sid) => sid !== undefined && leaders[sid - 1] === sid && leaders.filter((other) => other === sid).length * 2 > leaders.length,
     );
   }
 
   replica(sid: Sid): MachineMember<State, C> {
-    const { member } = this.#seat(sid);
+    const { member } = this.#host(sid);
     if (member === undefined) throw new TypeError(`replica ${sid} is down: restart it first`);
     return member as MachineMember<State, C>;
   }
@@ -169,39 +168,41 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
     if (sid === undefined) throw new TypeError('no replica leads: name one, or await ready() of a replica first');
     this.replica(sid).stop();
     this.#hadFault = true;
-    this.#seat(sid).member = undefined;
+    this.#host(sid).member = undefined;
     return sid;
   }
 
   restart<NewState = State, NewC = C>(sid: Sid, machine?: Machine<NewState, NewC>): MachineMember<NewState, NewC> {
-    const seat = this.#crashedSeat(sid);
+    const host = this.#crashedHost(sid);
     const name = String(sid);
-    const member = new MachineMember(this.#checker.wrap(machine ?? seat.machine, name), {
-      ...{ ...this.#options, ...SHORT_LOG, sid, voters: this.#seats.map((each) => each.sid), tickTimeMs: TICK_TIME_MS },
-      ...{ clock: this.clock, random: this.#random, storage: seat.storage, transport: this.#network.transport(sid) },
-    });
+    const settings = { ...this.#options, ...SHORT_LOG, sid, voters: this.#hosts.map((each) => each.sid), tickTimeMs: TICK_TIME_MS };
+    const ports = { clock: this.clock, random: this.#random, storage: host.storage, transport: this.#network.transport(sid) };
+    const member = new MachineMember(this.#checker.wrap(machine ?? host.machine, name), { ...settings, ...ports });
     let hasEnded = false;
     void member.ended.then(() => (hasEnded = true));
     this.#checker.watch(member as AnyReplica, {
-      ...{ name, version: (machine ?? seat.machine).version, isRunning: () => !hasEnded, hasEnded: () => hasEnded },
+      name,
+      version: (machine ?? host.machine).version,
+      isRunning: () => !hasEnded,
+      hasEnded: () => hasEnded,
       // A busy process may hold up any replica in real time.
       maySeemGone: () => this.clock === realClock || this.#hadFault || !member.status.connected,
     });
     // A test may start a wrong definition on purpose, and finds the refusal in `ended`.
     void member.ended.then((error) => error === undefined || error.code.startsWith('WRONG_') || this.#checker.onStopped(name, error));
-    seat.machine = machine ?? seat.machine;
-    seat.member = member;
+    host.machine = machine ?? host.machine;
+    host.member = member;
     return member as MachineMember<NewState, NewC>;
   }
 
   wipe(sid: Sid): void {
-    this.#crashedSeat(sid).storage = new MemoryStorage({ clock: this.clock });
+    this.#crashedHost(sid).storage = new MemoryStorage({ clock: this.clock });
   }
 
   partition(...groups: readonly (readonly Sid[])[]): void {
     for (const group of groups) {
       checkOption(Array.isArray(group), 'each group of a partition', 'an array of sids', group);
-      for (const sid of group) this.#seat(sid);
+      for (const sid of group) this.#host(sid);
     }
     this.#network.partition(groups);
     this.#hadFault = true;
@@ -222,7 +223,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
   }
 
   async #close(): Promise<void> {
-    const members = this.#seats.flatMap(({ member }) => member ?? []);
+    const members = this.#hosts.flatMap(({ member }) => member ?? []);
     await this.#checker.compare(members as AnyReplica[]);
     for (const member of members) member.stop();
     await Promise.all(members.map(({ ended }) => ended));
@@ -230,15 +231,15 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
     if (violation !== undefined) throw new Error(`"${violation.property}" was violated: ${violation.message}`);
   }
 
-  #seat(sid: Sid): Seat {
+  #host(sid: Sid): Host {
     if (this.#closing !== undefined) throw new TypeError('the replicas are closed');
-    checkWhole('sid', sid, 1, this.#seats.length);
-    return this.#seats[sid - 1] as Seat;
+    checkWhole('sid', sid, 1, this.#hosts.length);
+    return this.#hosts[sid - 1] as Host;
   }
 
-  #crashedSeat(sid: Sid): Seat {
-    const seat = this.#seat(sid);
-    if (seat.member !== undefined) throw new TypeError(`replica ${sid} is up: crash it first`);
-    return seat;
+  #crashedHost(sid: Sid): Host {
+    const host = this.#host(sid);
+    if (host.member !== undefined) throw new TypeError(`replica ${sid} is up: crash it first`);
+    return host;
   }
 }

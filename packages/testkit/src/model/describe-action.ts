@@ -4,7 +4,7 @@ import type { Notification, Sid } from '@quorate/zab';
 import { describeMessage, describeRun } from '../trace/describe-message.js';
 import type { DiskOrder } from '../world/disk-content.js';
 import type { Action } from './actions.js';
-import { name } from './properties.js';
+import { nameZxid } from './properties.js';
 import type { World } from './world.js';
 
 export function describeAction(world: World, action: Action): string {
@@ -55,10 +55,10 @@ function describeChannelAction(world: World, action: Action & { readonly type: '
   const arrow = action.end === 'learner' ? `S${leader} → S${learner}` : `S${learner} → S${leader}`;
   if (action.type === 'close') {
     const lost = action.end === 'learner' ? wire.toLearner : wire.toLeader;
-    return `${arrow} close${lost.length === 0 ? '' : `; lost: ${lost.map((message) => describeMessage(message, name)).join(', ')}`}`;
+    return `${arrow} close${lost.length === 0 ? '' : `; lost: ${lost.map((message) => describeMessage(message, nameZxid)).join(', ')}`}`;
   }
   const message = action.end === 'learner' ? wire.toLearner[0] : wire.toLeader[0];
-  return `${arrow} ${(action.end === 'leader' && !opened) || message === undefined ? 'open' : describeMessage(message, name)}`;
+  return `${arrow} ${(action.end === 'leader' && !opened) || message === undefined ? 'open' : describeMessage(message, nameZxid)}`;
 }
 
 function ordersOf(world: World, sid: Sid): readonly DiskOrder[] {
@@ -66,24 +66,24 @@ function ordersOf(world: World, sid: Sid): readonly DiskOrder[] {
 }
 
 function describeNotification({ state, electionEpoch, vote }: Notification): string {
-  return `${state} round ${electionEpoch} vote ${vote.leader} (${name(vote.zxid)} of epoch ${vote.peerEpoch})`;
+  return `${state} round ${electionEpoch} vote ${vote.leader} (${nameZxid(vote.zxid)} of epoch ${vote.peerEpoch})`;
 }
 
 function describeOrder(order: DiskOrder): string {
   switch (order.type) {
     case 'append':
-      return `append ${describeRun(order.run, name)}`;
+      return `append ${describeRun(order.run, nameZxid)}`;
     case 'truncate':
-      return `truncate to ${name(order.zxid)}`;
+      return `truncate to ${nameZxid(order.zxid)}`;
     case 'saveAcceptedEpoch':
       return `acceptedEpoch ${order.epoch}`;
     case 'saveCurrentEpoch':
       return `currentEpoch ${order.epoch}`;
     case 'mend':
-      return ['mend', ...order.runs.map((run) => describeRun(run, name))].join(' ');
+      return ['mend', ...order.runs.map((run) => describeRun(run, nameZxid))].join(' ');
     case 'saveMark':
       return 'mark';
     case 'installSnapshot':
-      return ['snapshot', name(order.snapshot.zxid), ...order.runs.map((run) => describeRun(run, name))].join(' ');
+      return ['snapshot', nameZxid(order.snapshot.zxid), ...order.runs.map((run) => describeRun(run, nameZxid))].join(' ');
   }
 }

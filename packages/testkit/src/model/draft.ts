@@ -37,6 +37,20 @@ import { NO_TIMERS, printOfServer, printOfWire, type Server, type Wire, type Wor
 /** Timing with limits of zero. One tick exceeds them, so it stands for silence of any length. */
 const TIMING = { tickTimeMs: 2, initLimit: 0, syncLimit: 0 };
 
+/** The state of a channel that its learner has just opened. */
+const NEW_WIRE: Omit<Wire, 'learner' | 'leader' | 'near' | 'far' | 'leaderOpen'> = {
+  toLeader: [],
+  toLearner: [],
+  opened: false,
+  learnerOpen: true,
+  cut: false,
+  invited: 0,
+  historyEnd: lastZxidOfEntries([]),
+  newLeaderReceived: false,
+  newLeaderAcked: false,
+  print: { low: 0, high: 0 },
+};
+
 export class Draft implements Ghosts {
   readonly scope: Scope;
   readonly servers: Server[];
@@ -235,23 +249,17 @@ export class Draft implements Ghosts {
     const { sid } = server;
     switch (effect.type) {
       case 'notify':
-        this.#notify(sid, effect.to, effect.notification);
-        return;
+        return this.#notify(sid, effect.to, effect.notification);
       case 'openToLeader':
-        this.#open(sid, effect.to, effect.channel);
-        return;
+        return this.#open(sid, effect.to, effect.channel);
       case 'sendToLeader':
-        this.#sendToLeader(server, effect.channel, effect.message);
-        return;
+        return this.#sendToLeader(server, effect.channel, effect.message);
       case 'closeToLeader':
-        this.#closeMatching((wire) => wire.learner === sid && wire.near === effect.channel && wire.learnerOpen, 'learner');
-        return;
+        return this.#closeMatching((wire) => wire.learner === sid && wire.near === effect.channel && wire.learnerOpen, 'learner');
       case 'sendToLearner':
-        this.#sendToLearner(server, effect.channel, effect.message);
-        return;
+        return this.#sendToLearner(server, effect.channel, effect.message);
       case 'closeToLearner':
-        this.#closeMatching((wire) => wire.leader === sid && wire.far === effect.channel && wire.leaderOpen, 'leader');
-        return;
+        return this.#closeMatching((wire) => wire.leader === sid && wire.far === effect.channel && wire.leaderOpen, 'leader');
       case 'append':
       case 'truncate':
       case 'saveAcceptedEpoch':
@@ -269,11 +277,9 @@ export class Draft implements Ghosts {
         server.timers = { ...server.timers, [effect.name]: effect.name === 'election' ? 'off' : false };
         return;
       case 'deliver':
-        checkDelivery(this, server, effect.run);
-        return;
+        return checkDelivery(this, server, effect.run);
       case 'restore':
-        checkRestore(this, server, effect.snapshot);
-        return;
+        return checkRestore(this, server, effect.snapshot);
       case 'status':
         if (!effect.status.serving && pauses(server)) server.answers = [...server.answers, { type: 'paused' }];
         if (!effect.status.serving) return;
@@ -317,11 +323,7 @@ export class Draft implements Ghosts {
     // The number is only a name, so reuse the smallest one that is free between the two servers.
     let far = learner;
     while (this.#wires.some((wire) => wire.leader === leader && wire.far === far)) far += 100;
-    const wire: Wire = {
-      ...{ learner, leader, near, far, toLeader: [], toLearner: [], opened: false, learnerOpen: true, cut: false },
-      leaderOpen: this.servers[leader - 1]?.peer !== undefined,
-      ...{ invited: 0, historyEnd: lastZxidOfEntries([]), newLeaderReceived: false, newLeaderAcked: false, print: { low: 0, high: 0 } },
-    };
+    const wire: Wire = { ...NEW_WIRE, learner, leader, near, far, leaderOpen: this.servers[leader - 1]?.peer !== undefined };
     this.#copied.add(wire);
     const key = (one: Wire): number => one.learner * 10_000_000 + one.leader * 100_000 + one.far;
     this.#wires.push(wire);
@@ -393,8 +395,7 @@ function pauses(server: Server): boolean {
 }
 
 function historyEndAfter(wire: Wire, message: Message): Wire['historyEnd'] {
-  if (message.type === 'TRUNC') return message.zxid;
-  if (message.type === 'SNAP') return message.zxid;
+  if (message.type === 'TRUNC' || message.type === 'SNAP') return message.zxid;
   if (message.type === 'PROPOSAL') return lastZxidOfEntries(entriesOf([message.run]));
   return wire.historyEnd;
 }

@@ -5,12 +5,14 @@
  * bytes per world to reconstruct the path. Depth-first search keeps only the current path. Both
  * visit each world once, so their counts agree if the scope is exhausted.
  */
+
 import { type Action, actionsOf, perform } from './actions.js';
 import { describeAction } from './describe-action.js';
 import { Draft } from './draft.js';
 import { FingerprintSet } from './fingerprint-set.js';
 import { pastWorlds } from './histories.js';
 import { Printer } from './print.js';
+import { nameZxid } from './properties.js';
 import type { Scope } from './scope.js';
 import { PropertyViolation } from './violation.js';
 import { printOfWorld, type World } from './world.js';
@@ -181,11 +183,8 @@ class Search {
   }
 
   #result(violation: Violated | undefined, exhausted: boolean): Exploration {
-    return {
-      ...this.#progress(),
-      ...{ exhausted, bounded: this.#bounded, ends: this.#ends, setBytes: this.#seen.bytes },
-      ...{ happened: this.#happened, violation },
-    };
+    const counts = { bounded: this.#bounded, ends: this.#ends, setBytes: this.#seen.bytes, happened: this.#happened };
+    return { ...this.#progress(), ...counts, exhausted, violation };
   }
 
   /** Replays the path to a violation and describes its steps. */
@@ -201,7 +200,7 @@ class Search {
         trace.push(line);
         break;
       }
-      trace.push(...[line, ...changes(world, child)]);
+      trace.push(line, ...changes(world, child));
       world = child;
     }
     return { property: error.property, message: error.message, depth: choices.length, trace };
@@ -282,7 +281,6 @@ function changes(before: World, after: World): string[] {
     const leader = is.leader === undefined || is.leader === sid ? '' : ` ${is.leader}`;
     lines.push(`    S${sid} is ${is.state}${leader}${is.serving ? `, serving in epoch ${is.epoch}` : ''}`);
   }
-  for (const { zxid } of after.committed.slice(before.committed.length))
-    lines.push(`    ${Math.floor(zxid / 2 ** 32)}.${zxid >>> 0} is committed`);
+  for (const { zxid } of after.committed.slice(before.committed.length)) lines.push(`    ${nameZxid(zxid)} is committed`);
   return lines;
 }

@@ -2,8 +2,10 @@
  * The initial histories of the model: stores as one or two earlier epochs may have left them.
  * Starting from these saves the scope the elections, crashes and lost messages that produce them.
  */
+
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
+import { nameZxid } from './properties.js';
 import type { Scope } from './scope.js';
 import { damaged as damage, EMPTY_STORE, type Entry, type Store } from './store.js';
 import { NO_TIMERS, type Server, type World } from './world.js';
@@ -126,7 +128,7 @@ export function pastWorlds({ servers, txns, orders, damaged = 0, change }: Scope
       const key = JSON.stringify([past.committed, order]);
       if (seen.has(key)) continue;
       seen.add(key);
-      const name = order.map(({ epochs, zxids }, i) => `S${i + 1} ${epochs.join('/')} [${zxids.map(shown).join(' ')}]`).join(', ');
+      const name = order.map(({ epochs, zxids }, i) => `S${i + 1} ${epochs.join('/')} [${zxids.map(nameZxid).join(' ')}]`).join(', ');
       const world = worldOf(past, order);
       if (world.used.txns > txns) continue;
       for (const copies of choices(world, damaged))
@@ -161,7 +163,7 @@ function without(world: World, copies: readonly Copy[]): World {
 }
 
 function lostText(copies: readonly Copy[]): string {
-  return copies.length === 0 ? '' : `, lost ${copies.map(({ sid, zxid }) => `${shown(zxid)} of S${sid}`).join(', ')}`;
+  return copies.length === 0 ? '' : `, lost ${copies.map(({ sid, zxid }) => `${nameZxid(zxid)} of S${sid}`).join(', ')}`;
 }
 
 function worldOf(past: Past, stores: readonly PastStore[]): World {
@@ -192,8 +194,4 @@ function downServer(sid: number, store: Store): Server {
 function permutations<T>(items: readonly T[]): T[][] {
   if (items.length <= 1) return [items.slice()];
   return items.flatMap((item, i) => permutations(items.filter((_, at) => at !== i)).map((rest) => [item, ...rest]));
-}
-
-function shown(zxid: Zxid): string {
-  return `${Math.floor(zxid / 2 ** 32)}.${zxid >>> 0}`;
 }

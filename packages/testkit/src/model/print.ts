@@ -32,14 +32,11 @@ export class Printer {
         this.#addWord(Math.floor(value / 0x1_0000_0000) | 0);
         return;
       case 'string':
-        this.#addWord(this.#wordOf(value));
-        return;
+        return this.#addWord(this.#wordOf(value));
       case 'boolean':
-        this.#addWord(value ? 0x3c6ef372 : 0x510e527f);
-        return;
+        return this.#addWord(value ? 0x3c6ef372 : 0x510e527f);
       case 'undefined':
-        this.#addWord(0x1f83d9ab);
-        return;
+        return this.#addWord(0x1f83d9ab);
       default:
         this.#addObject(value as object);
     }

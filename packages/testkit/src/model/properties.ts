@@ -55,11 +55,11 @@ export function checkDelivery(ghosts: Ghosts, server: Server, run: Run): void {
     else if (!sameEntry(next, entry))
       fail(
         'Agreement',
-        `server ${server.sid} applied transaction ${name(entry.zxid)}, but other servers applied ${name(next.zxid)} at that position`,
+        `server ${server.sid} applied transaction ${nameZxid(entry.zxid)}, but other servers applied ${nameZxid(next.zxid)} at that position`,
       );
     server.applied++;
     if (!beginsWith(server.store.entries, ghosts.committed.slice(0, server.applied)))
-      fail('AppliedDurable', `server ${server.sid} applied transaction ${name(entry.zxid)} before it was on its own disk`, 19);
+      fail('AppliedDurable', `server ${server.sid} applied transaction ${nameZxid(entry.zxid)} before it was on its own disk`, 19);
   }
 }
 
@@ -67,15 +67,15 @@ function checkCommit(ghosts: Ghosts, entry: Entry): void {
   const { zxid, content } = entry;
   const last = lastZxidOfEntries(ghosts.committed);
   if (ghosts.proposed[content]?.zxid !== zxid)
-    fail('Integrity', `transaction ${name(zxid)} was committed with content that no leader proposed`);
-  if (zxid <= last) fail('GlobalPrimaryOrder', `transaction ${name(zxid)} was committed out of order, after ${name(last)}`);
+    fail('Integrity', `transaction ${nameZxid(zxid)} was committed with content that no leader proposed`);
+  if (zxid <= last) fail('GlobalPrimaryOrder', `transaction ${nameZxid(zxid)} was committed out of order, after ${nameZxid(last)}`);
   if (counterOf(zxid) !== (epochOf(zxid) === epochOf(last) ? counterOf(last) + 1 : 1))
-    fail('LocalPrimaryOrder', `transaction ${name(zxid)} was committed right after ${name(last)}, which leaves a gap`, 17);
+    fail('LocalPrimaryOrder', `transaction ${nameZxid(zxid)} was committed right after ${nameZxid(last)}, which leaves a gap`, 17);
   for (const { epoch, leader, initial } of ghosts.established) {
     if (epochOf(zxid) < epoch && !initial.some((one) => sameEntry(one, entry)))
       fail(
         'InitialHistoryIntegrity',
-        `transaction ${name(zxid)} was committed, but a later leader (server ${leader}, epoch ${epoch}) started without it`,
+        `transaction ${nameZxid(zxid)} was committed, but a later leader (server ${leader}, epoch ${epoch}) started without it`,
       );
   }
   // A change of the configuration needs a quorum of the voters before it and of those after it.
@@ -86,7 +86,7 @@ function checkCommit(ghosts: Ghosts, entry: Entry): void {
   if (holders !== undefined)
     fail(
       'QuorumDurability',
-      `transaction ${name(zxid)} was committed too early, so a crash could lose it: it was on disk at ${holders}`,
+      `transaction ${nameZxid(zxid)} was committed too early, so a crash could lose it: it was on disk at ${holders}`,
       18,
     );
 }
@@ -97,7 +97,7 @@ export function checkRestore(ghosts: Ghosts, server: Server, snapshot: Snapshot)
   if (snapshot.zxid !== lastZxidOfEntries(ghosts.committed.slice(0, applied)))
     fail(
       'CommitConsistency',
-      `server ${server.sid} restored a snapshot whose content does not match its last transaction, ${name(snapshot.zxid)}`,
+      `server ${server.sid} restored a snapshot whose content does not match its last transaction, ${nameZxid(snapshot.zxid)}`,
     );
   if (server.store.covered < applied) fail('AppliedDurable', `server ${server.sid} restored a snapshot before it was on its own disk`, 15);
   server.applied = applied;
@@ -132,7 +132,7 @@ function checkConsistent(sid: Sid, a: readonly Entry[], other: Sid, b: readonly 
   if (at !== shared || !beginsWith(b, common))
     fail(
       'HistoryConsistency',
-      `servers ${sid} and ${other} both have transaction ${name(a[shared]?.zxid as Zxid)}, but their logs differ before it`,
+      `servers ${sid} and ${other} both have transaction ${nameZxid(a[shared]?.zxid as Zxid)}, but their logs differ before it`,
     );
 }
 
@@ -187,11 +187,11 @@ export function checkProposal(ghosts: Ghosts, server: Server, entry: Entry): voi
   if (ghosts.established.find(({ epoch }) => epoch === epochOf(zxid))?.leader !== server.sid)
     fail(
       'PrimaryIntegrity',
-      `server ${server.sid} proposed transaction ${name(zxid)} although it is not the established leader of that epoch`,
+      `server ${server.sid} proposed transaction ${nameZxid(zxid)} although it is not the established leader of that epoch`,
       20,
     );
   if (ghosts.proposed.some((one) => one.zxid === zxid))
-    fail('PrimaryIntegrity', `two transactions were proposed with the number ${name(zxid)}`);
+    fail('PrimaryIntegrity', `two transactions were proposed with the number ${nameZxid(zxid)}`);
   ghosts.proposed = [...ghosts.proposed, entry];
 }
 
@@ -223,14 +223,14 @@ export function checkSentToLeader(server: Server, wire: Wire, message: Message):
     if (other !== undefined)
       fail(
         'HistoryConsistency',
-        `server ${sid} confirmed the new leader but kept transaction ${name(other.zxid)}, which that leader does not have`,
+        `server ${sid} confirmed the new leader but kept transaction ${nameZxid(other.zxid)}, which that leader does not have`,
         16,
       );
   } else if (message.type === 'ACK') {
     if (!wire.newLeaderAcked)
-      fail('AckOrder', `server ${sid} acknowledged transaction ${name(message.zxid)} before it confirmed the new leader`, 11);
+      fail('AckOrder', `server ${sid} acknowledged transaction ${nameZxid(message.zxid)} before it confirmed the new leader`, 11);
     if (!containsZxid(store.entries, message.zxid))
-      fail('AckHonesty', `server ${sid} acknowledged transaction ${name(message.zxid)} before it was on its disk`, 18);
+      fail('AckHonesty', `server ${sid} acknowledged transaction ${nameZxid(message.zxid)} before it was on its disk`, 18);
   }
 }
 
@@ -251,12 +251,12 @@ export function checkSentToLearner(
   if (message.type === 'DIFF' && !containsZxid(ordered(ghosts, server).entries, wire.historyEnd))
     fail(
       'HistoryConsistency',
-      `leader ${sid} told server ${wire.learner} to keep its log (DIFF), but does not have that log's transaction ${name(wire.historyEnd)}`,
+      `leader ${sid} told server ${wire.learner} to keep its log (DIFF), but does not have that log's transaction ${nameZxid(wire.historyEnd)}`,
       16,
     );
 }
 
 /** Formats a zxid as "epoch.counter". */
-export function name(zxid: Zxid): string {
+export function nameZxid(zxid: Zxid): string {
   return `${epochOf(zxid)}.${counterOf(zxid)}`;
 }

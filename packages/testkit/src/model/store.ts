@@ -28,8 +28,14 @@ export interface Store {
 
 /** The store of a founder. */
 export const EMPTY_STORE: Store = {
-  ...{ acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, entries: [], covered: 0 },
-  ...{ behind: [], unreadable: [], marked: true },
+  acceptedEpoch: 0,
+  currentEpoch: 0,
+  snapshot: undefined,
+  entries: [],
+  covered: 0,
+  behind: [],
+  unreadable: [],
+  marked: true,
 };
 
 /** Returns the store with the given entries made unreadable. */

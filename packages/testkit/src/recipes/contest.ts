@@ -7,32 +7,32 @@ import type { Actor, Stage } from '../scenario/scenario.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import type { Holders } from './holders.js';
 
-/** A way to acquire something. */
-export interface LockToTry {
-  /** The kind of the hold, by which the scenario judges it. */
-  readonly kind: string;
+export interface Acquirable {
   acquire(options: WaitOptions): Promise<Hold>;
   tryAcquire?(): Promise<Hold | undefined>;
 }
+
+/** The locks of a process, by the kind of their holds. */
+type Locks = Readonly<Record<string, Acquirable>>;
 
 /**
  * Runs the contest. In the end each process acquires everything once more, however long that takes.
  *
  * @param locks returns what a process may acquire. Each time it chooses one of them.
  */
-export async function contest(stage: Stage, holders: Holders, locks: (actor: Actor) => readonly LockToTry[]): Promise<void> {
+export async function contest(stage: Stage, holders: Holders, locks: (actor: Actor) => Locks): Promise<void> {
   const names = ['a', 'b', 'c', 'd'].slice(0, between(stage.random, 2, 4));
   await Promise.all(names.map((name) => stage.spawn(name, (actor) => wantAgainAndAgain(stage, actor, holders, locks(actor)))));
 }
 
-async function wantAgainAndAgain(stage: Stage, actor: Actor, holders: Holders, locks: readonly LockToTry[]): Promise<void> {
+async function wantAgainAndAgain(stage: Stage, actor: Actor, holders: Holders, locks: Locks): Promise<void> {
   while (!actor.finishSignal.aborted) {
     await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
-    const { kind, ...lock } = pick(actor.random, locks);
+    const [kind, lock] = pick(actor.random, Object.entries(locks));
     const held = await tryOnce(stage, actor, lock);
     if (held !== undefined) await holders.keep(actor, held, { kind, forMs: holdMs(stage, actor) });
   }
-  for (const { kind, acquire } of locks) await holders.keep(actor, await acquire({}), { kind, forMs: 1 });
+  for (const [kind, lock] of Object.entries(locks)) await holders.keep(actor, await lock.acquire({}), { kind, forMs: 1 });
 }
 
 /**
@@ -43,14 +43,14 @@ function holdMs({ sessionTimeoutMs }: Stage, { random }: Actor): number {
   return millis(random, 0, chance(random, 150) ? sessionTimeoutMs * 2 : sessionTimeoutMs / 4);
 }
 
-async function tryOnce(stage: Stage, actor: Actor, { acquire, tryAcquire }: Omit<LockToTry, 'kind'>): Promise<Hold | undefined> {
+async function tryOnce(stage: Stage, actor: Actor, lock: Acquirable): Promise<Hold | undefined> {
   const { random, finishSignal } = actor;
   actor.inviteFault();
-  if (tryAcquire !== undefined && chance(random, 150)) return tryAcquire();
+  if (lock.tryAcquire !== undefined && chance(random, 150)) return lock.tryAcquire();
   const timeoutMs = chance(random, 400) ? millis(random, 0, stage.sessionTimeoutMs) : undefined;
   const signal = chance(random, 500) ? finishSignal : undefined;
   try {
-    return await acquire({ timeoutMs, signal });
+    return await lock.acquire({ timeoutMs, signal });
   } catch (error) {
     if (isRecipeError(error, 'TIMEOUT')) stage.seen('not had in time');
     else if (signal === undefined || error !== signal.reason) throw error;

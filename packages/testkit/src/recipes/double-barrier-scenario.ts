@@ -1,3 +1,4 @@
+import { forwardAbort } from '@quorate/client/internal';
 import type { Zxid } from '@quorate/protocol';
 import { DoubleBarrier, isRecipeError } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
@@ -91,16 +92,15 @@ class Rounds {
     const { actor } = stay;
     const { leaseSignal } = actor.client;
     const controller = new AbortController();
-    const abort = (): void => controller.abort(leaseSignal.reason);
+    const stopForwarding = forwardAbort(controller, leaseSignal);
     const release = async (): Promise<void> => {
-      leaseSignal.removeEventListener('abort', abort);
+      stopForwarding();
       stay.leavesMs = this.#stage.now();
       await barrier.leave();
       stay.leftMs = this.#stage.now();
       this.#stage.note(`${actor.id} has left`);
     };
     if (leaseSignal.aborted) return release();
-    leaseSignal.addEventListener('abort', abort);
     const held = {
       get signal() {
         // After a process stood still, only a look at the clock shows that the lease is over.

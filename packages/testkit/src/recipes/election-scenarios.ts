@@ -1,4 +1,5 @@
 /** Elections. */
+import { untilAborted } from '@quorate/client/internal';
 import { type Hold, isRecipeError, LeaderLatch, LeaderSelector } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis } from '../world/random-streams.js';
@@ -54,7 +55,7 @@ async function standBySelector(stage: Stage, actor: Actor, leaders: Holders): Pr
     await leaders.keep(actor, term, { forMs });
   };
   await using selector = new LeaderSelector(client, PATH, task, { id }).start();
-  await Promise.race([selector.ended(), untilOver(actor)]);
+  await Promise.race([selector.ended(), untilAborted(actor.finishSignal)]);
   await selector.close();
   await selector.ended();
   const before = terms;
@@ -63,11 +64,4 @@ async function standBySelector(stage: Stage, actor: Actor, leaders: Holders): Pr
     if (!isRecipeError(reason, 'LOST')) throw reason;
   });
   if (terms === before) stage.fail('EverybodyLeads', `${id} has never led in the end`);
-}
-
-function untilOver({ finishSignal }: Actor): Promise<void> {
-  return new Promise((resolve) => {
-    if (finishSignal.aborted) resolve();
-    finishSignal.addEventListener('abort', () => resolve());
-  });
 }

@@ -7,6 +7,7 @@
  * its hold counts only until the pause began, unless it resumes and acts before the signal has
  * aborted.
  */
+import { onAbort } from '@quorate/client/internal';
 import type { Hold } from '@quorate/recipes';
 import type { Actor, Stage } from '../scenario/scenario.js';
 import { millis } from '../world/random-streams.js';
@@ -23,7 +24,7 @@ export interface Holding {
   untilMs: number;
 }
 
-interface Entry {
+interface TrackedHolding {
   readonly holding: Holding;
   readonly actor: Actor;
   ended: boolean;
@@ -37,7 +38,7 @@ export interface KeepOptions {
 
 export class Holders {
   readonly #stage: Stage;
-  readonly #all: Entry[] = [];
+  readonly #all: TrackedHolding[] = [];
 
   constructor(stage: Stage) {
     this.#stage = stage;
@@ -64,14 +65,14 @@ export class Holders {
     await release();
   }
 
-  #begin(actor: Actor, { signal, fencingToken }: Held, kind: string): Entry {
+  #begin(actor: Actor, { signal, fencingToken }: Held, kind: string): TrackedHolding {
     const fromMs = this.#stage.now();
     const holding: Holding = { who: actor.id, kind, token: fencingToken, fromMs, untilMs: fromMs };
     const entry = { holding, actor, ended: false };
     this.#all.push(entry);
     this.#stage.note(`${actor.id} holds ${kind} ${fencingToken}`);
     if (signal.aborted) this.#stage.fail('SafeWhenGiven', `${actor.id} was given ${fencingToken} with a signal that has aborted already`);
-    signal.addEventListener('abort', () => {
+    onAbort(signal, () => {
       if (entry.ended) return;
       entry.ended = true;
       this.#stage.seen('hold not safe any more');

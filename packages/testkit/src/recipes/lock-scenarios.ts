@@ -1,32 +1,29 @@
 /** Locks of all kinds. */
+
 import { type Hold, isRecipeError, Lease, Lock, MultiLock, ReadWriteLock, Semaphore } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis } from '../world/random-streams.js';
-import { contest, type LockToTry } from './contest.js';
+import type { Acquirable } from './contest.js';
+import { contest } from './contest.js';
+import type { Holding } from './holders.js';
 import { Holders } from './holders.js';
 import { judgeNothingLeft } from './nothing-left.js';
 
+const PATH = '/locks/one';
+
 export const lockScenarios: readonly Scenario[] = [
-  {
-    name: 'lock',
-    async play(stage) {
-      const holders = new Holders(stage);
-      await contest(stage, holders, ({ client, id }) => [lockToTry('holder', new Lock(client, '/locks/one', { data: id }))]);
-      holders.judgeExclusion();
-      await judgeNothingLeft(stage, '/locks/one');
-    },
-  },
+  { name: 'lock', play: (stage) => playExclusive(stage, ({ client, id }) => new Lock(client, PATH, { data: id })) },
   {
     name: 'read-write-lock',
     async play(stage) {
       const holders = new Holders(stage);
       await contest(stage, holders, ({ client }) => {
-        const lock = new ReadWriteLock(client, '/locks/one');
-        return [lockToTry('reader', lock.read), lockToTry('writer', lock.write)];
+        const lock = new ReadWriteLock(client, PATH);
+        return { reader: lock.read, writer: lock.write };
       });
       holders.judgeExclusion((a, b) => a === 'writer' || b === 'writer');
       if (holders.holdings().some((one) => holders.holdings().some((other) => overlap(one, other)))) stage.seen('two readers at a time');
-      await judgeNothingLeft(stage, '/locks/one');
+      await judgeNothingLeft(stage, PATH);
     },
   },
   {
@@ -34,7 +31,7 @@ export const lockScenarios: readonly Scenario[] = [
     async play(stage) {
       const holders = new Holders(stage);
       const permits = between(stage.random, 1, 3);
-      await contest(stage, holders, ({ client }) => [lockToTry('holder', new Semaphore(client, '/semaphore', { permits }))]);
+      await contest(stage, holders, ({ client }) => ({ holder: new Semaphore(client, '/semaphore', { permits }) }));
       holders.judgeLimit(permits);
       await judgeNothingLeft(stage, '/semaphore/leases');
       await judgeNothingLeft(stage, '/semaphore/locks');
@@ -42,26 +39,19 @@ export const lockScenarios: readonly Scenario[] = [
   },
   {
     name: 'lease',
-    async play(stage) {
-      const holders = new Holders(stage);
-      const durationMs = stage.sessionTimeoutMs / 8;
-      await contest(stage, holders, ({ client }) => [lockToTry('holder', new Lease(client, '/locks/one', { durationMs }))]);
-      holders.judgeExclusion();
-      await judgeNothingLeft(stage, '/locks/one');
-    },
+    play: (stage) => playExclusive(stage, ({ client }) => new Lease(client, PATH, { durationMs: stage.sessionTimeoutMs / 8 })),
   },
   { name: 'multi-lock', play: playMultiLock },
 ];
 
-function lockToTry(kind: string, lock: Pick<Lock, 'acquire'> & Partial<Pick<Lock, 'tryAcquire'>>): LockToTry {
-  return {
-    kind,
-    acquire: (options) => lock.acquire(options),
-    ...(lock.tryAcquire !== undefined && { tryAcquire: () => (lock as Lock).tryAcquire() }),
-  };
+async function playExclusive(stage: Stage, lockOf: (actor: Actor) => Acquirable): Promise<void> {
+  const holders = new Holders(stage);
+  await contest(stage, holders, (actor) => ({ holder: lockOf(actor) }));
+  holders.judgeExclusion();
+  await judgeNothingLeft(stage, PATH);
 }
 
-function overlap(a: ReturnType<Holders['holdings']>[number], b: typeof a): boolean {
+function overlap(a: Holding, b: Holding): boolean {
   return a !== b && a.kind === 'reader' && b.kind === 'reader' && a.fromMs < b.untilMs && b.fromMs < a.untilMs;
 }
 

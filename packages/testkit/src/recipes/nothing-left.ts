@@ -1,5 +1,6 @@
-import type { Client } from '@quorate/client';
-import { isZooKeeperError, joinPath } from '@quorate/protocol';
+import type { Client } from '@quorate/client/internal';
+import { unless } from '@quorate/client/internal';
+import { joinPath } from '@quorate/protocol';
 import type { Stage } from '../scenario/scenario.js';
 
 /**
@@ -23,10 +24,5 @@ export function judgeNothingLeft(stage: Stage, directory: string, empty: readonl
 }
 
 async function childrenOf(client: Client, directory: string): Promise<string[]> {
-  try {
-    return (await client.getChildren(directory)).children;
-  } catch (error) {
-    if (isZooKeeperError(error, 'NO_NODE')) return [];
-    throw error;
-  }
+  return (await unless('NO_NODE', client.getChildren(directory)))?.children ?? [];
 }

@@ -27,14 +27,14 @@ export interface ActorConnectorOptions {
 
 export class ActorConnector implements Connector {
   readonly servers: number;
-  readonly #options: ActorConnectorOptions;
-  readonly #open = new Set<ActorConnection>();
+  readonly options: ActorConnectorOptions;
+  readonly open = new Set<ActorConnection>();
   /** The messages that are held up, as tasks that deliver them; undefined while nothing is. */
   #heldUp: (() => void)[] | undefined;
 
   constructor(options: ActorConnectorOptions) {
     this.servers = options.inner.servers;
-    this.#options = options;
+    this.options = options;
   }
 
   get isHeldUp(): boolean {
@@ -42,14 +42,12 @@ export class ActorConnector implements Connector {
   }
 
   connect(index: number, handler: ConnectionHandler): Connection {
-    const connection = new ActorConnection(this.#options, handler, this.#open, (task) => this.#transmit(task));
-    connection.dial(index);
-    return connection;
+    return new ActorConnection(this, index, handler);
   }
 
   /** Ends all connections, as a network failure would. */
   cutAll(): void {
-    for (const connection of [...this.#open]) connection.cut();
+    for (const connection of [...this.open]) connection.cut();
   }
 
   /** Holds up everything in both directions from now on. Neither side is told. */
@@ -64,48 +62,36 @@ export class ActorConnector implements Connector {
     for (const task of heldUp) task();
   }
 
-  #transmit(task: () => void): void {
+  /** Runs a task when the network delivers the corresponding message. */
+  transmit(task: () => void): void {
     if (this.#heldUp === undefined) task();
     else this.#heldUp.push(task);
   }
 
   /** Closes all connections, because the process is gone. */
   closeAll(): void {
-    for (const connection of [...this.#open]) connection.close();
+    for (const connection of [...this.open]) connection.close();
   }
 }
 
 class ActorConnection implements Connection {
-  readonly #options: ActorConnectorOptions;
+  readonly #connector: ActorConnector;
   readonly #handler: ConnectionHandler;
-  readonly #open: Set<ActorConnection>;
-  /** Runs a task when the network delivers the corresponding message. */
-  readonly #transmit: (task: () => void) => void;
   #inner: Connection | undefined;
   #ended = false;
   /** The xid of the request whose reply will be lost. */
   #lostReplyXid: number | undefined;
 
-  constructor(
-    options: ActorConnectorOptions,
-    handler: ConnectionHandler,
-    open: Set<ActorConnection>,
-    transmit: (task: () => void) => void,
-  ) {
-    this.#options = options;
+  constructor(connector: ActorConnector, index: number, handler: ConnectionHandler) {
+    this.#connector = connector;
     this.#handler = handler;
-    this.#open = open;
-    this.#transmit = transmit;
-    open.add(this);
-  }
-
-  dial(index: number): void {
-    const { inner, process, batches } = this.#options;
+    connector.open.add(this);
+    const { inner, process, batches } = this.#connector.options;
     const receive = (task: () => void): void => {
       const delivery = (): void => process.enter(() => this.#ifOpen(task));
-      this.#transmit(() => (batches === undefined ? delivery() : batches.deliver(delivery)));
+      this.#connector.transmit(() => (batches === undefined ? delivery() : batches.deliver(delivery)));
     };
-    this.#transmit(() => {
+    this.#connector.transmit(() => {
       this.#inner = inner.connect(index, {
         onOpen: () => receive(() => this.#handler.onOpen()),
         onMessage: (message) => receive(() => this.#onMessage(message)),
@@ -116,21 +102,18 @@ class ActorConnection implements Connection {
 
   send(message: ClientMessage): void {
     if (this.#ended) return;
-    if (message.kind !== 'request' || message.xid <= 0) return this.#transmit(() => this.#inner?.send(message));
-    const fate = this.#options.fateOf();
-    if (fate === 'lose request') return this.#lose();
-    if (fate === 'lose reply') this.#lostReplyXid = message.xid;
-    this.#transmit(() => this.#inner?.send(message));
-  }
-
-  close(): void {
-    this.#end();
+    if (message.kind === 'request' && message.xid > 0) {
+      const fate = this.#connector.options.fateOf();
+      if (fate === 'lose request') return this.#lose();
+      if (fate === 'lose reply') this.#lostReplyXid = message.xid;
+    }
+    this.#connector.transmit(() => this.#inner?.send(message));
   }
 
   cut(): void {
     if (this.#ended) return;
     this.#inner?.close();
-    this.#options.process.enter(() => this.#ifOpen(() => this.#onClose(new Error('the network has ended the connection'))));
+    this.#connector.options.process.enter(() => this.#ifOpen(() => this.#onClose(new Error('the network has ended the connection'))));
   }
 
   #onMessage(message: ServerMessage): void {
@@ -140,14 +123,14 @@ class ActorConnection implements Connection {
 
   /** Loses a message, and the connection with it. */
   #lose(): void {
-    this.#options.onLoss();
+    this.#connector.options.onLoss();
     this.#inner?.close();
     // The client hears of it later, not within its call of `send`.
-    this.#options.process.defer(() => this.#ifOpen(() => this.#onClose(new Error('the connection ended at this request'))));
+    this.#connector.options.process.defer(() => this.#ifOpen(() => this.#onClose(new Error('the connection ended at this request'))));
   }
 
   #onClose(reason: Error | undefined): void {
-    this.#end();
+    this.close();
     this.#handler.onClose(reason);
   }
 
@@ -155,10 +138,10 @@ class ActorConnection implements Connection {
     if (!this.#ended) task();
   }
 
-  #end(): void {
+  close(): void {
     if (this.#ended) return;
     this.#ended = true;
-    this.#open.delete(this);
-    this.#transmit(() => this.#inner?.close());
+    this.#connector.open.delete(this);
+    this.#connector.transmit(() => this.#inner?.close());
   }
 }

@@ -1,7 +1,7 @@
 /** One program of a scenario, which runs in one process after another until it returns. */
 
-import { Client, GoneBackError, isFinal } from '@quorate/client/internal';
-import type { Random, Timer } from '@quorate/ports';
+import { Client, GoneBackError, isFinal, onAbort, waitFor } from '@quorate/client/internal';
+import type { Timer } from '@quorate/ports';
 import { isZooKeeperError, unreachable } from '@quorate/protocol/internal';
 import type { ProgramFault } from '../faults/schedule.js';
 import { millis } from '../world/random-streams.js';
@@ -221,17 +221,9 @@ export class ProgramRunner {
     this.#clients = [];
     this.#over = new AbortController();
     if (this.#run.isOver) this.#over.abort(OVER);
-    const connect = (): Promise<Client> => this.#connect(id, process, connector);
-    void this.#runProgram(
-      new ProcessActor({
-        id,
-        process,
-        random: streams.stream(`actor ${id}`),
-        over: this.#over.signal,
-        connect,
-        inviteFault: () => this.#run.onFaultInvited?.(this),
-      }),
-    );
+    const actions = { connect: () => this.#connect(id, process, connector), inviteFault: () => this.#run.onFaultInvited?.(this) };
+    const identity = { id, name: this.name, random: streams.stream(`actor ${id}`) };
+    void this.#runProgram(actorOf(process, { ...identity, ...actions, finishSignal: this.#over.signal }));
   }
 
   async #runProgram(actor: ProcessActor): Promise<void> {
@@ -253,10 +245,7 @@ export class ProgramRunner {
   #onError(error: unknown, { client }: ProcessActor): void {
     // If the session ends, the calls that were under way may also reject with CONNECTION_LOSS.
     const hasExpired = isZooKeeperError(error) && (client === undefined || isFinal(client.state));
-    if (!hasExpired) {
-      this.#run.failWith(error, `${this.id}: `);
-      return;
-    }
+    if (!hasExpired) return this.#run.failWith(error, `${this.id}: `);
     this.#run.note(`${this.id} has lost its session`);
     this.endProcess();
     this.#restartLater();
@@ -291,66 +280,39 @@ export class ProgramRunner {
   }
 }
 
-interface ProcessActorOptions {
-  readonly id: string;
-  readonly process: ActorProcess;
-  readonly random: Random;
-  readonly over: AbortSignal;
-  readonly connect: () => Promise<Client>;
-  readonly inviteFault: () => void;
-}
+/** An actor whose client is set once it has connected. */
+type ProcessActor = Actor & { client: Client };
 
-/** The process of a program, as the program sees it. */
-class ProcessActor implements Actor {
-  readonly id: string;
-  readonly random: Random;
-  readonly finishSignal: AbortSignal;
-  readonly over: AbortSignal;
-  readonly connect: () => Promise<Client>;
-  readonly tempt: () => void;
-  readonly inviteFault: () => void;
-  client!: Client;
-  readonly #process: ActorProcess;
-
-  constructor({ id, process, random, over, connect, inviteFault }: ProcessActorOptions) {
-    this.id = id;
-    this.random = random;
-    this.finishSignal = over;
-    this.over = over;
-    this.connect = connect;
-    this.inviteFault = this.tempt = inviteFault;
-    this.#process = process;
-  }
-
-  get name(): string {
-    return this.id.slice(0, this.id.lastIndexOf('#'));
-  }
-
-  get isRunning(): boolean {
-    return !this.#process.isPaused && this.diedAtMs === undefined;
-  }
-
-  get diedAtMs(): number | undefined {
-    return this.#process.endedAtMs;
-  }
-
-  get evictedAtMs(): number | undefined {
-    return this.#process.evictedAtMs;
-  }
-
-  get frozenAtMs(): number | undefined {
-    return this.#process.pausedAtMs;
-  }
-
-  readonly pause = (ms: number, signal?: AbortSignal): Promise<void> =>
-    new Promise((resolve) => {
-      if (signal?.aborted) return resolve();
-      const end = (): void => {
-        timer.cancel();
-        signal?.removeEventListener('abort', end);
-        resolve();
-      };
-      const timer = this.#process.setTimer(ms, end);
-      signal?.addEventListener('abort', end);
-    });
+/** Returns a process as its program sees it. */
+function actorOf(
+  process: ActorProcess,
+  own: Pick<Actor, 'id' | 'name' | 'random' | 'finishSignal' | 'connect' | 'inviteFault'>,
+): ProcessActor {
+  return {
+    ...own,
+    over: own.finishSignal,
+    tempt: own.inviteFault,
+    client: undefined as unknown as Client,
+    get isRunning() {
+      return !process.isPaused && !process.hasEnded;
+    },
+    get diedAtMs() {
+      return process.endedAtMs;
+    },
+    get evictedAtMs() {
+      return process.evictedAtMs;
+    },
+    get frozenAtMs() {
+      return process.pausedAtMs;
+    },
+    pause: (ms, signal) =>
+      waitFor(undefined, (resolve) => {
+        const timer = signal?.aborted === true ? undefined : process.setTimer(ms, resolve);
+        const stop = onAbort(signal, () => resolve());
+        return () => {
+          timer?.cancel();
+          stop();
+        };
+      }),
+  };
 }

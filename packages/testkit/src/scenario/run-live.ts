@@ -2,7 +2,9 @@
  * Runs of a scenario by the real clock, against servers that exist already, such as those of Apache
  * ZooKeeper. The processes and connections of the clients have faults; the servers have none.
  */
+
 import { Client, type Connector } from '@quorate/client';
+import { endsWithin } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { Verdict, type Violation } from '../check/verdict.js';
 import { RandomStreams, STREAMS } from '../world/random-streams.js';
@@ -39,7 +41,10 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
   const record: string[] = [];
   const startedAt = clock.now();
   const run: ScenarioRun = new ScenarioRun({
-    ...{ clock, streams, verdict, sessionTimeoutMs },
+    clock,
+    streams,
+    verdict,
+    sessionTimeoutMs,
     connector: () => connector,
     expire: (client) => endSession(client, connector),
     onTaskRun: () => run.checkRules(),
@@ -51,23 +56,17 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
     faults.end();
     run.finish();
   });
-  await new Promise<void>((resolve) => {
-    const late = clock.setTimer(runMs + ENDING_MS, () => {
-      run.fail('Progress', `not at an end ${ENDING_MS} ms after the last fault: ${run.unfinished.join(', ')}`);
-      resolve();
-    });
-    const end = (): void => {
-      late.cancel();
-      resolve();
-    };
-    run.onFailure = end;
-    scenario.play(run).then(end, (error) => run.failWith(error));
+  const ended = new Promise<void>((resolve) => {
+    run.onFailure = resolve;
+    scenario.play(run).then(resolve, (error) => run.failWith(error));
   });
+  if (!(await endsWithin(clock, runMs + ENDING_MS, ended)))
+    run.fail('Progress', `not at an end ${ENDING_MS} ms after the last fault: ${run.unfinished.join(', ')}`);
   over.cancel();
   faults.end();
   run.checkRules();
   run.endProcesses();
-  return { violation: verdict.violation, faults: faults.count, sometimes: run.conditions, record };
+  return { violation: verdict.violation, faults: faults.count, sometimes: run.sometimes.entries(), record };
 }
 
 /** Ends the session of a client through another client, which has the session's id and password. */

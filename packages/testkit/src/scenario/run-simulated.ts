@@ -80,7 +80,7 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
     virtualMs: clock.now(),
     requests: stage.requests,
     faults: serverFaults.numbers.length + programFaults.count,
-    sometimes: stage.conditions,
+    sometimes: stage.sometimes.entries(),
     lastEvents: (count) => trace.last(count),
     record: trace.recorder?.record({ title: `${scenario.name}, seed ${seed}` }),
   };

@@ -1,6 +1,8 @@
 /** One run of a scenario: its programs, its failures, and the record of it. */
+
 import type { Client, Connector } from '@quorate/client';
 import type { Clock, Random } from '@quorate/ports';
+import { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
 import type { RandomStreams } from '../world/random-streams.js';
 import type { Fate } from './actor-connector.js';
@@ -39,10 +41,10 @@ export interface Interruption {
 
 export class ScenarioRun implements Stage {
   readonly random: Random;
+  readonly sometimes = new Sometimes<string>();
   readonly #environment: RunEnvironment;
   readonly #runners: ProgramRunner[] = [];
   #isOver = false;
-  readonly #seen = new Map<string, number>();
   readonly #rules: { readonly rule: string; readonly check: () => unknown }[] = [];
   wentBackAtMs: number | undefined;
   interruption: Interruption | undefined;
@@ -81,10 +83,6 @@ export class ScenarioRun implements Stage {
     return new Map(this.vulnerable.map(({ name, requests }) => [name, requests]));
   }
 
-  get conditions(): readonly (readonly [condition: string, count: number])[] {
-    return [...this.#seen];
-  }
-
   // The functions of `Stage` are bound, so that a scenario can destructure them.
 
   readonly now = (): number => this.#environment.clock.now();
@@ -110,9 +108,7 @@ export class ScenarioRun implements Stage {
 
   readonly note = (text: string): void => this.#environment.note(text);
 
-  readonly seen = (condition: string): void => {
-    this.#seen.set(condition, (this.#seen.get(condition) ?? 0) + 1);
-  };
+  readonly seen = (condition: string): void => this.sometimes.note(condition);
 
   /** Fails the run because of an exception that the scenario did not handle. */
   failWith(error: unknown, prefix = ''): void {

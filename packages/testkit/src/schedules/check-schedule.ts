@@ -1,4 +1,5 @@
 /** Validation of schedules. Without it, a misspelt fault would do nothing and a test would pass. */
+import { checkNames } from '@quorate/protocol/internal';
 import { type Fault, type FaultSchedule, literal } from '../faults/schedule.js';
 
 /** The fields of each fault, besides `atMs` and `type`. A question mark makes a field optional. */
@@ -40,8 +41,7 @@ export function checkSchedule(schedule: unknown, servers: number): asserts sched
       if (!accepts(fault[name])) throw new TypeError(`schedule[${index}].${name} must be ${expected}, not ${literal(fault[name])}`);
       names.push(name);
     }
-    const unknown = Object.keys(fault).find((name) => !names.includes(name));
-    if (unknown !== undefined) throw new TypeError(`schedule[${index}].${unknown} is unknown: '${type}' has ${names.join(', ')}`);
+    checkNames(`schedule[${index}], a '${type}'`, fault, names);
   }
 }
 

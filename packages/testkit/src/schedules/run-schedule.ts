@@ -1,5 +1,7 @@
 /** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
-import { checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
+
+import type { OptionRule } from '@quorate/protocol/internal';
+import { checkByRules, checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
 import type { Violation } from '../check/verdict.js';
 import { type FaultSchedule, formatReplay } from '../faults/schedule.js';
 import { picture } from '../picture/picture.js';
@@ -57,24 +59,18 @@ export const RUN_MS = 5_000;
 const TICK_TIME_MS = 100;
 const SESSION_TIMEOUT_MS = 2_000;
 
+/** The rules of the options that every kind of run has. */
+export const RUN_OPTION_RULES: Readonly<Record<string, OptionRule>> = {
+  servers: (name, value) => checkWhole(name, value, 1, SERVERS_MAX),
+  runMs: (name, value) => checkWhole(name, value, 1, 1e9),
+  runs: (name, value) => checkWhole(name, value, 1, 1e9),
+  seed: (name, value) => checkOption(Number.isFinite(value), name, 'a number', value),
+};
+
 /** Throws a TypeError for an option that is unknown or invalid. */
 export function checkFaultOptions(options: FaultOptions): void {
   checkOption((options?.play ?? options?.transport) !== undefined, 'options', 'an object with play, transport or both', options);
-  for (const [name, value] of Object.entries(options)) {
-    if (value === undefined) continue;
-    if (name === 'play' || name === 'transport') checkFunction(name, value);
-    else if (!checkRunOption(name, value))
-      throw new TypeError(`${name} is not an option: there are play, transport, servers, runMs, runs and seed`);
-  }
-}
-
-/** Validates an option that every kind of run has. Returns false for any other name. */
-export function checkRunOption(name: string, value: unknown): boolean {
-  if (name === 'servers') checkWhole(name, value, 1, SERVERS_MAX);
-  else if (name === 'runMs' || name === 'runs') checkWhole(name, value, 1, 1e9);
-  else if (name === 'seed') checkOption(Number.isFinite(value), name, 'a number', value);
-  else return false;
-  return true;
+  checkByRules('a run under faults', options, { play: checkFunction, transport: checkFunction, ...RUN_OPTION_RULES });
 }
 
 /** Runs a schedule once. A violation is part of the result, not an exception. */

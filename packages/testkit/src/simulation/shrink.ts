@@ -3,6 +3,7 @@
  * fewer faults, fewer clients and less time, as long as the same property fails. Removing a fault
  * or client does not change the random numbers of the others, so the failure usually survives.
  */
+import type { Knobs } from '../world/knobs.js';
 import { type SimulationOptions, type SimulationResult, simulate } from './simulation.js';
 
 export interface Shrunk {
@@ -21,78 +22,36 @@ export interface ShrinkOptions {
 }
 
 /** Shrinks a failing run. `first` is the result of `simulate(options)`. */
-export function shrink(options: SimulationOptions, first: SimulationResult, limits: ShrinkOptions): Shrunk {
-  return new Shrinker(options, first, limits).run();
+export function shrink(options: SimulationOptions, first: SimulationResult, { runsMax, onRun }: ShrinkOptions): Shrunk {
+  let best = { options: { ...options, onlyFaults: new Set(first.struck) } as SimulationOptions, result: first };
+  let runs = 0;
+  /** Tries a change. If the same property still fails, keeps the change and returns true. */
+  const tryChange = (change: Partial<SimulationOptions>): boolean => {
+    if (runs >= runsMax) return false;
+    const changed = { ...best.options, ...change };
+    const result = simulate(changed);
+    runs++;
+    onRun?.(runs, changed.onlyFaults?.size ?? 0);
+    if (result.violation?.property !== (first.violation?.property ?? '')) return false;
+    best = { options: changed, result };
+    return true;
+  };
+  const tryKnobs = (knobs: Partial<Knobs>): boolean => tryChange({ knobs: { ...best.options.knobs, ...knobs } });
+  const endAtViolation = (): boolean => tryKnobs({ runMs: Math.ceil(best.result.virtualMs) });
+  endAtViolation();
+  dropFaults(first.struck, (kept) => tryChange({ onlyFaults: new Set(kept) }));
+  for (let clients = 1; clients < best.result.clients; clients++) if (tryKnobs({ clients })) break;
+  endAtViolation();
+  return { ...best, runs };
 }
 
-class Shrinker {
-  readonly #property: string;
-  readonly #limits: ShrinkOptions;
-  #best: SimulationOptions;
-  #result: SimulationResult;
-  #runs = 0;
-
-  constructor(options: SimulationOptions, first: SimulationResult, limits: ShrinkOptions) {
-    this.#best = { ...options, onlyFaults: new Set(first.struck) };
-    this.#result = first;
-    this.#property = first.violation?.property ?? '';
-    this.#limits = limits;
+/** Removes faults in smaller and smaller groups, as long as the rest still fail. */
+function dropFaults(faults: readonly number[], stillFail: (kept: readonly number[]) => boolean, parts = 2): void {
+  if (faults.length === 0) return;
+  const size = Math.ceil(faults.length / parts);
+  for (let at = 0; at < faults.length; at += size) {
+    const kept = faults.toSpliced(at, size);
+    if (stillFail(kept)) return dropFaults(kept, stillFail, Math.max(2, parts - 1));
   }
-
-  run(): Shrunk {
-    this.#shortenRun();
-    this.#dropFaults();
-    this.#dropClients();
-    this.#shortenRun();
-    return { options: this.#best, result: this.#result, runs: this.#runs };
-  }
-
-  /** Tries a change. If the same property still fails, keeps the change and returns true. */
-  #tryChange(change: Partial<SimulationOptions>): boolean {
-    if (this.#runs >= this.#limits.runsMax) return false;
-    this.#runs++;
-    const options = { ...this.#best, ...change };
-    const result = simulate(options);
-    this.#limits.onRun?.(this.#runs, options.onlyFaults?.size ?? 0);
-    if (result.violation?.property !== this.#property) return false;
-    this.#best = options;
-    this.#result = result;
-    return true;
-  }
-
-  /** Ends the fault phase at the time of the violation. */
-  #shortenRun(): void {
-    const { virtualMs } = this.#result;
-    this.#tryChange({ knobs: { ...this.#best.knobs, runMs: Math.ceil(virtualMs) } });
-  }
-
-  /** Removes faults in smaller and smaller groups. */
-  #dropFaults(): void {
-    let parts = 2;
-    for (;;) {
-      const faults = [...(this.#best.onlyFaults ?? [])];
-      if (faults.length === 0 || this.#runs >= this.#limits.runsMax) return;
-      const size = Math.ceil(faults.length / parts);
-      if (this.#dropOne(faults, size)) {
-        parts = Math.max(2, parts - 1);
-      } else {
-        if (size === 1) return;
-        parts = Math.min(faults.length, parts * 2);
-      }
-    }
-  }
-
-  #dropOne(faults: readonly number[], size: number): boolean {
-    for (let at = 0; at < faults.length; at += size) {
-      const kept = faults.filter((_, i) => i < at || i >= at + size);
-      if (this.#tryChange({ onlyFaults: new Set(kept) })) return true;
-    }
-    return false;
-  }
-
-  #dropClients(): void {
-    for (let clients = 1; clients < this.#result.clients; clients++) {
-      if (this.#tryChange({ knobs: { ...this.#best.knobs, clients } })) return;
-    }
-  }
+  if (size > 1) dropFaults(faults, stillFail, Math.min(faults.length, parts * 2));
 }

@@ -1,7 +1,7 @@
 /** The contract of `Connection` and `Connector`, as tests against a real server. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request, type ServerMessage } from '@quorate/protocol';
-import { show } from './difference.js';
+import { show } from '../check/difference.js';
 import { randomBytes } from './random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions } from './suite.js';
 import type { ContractWorld, SuiteWorld, Trial } from './trial.js';

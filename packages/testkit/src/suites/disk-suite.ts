@@ -3,8 +3,8 @@
  * equal. The tests cannot see whether a flush survives a power loss.
  */
 import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random } from '@quorate/ports/internal';
+import { show } from '../check/difference.js';
 import { between, magnitude, pick } from '../world/random-streams.js';
-import { show } from './difference.js';
 import { type Place, worldOf } from './place.js';
 import { randomBytes } from './random-bytes.js';
 import { type Clause, defineContract, registerSuite, type SuiteOptions, type TestRunner } from './suite.js';

@@ -1,5 +1,6 @@
+import { pause } from '@quorate/client/internal';
+import { realClock } from '@quorate/ports';
 import type { SuiteWorld } from './trial.js';
-import { sleep } from './waiting.js';
 
 /** An empty store or disk, as `storageContract` and `diskContract` take it. */
 export interface Place<Port> {
@@ -15,7 +16,7 @@ export function worldOf<Port>(place: Place<Port>): SuiteWorld & { open(): Port }
     open: () => place.open(),
     settle: async () => place.settle(),
     async until(holds) {
-      for (place.settle(); !holds(); place.settle()) await sleep(1);
+      for (place.settle(); !holds(); place.settle()) await pause(realClock, 1);
     },
   };
 }

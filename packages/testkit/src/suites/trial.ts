@@ -1,8 +1,9 @@
+import { pause } from '@quorate/client/internal';
 import { type Clock, type Random, realClock, SeededRandom } from '@quorate/ports';
+import { difference } from '../check/difference.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { ContractError, type Finding } from './contract-error.js';
-import { difference } from './difference.js';
-import { runMicrotasks, sleep } from './waiting.js';
+import { runMicrotasks } from './waiting.js';
 
 /** A world that does its own waiting and cleaning up. */
 export interface ContractWorld {
@@ -134,7 +135,7 @@ export class Trial {
   /** Lets real or virtual time pass. */
   wait(ms: number): Promise<void> {
     this.#world.clock?.advance?.(ms);
-    return this.isVirtual ? runMicrotasks() : sleep(ms);
+    return this.isVirtual ? runMicrotasks() : pause(realClock, ms);
   }
 
   /** Adds a check that runs after the clause has passed. */

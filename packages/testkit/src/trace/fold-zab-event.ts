@@ -1,232 +1,162 @@
 /** Adds inputs and effects to the trace hash: the type, and the fields that vary between runs. */
+
 import type { Effect, Input, Message } from '@quorate/zab';
 import type { TraceHash } from './trace-hash.js';
+import { checksumOf } from './trace-hash.js';
 
 export function foldInput(hash: TraceHash, input: Input): void {
   switch (input.type) {
     case 'start':
-      return hash.fold(1);
+      return hash.foldEvent(1);
     case 'notification':
-      hash.fold(2);
-      hash.fold(input.from);
-      hash.fold(input.notification.electionEpoch);
-      hash.fold(input.notification.vote.leader);
-      return hash.fold(input.notification.vote.zxid);
+      return hash.foldEvent(2, input.from, input.notification.electionEpoch, input.notification.vote.leader, input.notification.vote.zxid);
     case 'learnerOpened':
-      hash.fold(3);
-      return hash.fold(input.from * 65536 + input.channel);
+      return hash.foldEvent(3, input.from * 65536 + input.channel);
     case 'learnerMessage':
-      hash.fold(4);
-      hash.fold(input.channel);
+      hash.foldEvent(4, input.channel);
       return foldMessage(hash, input.message);
     case 'learnerClosed':
-      hash.fold(5);
-      return hash.fold(input.channel);
+      return hash.foldEvent(5, input.channel);
     case 'leaderMessage':
-      hash.fold(6);
+      hash.foldEvent(6);
       return foldMessage(hash, input.message);
     case 'leaderClosed':
-      hash.fold(7);
-      return hash.fold(input.channel);
+      return hash.foldEvent(7, input.channel);
     case 'completed':
-      hash.fold(8);
-      return hash.fold(input.count);
+      return hash.foldEvent(8, input.count);
     case 'timer':
-      hash.fold(9);
-      return hash.fold(input.name.charCodeAt(0));
+      return hash.foldEvent(9, input.name.charCodeAt(0));
     case 'propose':
-      hash.fold(10);
-      for (const payload of input.payloads) hash.foldBytes(payload);
+      hash.foldEvent(10);
+      for (const payload of input.payloads) hash.fold(checksumOf(payload));
       return;
     case 'request':
     case 'revalidate':
-      hash.fold(11);
-      return hash.foldBytes(input.payload);
+      return hash.foldEvent(11, checksumOf(input.payload));
     case 'answerRevalidate':
-      hash.fold(12);
-      return hash.fold(input.to);
+      return hash.foldEvent(12, input.to);
     case 'heartbeat':
-      hash.fold(13);
-      return hash.fold(input.round);
+      return hash.foldEvent(13, input.round);
     case 'sync':
-      hash.fold(14);
-      return hash.fold(input.tag);
+      return hash.foldEvent(14, input.tag);
     case 'room':
-      hash.fold(15);
-      return hash.fold(input.channel);
+      return hash.foldEvent(15, input.channel);
     case 'snapshotRead':
-      hash.fold(16);
-      hash.fold(input.zxid);
-      return hash.foldBytes(input.bytes);
+      return hash.foldEvent(16, input.zxid, checksumOf(input.bytes));
     case 'logRead':
-      hash.fold(17);
-      hash.fold(input.channel);
-      return hash.fold(input.runs?.length ?? -1);
+      return hash.foldEvent(17, input.channel, input.runs?.length ?? -1);
     case 'snapshotSaved':
-      hash.fold(18);
-      return hash.fold(input.zxid);
+      return hash.foldEvent(18, input.zxid);
     case 'logOutdated':
-      hash.fold(22);
-      return hash.fold(input.zxid);
+      return hash.foldEvent(22, input.zxid);
     case 'paused':
-      return hash.fold(19);
+      return hash.foldEvent(19);
     case 'handOver':
-      hash.fold(20);
-      return hash.fold(input.to ?? 0);
+      return hash.foldEvent(20, input.to ?? 0);
     case 'renew':
-      return hash.fold(21);
+      return hash.foldEvent(21);
   }
 }
 
 export function foldEffect(hash: TraceHash, effect: Effect): void {
   switch (effect.type) {
     case 'notify':
-      hash.fold(33);
-      hash.fold(effect.to);
-      return hash.fold(effect.notification.vote.zxid);
+      return hash.foldEvent(33, effect.to, effect.notification.vote.zxid);
     case 'setConfigs':
-      hash.fold(58);
-      for (const { version } of effect.configs) hash.fold(version);
-      return;
+      return hash.foldEvent(58, ...effect.configs.map(({ version }) => version));
     case 'openToLeader':
-      hash.fold(34);
-      return hash.fold(effect.to);
+      return hash.foldEvent(34, effect.to);
     case 'sendToLeader':
-      hash.fold(35);
+      hash.foldEvent(35);
       return foldMessage(hash, effect.message);
     case 'closeToLeader':
-      hash.fold(36);
-      return hash.fold(effect.channel);
+      return hash.foldEvent(36, effect.channel);
     case 'sendToLearner':
-      hash.fold(37);
-      hash.fold(effect.channel);
+      hash.foldEvent(37, effect.channel);
       return foldMessage(hash, effect.message);
     case 'closeToLearner':
-      hash.fold(38);
-      return hash.fold(effect.channel);
+      return hash.foldEvent(38, effect.channel);
     case 'append':
-      hash.fold(39);
-      hash.fold(effect.run.zxid);
-      return hash.fold(effect.run.payloads.length);
+      return hash.foldEvent(39, effect.run.zxid, effect.run.payloads.length);
     case 'truncate':
-      hash.fold(40);
-      return hash.fold(effect.zxid);
+      return hash.foldEvent(40, effect.zxid);
     case 'saveAcceptedEpoch':
     case 'saveCurrentEpoch':
-      hash.fold(effect.type === 'saveAcceptedEpoch' ? 41 : 42);
-      return hash.fold(effect.epoch);
+      return hash.foldEvent(effect.type === 'saveAcceptedEpoch' ? 41 : 42, effect.epoch);
     case 'installSnapshot':
-      hash.fold(43);
-      return hash.fold(effect.snapshot.zxid);
+      return hash.foldEvent(43, effect.snapshot.zxid);
     case 'setTimer':
-      hash.fold(44);
-      return hash.fold(effect.ms * 64);
+      return hash.foldEvent(44, effect.ms * 64);
     case 'cancelTimer':
-      return hash.fold(45);
+      return hash.foldEvent(45);
     case 'deliver':
-      hash.fold(46);
-      hash.fold(effect.run.zxid);
-      return hash.fold(effect.run.payloads.length);
+      return hash.foldEvent(46, effect.run.zxid, effect.run.payloads.length);
     case 'restore':
-      hash.fold(47);
-      return hash.fold(effect.snapshot.zxid);
+      return hash.foldEvent(47, effect.snapshot.zxid);
     case 'status':
-      hash.fold(48);
-      hash.fold(effect.status.epoch);
-      return hash.fold((effect.status.leader ?? 0) * 2 + (effect.status.serving ? 1 : 0));
+      return hash.foldEvent(48, effect.status.epoch, (effect.status.leader ?? 0) * 2 + (effect.status.serving ? 1 : 0));
     case 'request':
     case 'revalidate':
     case 'heartbeatReceived':
-      hash.fold(49);
-      hash.fold(effect.from);
-      return hash.foldBytes(effect.payload);
+      return hash.foldEvent(49, effect.from, checksumOf(effect.payload));
     case 'heartbeat':
-      hash.fold(50);
-      return hash.fold(effect.round);
+      return hash.foldEvent(50, effect.round);
     case 'synced':
-      hash.fold(51);
-      return hash.fold(effect.tag);
+      return hash.foldEvent(51, effect.tag);
     case 'awaitRoom':
     case 'readSnapshot':
-      hash.fold(effect.type === 'awaitRoom' ? 52 : 53);
-      return hash.fold(effect.channel);
+      return hash.foldEvent(effect.type === 'awaitRoom' ? 52 : 53, effect.channel);
     case 'readLog':
-      hash.fold(54);
-      return hash.fold(effect.after);
+      return hash.foldEvent(54, effect.after);
     case 'mend':
-      hash.fold(57);
-      return hash.fold(effect.runs.length);
+      return hash.foldEvent(57, effect.runs.length);
     case 'saveMark':
-      return hash.fold(effect.mark === undefined ? 55 : 56);
+      return hash.foldEvent(effect.mark === undefined ? 55 : 56);
   }
 }
 
 function foldMessage(hash: TraceHash, message: Message): void {
   switch (message.type) {
     case 'FOLLOWERINFO':
-      hash.fold(65);
-      return hash.fold(message.acceptedEpoch);
+      return hash.foldEvent(65, message.acceptedEpoch);
     case 'OBSERVERINFO':
-      hash.fold(81);
-      return hash.fold(message.acceptedEpoch);
+      return hash.foldEvent(81, message.acceptedEpoch);
     case 'INFORM':
-      hash.fold(82);
-      hash.fold(message.run.zxid);
-      return hash.fold(message.run.payloads.length);
+      return hash.foldEvent(82, message.run.zxid, message.run.payloads.length);
     case 'LEADERINFO':
-      hash.fold(66);
-      return hash.fold(message.epoch);
+      return hash.foldEvent(66, message.epoch);
     case 'ACKEPOCH':
-      hash.fold(67);
-      hash.fold(message.currentEpoch + 1);
-      return hash.fold(message.lastZxid);
+      return hash.foldEvent(67, message.currentEpoch + 1, message.lastZxid);
     case 'DIFF':
-      return hash.fold(68);
+      return hash.foldEvent(68);
     case 'TRUNC':
-      hash.fold(69);
-      return hash.fold(message.zxid);
+      return hash.foldEvent(69, message.zxid);
     case 'SNAP':
-      hash.fold(70);
-      return hash.fold(message.zxid);
+      return hash.foldEvent(70, message.zxid);
     case 'PIECE':
-      hash.fold(83);
-      return hash.foldBytes(message.bytes);
+      return hash.foldEvent(83, checksumOf(message.bytes));
     case 'HANDOVER':
-      hash.fold(84);
-      return hash.fold(message.leader);
+      return hash.foldEvent(84, message.leader);
     case 'PROPOSAL':
-      hash.fold(71);
-      hash.fold(message.run.zxid);
-      return hash.fold(message.run.payloads.length);
+      return hash.foldEvent(71, message.run.zxid, message.run.payloads.length);
     case 'ACK':
-      hash.fold(72);
-      return hash.fold(message.zxid);
+      return hash.foldEvent(72, message.zxid);
     case 'COMMIT':
-      hash.fold(73);
-      return hash.fold(message.zxid);
+      return hash.foldEvent(73, message.zxid);
     case 'NEWLEADER':
-      hash.fold(74);
-      return hash.fold(message.epoch);
+      return hash.foldEvent(74, message.epoch);
     case 'UPTODATE':
-      return hash.fold(75);
+      return hash.foldEvent(75);
     case 'PING':
-      hash.fold(76);
-      hash.fold(message.round);
-      return hash.foldBytes(message.payload);
+      return hash.foldEvent(76, message.round, checksumOf(message.payload));
     case 'REQUEST':
     case 'REVALIDATE':
-      hash.fold(77);
-      return hash.foldBytes(message.payload);
+      return hash.foldEvent(77, checksumOf(message.payload));
     case 'SYNC':
-      hash.fold(78);
-      return hash.fold(message.tag);
+      return hash.foldEvent(78, message.tag);
     case 'MEND':
-      hash.fold(85);
-      hash.fold(message.after);
-      return hash.fold(message.before);
+      return hash.foldEvent(85, message.after, message.before);
     case 'FOUND':
-      hash.fold(86);
-      hash.fold(message.runs.length);
-      return hash.fold(message.end + 1);
+      return hash.foldEvent(86, message.runs.length, message.end + 1);
   }
 }

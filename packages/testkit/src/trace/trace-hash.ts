@@ -16,19 +16,26 @@ export class TraceHash {
     this.#high = (b ^ (b >>> 16) ^ low) | 0;
   }
 
+  /** Adds the number of a kind of event, and its fields. */
+  foldEvent(kind: number, ...fields: readonly number[]): void {
+    this.fold(kind);
+    for (let i = 0; i < fields.length; i++) this.fold(fields[i] as number);
+  }
+
   foldText(text: string): void {
     this.fold(text.length);
     for (let i = 0; i < text.length; i++) this.fold(text.charCodeAt(i));
-  }
-
-  foldBytes(bytes: Uint8Array): void {
-    let sum = bytes.length;
-    for (let i = 0; i < bytes.length; i++) sum = Math.imul(sum ^ (bytes[i] as number), 0x01000193);
-    this.fold(sum >>> 0);
   }
 
   /** Returns the hash as sixteen hexadecimal digits. */
   toString(): string {
     return (this.#high >>> 0).toString(16).padStart(8, '0') + (this.#low >>> 0).toString(16).padStart(8, '0');
   }
+}
+
+/** Returns a 32-bit checksum of bytes, for the hash. */
+export function checksumOf(bytes: Uint8Array): number {
+  let sum = bytes.length;
+  for (let i = 0; i < bytes.length; i++) sum = Math.imul(sum ^ (bytes[i] as number), 0x01000193);
+  return sum >>> 0;
 }

@@ -94,8 +94,7 @@ export class DiskContent {
   perform(order: DiskOrder): void {
     switch (order.type) {
       case 'append':
-        this.#append(order.run);
-        return;
+        return this.#append(order.run);
       case 'truncate':
         this.#truncate(order.zxid);
         // A store whose snapshot is unreadable is truncated to nothing and starts over.

@@ -177,11 +177,9 @@ class SimByteChannel implements ByteChannel {
         this.#held = chunk;
         return;
       case 'flipped':
-        this.end.send(flipped(random, chunk));
-        return;
+        return this.end.send(flipped(random, chunk));
       case 'cross-wired':
-        this.#pickOtherChannel()?.end.send(chunk);
-        return;
+        return this.#pickOtherChannel()?.end.send(chunk);
       case 'split wrongly':
         for (const part of splitWrongly(random, chunk)) this.end.send(part);
         return;

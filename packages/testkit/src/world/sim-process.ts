@@ -85,7 +85,8 @@ class HostTimer implements Timer {
  * and timers are queued, and run in order when it resumes. An ended process drops all events.
  */
 export class SimProcess implements Clock {
-  readonly #clock: Clock;
+  /** The true time. */
+  protected readonly clock: Clock;
   readonly #hostClock: HostClock;
   #runsSince: number;
   #paused = false;
@@ -95,7 +96,7 @@ export class SimProcess implements Clock {
   #busyUntil: number | undefined;
 
   constructor(clock: Clock, host: HostClock = new HostClock(clock)) {
-    this.#clock = clock;
+    this.clock = clock;
     this.#hostClock = host;
     this.#runsSince = clock.now();
   }
@@ -118,7 +119,7 @@ export class SimProcess implements Clock {
   }
 
   wallNow(): number {
-    return this.#clock.wallNow() + this.#hostClock.wallSkewMs + this.#aheadMs;
+    return this.clock.wallNow() + this.#hostClock.wallSkewMs + this.#aheadMs;
   }
 
   setTimer(delayMs: number, task: () => void): Timer {
@@ -132,7 +133,7 @@ export class SimProcess implements Clock {
   }
 
   defer(task: () => void): void {
-    this.#clock.defer(() => this.enter(task));
+    this.clock.defer(() => this.enter(task));
   }
 
   /**
@@ -141,14 +142,14 @@ export class SimProcess implements Clock {
   enter(task: () => void): void {
     if (this.#ended) return;
     if (this.#paused || this.#busyUntil !== undefined) this.#waiting.push(task);
-    else task();
+    else this.run(task);
   }
 
   /** Lets the running task take time. Its clocks show that at once, and other tasks wait. */
   spend(ms: number): void {
-    const busyUntil = this.#clock.now() + this.#aheadMs + ms;
+    const busyUntil = this.clock.now() + this.#aheadMs + ms;
     this.#busyUntil = busyUntil;
-    this.#clock.setTimer(this.#aheadMs, () => {
+    this.clock.setTimer(this.#aheadMs, () => {
       if (this.#busyUntil !== busyUntil) return;
       this.#busyUntil = undefined;
       this.#runWaiting();
@@ -162,7 +163,7 @@ export class SimProcess implements Clock {
   resume(): void {
     if (!this.#paused) return;
     this.#paused = false;
-    this.#runsSince = this.#clock.now();
+    this.#runsSince = this.clock.now();
     this.#runWaiting();
   }
 
@@ -171,8 +172,12 @@ export class SimProcess implements Clock {
     this.#waiting = [];
   }
 
+  protected run(task: () => void): void {
+    task();
+  }
+
   get #aheadMs(): number {
-    return this.#busyUntil === undefined ? 0 : this.#busyUntil - this.#clock.now();
+    return this.#busyUntil === undefined ? 0 : this.#busyUntil - this.clock.now();
   }
 
   #runWaiting(): void {

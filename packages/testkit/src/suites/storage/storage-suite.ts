@@ -7,7 +7,7 @@
 import { MemoryDisk, oneIn, randomBelow, VirtualClock } from '@quorate/ports/internal';
 import { formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
 import { lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
-import { show } from '../difference.js';
+import { show } from '../../check/difference.js';
 import { type Place, worldOf } from '../place.js';
 import { randomBytes } from '../random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions, type TestRunner } from '../suite.js';

@@ -1,7 +1,7 @@
 /** Explains in words how the messages that arrived differ from those that were sent. */
 import type { Message } from '@quorate/zab';
+import { difference, isEqual, show } from '../../check/difference.js';
 import type { Finding } from '../contract-error.js';
-import { difference, isEqual, show } from '../difference.js';
 import { RULES } from './rules.js';
 
 /** One direction of a channel. */

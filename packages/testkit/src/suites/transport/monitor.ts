@@ -3,8 +3,8 @@
  * and checks every callback against that record. So a clause only has to cause traffic.
  */
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport } from '@quorate/zab';
+import { difference, isEqual, show } from '../../check/difference.js';
 import type { Finding } from '../contract-error.js';
-import { difference, isEqual, show } from '../difference.js';
 import { NO_EARLY_CALLBACK, type Trial } from '../trial.js';
 import { explainMismatch, nameMessage } from './diagnosis.js';
 import { MessageGenerator, type OpeningType } from './message-generator.js';

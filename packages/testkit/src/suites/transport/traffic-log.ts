@@ -1,6 +1,6 @@
 import type { Message, Notification, Sid } from '@quorate/zab';
+import { show } from '../../check/difference.js';
 import type { RunEvent, RunRecord } from '../../trace/run-record.js';
-import { show } from '../difference.js';
 
 /** A call to a transport, or a callback from it. */
 export interface TrafficEvent {

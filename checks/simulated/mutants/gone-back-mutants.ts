@@ -53,8 +53,8 @@ export const GONE_BACK_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/client/src/high-level/follow.ts',
-        find: 'else if (isConnected(state)) change.note();',
-        replace: 'else void isConnected;',
+        find: "state !== 'CONNECTING' && watcher()",
+        replace: 'isFinal(state) && watcher()',
       },
     ],
     expects: 'View',

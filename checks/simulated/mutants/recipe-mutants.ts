@@ -36,6 +36,7 @@ const TAKING = 'packages/recipes/src/queues/taking.ts';
 const TWO_PHASE = 'packages/recipes/src/decisions/two-phase-commit.ts';
 const VOTING = 'packages/recipes/src/decisions/voting.ts';
 const WAITING_LINE = 'packages/recipes/src/queues/waiting-line.ts';
+const ZNODES = 'packages/recipes/src/parts/znodes.ts';
 
 export const RECIPE_MUTANTS: readonly Mutant[] = [
   {
@@ -46,8 +47,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LINE_LOCK,
-        find: '          await this.#watchpost.untilGone(joinPath(this.path, other.name), bounds);\n',
-        replace: '          await this.#watchpost.untilGone(joinPath(this.path, other.name), bounds);\n          break;\n',
+        find: '          await untilGone(this.client, joinPath(this.path, other.name), bounds);\n',
+        replace: '          await untilGone(this.client, joinPath(this.path, other.name), bounds);\n          break;\n',
       },
     ],
     expects: 'Exclusion',
@@ -97,9 +98,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe lock',
     edits: [
       {
-        file: LINE,
-        find: 'await persevere(this.#client, () => this.#client.delete(place.path));',
-        replace: 'await this.#client.delete(place.path).catch(() => {});',
+        file: HOLD,
+        find: 'giveUp: () => deleteEphemeral(client, path)',
+        replace: 'giveUp: () => client.delete(path).catch(() => void deleteEphemeral)',
       },
     ],
   },
@@ -117,10 +118,13 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe lock',
     edits: [
       {
-        file: LINE,
-        find: 'await persevere(this.#client, () => this.#client.delete(place.path));',
-        replace:
-          'const [first] = await this.members();\n      await persevere(this.#client, () => this.#client.delete(first === undefined ? place.path : joinPath(this.directory, first.name)));',
+        file: ZNODES,
+        find: 'return deleteIfExists(client, path).catch(',
+        replace: `const directory = path.slice(0, path.lastIndexOf('/'));
+  return childrenOf(client, directory)
+    .then(({ names }) => [...names].sort((a, b) => Number(a.slice(-10)) - Number(b.slice(-10)))[0])
+    .then((first) => deleteIfExists(client, first === undefined ? path : [directory, first].join('/')))
+    .catch(`,
       },
     ],
   },
@@ -165,7 +169,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a semaphore gives one permit more than it has',
     origin: 'this code',
     level: 'recipe semaphore',
-    edits: [{ file: SEMAPHORE, find: 'before.length < this.permits,\n', replace: 'before.length <= this.permits,\n' }],
+    edits: [{ file: SEMAPHORE, find: 'watching)).length < this.permits;', replace: 'watching)).length <= this.permits;' }],
     expects: 'Limit',
   },
   {
@@ -230,8 +234,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: PERSISTENT_NODE,
-        find: '        await this.#untilLost(client, watchpost, { signal });\n        this.#setOwner(undefined);',
-        replace: '        await this.#untilLost(client, watchpost, { signal });\n        await new Promise(() => {});',
+        find: '        await this.#untilLost(client, { signal });\n        this.#setOwner(undefined);',
+        replace: '        await this.#untilLost(client, { signal });\n        await new Promise(() => {});',
       },
     ],
   },
@@ -467,7 +471,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: CELL,
-        find: '    await this.#catchUp(options);\n    return this.#readFromServer(options);',
+        find: '    await catchUp(this.#client, this.path, options);\n    return this.#readFromServer(options);',
         replace: '    return this.#readFromServer(options);',
       },
     ],
@@ -504,7 +508,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'following a value starts without a sync',
     origin: 'this code',
     level: 'recipe config',
-    edits: [{ file: CELL, find: '      await this.#catchUp(bounds);\n', replace: '' }],
+    edits: [{ file: CELL, find: '    await catchUp(this.#client, this.path, bounds);\n', replace: '' }],
     test: {
       file: 'packages/recipes/test/values.test.ts',
       name: 'is read and followed with everything that was written before the call, also at a server that lags',
@@ -516,9 +520,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a client checks a barrier without a sync',
     origin: 'this code',
     level: 'recipe barrier',
-    edits: [
-      { file: BARRIER, find: '      await persevere(this.#client, () => this.#client.sync(this.path, bounds), bounds);\n', replace: '' },
-    ],
+    edits: [{ file: BARRIER, find: '      await catchUp(this.#client, this.path, bounds);\n', replace: '' }],
     expects: 'HeldBack',
   },
   {
@@ -526,7 +528,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a barrier holds nobody back',
     origin: 'this code',
     level: 'recipe barrier',
-    edits: [{ file: BARRIER, find: '      await this.#watchpost.untilGone(this.path, bounds);\n', replace: '' }],
+    edits: [{ file: BARRIER, find: '      await untilGone(this.#client, this.path, bounds);\n', replace: '' }],
     expects: 'HeldBack',
   },
   {

@@ -41,8 +41,8 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: `${FOLDER}/members/member-group.ts`,
-        find: 'untilGone(client, path, either)',
-        replace: 'Promise.race([untilGone(client, path, either), pause(client.clock, 2_000)])',
+        find: 'untilGoneAtLeader(client, path, either)',
+        replace: 'Promise.race([untilGoneAtLeader(client, path, either), pause(client.clock, 2_000)])',
       },
     ],
   },

@@ -1,5 +1,5 @@
 /** Reaches the servers of a place, with the login that the arguments of a command give. */
-import type { Client, ClientOptions, Connector } from '@quorate/client';
+import { type Client, type ClientOptions, type Connector, closeWithin } from '@quorate/client/internal';
 import {
   connectBy,
   fileWord,
@@ -104,7 +104,7 @@ export async function openSession(reached: Reached, io: Io, options: Omit<Client
 }
 
 export function closeSession(client: Client): Promise<void> {
-  return client.close({ signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) }).catch(() => {});
+  return closeWithin(client, CONNECT_TIMEOUT_MS);
 }
 
 /** Returns the way to the socket of a directory's host. It creates nothing. */

@@ -13,7 +13,7 @@ export function numberOf(name: string, text: string): number {
  *
  * @throws UsageError for anything else.
  */
-export function placeOf(name: string, text: string): HttpPort {
+export function addressOf(name: string, text: string): HttpPort {
   const at = text.lastIndexOf(':');
   if (at === -1) return { port: numberOf(name, text) };
   const host = text.slice(0, at).replace(/^\[(.*)\]$/, '$1');

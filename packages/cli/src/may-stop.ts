@@ -1,8 +1,9 @@
 /** `quorate may-stop`: checks that a server is safe to stop, for scripts and pre-stop hooks. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { pause, withDeadline } from '@quorate/client/internal';
+import { realClock } from '@quorate/ports';
 import { hostPort } from '@quorate/protocol/internal';
-import { numberOf, placeOf } from './given-numbers.js';
+import { addressOf, numberOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
 export const MAY_STOP_HELP = `quorate may-stop [HOST:PORT] [--wait SECONDS]: checks that a quorum remains if a server stops now
@@ -34,7 +35,7 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
   const { values, positionals } = parseArgs({ args: [...args], options: mayStopOptions, allowPositionals: true });
   if (positionals.length > 1) throw new UsageError(`may-stop takes one admin port, not ${positionals.join(' ')}`);
   const [, scheme = 'http', place = ''] = /^(?:(https?):\/\/)?(.*)$/s.exec(positionals[0] ?? '8080') ?? [];
-  const { host = '127.0.0.1', port } = placeOf('may-stop', place);
+  const { host = '127.0.0.1', port } = addressOf('may-stop', place);
   const address = hostPort(host, port);
   if (!URL.canParse(`http://${address}`)) throw new UsageError(`${address} is not an address: give HOST:PORT, like 127.0.0.1:8080`);
   const endMs = performance.now() + 1_000 * numberOf('--wait', values.wait ?? '0');
@@ -49,21 +50,21 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
     told = text;
     const leftMs = endMs - performance.now();
     if (verdict === 'NEVER' || leftMs <= 0) return ExitCode.FAILED;
-    await sleep(Math.min(leftMs, ASK_EVERY_MS), undefined, { signal: io.stop }).catch(() => {});
+    await pause(realClock, Math.min(leftMs, ASK_EVERY_MS), { signal: io.stop }).catch(() => {});
   }
 }
 
 async function ask({ scheme, address }: { readonly scheme: string; readonly address: string }, stop: AbortSignal): Promise<Answer> {
-  // Node may collect the signal of `AbortSignal.timeout` if only `AbortSignal.any` refers to it.
-  const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(new Error(`no reply within ${ANSWER_MS_MAX / 1_000} s`)), ANSWER_MS_MAX);
+  const reason = (): Error => new Error(`no reply within ${ANSWER_MS_MAX / 1_000} s`);
   try {
-    const response = await fetch(`${scheme}://${address}/may-stop`, { signal: AbortSignal.any([stop, timeout.signal]) });
-    const text = (await response.text()).trimEnd();
-    if (response.status === 200) return { verdict: 'YES', text };
-    if (response.status === 503) return { verdict: 'NOT_YET', text };
-    if (response.status === 409) return { verdict: 'NEVER', text };
-    return { verdict: 'NEVER', text: `${address} is not a Quorate admin port: it answers ${response.status}` };
+    const { status, text } = await withDeadline({ clock: realClock, ms: ANSWER_MS_MAX, signal: stop, reason }, async (signal) => {
+      const response = await fetch(`${scheme}://${address}/may-stop`, { signal });
+      return { status: response.status, text: (await response.text()).trimEnd() };
+    });
+    if (status === 200) return { verdict: 'YES', text };
+    if (status === 503) return { verdict: 'NOT_YET', text };
+    if (status === 409) return { verdict: 'NEVER', text };
+    return { verdict: 'NEVER', text: `${address} is not a Quorate admin port: it answers ${status}` };
   } catch (error) {
     // The server may be about to start, or too busy to answer.
     const { message, cause } = error as Error;
@@ -71,7 +72,5 @@ async function ask({ scheme, address }: { readonly scheme: string; readonly addr
       verdict: 'NOT_YET',
       text: `no server answers at ${address}: ${(cause as NodeJS.ErrnoException | undefined)?.code ?? message}`,
     };
-  } finally {
-    clearTimeout(timer);
   }
 }

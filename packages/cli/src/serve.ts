@@ -2,6 +2,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { onAbort } from '@quorate/client/internal';
 import {
   type AdminConfig,
   hasUnimportedData,
@@ -18,7 +19,7 @@ import {
 import { formatZxid } from '@quorate/protocol';
 import { clientLogin } from './client-login.js';
 import { checkDataDirectory, createDataDirectory } from './given-directory.js';
-import { numberOf, placeOf } from './given-numbers.js';
+import { addressOf, numberOf } from './given-numbers.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 import { isStalled, jsonLog } from './json-log.js';
 import { jvmProperties, useKrb5Conf } from './jvm-flags.js';
@@ -106,14 +107,12 @@ export async function serve(args: readonly string[], io: Io): Promise<ExitCode> 
 }
 
 async function run(server: RunningServer, config: ServerConfig, io: Io): Promise<ExitCode> {
-  const end = (): void => void server.close();
-  if (io.stop.aborted) end();
-  io.stop.addEventListener('abort', end);
+  const ignoreStop = onAbort(io.stop, () => void server.close());
   say(io, describeServer(server, config));
   const endReports = reportRole(server, io);
   const failure = await server.ended;
   endReports();
-  io.stop.removeEventListener('abort', end);
+  ignoreStop();
   if (failure === undefined) return ExitCode.OK;
   io.stderr.write(`quorate: the server has ended: ${failure.message}\n`);
   return ExitCode.FAILED;
@@ -199,7 +198,7 @@ function configOf(args: readonly string[], io: Io): Served {
       ...(words !== undefined && { words: words.split(',').map((word) => word.trim()) }),
       ...joinOf(config, values, io.stop),
       ...adminOf(config, values),
-      ...(metricsPort !== undefined && { metrics: { ...config.metrics, ...placeOf('--metrics-port', metricsPort) } }),
+      ...(metricsPort !== undefined && { metrics: { ...config.metrics, ...addressOf('--metrics-port', metricsPort) } }),
       ...webSocketOf(config, values),
       ...(audit !== undefined && { audit }),
       ...(values['insecure-peers'] === true && { insecurePeers: true }),
@@ -245,7 +244,7 @@ function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'a
   return {
     admin: {
       ...(admin as AdminConfig),
-      ...(port !== undefined && placeOf('--admin-port', port)),
+      ...(port !== undefined && addressOf('--admin-port', port)),
       ...(unrestricted === true && { unrestricted }),
       ...(allowChanges === true && { allowChanges }),
     },

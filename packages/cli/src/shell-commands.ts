@@ -2,7 +2,7 @@
 import type { ParseArgsConfig } from 'node:util';
 import type { Client, WatchEvent } from '@quorate/client';
 import { FULL_VERSION } from '@quorate/node/internal';
-import { type Acl, CreateMode, isZooKeeperError, type Stat, WatcherType } from '@quorate/protocol';
+import { type Acl, CreateMode, isZooKeeperError, joinPath, type Stat, WatcherType } from '@quorate/protocol';
 import { permissionLetters } from '@quorate/protocol/internal';
 import { UsageError } from './io.js';
 import { fromBase64, hexDump, toBase64 } from './shell-binary.js';
@@ -17,7 +17,7 @@ export interface Answer {
 }
 
 /** The arguments and context of a command. */
-export interface Call {
+export interface Invocation {
   readonly client: Client;
   readonly values: Readonly<Record<string, string | boolean | undefined>>;
   readonly args: readonly string[];
@@ -32,7 +32,7 @@ export interface Command {
   /** The number of positional arguments. */
   readonly args: readonly [min: number, max: number];
   readonly options?: NonNullable<ParseArgsConfig['options']>;
-  run(call: Call): Promise<Answer>;
+  run(call: Invocation): Promise<Answer>;
 }
 
 const flag = (short: string) => ({ type: 'boolean', short }) as const;
@@ -86,7 +86,7 @@ export const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['version', { usage: 'version', args: [0, 0], run: version }],
 ]);
 
-async function create({ client, values, args: [path = '', data = '', acl] }: Call): Promise<Answer> {
+async function create({ client, values, args: [path = '', data = '', acl] }: Invocation): Promise<Answer> {
   const { ttl } = values;
   const mode = createModeOf(values);
   const created = await client.create(path, data, {
@@ -97,7 +97,7 @@ async function create({ client, values, args: [path = '', data = '', acl] }: Cal
   return { text: `Created ${created.path}`, json: { path: created.path, stat: statJson(created.stat) } };
 }
 
-function createModeOf({ sequential = false, ephemeral = false, container = false, ttl }: Call['values']): CreateMode {
+function createModeOf({ sequential = false, ephemeral = false, container = false, ttl }: Invocation['values']): CreateMode {
   const lasting = [ephemeral, container, ttl !== undefined].filter(Boolean).length;
   if (lasting > 1 || (container && sequential)) throw new UsageError('-e, -c and -t exclude each other, and -c goes without -s');
   if (container) return CreateMode.CONTAINER;
@@ -106,25 +106,19 @@ function createModeOf({ sequential = false, ephemeral = false, container = false
   return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
 }
 
-async function get({ client, values, args: [path = ''], onEvent }: Call): Promise<Answer> {
+async function get({ client, values, args: [path = ''], onEvent }: Invocation): Promise<Answer> {
   const { data, stat } = await client.getData(path, values.watch === true ? { watch: onEvent } : {});
   if (values.hex === true) return withStat(values, hexDump(data), { base64: toBase64(data) }, stat);
   if (values.base64 === true) return withStat(values, toBase64(data), { base64: toBase64(data) }, stat);
   return withStat(values, new TextDecoder().decode(data), dataJson(data), stat);
 }
 
-async function set({ client, values, args: [path = '', data = ''] }: Call): Promise<Answer> {
+async function set({ client, values, args: [path = '', data = ''] }: Invocation): Promise<Answer> {
   const stat = await client.setData(path, values.base64 === true ? fromBase64(data) : data, versionOf(values));
   return { text: values.stat === true ? statText(stat) : '', json: { stat: statJson(stat) } };
 }
 
-async function ls(call: Call): Promise<Answer> {
-  const {
-    client,
-    values,
-    args: [path = ''],
-    onEvent,
-  } = call;
+async function ls({ client, values, args: [path = ''], onEvent }: Invocation): Promise<Answer> {
   if (values.recursive === true) {
     const paths = await descendants(client, path);
     return { text: paths.join('\n'), json: { paths } };
@@ -134,13 +128,13 @@ async function ls(call: Call): Promise<Answer> {
   return withStat(values, `[${children.join(', ')}]`, { children }, stat);
 }
 
-async function stat({ client, values, args: [path = ''], onEvent }: Call): Promise<Answer> {
+async function stat({ client, values, args: [path = ''], onEvent }: Invocation): Promise<Answer> {
   const found = await client.exists(path, values.watch === true ? { watch: onEvent } : {});
   if (found === undefined) throw new Error(`Node does not exist: ${path}`);
   return { text: statText(found), json: { stat: statJson(found) } };
 }
 
-async function remove({ client, values, args: [path = ''] }: Call): Promise<Answer> {
+async function remove({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
   await client.delete(path, versionOf(values));
   return { text: '', json: {} };
 }
@@ -149,7 +143,7 @@ async function remove({ client, values, args: [path = ''] }: Call): Promise<Answ
  * Deletes a subtree in batches, leaves first. Fails with NOT_EMPTY if another client creates a
  * znode in it meanwhile.
  */
-async function removeAll({ client, values, args: [path = ''] }: Call): Promise<Answer> {
+async function removeAll({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
   const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch) : BATCH;
   if (batch === 0) throw new UsageError('-b takes a number above 0');
   const paths = (await descendants(client, path)).reverse();
@@ -169,7 +163,7 @@ async function descendants(client: Client, path: string): Promise<string[]> {
     try {
       const { children } = await client.getChildren(at);
       paths.push(at);
-      for (const child of children.sort().reverse()) next.push(at === '/' ? `/${child}` : `${at}/${child}`);
+      for (const child of children.sort().reverse()) next.push(joinPath(at, child));
     } catch (error) {
       if (at === path || !isZooKeeperError(error, 'NO_NODE')) throw error;
     }
@@ -177,50 +171,50 @@ async function descendants(client: Client, path: string): Promise<string[]> {
   return paths;
 }
 
-async function getAcl({ client, values, args: [path = ''] }: Call): Promise<Answer> {
+async function getAcl({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
   const { acl, stat } = await client.getACL(path);
   return withStat(values, aclText(acl), { acl: acl.map(({ perms, id }) => ({ ...id, perms: permissionLetters(perms) })) }, stat);
 }
 
-async function setAcl({ client, values, args: [path = '', acl = ''] }: Call): Promise<Answer> {
+async function setAcl({ client, values, args: [path = '', acl = ''] }: Invocation): Promise<Answer> {
   const stat = await client.setACL(path, aclOf(acl), versionOf(values));
   return { text: values.stat === true ? statText(stat) : '', json: { stat: statJson(stat) } };
 }
 
-async function addAuth({ client, args: [scheme = '', auth = ''] }: Call): Promise<Answer> {
+async function addAuth({ client, args: [scheme = '', auth = ''] }: Invocation): Promise<Answer> {
   await client.addAuth(scheme, auth);
   return { text: '', json: {} };
 }
 
-async function sync({ client, args: [path = ''] }: Call): Promise<Answer> {
+async function sync({ client, args: [path = ''] }: Invocation): Promise<Answer> {
   await client.sync(path);
   return { text: 'Sync is OK', json: {} };
 }
 
-async function getEphemerals({ client, args: [path = '/'] }: Call): Promise<Answer> {
+async function getEphemerals({ client, args: [path = '/'] }: Invocation): Promise<Answer> {
   const ephemerals = await client.getEphemerals(path);
   return { text: `[${ephemerals.join(', ')}]`, json: { ephemerals } };
 }
 
-async function getAllChildrenNumber({ client, args: [path = ''] }: Call): Promise<Answer> {
+async function getAllChildrenNumber({ client, args: [path = ''] }: Invocation): Promise<Answer> {
   const number = await client.getAllChildrenNumber(path);
   return { text: String(number), json: { number } };
 }
 
-async function addWatch({ client, values, args: [path = ''], onEvent }: Call): Promise<Answer> {
+async function addWatch({ client, values, args: [path = ''], onEvent }: Invocation): Promise<Answer> {
   const { mode = 'PERSISTENT_RECURSIVE' } = values;
   if (mode !== 'PERSISTENT' && mode !== 'PERSISTENT_RECURSIVE') throw new UsageError('-m takes PERSISTENT or PERSISTENT_RECURSIVE');
   await client.addWatch(path, { recursive: mode === 'PERSISTENT_RECURSIVE', watch: onEvent });
   return { text: '', json: {} };
 }
 
-async function removeWatches({ client, values, args: [path = ''] }: Call): Promise<Answer> {
+async function removeWatches({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
   const type = values.children === true ? WatcherType.children : values.data === true ? WatcherType.data : WatcherType.any;
   await client.removeWatches(path, { type, local: values.local === true });
   return { text: '', json: {} };
 }
 
-async function whoAmI({ client }: Call): Promise<Answer> {
+async function whoAmI({ client }: Invocation): Promise<Answer> {
   const ids = await client.whoAmI();
   return { text: ['Auth scheme: User', ...ids.map(({ scheme, id }) => `${scheme}: ${id}`)].join('\n'), json: { ids } };
 }
@@ -229,7 +223,7 @@ function version(): Promise<Answer> {
   return Promise.resolve({ text: `ZooKeeper CLI version: ${FULL_VERSION}`, json: { version: FULL_VERSION } });
 }
 
-function withStat(values: Call['values'], shown: string, json: object, stat: Stat): Answer {
+function withStat(values: Invocation['values'], shown: string, json: object, stat: Stat): Answer {
   return { text: values.stat === true ? `${shown}\n${statText(stat)}` : shown, json: { ...json, stat: statJson(stat) } };
 }
 
@@ -242,7 +236,7 @@ function dataJson(data: Uint8Array): object {
   }
 }
 
-function versionOf({ version: given }: Call['values']): { readonly version?: number } {
+function versionOf({ version: given }: Invocation['values']): { readonly version?: number } {
   return typeof given === 'string' ? { version: numberOf('-v', given) } : {};
 }
 

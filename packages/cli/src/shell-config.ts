@@ -2,7 +2,7 @@
 import type { ConfigChange, StoredConfig } from '@quorate/client';
 import { formatConfig, hostPort, parseConfig } from '@quorate/protocol/internal';
 import { UsageError } from './io.js';
-import type { Answer, Call } from './shell-commands.js';
+import type { Answer, Invocation } from './shell-commands.js';
 import { statJson, statText } from './shell-text.js';
 
 export const RECONFIG_USAGE = 'reconfig [-s] [-v version] -file path | -members line,… | [-add line,…] [-remove sid,…]';
@@ -10,17 +10,17 @@ export const RECONFIG_USAGE = 'reconfig [-s] [-v version] -file path | -members 
 const TEXT = { type: 'string' } as const;
 export const RECONFIG_OPTIONS = { file: TEXT, members: TEXT, add: TEXT, remove: TEXT };
 
-export async function config({ client, values, onEvent }: Call): Promise<Answer> {
+export async function config({ client, values, onEvent }: Invocation): Promise<Answer> {
   const stored = await client.config(values.watch === true ? { watch: onEvent } : {});
   return answer(values, values.clients === true ? clientsText(stored) : stored.text, stored);
 }
 
-export async function reconfig({ client, values, readFile }: Call): Promise<Answer> {
+export async function reconfig({ client, values, readFile }: Invocation): Promise<Answer> {
   const stored = await client.reconfig({ ...(await changeOf(values, readFile)), fromConfig: versionOf(values) });
   return answer(values, `Committed new configuration:\n${stored.text}`, stored);
 }
 
-function answer(values: Call['values'], shown: string, { text, stat }: StoredConfig): Answer {
+function answer(values: Invocation['values'], shown: string, { text, stat }: StoredConfig): Answer {
   return { text: values.stat === true ? `${shown}\n${statText(stat)}` : shown, json: { data: text, stat: statJson(stat) } };
 }
 
@@ -30,7 +30,7 @@ function clientsText({ version, addresses }: StoredConfig): string {
   return `${version.toString(16)} ${clients.map(({ host = '0.0.0.0', port }) => hostPort(host, port)).join(',')}`;
 }
 
-async function changeOf({ file, members, add, remove }: Call['values'], readFile: Call['readFile']): Promise<ConfigChange> {
+async function changeOf({ file, members, add, remove }: Invocation['values'], readFile: Invocation['readFile']): Promise<ConfigChange> {
   if ((file ?? members) !== undefined && (add ?? remove) !== undefined)
     throw new UsageError(
       "Can't use -file or -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",
@@ -45,12 +45,12 @@ async function changeOf({ file, members, add, remove }: Call['values'], readFile
 }
 
 /** Splits a list at its commas. Like zkCli.sh, it converts the items to lower case. */
-function itemsOf(list: Call['values'][string]): string[] {
+function itemsOf(list: Invocation['values'][string]): string[] {
   const items = typeof list === 'string' ? list.toLowerCase().split(',') : [];
   return items.map((item) => item.trim()).filter((item) => item !== '');
 }
 
-async function linesIn(file: string, readFile: Call['readFile']): Promise<string[]> {
+async function linesIn(file: string, readFile: Invocation['readFile']): Promise<string[]> {
   if (readFile === undefined) throw new UsageError('this shell has no files: use -members');
   try {
     return formatConfig(parseConfig(await readFile(file))).split('\n');
@@ -59,7 +59,7 @@ async function linesIn(file: string, readFile: Call['readFile']): Promise<string
   }
 }
 
-function versionOf({ version }: Call['values']): number | undefined {
+function versionOf({ version }: Invocation['values']): number | undefined {
   if (version === undefined) return undefined;
   const number = Number(`0x${version}`);
   if (!Number.isSafeInteger(number)) throw new UsageError('-v must be followed by a long (configuration version)');

@@ -5,7 +5,7 @@
 import { type Client, unless } from '@quorate/client/internal';
 import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/node/internal';
 import { UsageError } from './io.js';
-import type { Answer, Call } from './shell-commands.js';
+import type { Answer, Invocation } from './shell-commands.js';
 
 /** The limits on znodes and data bytes, with their options. Lower-case options set soft limits. */
 const LIMITS = [
@@ -24,7 +24,7 @@ const optionsOf = <T extends string>(type: T) => Object.fromEntries(LIMITS.map((
 export const QUOTA_NUMBERS = optionsOf('string' as const);
 export const QUOTA_FLAGS = optionsOf('boolean' as const);
 
-export async function setQuota({ client, values, args: [path = ''] }: Call): Promise<Answer> {
+export async function setQuota({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
   const wanted = LIMITS.flatMap(([option, short, name]) => {
     const value = values[option];
     return typeof value === 'string' ? [[name, limitOf(short, value)] as const] : [];
@@ -40,7 +40,7 @@ export async function setQuota({ client, values, args: [path = ''] }: Call): Pro
   return { text: '', json: { path, limits: new TextDecoder().decode(limits) } };
 }
 
-export async function listQuota({ client, args: [path = ''] }: Call): Promise<Answer> {
+export async function listQuota({ client, args: [path = ''] }: Invocation): Promise<Answer> {
   checkPath(path);
   const place = limitsPathOf(path);
   const limits = await textAt(client, place);
@@ -51,7 +51,7 @@ export async function listQuota({ client, args: [path = ''] }: Call): Promise<An
 }
 
 /** Removes the limits named by the options, or the whole quota if there is no option. */
-export async function deleteQuota({ client, values, args: [path = ''] }: Call): Promise<Answer> {
+export async function deleteQuota({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
   checkPath(path);
   const before = await limitsAt(client, path);
   if (before === undefined) throw new UsageError(`quota for ${path} does not exist.`);

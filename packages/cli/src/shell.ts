@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { type Client, isFinal, LoginError } from '@quorate/client/internal';
+import { type Client, isFinal, LoginError, onAbort, onEnd } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
@@ -75,7 +75,7 @@ export async function shell(args: readonly string[], io: Io): Promise<ExitCode> 
   });
   try {
     const session = new Shell(client, io, options);
-    return await (command.length > 0 ? session.runOnce(command) : session.runLines());
+    return await (command.length > 0 ? session.runCommand(command) : session.runLines());
   } finally {
     await closeSession(client);
   }
@@ -137,10 +137,6 @@ class Shell {
     this.#options = options;
   }
 
-  async runOnce(words: readonly string[]): Promise<ExitCode> {
-    return this.#runCommand(words);
-  }
-
   /**
    * Runs commands until `quit`, the end of the input or the end of the session. Continues after a
    * failed command.
@@ -148,17 +144,15 @@ class Shell {
   async runLines(): Promise<ExitCode> {
     const lines = this.#openLines();
     const end = (): void => lines.close();
-    this.#io.stop.addEventListener('abort', end);
-    const stopListening = this.#client.onState((state) => {
-      if (isFinal(state)) end();
-    });
+    // The loop must begin before the lines are closed, or it would never end.
+    const loop = lines[Symbol.asyncIterator]();
     this.#prompt(lines);
-    for await (const line of lines) {
+    const stops = [onAbort(this.#io.stop, end), onEnd(this.#client, end)];
+    for await (const line of loop) {
       if (!(await this.#runLine(line))) break;
       this.#prompt(lines);
     }
-    stopListening();
-    this.#io.stop.removeEventListener('abort', end);
+    for (const stop of stops) stop();
     lines.close();
     // A user at a terminal has already seen the failures.
     if (!isFinal(this.#client.state)) return (this.#io.stdin as { isTTY?: boolean }).isTTY === true ? ExitCode.OK : this.#failure;
@@ -213,7 +207,7 @@ class Shell {
     if (this.#history.length > HISTORY_LINES) this.#history.shift();
     if (name === 'help') this.#printLine(this.#io.stdout, helpText());
     else if (name === 'history') this.#printLine(this.#io.stdout, this.#history.map((each, index) => `${index} - ${each}`).join('\n'));
-    else this.#noteFailure(await this.#runCommand(words));
+    else this.#noteFailure(await this.runCommand(words));
     return true;
   }
 
@@ -221,7 +215,7 @@ class Shell {
     if (this.#failure === ExitCode.OK) this.#failure = code;
   }
 
-  async #runCommand([name = '', ...args]: readonly string[]): Promise<ExitCode> {
+  async runCommand([name = '', ...args]: readonly string[]): Promise<ExitCode> {
     try {
       const command = commands.get(name);
       if (command === undefined) throw new UsageError(`there is no command ${JSON.stringify(name)}: help lists them`);

@@ -1,6 +1,8 @@
 /** Runs the server of `file:` for a command if no other process does. */
-import { setTimeout as sleep } from 'node:timers/promises';
+
+import { pause } from '@quorate/client/internal';
 import { directoryPlace, type GuestHost, hasHost, hostAsGuest } from '@quorate/node/internal';
+import { realClock } from '@quorate/ports';
 import { asOwnerOf } from './as-owner.js';
 import type { Io } from './io.js';
 
@@ -21,7 +23,7 @@ export async function standIn(directory: string, io: Io): Promise<AsyncDisposabl
   let guest = await hostIfFree(directory, io);
   const takeOver = async (): Promise<Error | undefined> => {
     for (let ms = 0; guest === undefined && ms < TAKE_OVER_MS; ms += LOOK_EVERY_MS) {
-      await sleep(LOOK_EVERY_MS, undefined, { signal: disposed.signal }).catch(() => {});
+      await pause(realClock, LOOK_EVERY_MS, { signal: disposed.signal }).catch(() => {});
       if (disposed.signal.aborted) return undefined;
       guest = await hostIfFree(directory, io);
     }

@@ -1,8 +1,8 @@
 /** `quorate ui`: serves the dashboard of any place on loopback. */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
-import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
+import { untilAborted } from '@quorate/client/internal';
 import { listenAt } from '@quorate/node/internal';
 import { blueprintOf } from './blueprint.js';
 import { REACH_HELP, reach, reachOptions } from './given-client.js';
@@ -59,7 +59,7 @@ export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
   // The first question also begins the plots of Apache's servers, which keep no history.
   const { mayFail, warnings } = await host.monitor.health();
   if (mayFail === null) io.stderr.write(`${warnings.map(({ text }) => `${text}\n`).join('')}The page keeps trying.\n`);
-  if (!io.stop.aborted) await once(io.stop, 'abort');
+  await untilAborted(io.stop);
   server.close().closeAllConnections();
   return ExitCode.OK;
 }

@@ -1,8 +1,8 @@
 /** The options of a client, and their checks. */
 
 import type { Clock, Random } from '@quorate/ports';
-import { checkBoolean, checkNames, checkWhole } from '@quorate/protocol/internal';
-import { checkOptions, givenBytes } from './calls/arguments.js';
+import { checkBoolean, checkRequiredOptions, checkWhole } from '@quorate/protocol/internal';
+import { ownBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
 import type { ClientLogger } from './client-log.js';
@@ -127,9 +127,7 @@ export const CLIENT_OPTION_NAMES: readonly string[] = Object.keys({
  * @throws TypeError that names the option and its rule, also for an option that does not exist.
  */
 export function checkClientOptions(options: ClientOptions): void {
-  checkOptions(options);
-  if (options === undefined) throw new TypeError('options must be an object like { connector }, not undefined');
-  checkNames('a client', options, CLIENT_OPTION_NAMES);
+  checkRequiredOptions('a client', options, CLIENT_OPTION_NAMES);
   const { connector, clock, random, sessionTimeoutMs, firstServer, session, canBeReadOnly } = options;
   const { requestBytesMax, callsMax, callBytesMax, connectTimeoutMs, logger } = options;
   if (typeof connector?.connect !== 'function') throw new TypeError('connector must be a Connector');
@@ -160,7 +158,7 @@ function checkSession(session: SessionIdentity | SessionJson): void {
   if (typeof id !== 'bigint' || BigInt.asIntN(64, id) !== id)
     throw new TypeError('session.id must be a bigint of 64 bits, as `session` of another client gives it');
   if (typeof password === 'string') throw new TypeError('session.password must be a Uint8Array or hexadecimal digits, not another string');
-  givenBytes('session.password', password);
+  ownBytes('session.password', password);
 }
 
 /** Returns a session with a copy of its password. Reads the digits of a `SessionJson`. */

@@ -1,5 +1,6 @@
 /** The client of a ZooKeeper ensemble: the API that most programs use. */
-import type { Timer } from '@quorate/ports';
+
+import { parentOf } from '@quorate/protocol';
 import {
   type Acl,
   type CreateRequest,
@@ -22,8 +23,8 @@ import {
   checkPath,
   checkWatch,
   type Data,
-  givenBytes,
   isProtected,
+  ownBytes,
   type RemoveWatchesOptions,
   signalOf,
   takes,
@@ -32,9 +33,10 @@ import {
   type WatchOptions,
 } from './calls/arguments.js';
 import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } from './calls/config-calls.js';
+import { withParent } from './calls/expected-errors.js';
 import { type MultiResults, multiRequest, type Operation } from './calls/multi.js';
 import { type MultiReadResults, multiReadRequest, type ReadOperation } from './calls/multi-read.js';
-import { ExistsCall, PromiseCall, type Select } from './calls/promise-call.js';
+import { ExistsCall, type Select } from './calls/promise-call.js';
 import type { ZnodeData } from './calls/readable.js';
 import {
   createRequest,
@@ -54,11 +56,12 @@ import { notConnectedError, withCallersLine } from './connection/failure-reasons
 import { follow, followedChildren, followedData, followedStat } from './high-level/follow.js';
 import { type Created, ProtectedCreate } from './high-level/protected-create.js';
 import type { StandardSchema } from './high-level/standard-schema.js';
-import { createPath, deleteSubtree, withParents } from './high-level/subtrees.js';
+import { createPath, deleteSubtree } from './high-level/subtrees.js';
 import { type Codec, jsonCodec, TypedValue } from './high-level/typed-value.js';
 import { CatchUp } from './persistent-watches/catch-up.js';
 import type { PersistentWatch } from './persistent-watches/persistent-watch.js';
 import { SessionHolder } from './session-holder.js';
+import { withDeadline } from './waiting/timers.js';
 
 /**
  * A client of a ZooKeeper ensemble: one session, over one connection at a time.
@@ -104,19 +107,15 @@ export class Client extends SessionHolder {
     const { connectTimeoutMs = signal === undefined ? CONNECT_TIMEOUT_MS : Infinity } = options;
     const client = new Client({ ...options, connectTimeoutMs });
     const { machine } = client.dispatch;
-    let timer: Timer | undefined;
+    const connected = (limit?: AbortSignal): Promise<void> => client.connected({ signal: limit });
+    const reason = (): Error => notConnectedError(connectTimeoutMs, machine.attemptFailures);
     try {
-      await new Promise<void>((resolve, reject) => {
-        if (connectTimeoutMs !== Infinity)
-          timer = client.clock.setTimer(connectTimeoutMs, () => reject(notConnectedError(connectTimeoutMs, machine.attemptFailures)));
-        client.connected({ signal }).then(resolve, reject);
-      });
+      if (connectTimeoutMs === Infinity) await connected(signal);
+      else await withDeadline({ clock: client.clock, ms: connectTimeoutMs, signal, reason }, connected);
       return client;
     } catch (error) {
       machine.abandon();
       throw withCallersLine(error);
-    } finally {
-      timer?.cancel();
     }
   }
 
@@ -142,7 +141,7 @@ export class Client extends SessionHolder {
         ? () => this.#createProtected(request, options)
         : () => this.dispatch.call(request, select.created, options);
       if (!checkBoolean('parents', options?.parents ?? false)) return create();
-      return withParents(this, path, options?.acl, commonOptions(options), create);
+      return withParent(create, () => createPath(this, parentOf(path), options?.acl, commonOptions(options)));
     });
   }
 
@@ -483,7 +482,7 @@ export class Client extends SessionHolder {
   addAuth(scheme: string, auth: Data, options?: CallOptions): Promise<void> {
     return attempt(() => {
       checkString('scheme', scheme);
-      return this.dispatch.authenticate({ type: OpCode.auth, authType: 0, scheme, auth: givenBytes('auth', auth) }, options);
+      return this.dispatch.authenticate({ type: OpCode.auth, authType: 0, scheme, auth: ownBytes('auth', auth) }, options);
     });
   }
 
@@ -524,17 +523,7 @@ export class Client extends SessionHolder {
 
   #createProtected(request: CreateRequest | CreateTtlRequest, options: CallOptions | undefined): Promise<Created> {
     this.dispatch.check(request, options);
-    const create = new ProtectedCreate({
-      client: this,
-      request,
-      submit: (one) => {
-        const call = new PromiseCall(one, undefined, select.created);
-        void this.dispatch.submit(call, { retry: options?.retry });
-        return call;
-      },
-      withdraw: (call) => this.dispatch.machine.withdraw(call),
-    });
-    return create.run(options?.signal);
+    return new ProtectedCreate(this, this.dispatch, request).run(options);
   }
 
   async #addWatchWithCatchUp(path: string, options: AddWatchOptions): Promise<PersistentWatch> {

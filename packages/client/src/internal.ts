@@ -1,8 +1,8 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { callListener } from './call-listener.js';
+export { ownBytes } from './calls/arguments.js';
 export { Call } from './calls/call.js';
-export { isTransient, unless } from './calls/expected-errors.js';
+export { isTransient, unless, withParent } from './calls/expected-errors.js';
 export { inBatches } from './calls/in-batches.js';
 export { CONNECT_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';
@@ -10,14 +10,17 @@ export { parseConnectString, type ServerAddress } from './connection/connect-str
 export { explainAbort, LoginError, messagesOf } from './connection/failure-reasons.js';
 export { ServerMessageReader } from './connection/server-message-reader.js';
 export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';
+export { nextChange, readIfExists } from './high-level/follow.js';
 export { checkSchema, describeIssue, describeIssues, validate } from './high-level/standard-schema.js';
 export { withUnknownFields, withUnknownInItems } from './high-level/unknown-fields.js';
 export * from './index.js';
 export { checkedController } from './lease/checked-signal.js';
+export { callListener, Listeners } from './listeners.js';
 export { ClientMachine } from './machine/client-machine.js';
 export { GoneBackError } from './machine/ephemeral-audit.js';
 export { clientUnlessAborted, closeWithin, nextClient, onEnd } from './next-client.js';
 export type { Blueprint } from './session-holder.js';
 export { type Abortable, firstOf, forwardAbort, onAbort, unlessAborted, untilAborted, waitFor, withSignals } from './waiting/aborts.js';
+export { leavableLoop } from './waiting/loops.js';
 export { backOff, backOffMs, endsWithin, pause, withDeadline } from './waiting/timers.js';
 export { EventStream } from './watches/event-stream.js';

@@ -3,10 +3,9 @@
  *
  * `Client` extends this class. It adds the requests to the servers.
  */
-import { bindContext, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { type AuthRequest, checkFunction, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
-import { callListener } from './call-listener.js';
-import { type CallOptions, signalGiven, signalOf, takes } from './calls/arguments.js';
+import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
+import { type AuthRequest, checkOptions, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
 import { type ClientLogger, reportState } from './client-log.js';
@@ -19,9 +18,11 @@ import type { Connector } from './connection/connection.js';
 import { ConnectionSignal } from './connection/connection-signal.js';
 import { endedError, explainAbort } from './connection/failure-reasons.js';
 import { LeaseSignal } from './lease/lease-signal.js';
+import { Listeners } from './listeners.js';
 import { ClientMachine } from './machine/client-machine.js';
 import { Dispatch } from './machine/dispatch.js';
 import { PersistentWatches } from './persistent-watches/persistent-watches.js';
+import { onAbort, waitFor } from './waiting/aborts.js';
 import { EventStream } from './watches/event-stream.js';
 
 /** The things from which another client with the same servers and the same rights is made. */
@@ -56,7 +57,7 @@ export abstract class SessionHolder {
   readonly #lease: LeaseSignal;
   readonly #connection = new ConnectionSignal();
   readonly #states = new EventStream<ClientState>();
-  readonly #listeners = new Set<Registration>();
+  readonly #listeners: Listeners<[state: ClientState]>;
   /** @internal */
   protected readonly dispatch: Dispatch;
   /** @internal */
@@ -80,6 +81,7 @@ export abstract class SessionHolder {
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;
     this.chroot = chroot ?? '/';
+    this.#listeners = new Listeners(this.clock);
     this.#lease = new LeaseSignal(() => this.#machine.keepLease());
     this.#machine = new ClientMachine({
       connector: chroot === undefined ? connector : chrootConnector(connector, chroot),
@@ -195,10 +197,7 @@ export abstract class SessionHolder {
    * the platform reports it.
    */
   onState(listener: (state: ClientState) => void): () => void {
-    checkFunction('listener', listener);
-    const registration = { listener: bindContext(listener) };
-    this.#listeners.add(registration);
-    return () => this.#listeners.delete(registration);
+    return this.#listeners.add(listener);
   }
 
   /**
@@ -208,27 +207,15 @@ export abstract class SessionHolder {
    * @throws ZooKeeperError SESSION_EXPIRED or AUTH_FAILED if the client has ended or ends.
    * @throws the reason of the signal.
    */
-  connected(options?: CallOptions): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const signal = signalOf(options, takes('connected'));
+  async connected(options?: CallOptions): Promise<void> {
+    await waitFor<void>(signalOf(options, takes('connected')), (resolve, reject) => {
       const settle = (state: ClientState): void => {
-        if (state === 'CONNECTING') return;
-        stop();
         if (isConnected(state)) resolve();
-        else reject(endedError(state, this.disconnectReason));
+        else if (isFinal(state)) reject(endedError(state, this.disconnectReason));
       };
-      const abort = (): void => {
-        stop();
-        reject(explainAbort(signal?.reason, this.disconnectReason));
-      };
-      const stop = (): void => {
-        stopListening();
-        signal?.removeEventListener('abort', abort);
-      };
-      const stopListening = this.onState(settle);
-      signal?.addEventListener('abort', abort);
       settle(this.state);
-    });
+      return this.onState(settle);
+    }).catch((error) => Promise.reject(explainAbort(error, this.disconnectReason)));
   }
 
   /**
@@ -239,15 +226,11 @@ export abstract class SessionHolder {
    * @throws the reason of the signal.
    */
   async close(options?: CallOptions): Promise<void> {
-    const signal = signalGiven(options, takes('close'));
+    checkOptions('close', options, takes('close').options);
+    const signal = options?.signal;
     this.#closed ??= new Promise((resolve) => this.#machine.close(resolve));
-    if (signal === undefined) return this.#closed;
-    const abort = (): void => this.#machine.abandon();
-    if (signal.aborted) abort();
-    else signal.addEventListener('abort', abort, { once: true });
-    await this.#closed;
-    signal.removeEventListener('abort', abort);
-    signal.throwIfAborted();
+    await this.#closed.finally(onAbort(signal, () => this.#machine.abandon()));
+    signal?.throwIfAborted();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -262,15 +245,8 @@ export abstract class SessionHolder {
       this.#states.end();
       this.watches.end();
     }
-    // A listener may have ended the registration of a later one.
-    for (const registration of [...this.#listeners])
-      if (this.#listeners.has(registration)) callListener(this.clock, registration.listener, state);
+    this.#listeners.callAll(state);
   }
-}
-
-/** A listener that one call of `onState` has registered. */
-interface Registration {
-  readonly listener: (state: ClientState) => void;
 }
 
 /**

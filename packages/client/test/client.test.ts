@@ -237,15 +237,25 @@ describe('data', () => {
 describe('refused before anything is sent', () => {
   const cases: [string, (client: Client) => Promise<unknown>, string, RegExp][] = [
     // Positional arguments that other client libraries accept.
-    ['a version alone', (client) => client.setData('/a', '', 3 as never), 'TypeError', /options must be an object like .* not 3$/],
-    ['a mode alone', (client) => client.create('/a', '', CreateMode.EPHEMERAL as never), 'TypeError', /options must be an object/],
-    ['an ACL alone', (client) => client.create('/a', '', CREATOR_ALL_ACL as never), 'TypeError', /options must be an object/],
+    [
+      'a version alone',
+      (client) => client.setData('/a', '', 3 as never),
+      'TypeError',
+      /options of setData must be an object like .* not 3$/,
+    ],
+    ['a mode alone', (client) => client.create('/a', '', CreateMode.EPHEMERAL as never), 'TypeError', /must be an object like/],
+    ['an ACL alone', (client) => client.create('/a', '', CREATOR_ALL_ACL as never), 'TypeError', /must be an object like/],
     ['a watcher alone', (client) => client.getData('/a', (() => {}) as never), 'TypeError', /not a function/],
-    ['a signal alone', (client) => client.sync('/', new AbortController().signal as never), 'TypeError', /not the signal itself/],
-    ['no options at all', (client) => client.exists('/a', null as never), 'TypeError', /options must be an object/],
-    ['a mode alone in a transaction', async (client) => client.transaction().create('/a', '', 1 as never), 'TypeError', /options must be/],
-    ['a wait with a number', (client) => client.connected(5 as never), 'TypeError', /options must be an object/],
-    ['an end with a number', (client) => client.close(5 as never), 'TypeError', /options must be an object/],
+    ['a signal alone', (client) => client.sync('/', new AbortController().signal as never), 'TypeError', /not \[object AbortSignal\]/],
+    ['no options at all', (client) => client.exists('/a', null as never), 'TypeError', /must be an object like/],
+    [
+      'a mode alone in a transaction',
+      async (client) => client.transaction().create('/a', '', 1 as never),
+      'TypeError',
+      /options of create must be/,
+    ],
+    ['a wait with a number', (client) => client.connected(5 as never), 'TypeError', /must be an object like/],
+    ['an end with a number', (client) => client.close(5 as never), 'TypeError', /must be an object like/],
     ['an end with a signal that is none', (client) => client.close({ signal: 5 as never }), 'TypeError', /signal must be an AbortSignal/],
     ['a listener', async (client) => client.onState(5 as never), 'TypeError', /listener must be a function, not 5/],
     [
@@ -359,7 +369,7 @@ describe('refused before anything is sent', () => {
 
   test('options of the client', () => {
     const connector = new FakeEnsemble(new VirtualClock());
-    expect(() => new Client(undefined as never)).toThrow(/options must be an object like \{ connector \}, not undefined/);
+    expect(() => new Client(undefined as never)).toThrow(/options of a client must be an object like \{ connector, .* not undefined/);
     expect(() => new Client({} as never)).toThrow(/connector must be a Connector/);
     expect(() => new Client({ connector, sessionTimeout: 5 } as never)).toThrow(
       /sessionTimeout is not an option of a client: these are connector,/,

@@ -13,12 +13,13 @@ import {
   type ClientOptions,
   CONNECT_TIMEOUT_MS,
   type Connector,
+  forwardAbort,
   parseConnectString,
   RESPONSE_BYTES_MAX,
   type ServerAddress,
 } from '@quorate/client/internal';
 import { realRandom, type SaslMechanism } from '@quorate/ports';
-import { hostPort } from '@quorate/protocol/internal';
+import { checkSignal, checkWhole, hostPort } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { HostAddresses } from './host-addresses.js';
 import { HostResolver } from './host-resolver.js';
@@ -73,7 +74,7 @@ const FRAME_BYTES_LIMIT = 0x7fff_ffff;
  * @throws Error if the `jaas.conf` of the option `sasl` cannot be read, or has a mistake.
  */
 export function tcpConnector(hosts: string, options: TcpConnectorOptions = {}): Connector {
-  return connectorTo(placesOf(hosts, options));
+  return connectorTo(targetOf(hosts, options));
 }
 
 /**
@@ -104,31 +105,28 @@ export async function connect(
 export async function connectBy(connector: Connector, options: Omit<ClientOptions, 'connector'> & CallOptions): Promise<Client> {
   if (!isTcpConnector(connector)) return Client.connect({ ...options, connector });
   const { signal } = options;
-  const { places, chroot, sasl, findLeader } = connector;
-  if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw new TypeError('signal must be an AbortSignal');
+  const { target, chroot, sasl, findLeader } = connector;
+  checkSignal(signal);
   const givingUp = new AbortController();
-  // `AbortSignal.any` holds its sources weakly, so Node could collect a timeout before it fires.
-  const onAbort = (): void => givingUp.abort(signal?.reason);
-  if (signal?.aborted === true) onAbort();
-  signal?.addEventListener('abort', onAbort);
+  const ignoreSignal = forwardAbort(givingUp, signal);
   try {
     return await Client.connect({
       ...options,
       // The signal below is our own, so it must not switch off the default timeout.
       connectTimeoutMs: options.connectTimeoutMs ?? (signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
       connector: Object.assign(
-        connectorTo({ ...places, chroot, sasl }, (error) => givingUp.abort(error)),
+        connectorTo({ ...target, chroot, sasl }, (error) => givingUp.abort(error)),
         { findLeader },
       ),
       signal: givingUp.signal,
     });
   } finally {
-    signal?.removeEventListener('abort', onAbort);
+    ignoreSignal();
   }
 }
 
 /** A parsed connect string with its options. */
-interface Places {
+interface Target {
   readonly hosts: readonly ServerAddress[];
   /** The name to query for SRV records; undefined if `hosts` lists the servers. */
   readonly service: string | undefined;
@@ -139,9 +137,8 @@ interface Places {
   readonly sasl: SaslMechanism | undefined;
 }
 
-function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sasl: login }: TcpConnectorOptions): Places {
-  if (!Number.isInteger(responseBytesMax) || responseBytesMax < 1 || responseBytesMax > FRAME_BYTES_LIMIT)
-    throw new TypeError(`responseBytesMax must be a whole number from 1 to ${FRAME_BYTES_LIMIT}, not ${String(responseBytesMax)}`);
+function targetOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sasl: login }: TcpConnectorOptions): Target {
+  checkWhole('responseBytesMax', responseBytesMax, 1, FRAME_BYTES_LIMIT);
   const isService = typeof text === 'string' && text.startsWith(DNS_SRV);
   const { servers: hosts, chroot } = parseConnectString(isService ? text.slice(DNS_SRV.length) : text);
   if (isService && hosts.length > 1) throw new TypeError(`${JSON.stringify(text)}: a service stands for all servers, so name only one`);
@@ -151,7 +148,7 @@ function placesOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sa
 }
 
 interface TcpConnector extends Connector {
-  readonly places: Places;
+  readonly target: Target;
   /** Returns the server with an index; undefined if DNS records name it. */
   addressAt(index: number): ServerAddress | undefined;
   /** Opens a socket to a server, with TLS if the clients use it. */
@@ -162,26 +159,26 @@ interface TcpConnector extends Connector {
 export type Carrier = Pick<SocketConnection, 'host' | 'isClosed' | 'carry' | 'fail'>;
 
 export function isTcpConnector(connector: Connector): connector is TcpConnector {
-  return 'places' in connector;
+  return 'target' in connector;
 }
 
 /**
- * @param onHopeless called when every server has failed a certificate check. Pass it only if a
+ * @param onAllRejected called when every server has failed a certificate check. Pass it only if a
  * single client uses the connector.
  */
-function connectorTo(places: Places, onHopeless?: (error: CertificateError) => void): TcpConnector {
-  const { hosts, service, chroot, responseBytesMax } = places;
-  const connections = new TcpConnections(places, onHopeless);
-  const isTls = places.contextOf !== undefined;
+function connectorTo(target: Target, onAllRejected?: (error: CertificateError) => void): TcpConnector {
+  const { hosts, service, chroot, responseBytesMax } = target;
+  const connections = new TcpConnections(target, onAllRejected);
+  const isTls = target.contextOf !== undefined;
   const members = new MemberAddresses(service === undefined ? hosts : [], isTls);
   // A configuration seldom lists secure ports. For a service, its DNS records have them.
   const knowsPorts = !isTls || service === undefined;
   const addressAt = (index: number): ServerAddress | undefined =>
     members.at(index) ?? (service === undefined ? hosts[index % hosts.length] : undefined);
   return {
-    places,
+    target,
     chroot,
-    sasl: places.sasl,
+    sasl: target.sasl,
     /** The number of servers known so far. One name may resolve to several. */
     get servers() {
       return connections.servers;
@@ -201,21 +198,21 @@ function connectorTo(places: Places, onHopeless?: (error: CertificateError) => v
 
 /** Opens the sockets of a connector. */
 class TcpConnections {
-  readonly #places: Places;
-  readonly #onHopeless: ((error: CertificateError) => void) | undefined;
+  readonly #target: Target;
+  readonly #onAllRejected: ((error: CertificateError) => void) | undefined;
   // The address of a removed name may belong to another ensemble by now.
   readonly #resolver = new HostResolver({ forgetsRemovedNames: true });
   readonly #addresses = new HostAddresses(realRandom, this.#resolver);
   /** The number of consecutive connections that failed a certificate check. */
   #certificateFailures = 0;
 
-  constructor(places: Places, onHopeless: ((error: CertificateError) => void) | undefined) {
-    this.#places = places;
-    this.#onHopeless = onHopeless;
+  constructor(target: Target, onAllRejected: ((error: CertificateError) => void) | undefined) {
+    this.#target = target;
+    this.#onAllRejected = onAllRejected;
   }
 
   get servers(): number {
-    return this.#places.hosts.reduce((sum, { host }) => sum + this.#addresses.count(host), 0);
+    return this.#target.hosts.reduce((sum, { host }) => sum + this.#addresses.count(host), 0);
   }
 
   /** Opens a connection to one of the servers of a service. */
@@ -233,13 +230,13 @@ class TcpConnections {
   open({ host, port }: ServerAddress, connection: Carrier): void {
     if (connection.isClosed) return;
     connection.host = host;
-    const { contextOf } = this.#places;
-    const place = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
-    if (contextOf === undefined) return connection.carry(connectSocket({ ...place, noDelay: true }), 'connect');
+    const { contextOf } = this.#target;
+    const address = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
+    if (contextOf === undefined) return connection.carry(connectSocket({ ...address, noDelay: true }), 'connect');
     // SNI does not allow IP addresses. The certificate is compared with the host as given,
     // without a DNS lookup (CVE-2026-24281).
     const servername = isIP(host) === 0 ? { servername: host } : {};
-    const socket = connectTls({ ...place, ...servername, ...contextOf() }).setNoDelay();
+    const socket = connectTls({ ...address, ...servername, ...contextOf() }).setNoDelay();
     let failure: Error | undefined;
     let isAnswered = false;
     socket.once('error', (error) => {
@@ -254,7 +251,7 @@ class TcpConnections {
       if (fault === undefined && socket.authorized && !isAnswered) connection.fail(closedAfterHandshake(server, failure));
       this.#certificateFailures = fault === undefined ? 0 : this.#certificateFailures + 1;
       // Servers are tried in turn, so this many failures means that all have failed.
-      if (fault !== undefined && this.#certificateFailures >= this.servers) this.#onHopeless?.(fault);
+      if (fault !== undefined && this.#certificateFailures >= this.servers) this.#onAllRejected?.(fault);
     });
     connection.carry(socket, 'secureConnect');
   }

@@ -82,7 +82,11 @@ function firstOptions(tls: TlsSettings, identity: TlsIdentity): TlsOptions {
 
 function optionsOf({ passphrase, minVersion = 'TLSv1.2', maxVersion, ciphers }: TlsSettings, { key, cert, ca }: TlsIdentity): TlsOptions {
   const options = {
-    ...{ key, cert, passphrase, minVersion, checkServerIdentity: hostFault },
+    key,
+    cert,
+    passphrase,
+    minVersion,
+    checkServerIdentity: hostFault,
     ...(maxVersion !== undefined && { maxVersion }),
     ...(ciphers !== undefined && { ciphers }),
     ...(ca !== undefined && trustOptions(ca)),

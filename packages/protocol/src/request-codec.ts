@@ -18,11 +18,8 @@ import type {
   CreateRequest,
   CreateTtlRequest,
   GetChildrenPageRequest,
-  GetEphemeralsRequest,
   MultiOp,
   MultiReadOp,
-  MultiReadRequest,
-  MultiRequest,
   PingRequest,
   ReadRequest,
   ReconfigRequest,
@@ -77,11 +74,11 @@ export function readRequest(reader: JuteReader, opcode: number): Request {
     case OpCode.check:
       return checkCodec.read(reader);
     case OpCode.multi:
-      return multiCodec.read(reader);
+      return { type, ops: readMulti(reader, readMultiOp) };
     case OpCode.multiRead:
-      return multiReadCodec.read(reader);
+      return { type, ops: readMulti(reader, readMultiReadOp) };
     case OpCode.getEphemerals:
-      return getEphemeralsCodec.read(reader);
+      return { type, prefixPath: reader.string() };
     case OpCode.getAllChildrenNumber:
       return getAllChildrenNumberCodec.read(reader);
     case OpCode.getChildrenPage:
@@ -140,11 +137,10 @@ export function writeRequest(writer: JuteWriter, request: Request): void {
     case OpCode.check:
       return checkCodec.write(writer, request);
     case OpCode.multi:
-      return multiCodec.write(writer, request);
     case OpCode.multiRead:
-      return multiReadCodec.write(writer, request);
+      return writeMulti(writer, request.ops);
     case OpCode.getEphemerals:
-      return getEphemeralsCodec.write(writer, request);
+      return writer.string(request.prefixPath);
     case OpCode.getAllChildrenNumber:
       return getAllChildrenNumberCodec.write(writer, request);
     case OpCode.getChildrenPage:
@@ -235,68 +231,35 @@ function readCodecOf(type: ReadRequest['type']): Codec<ReadRequest> {
   };
 }
 
-/** `MultiOperationRecord`. As in ZooKeeper 3.8.0, create flags are checked later, by the leader. */
-const multiCodec: Codec<MultiRequest> = {
-  read(reader) {
-    return { type: OpCode.multi, ops: readMulti(reader, readMultiOp) };
-  },
-  write(writer, request) {
-    for (const op of request.ops) {
-      writeMultiHeader(writer, op.type);
-      writeRequest(writer, op);
-    }
-    writeMultiEnd(writer);
-  },
-};
+/** Writes a `MultiOperationRecord`. It has either writes or reads. */
+function writeMulti(writer: JuteWriter, ops: readonly (MultiOp | MultiReadOp)[]): void {
+  for (const op of ops) {
+    writeMultiHeader(writer, op.type);
+    writeRequest(writer, op);
+  }
+  writeMultiEnd(writer);
+}
 
+/** Reads a write of a multi. As in ZooKeeper 3.8.0, the leader checks create flags later. */
 function readMultiOp(reader: JuteReader, type: number): MultiOp {
   switch (type) {
     case OpCode.create:
-      return createCodec.read(reader);
     case OpCode.create2:
-      return create2Codec.read(reader);
     case OpCode.createContainer:
-      return createContainerCodec.read(reader);
     case OpCode.createTTL:
-      return createTtlCodec.read(reader);
     case OpCode.delete:
-      return deleteCodec.read(reader);
     case OpCode.setData:
-      return setDataCodec.read(reader);
     case OpCode.check:
-      return checkCodec.read(reader);
+      return readRequest(reader, type) as MultiOp;
     default:
       throw new ProtocolError('BAD_VALUE', `a multi holds an operation of the type ${formatOpCode(type)}`);
   }
 }
 
-/** `MultiOperationRecord` with reads; the two kinds are never mixed. */
-const multiReadCodec: Codec<MultiReadRequest> = {
-  read(reader) {
-    return { type: OpCode.multiRead, ops: readMulti(reader, readMultiReadOp) };
-  },
-  write(writer, request) {
-    for (const op of request.ops) {
-      writeMultiHeader(writer, op.type);
-      existsCodec.write(writer, op);
-    }
-    writeMultiEnd(writer);
-  },
-};
-
 function readMultiReadOp(reader: JuteReader, type: number): MultiReadOp {
   if (type === OpCode.getData || type === OpCode.getChildren) return { type, path: reader.string(), watch: reader.bool() };
   throw new ProtocolError('BAD_VALUE', `a multiRead holds an operation of the type ${formatOpCode(type)}`);
 }
-
-const getEphemeralsCodec: Codec<GetEphemeralsRequest> = {
-  read(reader) {
-    return { type: OpCode.getEphemerals, prefixPath: reader.string() };
-  },
-  write(writer, request) {
-    writer.string(request.prefixPath);
-  },
-};
 
 const getChildrenPageCodec: Codec<GetChildrenPageRequest> = {
   read(reader) {

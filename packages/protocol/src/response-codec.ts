@@ -17,18 +17,12 @@ import type {
   AddWatchResponse,
   Create2Response,
   GetAclResponse,
-  GetAllChildrenNumberResponse,
   GetChildren2Response,
   GetChildrenPageResponse,
-  GetChildrenResponse,
   GetDataResponse,
-  GetEphemeralsResponse,
-  MultiReadResponse,
-  MultiResponse,
   OpResult,
   ReadResult,
   Response,
-  WhoAmIResponse,
 } from './responses.js';
 import { pathCodecOf } from './shared-codecs.js';
 import { statCodec } from './stat.js';
@@ -41,16 +35,13 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
     case OpCode.create:
       return createCodec.read(reader);
     case OpCode.create2:
-      return create2Codec.read(reader);
     case OpCode.createContainer:
     case OpCode.createTTL:
       return { type, path: reader.string(), stat: statCodec.read(reader) };
     case OpCode.exists:
-      return { type: OpCode.exists, stat: statCodec.read(reader) };
     case OpCode.setData:
-      return { type: OpCode.setData, stat: statCodec.read(reader) };
     case OpCode.setACL:
-      return { type: OpCode.setACL, stat: statCodec.read(reader) };
+      return { type, stat: statCodec.read(reader) };
     case OpCode.getData:
       return getDataCodec.read(reader);
     case OpCode.reconfig:
@@ -58,23 +49,23 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
     case OpCode.getACL:
       return getAclCodec.read(reader);
     case OpCode.getChildren:
-      return getChildrenCodec.read(reader);
+      return { type, children: reader.strings() };
     case OpCode.getChildren2:
       return getChildren2Codec.read(reader);
     case OpCode.sync:
       return syncCodec.read(reader);
     case OpCode.multi:
-      return multiCodec.read(reader);
+      return { type, results: readMulti(reader, readOpResult) };
     case OpCode.multiRead:
-      return multiReadCodec.read(reader);
+      return { type, results: readMulti(reader, readReadResult) };
     case OpCode.getEphemerals:
-      return getEphemeralsCodec.read(reader);
+      return { type, ephemerals: reader.strings() };
     case OpCode.getAllChildrenNumber:
-      return getAllChildrenNumberCodec.read(reader);
+      return { type, totalNumber: reader.int() };
     case OpCode.getChildrenPage:
       return getChildrenPageCodec.read(reader);
     case OpCode.whoAmI:
-      return whoAmICodec.read(reader);
+      return { type, clientInfo: reader.vector(idCodec.read, CLIENT_INFO_BYTES_MIN) };
     case OpCode.addWatch:
       return addWatchCodec.read(reader);
     case OpCode.sasl:
@@ -114,23 +105,23 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
     case OpCode.getACL:
       return getAclCodec.write(writer, response);
     case OpCode.getChildren:
-      return getChildrenCodec.write(writer, response);
+      return writer.strings(response.children);
     case OpCode.getChildren2:
       return getChildren2Codec.write(writer, response);
     case OpCode.sync:
       return syncCodec.write(writer, response);
     case OpCode.multi:
-      return multiCodec.write(writer, response);
     case OpCode.multiRead:
-      return multiReadCodec.write(writer, response);
+      for (const result of response.results) writeResult(writer, result);
+      return writeMultiEnd(writer);
     case OpCode.getEphemerals:
-      return getEphemeralsCodec.write(writer, response);
+      return writer.strings(response.ephemerals);
     case OpCode.getAllChildrenNumber:
-      return getAllChildrenNumberCodec.write(writer, response);
+      return writer.int(response.totalNumber);
     case OpCode.getChildrenPage:
       return getChildrenPageCodec.write(writer, response);
     case OpCode.whoAmI:
-      return whoAmICodec.write(writer, response);
+      return writer.vector(response.clientInfo, idCodec.write);
     case OpCode.addWatch:
       return addWatchCodec.write(writer, response);
     case OpCode.sasl:
@@ -142,13 +133,6 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
 
 const createCodec = pathCodecOf(OpCode.create);
 const syncCodec = pathCodecOf(OpCode.sync);
-
-const create2Codec: Codec<Create2Response & { readonly type: typeof OpCode.create2 }> = {
-  read(reader) {
-    return { type: OpCode.create2, path: reader.string(), stat: statCodec.read(reader) };
-  },
-  write: writeCreate2,
-};
 
 /** Record `Create2Response`, which answers createContainer and createTTL too. */
 function writeCreate2(writer: JuteWriter, response: Create2Response): void {
@@ -176,15 +160,6 @@ const getAclCodec: Codec<GetAclResponse> = {
   },
 };
 
-const getChildrenCodec: Codec<GetChildrenResponse> = {
-  read(reader) {
-    return { type: OpCode.getChildren, children: reader.strings() };
-  },
-  write(writer, response) {
-    writer.strings(response.children);
-  },
-};
-
 const getChildren2Codec: Codec<GetChildren2Response> = {
   read(reader) {
     return { type: OpCode.getChildren2, children: reader.strings(), stat: statCodec.read(reader) };
@@ -206,22 +181,12 @@ const addWatchCodec: Codec<AddWatchResponse> = {
   },
 };
 
-const multiCodec: Codec<MultiResponse> = {
-  read(reader) {
-    return { type: OpCode.multi, results: readMulti(reader, readOpResult) };
-  },
-  write(writer, response) {
-    for (const result of response.results) writeOpResult(writer, result);
-    writeMultiEnd(writer);
-  },
-};
-
 function readOpResult(reader: JuteReader, type: number): OpResult {
   switch (type) {
     case OpCode.create:
       return createCodec.read(reader);
     case OpCode.create2:
-      return create2Codec.read(reader);
+      return { type, path: reader.string(), stat: statCodec.read(reader) };
     case OpCode.delete:
       return { type: OpCode.delete };
     case OpCode.setData:
@@ -236,71 +201,24 @@ function readOpResult(reader: JuteReader, type: number): OpResult {
 }
 
 /** Writes one result of a multi. An error code appears in both header and `ErrorResponse`. */
-function writeOpResult(writer: JuteWriter, result: OpResult): void {
+function writeResult(writer: JuteWriter, result: OpResult | ReadResult): void {
   writeMultiHeader(writer, result.type, result.type === OpCode.error ? result.err : 0);
-  switch (result.type) {
-    case OpCode.create:
-      return createCodec.write(writer, result);
-    case OpCode.create2:
-      return create2Codec.write(writer, result);
-    case OpCode.setData:
-      return statCodec.write(writer, result.stat);
-    case OpCode.error:
-      return writer.int(result.err);
-    case OpCode.delete:
-    case OpCode.check:
-      return;
-    default:
-      return unreachable(result);
-  }
+  if (result.type === OpCode.error) writer.int(result.err);
+  else if (result.type !== OpCode.delete && result.type !== OpCode.check) writeResponse(writer, result);
 }
-
-/** `MultiResponse` with the results of reads. */
-const multiReadCodec: Codec<MultiReadResponse> = {
-  read(reader) {
-    return { type: OpCode.multiRead, results: readMulti(reader, readReadResult) };
-  },
-  write(writer, response) {
-    for (const result of response.results) writeReadResult(writer, result);
-    writeMultiEnd(writer);
-  },
-};
 
 function readReadResult(reader: JuteReader, type: number): ReadResult {
   switch (type) {
     case OpCode.getData:
       return getDataCodec.read(reader);
     case OpCode.getChildren:
-      return getChildrenCodec.read(reader);
+      return { type, children: reader.strings() };
     case OpCode.error:
       return { type: OpCode.error, err: reader.int() };
     default:
       throw new ProtocolError('BAD_VALUE', `a multiRead holds a result of the type ${formatOpCode(type)}`);
   }
 }
-
-function writeReadResult(writer: JuteWriter, result: ReadResult): void {
-  writeMultiHeader(writer, result.type, result.type === OpCode.error ? result.err : 0);
-  switch (result.type) {
-    case OpCode.getData:
-      return getDataCodec.write(writer, result);
-    case OpCode.getChildren:
-      return getChildrenCodec.write(writer, result);
-    case OpCode.error:
-      return writer.int(result.err);
-    default:
-      return unreachable(result);
-  }
-}
-
-const getEphemeralsCodec: Codec<GetEphemeralsResponse> = {
-  read(reader) {
-    return { type: OpCode.getEphemerals, ephemerals: reader.strings() };
-  },
-  write(writer, response) {
-    writer.strings(response.ephemerals);
-  },
-};
 
 const getChildrenPageCodec: Codec<GetChildrenPageResponse> = {
   read(reader) {
@@ -313,24 +231,5 @@ const getChildrenPageCodec: Codec<GetChildrenPageResponse> = {
   },
 };
 
-const getAllChildrenNumberCodec: Codec<GetAllChildrenNumberResponse> = {
-  read(reader) {
-    return { type: OpCode.getAllChildrenNumber, totalNumber: reader.int() };
-  },
-  write(writer, response) {
-    writer.int(response.totalNumber);
-  },
-};
-
-/** Two empty strings. */
+/** Two empty strings: a `ClientInfo` has the bytes of an `Id`. */
 const CLIENT_INFO_BYTES_MIN = 8;
-
-/** Record `WhoAmIResponse`; a `ClientInfo` has the bytes of an `Id`. */
-const whoAmICodec: Codec<WhoAmIResponse> = {
-  read(reader) {
-    return { type: OpCode.whoAmI, clientInfo: reader.vector(idCodec.read, CLIENT_INFO_BYTES_MIN) };
-  },
-  write(writer, response) {
-    writer.vector(response.clientInfo, idCodec.write);
-  },
-};

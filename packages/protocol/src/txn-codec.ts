@@ -12,19 +12,7 @@ import { JuteWriter } from './jute-writer.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import { setAclCodec, setDataCodec, versionCodecOf } from './shared-codecs.js';
-import type {
-  CloseSessionTxn,
-  CreateContainerTxn,
-  CreateSessionTxn,
-  CreateTtlTxn,
-  CreateTxn,
-  ErrorTxn,
-  MultiTxn,
-  SetDataTxn,
-  Txn,
-  TxnDigest,
-  TxnHeader,
-} from './txns.js';
+import type { CloseSessionTxn, CreateContainerTxn, CreateTtlTxn, CreateTxn, SetDataTxn, Txn, TxnDigest, TxnHeader } from './txns.js';
 
 /**
  * Encodes a txn for proposals and the log. The header and body must have the same type. Txns from
@@ -88,11 +76,11 @@ function readTxn(reader: JuteReader, type: number): Txn {
     case OpCode.setACL:
       return setAclCodec.read(reader);
     case OpCode.createSession:
-      return createSessionCodec.read(reader);
+      return { type, timeOut: reader.int() };
     case OpCode.closeSession:
       return closeSessionCodec.read(reader);
     case OpCode.multi:
-      return multiCodec.read(reader);
+      return { type, txns: reader.vector(readPart, PART_BYTES_MIN) };
     default: {
       const txn = readMultiPart(reader, type);
       if (txn === undefined) throw new ProtocolError('UNKNOWN_OPCODE', `a txn has the type ${formatOpCode(type)}`);
@@ -120,7 +108,7 @@ function readMultiPart(reader: JuteReader, type: number): Txn | undefined {
     case OpCode.check:
       return checkCodec.read(reader);
     case OpCode.error:
-      return errorCodec.read(reader);
+      return { type, err: reader.int() };
     default:
       return undefined;
   }
@@ -143,15 +131,15 @@ function writeTxn(writer: JuteWriter, txn: Txn): void {
     case OpCode.setACL:
       return setAclCodec.write(writer, txn);
     case OpCode.createSession:
-      return createSessionCodec.write(writer, txn);
+      return writer.int(txn.timeOut);
     case OpCode.closeSession:
       return closeSessionCodec.write(writer, txn);
     case OpCode.check:
       return checkCodec.write(writer, txn);
     case OpCode.error:
-      return errorCodec.write(writer, txn);
+      return writer.int(txn.err);
     case OpCode.multi:
-      return multiCodec.write(writer, txn);
+      return writer.vector(txn.txns, writePart);
     default:
       return unreachable(txn);
   }
@@ -237,15 +225,6 @@ const createTtlCodec: Codec<CreateTtlTxn> = {
   },
 };
 
-const createSessionCodec: Codec<CreateSessionTxn> = {
-  read(reader) {
-    return { type: OpCode.createSession, timeOut: reader.int() };
-  },
-  write(writer, txn) {
-    writer.int(txn.timeOut);
-  },
-};
-
 const closeSessionCodec: Codec<CloseSessionTxn> = {
   read(reader) {
     return { type: OpCode.closeSession, paths: hasRecord(reader) ? reader.strings() : null };
@@ -266,28 +245,10 @@ function hasRecord(reader: JuteReader): boolean {
 
 const ERROR_BYTES = 4;
 
-const errorCodec: Codec<ErrorTxn> = {
-  read(reader) {
-    return { type: OpCode.error, err: reader.int() };
-  },
-  write(writer, txn) {
-    writer.int(txn.err);
-  },
-};
-
 /** A type and the length of the record. */
 const PART_BYTES_MIN = 8;
 
-/** Record `MultiTxn`: a list of `Txn`, each a type and a length-prefixed record. */
-const multiCodec: Codec<MultiTxn> = {
-  read(reader) {
-    return { type: OpCode.multi, txns: reader.vector(readPart, PART_BYTES_MIN) };
-  },
-  write(writer, txn) {
-    writer.vector(txn.txns, writePart);
-  },
-};
-
+/** Reads one `Txn` of the record `MultiTxn`: a type and a length-prefixed record. */
 function readPart(reader: JuteReader): Txn {
   const type = reader.int();
   const record = reader.enclosed();

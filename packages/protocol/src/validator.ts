@@ -13,15 +13,17 @@ export function checkOptions(what: string, options: unknown, names: readonly str
   if (options !== undefined) checkRequiredOptions(what, options, names);
 }
 
-/**
- * Refuses anything but an object with some of the named options, and a `signal` that is none. Other
- * libraries take a number, a list or a signal in this place. Here they would be ignored.
- */
+/** Refuses anything but an object with some of the named options, and a `signal` that is none. */
 export function checkRequiredOptions(what: string, options: unknown, names: readonly string[]): void {
-  if (typeof options !== 'object' || options === null || Array.isArray(options) || 'aborted' in options)
-    refuse(`the options of ${what}`, `an object like { ${names.join(', ')} }`, options);
+  checkOptionsObject(what, options, names);
   checkNames(what, options, names);
   checkSignal((options as { readonly signal?: unknown }).signal);
+}
+
+/** Refuses a number, a list or a signal, which other libraries take in the place of options. */
+export function checkOptionsObject(what: string, options: unknown, names: readonly string[]): asserts options is object {
+  if (typeof options !== 'object' || options === null || Array.isArray(options) || 'aborted' in options)
+    refuse(`the options of ${what}`, `an object like { ${names.join(', ')} }`, options);
 }
 
 /** Checks the value of an option, which is not undefined. */

@@ -194,7 +194,9 @@ describe('a typed value', () => {
         code: 'INVALID_VALUE',
         message: expect.stringMatching(/^\/n: the codec cannot write the value: /),
       });
-    await expect(answering(() => undefined).create(1)).rejects.toThrow('/n: the schema must answer { value } or { issues }, not undefined');
+    await expect(answering(() => undefined).create(1)).rejects.toThrow(
+      'the schema of /n must answer { value } or { issues }, not undefined',
+    );
     await expect(answering(() => ({ issues: [] })).create(1)).rejects.toMatchObject({ message: '/n: the schema refuses it' });
     await expect(any.update(5 as never)).rejects.toThrow('next must be a function, not 5');
     expect(await client.exists('/n')).toBeUndefined();
@@ -235,7 +237,7 @@ describe('a typed value', () => {
   });
 
   test('has a schema, a codec and a path', () => {
-    expect(() => client.value('/n', {} as never)).toThrow(/schema must be one of Standard Schema/);
+    expect(() => client.value('/n', {} as never)).toThrow(/schema must be a Standard Schema/);
     expect(() => client.value('/n', count, {} as never)).toThrow(/codec must be \{ encode, decode \}/);
     expect(() => client.value('n', count)).toThrow(/must start with/);
   });

@@ -92,7 +92,7 @@ describe('a cache of a subtree', () => {
   test('is opened by a client, and options that are some', async () => {
     const { client } = await setUp(2);
     await expect(SubtreeCache.open(undefined as never, '/a')).rejects.toThrow(/client must be a Client/);
-    await expect(SubtreeCache.open(client, '/a', (() => {}) as never)).rejects.toThrow(/options must be an object/);
+    await expect(SubtreeCache.open(client, '/a', (() => {}) as never)).rejects.toThrow(/options of SubtreeCache.open must be an object/);
   });
 
   test('of a path that is not there yet', async () => {

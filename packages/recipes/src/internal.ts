@@ -4,5 +4,5 @@ export { backOffMs, firstOf, onAbort, unlessAborted, withSignals } from '@quorat
 export * from './index.js';
 export { untilLeaseIsGood } from './locks/hold.js';
 export { onOneConnection } from './parts/one-connection.js';
-export { Watchpost } from './parts/watchpost.js';
+export { untilFound, untilGone } from './parts/znode-waits.js';
 export { decodeValue, jsonOf, outputOf } from './values/schema.js';

@@ -69,16 +69,16 @@ describe('a wrong argument is refused at once, and the error says what would be 
 
   it.each<[name: string, call: (client: Client) => Promise<unknown>, message: string]>([
     ['a wait', (client) => new Lock(client, '/a').acquire({ timeoutMs: Number.NaN }), 'timeoutMs must be a number of milliseconds'],
-    ['a time in place of options', (client) => new Lock(client, '/a').acquire(50 as never), 'like { timeoutMs: 1_000, signal }, not 50'],
+    ['a time in place of options', (client) => new Lock(client, '/a').acquire(50 as never), 'retry, idempotent }, not 50'],
     [
       'a signal in place of options',
       (client) => new Queue(client, '/a').take(AbortSignal.any([]) as never),
-      'options must be an object like',
+      'options of a call that waits must be an object like',
     ],
     [
       'nothing in place of options',
       (client) => new Semaphore(client, '/a', { permits: 1 }).acquire(null as never),
-      'options must be an object',
+      'options of a call that waits must be an object',
     ],
     [
       'another name',

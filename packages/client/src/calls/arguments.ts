@@ -5,13 +5,12 @@
  * `ZooKeeperError` that a server would answer. If a value has a wrong type, the error is a
  * `TypeError`. The message of both names the rule.
  */
-import { allowManyListeners } from '@quorate/ports/internal';
 import {
   type Acl,
   type CreateMode,
   checkBoolean,
   checkFunction,
-  checkNames,
+  checkOptions,
   checkString,
   createModeFromFlag,
   describeValue,
@@ -210,27 +209,16 @@ export function checkAcl(acl: readonly Acl[]): void {
  *
  * @throws TypeError if they are neither a string of whole characters nor a Uint8Array.
  */
-export function ownBytes(data: Data | undefined, name = 'data'): Uint8Array {
+export function ownBytes(name: string, data: Data): Uint8Array {
   if (typeof data === 'string') {
     if (HALF_A_PAIR.test(data))
       throw new TypeError('data must be a string of whole characters: this one has half of a surrogate pair, which UTF-8 cannot represent');
     return encodeUtf8(data);
   }
-  if (data === undefined) return new Uint8Array(0);
   // The constructor always copies, while the `slice` of a subclass may not. A Uint8Array of another
   // realm is not an instance of the one here, but has the same tag.
   if (data instanceof Uint8Array || Object.prototype.toString.call(data) === '[object Uint8Array]') return new Uint8Array(data);
   refuse(name, 'a Uint8Array or a string', data);
-}
-
-/**
- * Copies required data, like `ownBytes`.
- *
- * @throws TypeError also if they are undefined.
- */
-export function givenBytes(name: string, data: Data): Uint8Array {
-  if (data === undefined) throw new TypeError(`${name} must be a Uint8Array or a string, not undefined`);
-  return ownBytes(data, name);
 }
 
 /** @throws TypeError if the option `watch` is given and not a function. */
@@ -242,19 +230,6 @@ export function checkWatch(watch: Watcher | undefined): void {
 export function checkWatcherType(type: WatcherType): void {
   if (Object.values(WatcherType).includes(type)) return;
   throw new ZooKeeperError('BAD_ARGUMENTS', `type must be one of WatcherType, 1 to 5, not ${describeValue(type)}`);
-}
-
-/**
- * Refuses options that are not an object of named options. Other clients take a version, a mode, an
- * ACL or a watcher in this place. Here they would be ignored without notice.
- *
- * @throws TypeError if the options are anything else.
- */
-export function checkOptions(options: object | undefined): void {
-  if (options === undefined) return;
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
-    refuse('options', 'an object like { version: 3 } or { signal }', options);
-  if ('aborted' in options) throw new TypeError('options must be an object like { signal }, not the signal itself');
 }
 
 /** The names of the options that a call takes. */
@@ -270,30 +245,14 @@ export function takes(call: string, ...own: readonly string[]): Takes {
 }
 
 /**
- * Returns the signal among the options of a call, which may be aborted already. It may have any
- * number of listeners from now on, because one signal may end everything that a process does.
- *
- * @throws TypeError for options that the call does not take.
- */
-export function signalGiven(options: CallOptions | undefined, taken: Takes): AbortSignal | undefined {
-  if (options === undefined) return undefined;
-  checkOptions(options);
-  checkNames(taken.call, options, taken.options);
-  const { signal } = options;
-  if (signal === undefined) return undefined;
-  if (typeof signal?.addEventListener !== 'function') refuse('signal', 'an AbortSignal', signal);
-  allowManyListeners(signal);
-  return signal;
-}
-
-/**
  * Returns the signal among the options of a call, unless it is aborted already.
  *
  * @throws TypeError for options that the call does not take.
  * @throws the reason of an aborted signal.
  */
 export function signalOf(options: CallOptions | undefined, taken: Takes): AbortSignal | undefined {
-  const signal = signalGiven(options, taken);
+  checkOptions(taken.call, options, taken.options);
+  const signal = options?.signal;
   if (signal?.aborted === true) throw signal.reason;
   return signal;
 }

@@ -48,6 +48,21 @@ export abstract class Call {
   abstract onFailure(code: ErrorName, reason?: Error): void;
 }
 
+/**
+ * A call that the client makes for itself. It concerns only the current connection, so nobody needs
+ * to hear that it has failed.
+ */
+export class OwnCall extends Call {
+  override readonly onReply: (reply: ReplyMessage) => void;
+
+  constructor(request: Request, onReply: (reply: ReplyMessage) => void = () => {}, watcher?: Watcher) {
+    super(request, watcher);
+    this.onReply = onReply;
+  }
+
+  override onFailure(): void {}
+}
+
 /** Calls in the order in which they came. Any of them can also be removed. */
 export class CallQueue {
   #first: Call | undefined;

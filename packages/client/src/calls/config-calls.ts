@@ -4,7 +4,7 @@
  */
 import {
   CONFIG_PATH,
-  checkNames,
+  checkRequiredOptions,
   checkString,
   checkWhole,
   type EnsembleConfig,
@@ -69,9 +69,7 @@ export class ConfigCall extends PromiseCall<StoredConfig> {
  * @throws ZooKeeperError BAD_ARGUMENTS if a line is malformed.
  */
 export function reconfigRequest(change: ConfigChange): ReconfigRequest {
-  if (typeof change !== 'object' || change === null || Array.isArray(change))
-    throw new TypeError('a change must be an object like { joining, leaving } or { members }');
-  checkNames('a change', change, ['joining', 'leaving', 'members', 'fromConfig']);
+  checkRequiredOptions('a change', change, ['joining', 'leaving', 'members', 'fromConfig']);
   const { joining = [], leaving = [], members = [], fromConfig = -1 } = change;
   for (const [name, list] of Object.entries({ joining, leaving, members }))
     if (!Array.isArray(list)) throw new TypeError(`${name} must be an array, not ${String(list)}`);

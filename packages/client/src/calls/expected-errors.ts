@@ -9,6 +9,18 @@ export function unless<T>(code: Exclude<ErrorName, 'OK'>, call: Promise<T>): Pro
   });
 }
 
+/** Runs a call. Each time that it fails with NO_NODE, makes the parent and runs the call again. */
+export async function withParent<T>(call: () => Promise<T>, makeParent: () => Promise<void>): Promise<T> {
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (!isZooKeeperError(error, 'NO_NODE')) throw error;
+    }
+    await makeParent();
+  }
+}
+
 /**
  * Returns true if the connection was lost, the server was too busy, or the error has one of the
  * other codes. The next attempt may succeed. The failed call may have been performed or not.

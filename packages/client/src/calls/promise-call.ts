@@ -12,6 +12,7 @@ import {
 } from '@quorate/protocol/internal';
 import { shownPath } from '../connection/chroot.js';
 import type { SkippedReply } from '../connection/server-message-reader.js';
+import { onAbort } from '../waiting/aborts.js';
 import { Call } from './call.js';
 import { operationOf } from './requests.js';
 import { changesNothing, type Failures, type Retries, type RetryRule, WHILE_IT_LIVES } from './retries.js';
@@ -62,15 +63,13 @@ export class PromiseCall<T> extends Call {
   /**
    * Rejects the call with the signal's reason once the signal aborts.
    *
-   * @param onAbort is called just before that.
+   * @param withdraw is called just before that.
    */
-  abortOn(signal: AbortSignal, onAbort: (call: this) => void): void {
-    const listener = (): void => {
-      onAbort(this);
-      this.reject(signal.reason);
-    };
-    signal.addEventListener('abort', listener, { once: true });
-    this.#ignoreSignal = () => signal.removeEventListener('abort', listener);
+  abortOn(signal: AbortSignal, withdraw: () => void): void {
+    this.#ignoreSignal = onAbort(signal, (reason) => {
+      withdraw();
+      this.reject(reason);
+    });
   }
 
   reject(reason: unknown): void {
@@ -83,12 +82,10 @@ export class PromiseCall<T> extends Call {
     if (reply.err === ErrorCode.THROTTLED_OP && this.repeat('THROTTLED_OP')) return;
     if ('skipped' in reply) return this.reject(this.#tooLargeError(reply as SkippedReply));
     if (reply.err !== ErrorCode.OK) return this.onError(reply.err);
-    this.settled = true;
-    this.#ignoreSignal?.();
     try {
-      this.#resolve(this.#select(reply.response, this.request));
+      this.resolve(this.#select(reply.response, this.request));
     } catch (error) {
-      this.#reject(error);
+      this.reject(error);
     }
   }
 

@@ -32,7 +32,6 @@ import {
   checkVersion,
   checkWatcherType,
   type Data,
-  givenBytes,
   ownBytes,
   type Takes,
   takes,
@@ -51,7 +50,12 @@ export function createRequest(path: string, data: Data | undefined, options: Cre
   checkMode(mode, ttlMs);
   checkPath(path, mode);
   if (acl !== OPEN_ACL_UNSAFE) checkAcl(acl);
-  const made = { path, data: ownBytes(data), acl: acl === OPEN_ACL_UNSAFE ? acl : copyAcl(acl), flags: mode };
+  const made = {
+    path,
+    data: ownBytes('data', data === undefined ? '' : data),
+    acl: acl === OPEN_ACL_UNSAFE ? acl : copyAcl(acl),
+    flags: mode,
+  };
   if (ttlMs !== undefined) return { type: OpCode.createTTL, ...made, ttl: ttlMs };
   return { type: mode === CreateMode.CONTAINER ? OpCode.createContainer : OpCode.create2, ...made };
 }
@@ -65,7 +69,7 @@ export function deleteRequest(path: string, version: number = ANY_VERSION): Dele
 export function setDataRequest(path: string, data: Data, version: number = ANY_VERSION): SetDataRequest {
   checkPath(path);
   checkVersion(version);
-  return { type: OpCode.setData, path, data: givenBytes('data', data), version };
+  return { type: OpCode.setData, path, data: ownBytes('data', data), version };
 }
 
 export function setAclRequest(path: string, acl: readonly Acl[], version: number = ANY_VERSION): SetAclRequest {

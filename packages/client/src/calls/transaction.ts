@@ -1,6 +1,6 @@
 /** A multi whose operations are added one by one. */
-import type { Acl } from '@quorate/protocol';
-import { type CallOptions, type CreateOptions, checkOptions, type Data, ownBytes } from './arguments.js';
+import { type Acl, checkOptionsObject } from '@quorate/protocol/internal';
+import { type CallOptions, type CreateOptions, type Data, ownBytes } from './arguments.js';
 import type { MultiResults, Operation } from './multi.js';
 
 /** An operation, and the step before it. */
@@ -60,7 +60,7 @@ export class Transaction<Operations extends readonly Operation[] = []> {
 
   /** Adds a create, as `Client.create`. Its result has only the path. */
   create(path: string, data?: Data, options?: CreateOptions): Transaction<[...Operations, Of<'create'>]> {
-    checkOptions(options);
+    if (options !== undefined) checkOptionsObject('create', options, ['mode', 'ttlMs', 'acl']);
     const copy = { ...options };
     if (Array.isArray(options?.acl)) copy.acl = options.acl.map((entry: Acl) => ({ ...entry, id: { ...entry?.id } }));
     return this.#add({ ...copy, op: 'create', path, data: copyOf(data) });
@@ -92,5 +92,5 @@ export class Transaction<Operations extends readonly Operation[] = []> {
 
 /** Copies bytes when their operation is added. The caller may write to them before the commit. */
 function copyOf<D extends Data | undefined>(data: D): D | Uint8Array {
-  return typeof data === 'object' ? ownBytes(data) : data;
+  return typeof data === 'object' ? ownBytes('data', data) : data;
 }

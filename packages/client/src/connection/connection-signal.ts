@@ -6,7 +6,6 @@
  * watch fires for a change that was undone. During one connection that cannot happen. So a write
  * that relies on a read is sent on the connection of that read, and a wait reads again on the next.
  */
-import { allowManyListeners } from '@quorate/ports/internal';
 import { ZooKeeperError } from '@quorate/protocol';
 
 export class ConnectionSignal {
@@ -17,7 +16,6 @@ export class ConnectionSignal {
   current(isConnected: boolean, disconnectReason: Error | undefined): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
-      allowManyListeners(this.#controller.signal);
       if (!isConnected) this.#controller.abort(lossError(disconnectReason));
     }
     return this.#controller.signal;

@@ -9,25 +9,28 @@
  * servers have lost by going back to an earlier state.
  */
 import { isZooKeeperError, type Stat } from '@quorate/protocol';
-import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
+import { type CallOptions, checkPath, signalOf, takes, type WatchOptions } from '../calls/arguments.js';
+import { unless } from '../calls/expected-errors.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
-import { type Watcher } from '../calls/watcher.js';
+import { type WatchEvent, type Watcher } from '../calls/watcher.js';
 import type { Client } from '../client.js';
-import { isConnected, isFinal } from '../connection/client-state.js';
+import { isFinal } from '../connection/client-state.js';
+import { onAbort } from '../waiting/aborts.js';
+import { leavableLoop } from '../waiting/loops.js';
 
 /**
  * What a loop follows: how it reads a value, and when two values are the same. The value is
  * undefined if there is no znode.
  */
 export interface Followed<T> {
-  read(watch: Watcher, options: CallOptions): Promise<T>;
+  read(options: WatchOptions): Promise<T>;
   same(a: T, b: T): boolean;
 }
 
 export function followedData(client: Client, path: string): Followed<{ data: ZnodeData; stat: Stat } | undefined> {
   return {
-    read: (watch, options) => readIfExists(client, path, watch, options, () => client.getData(path, { ...options, watch })),
+    read: (options) => readIfExists(client, path, options, () => client.getData(path, options)),
     same: sameData,
   };
 }
@@ -43,7 +46,7 @@ export function sameWrite(a: Stat | undefined, b: Stat | undefined): boolean {
 
 export function followedChildren(client: Client, path: string): Followed<{ children: string[]; stat: Stat } | undefined> {
   return {
-    read: (watch, options) => readIfExists(client, path, watch, options, () => client.getChildren(path, { ...options, watch })),
+    read: (options) => readIfExists(client, path, options, () => client.getChildren(path, options)),
     same: (a, b) => a?.stat.czxid === b?.stat.czxid && a?.stat.pzxid === b?.stat.pzxid && sameNames(a?.children, b?.children),
   };
 }
@@ -55,7 +58,7 @@ function sameNames(a: readonly string[] = [], b: readonly string[] = []): boolea
 
 export function followedStat(client: Client, path: string): Followed<Stat | undefined> {
   return {
-    read: (watch, options) => client.exists(path, { ...options, watch }),
+    read: (options) => client.exists(path, options),
     same: sameWrite,
   };
 }
@@ -70,118 +73,77 @@ export function followedStat(client: Client, path: string): Followed<Stat | unde
 export function follow<T>(client: Client, path: string, followed: Followed<T>, options: CallOptions | undefined): AsyncGenerator<T> {
   checkPath(path);
   const signal = signalOf(options, takes('a loop over a znode'));
-  const left = new AbortController();
-  const loop = following(client, path, followed, signal, left);
-  // `return` of a generator takes effect only when the generator goes on, so the abort below ends
-  // its wait.
-  const leave = loop.return.bind(loop);
-  loop.return = (value) => {
-    left.abort(LEFT);
-    return leave(value);
-  };
-  return loop;
+  return leavableLoop(signal, (ending) => following(client, path, followed, ending));
 }
 
-/** The reason by which a loop is aborted when its caller has left it. */
-const LEFT = Symbol('left');
-
-async function* following<T>(
-  client: Client,
-  path: string,
-  { read, same }: Followed<T>,
-  signal: AbortSignal | undefined,
-  left: AbortController,
-): AsyncGenerator<T> {
-  const change = new Change(left.signal, (watch) => client.unwatch(path, watch));
-  const stop = client.onState((state) => {
-    if (isFinal(state)) change.end();
-    else if (isConnected(state)) change.note();
-  });
-  // After an abort the caller may never ask for another value, so `finally` may never run.
-  left.signal.addEventListener('abort', stop);
-  const abort = (): void => left.abort(signal?.reason);
-  signal?.addEventListener('abort', abort);
-  if (signal?.aborted === true) abort();
-  try {
-    let last: { readonly value: T } | undefined;
-    while (!isFinal(client.state)) {
-      const value = await read(change.watch(), { signal: left.signal, retry: WHILE_IT_LIVES });
+async function* following<T>(client: Client, path: string, { read, same }: Followed<T>, signal: AbortSignal): AsyncGenerator<T, void> {
+  for (let last: { readonly value: T } | undefined; !isFinal(client.state); ) {
+    const change = nextChange(client, path, signal);
+    try {
+      const value = await read({ watch: change.watcher, signal, retry: WHILE_IT_LIVES });
       if (last === undefined || !same(last.value, value)) {
         yield value;
         last = { value };
       }
       await change.happened();
+    } catch (error) {
+      if (isZooKeeperError(error, 'SESSION_EXPIRED')) return;
+      throw error;
+    } finally {
+      change.stop();
     }
-  } catch (error) {
-    if (error !== LEFT && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
-  } finally {
-    change.end();
-    stop();
-    signal?.removeEventListener('abort', abort);
   }
 }
 
-/** Reads a znode. If there is none, returns undefined and leaves a watch for its creation. */
-async function readIfExists<T>(
+/** Reads a znode. If there is none, returns undefined, and `watch` waits for its creation. */
+export async function readIfExists<T>(
   client: Client,
   path: string,
-  watch: Watcher,
-  options: CallOptions,
+  options: WatchOptions | undefined,
   read: () => Promise<T>,
 ): Promise<T | undefined> {
   for (;;) {
-    try {
-      return await read();
-    } catch (error) {
-      if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-      if ((await client.exists(path, { ...options, watch })) === undefined) return undefined;
-    }
+    const found = await unless('NO_NODE', read());
+    if (found !== undefined || (await client.exists(path, options)) === undefined) return found;
   }
 }
 
-/** Notes whether the znode has changed since the last read. */
-class Change {
-  #wake: (() => void) | undefined;
-  #watch: Watcher | undefined;
-  #ended = false;
-  #changed = false;
-  readonly #left: AbortSignal;
-  readonly #unwatch: (watch: Watcher) => void;
-
-  constructor(left: AbortSignal, unwatch: (watch: Watcher) => void) {
-    this.#left = left;
-    this.#unwatch = unwatch;
-    left.addEventListener('abort', () => this.end());
-  }
-
-  /** Returns the watcher for the next read. The previous watcher is removed. */
-  watch(): Watcher {
-    if (this.#watch !== undefined) this.#unwatch(this.#watch);
-    this.#changed = false;
-    this.#watch = () => this.note();
-    return this.#watch;
-  }
-
-  /** Notes that the znode may have changed. */
-  note(): void {
-    this.#changed = true;
-    this.#wake?.();
-  }
-
-  /** Ends the wait, and removes the watcher. */
-  end(): void {
-    if (this.#watch !== undefined) this.#unwatch(this.#watch);
-    this.#ended = true;
-    this.#wake?.();
-  }
-
+/** The wait for the first change after a read. */
+interface NextChange {
+  /** The watcher to pass to the read. */
+  readonly watcher: Watcher;
   /**
-   * Waits until the znode has changed or the session has ended.
+   * Resolves to the event, or to undefined at a new connection or at the end of the client.
    *
-   * @throws the reason for which the loop was aborted.
+   * @throws the signal's reason.
    */
-  async happened(): Promise<void> {
-    while (!this.#changed && !this.#ended) await new Promise<void>((resolve) => (this.#wake = resolve));
-    this.#left.throwIfAborted();
-  }
+  happened(): Promise<WatchEvent | undefined>;
+  /** Removes the watcher and the listeners. Call it in any case, once the read has ended. */
+  stop(): void;
+}
+
+/** Begins to wait for a change of a znode. Call it before the read, so that none is missed. */
+export function nextChange(client: Client, path: string, signal: AbortSignal | undefined): NextChange {
+  let watcher!: (event?: WatchEvent) => void;
+  const woken = new Promise<WatchEvent | undefined>((resolve) => (watcher = resolve));
+  const ignoreStates = client.onState((state) => state !== 'CONNECTING' && watcher());
+  const stopWatching = (): void => {
+    ignoreStates();
+    client.unwatch(path, watcher);
+    watcher();
+  };
+  // After an abort, the caller of a loop may never ask for another value, so `stop` may never run.
+  const ignoreSignal = onAbort(signal, stopWatching);
+  return {
+    watcher,
+    async happened() {
+      const event = await woken;
+      if (event === undefined) signal?.throwIfAborted();
+      return event;
+    },
+    stop() {
+      ignoreSignal();
+      stopWatching();
+    },
+  };
 }

@@ -18,10 +18,15 @@ import {
   type Stat,
   ZooKeeperError,
 } from '@quorate/protocol';
+import { type CallOptions } from '../calls/arguments.js';
 import { isTransient } from '../calls/expected-errors.js';
-import type { PromiseCall } from '../calls/promise-call.js';
+import { PromiseCall } from '../calls/promise-call.js';
+import { created } from '../calls/results.js';
 import type { Client } from '../client.js';
 import { explainAbort } from '../connection/failure-reasons.js';
+import { type Dispatch } from '../machine/dispatch.js';
+import { onAbort } from '../waiting/aborts.js';
+import { pause } from '../waiting/timers.js';
 
 /** The result of a create. */
 export interface Created {
@@ -37,19 +42,9 @@ const PAUSE_MS = 200;
 /** Options for the search. An interrupted search restarts from its sync instead of retrying. */
 const ONCE = { retry: false } as const;
 
-export interface ProtectedCreateOptions {
-  readonly client: Client;
-  /** The create request. Its path has no id yet. */
-  readonly request: Request;
-  readonly submit: (request: Request) => PromiseCall<Created>;
-  /** Withdraws a call. Returns true if it was not sent. */
-  readonly withdraw: (call: PromiseCall<Created>) => boolean;
-}
-
 export class ProtectedCreate {
   readonly #client: Client;
-  readonly #submit: ProtectedCreateOptions['submit'];
-  readonly #withdraw: ProtectedCreateOptions['withdraw'];
+  readonly #dispatch: Dispatch;
   readonly #request: Request;
   readonly #parent: string;
   /** The beginning of the znode's name, with the random id. */
@@ -58,11 +53,11 @@ export class ProtectedCreate {
   #call: PromiseCall<Created> | undefined;
   #abandoned = false;
 
-  constructor({ client, request, submit, withdraw }: ProtectedCreateOptions) {
+  /** @param request the create, whose path has no id yet. */
+  constructor(client: Client, dispatch: Dispatch, request: Request) {
     if (request.path === '/' && request.flags === 0) throw new ZooKeeperError('BAD_ARGUMENTS', 'the root exists already');
     this.#client = client;
-    this.#submit = submit;
-    this.#withdraw = withdraw;
+    this.#dispatch = dispatch;
     this.#parent = parentOf(request.path);
     this.#mark = `_c_${hexId(client.random)}-`;
     this.#request = { ...request, path: joinPath(this.#parent, this.#mark + baseNameOf(request.path)) };
@@ -72,25 +67,23 @@ export class ProtectedCreate {
    * Creates the znode. If the signal aborts, the create is not retried, and a znode that may have
    * been created is looked for and deleted in the background.
    */
-  run(signal: AbortSignal | undefined): Promise<Created> {
-    const outcome = this.#create();
+  run({ signal, retry }: CallOptions = {}): Promise<Created> {
+    const outcome = this.#create({ retry });
     if (signal === undefined) return outcome;
     return new Promise((resolve, reject) => {
-      const abort = (): void => {
-        reject(explainAbort(signal.reason, this.#client.disconnectReason));
-        this.#abandon(outcome, signal.reason);
-      };
-      signal.addEventListener('abort', abort, { once: true });
-      const settled = (): void => signal.removeEventListener('abort', abort);
-      outcome.then(resolve, reject).finally(settled);
+      const ignoreSignal = onAbort(signal, (reason) => {
+        reject(explainAbort(reason, this.#client.disconnectReason));
+        this.#abandon(outcome, reason);
+      });
+      outcome.then(resolve, reject).finally(ignoreSignal);
     });
   }
 
-  async #create(): Promise<Created> {
+  async #create(options: CallOptions): Promise<Created> {
     for (;;) {
-      this.#call = this.#submit(this.#request);
+      this.#call = new PromiseCall(this.#request, undefined, created);
       try {
-        return await this.#call.promise;
+        return await this.#dispatch.submit(this.#call, options);
       } catch (error) {
         if (!isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
         const found = await this.#find(error);
@@ -128,7 +121,7 @@ export class ProtectedCreate {
   #abandon(outcome: Promise<Created>, reason: unknown): void {
     this.#abandoned = true;
     // A withdrawn call gets no outcome from the machine, and its trace would never end.
-    if (this.#call !== undefined && this.#withdraw(this.#call)) return this.#call.reject(reason);
+    if (this.#call !== undefined && this.#dispatch.machine.withdraw(this.#call)) return this.#call.reject(reason);
     outcome.then(
       ({ path }) => this.#delete(path),
       () => {},
@@ -152,7 +145,7 @@ export class ProtectedCreate {
 
   #pause(): Promise<void> {
     const { clock, random } = this.#client;
-    return new Promise((resolve) => clock.setTimer(PAUSE_MS / 2 + randomBelow(random, PAUSE_MS / 2), resolve));
+    return pause(clock, PAUSE_MS / 2 + randomBelow(random, PAUSE_MS / 2));
   }
 }
 

@@ -20,6 +20,7 @@ import { type WatchEvent } from '../calls/watcher.js';
 import type { Client } from '../client.js';
 import { isFinal } from '../connection/client-state.js';
 import type { PersistentWatch } from '../persistent-watches/persistent-watch.js';
+import { waitFor } from '../waiting/aborts.js';
 import { EVENTS_KEPT_MAX, EventStream } from '../watches/event-stream.js';
 import { sameWrite } from './follow.js';
 
@@ -195,22 +196,15 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
    * @throws CacheError or ZooKeeperError if the cache has stopped following: the reason for that.
    * @throws the reason of the signal.
    */
-  ready(options?: CallOptions): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const signal = signalOf(options, takes('ready'));
+  async ready(options?: CallOptions): Promise<void> {
+    await waitFor<void>(signalOf(options, takes('ready')), (resolve, reject) => {
       const look = (): void => {
-        if (this.ended.aborted) settle(() => reject(this.ended.reason));
-        else if (this.#isIdle) settle(resolve);
-      };
-      const abort = (): void => settle(() => reject(signal?.reason));
-      const settle = (how: () => void): void => {
-        this.#waiters.delete(look);
-        signal?.removeEventListener('abort', abort);
-        how();
+        if (this.ended.aborted) reject(this.ended.reason);
+        else if (this.#isIdle) resolve();
       };
       this.#waiters.add(look);
-      signal?.addEventListener('abort', abort);
       look();
+      return () => this.#waiters.delete(look);
     });
   }
 

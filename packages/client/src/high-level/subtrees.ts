@@ -4,6 +4,7 @@
  */
 import { isZooKeeperError, joinPath, parentOf, ZooKeeperError } from '@quorate/protocol';
 import type { CallOptions, CreateOptions } from '../calls/arguments.js';
+import { unless, withParent } from '../calls/expected-errors.js';
 import type { Client } from '../client.js';
 
 /** The number of delete requests that are under way at a time. */
@@ -13,37 +14,8 @@ const DELETIONS_MAX = 1000;
 export async function createPath(client: Client, path: string, acl: CreateOptions['acl'], options: CallOptions): Promise<void> {
   // The root of the servers is always there. The root of a client with a chroot may be missing.
   if (path === '/' && client.chroot === '/') return;
-  for (;;) {
-    try {
-      await client.create(path, '', { acl, ...options, idempotent: true });
-      return;
-    } catch (error) {
-      if (isZooKeeperError(error, 'NODE_EXISTS')) return;
-      if (!isZooKeeperError(error, 'NO_NODE') || path === '/') throw error;
-    }
-    await createPath(client, parentOf(path), acl, options);
-  }
-}
-
-/**
- * Calls `create`. If that fails because parents are missing, creates the parents and calls `create`
- * again.
- */
-export async function withParents<T>(
-  client: Client,
-  path: string,
-  acl: CreateOptions['acl'],
-  options: CallOptions,
-  create: () => Promise<T>,
-): Promise<T> {
-  for (;;) {
-    try {
-      return await create();
-    } catch (error) {
-      if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-    }
-    await createPath(client, parentOf(path), acl, options);
-  }
+  const create = (): Promise<unknown> => unless('NODE_EXISTS', client.create(path, '', { acl, ...options, idempotent: true }));
+  await (path === '/' ? create() : withParent(create, () => createPath(client, parentOf(path), acl, options)));
 }
 
 /**

@@ -2,11 +2,13 @@
 
 import { randomBelow } from '@quorate/ports';
 import { checkFunction, decodeUtf8, hasSameItems, isZooKeeperError, type Stat } from '@quorate/protocol/internal';
-import { type CallOptions, type CreateCallOptions, type Data, givenBytes, type VersionOptions } from '../calls/arguments.js';
+import { type CallOptions, type CreateCallOptions, type Data, ownBytes, type VersionOptions } from '../calls/arguments.js';
+import { unless } from '../calls/expected-errors.js';
 import type { Client } from '../client.js';
+import { pause } from '../waiting/timers.js';
 import { type Followed, follow, followedData, sameData } from './follow.js';
 import type { Created } from './protected-create.js';
-import { describeIssue, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.js';
+import { checkSchema, describeIssues, type SchemaIssue, type SchemaResult, type StandardSchema, validate } from './standard-schema.js';
 import { withUnknownFields, withUnknownInItems } from './unknown-fields.js';
 
 /**
@@ -46,8 +48,7 @@ export class InvalidValueError extends Error {
 
   constructor(path: string, fault: { readonly issues: readonly SchemaIssue[] } | { readonly what: string; readonly cause: unknown }) {
     const issues = 'issues' in fault ? fault.issues : [];
-    const what =
-      'issues' in fault ? issues.map(describeIssue).join('; ') || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
+    const what = 'issues' in fault ? describeIssues(issues) || 'the schema refuses it' : `${fault.what}: ${String(fault.cause)}`;
     super(`${path}: ${what}`, 'cause' in fault ? { cause: fault.cause } : undefined);
     this.path = path;
     this.issues = issues;
@@ -85,8 +86,7 @@ export class TypedValue<Input, Output = Input> {
 
   /** @internal */
   constructor(client: Client, path: string, schema: StandardSchema<Input, Output>, codec: Codec) {
-    if (typeof schema?.['~standard']?.validate !== 'function')
-      throw new TypeError("schema must be one of Standard Schema, with a function at ['~standard'].validate");
+    checkSchema('schema', schema);
     if (typeof codec?.encode !== 'function' || typeof codec.decode !== 'function')
       throw new TypeError('codec must be { encode, decode } with two functions');
     this.path = path;
@@ -160,7 +160,7 @@ export class TypedValue<Input, Output = Input> {
         const lost = old === undefined ? 'NODE_EXISTS' : 'BAD_VERSION';
         if (!isZooKeeperError(error, lost) && !(old !== undefined && isZooKeeperError(error, 'NO_NODE'))) throw error;
       }
-      await this.#pause();
+      await pause(this.#client.clock, randomBelow(this.#client.random, PAUSE_MS));
     }
   }
 
@@ -175,8 +175,8 @@ export class TypedValue<Input, Output = Input> {
   follow(options?: CallOptions): AsyncGenerator<Versioned<Output> | undefined> {
     const { read } = followedData(this.#client, this.path);
     const followed: Followed<Versioned<Output> | undefined> = {
-      read: async (watch, how) => {
-        const found = await read(watch, how);
+      read: async (how) => {
+        const found = await read(how);
         return found && { value: await this.#read(found.data), stat: found.stat };
       },
       same: sameData,
@@ -195,37 +195,23 @@ export class TypedValue<Input, Output = Input> {
   }
 
   async #find(options: CallOptions | undefined): Promise<Found | undefined> {
-    try {
-      const { data, stat } = await this.#client.getData(this.path, options);
-      return { data, stat, connection: this.#client.connectionSignal };
-    } catch (error) {
-      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
-      throw error;
-    }
+    const found = await unless('NO_NODE', this.#client.getData(this.path, options));
+    return found && { ...found, connection: this.#client.connectionSignal };
   }
 
   /** Asks `next` for the input that replaces the stored one. */
   async #nextInput(next: (value: Output, stored: Input) => Input | Promise<Input>, data: Uint8Array): Promise<Input> {
     const output = await withUnknownInItems(this.#schema, this.#decode(data), await this.#read(data));
-    const before = this.#bytesOf(output);
+    const before = this.#encode(output);
     const result = await next(output, this.#decode(data) as Input);
     // An object may have been changed in place.
-    const isUnchanged = Object.is(result, output) && before !== undefined && isSame(before, this.#bytesOf(result));
+    const isUnchanged = Object.is(result, output) && isSame(before, this.#encode(result));
     const stored = this.#decode(data) as Input;
     return isUnchanged ? stored : withUnknownFields(this.#schema, stored, result);
   }
 
-  /** Returns the data of a value; undefined if the codec cannot write it. */
-  #bytesOf(value: unknown): Uint8Array | undefined {
-    try {
-      return givenBytes('what it makes', this.#codec.encode(value));
-    } catch {
-      return undefined;
-    }
-  }
-
   async #read(data: Uint8Array): Promise<Output> {
-    return this.#check(this.#decode(data));
+    return this.#valueOf(await validate(this.path, this.#schema, this.#decode(data)));
   }
 
   #decode(data: Uint8Array): unknown {
@@ -241,65 +227,30 @@ export class TypedValue<Input, Output = Input> {
    * sent before this method returns, so no later call of the client overtakes it. The value is
    * always encoded before this method returns, so later changes of the object do not matter.
    */
-  #write<T>(value: Input, send: (data: Data) => Promise<T>): Promise<T> {
-    try {
-      const result = this.#schema['~standard'].validate(value);
-      const data = this.#encode(value);
-      if (isPromise(result))
-        return result.then((late) => {
-          this.#valueOf(late);
-          return send(data());
-        });
-      this.#valueOf(result);
-      return send(data());
-    } catch (error) {
-      return Promise.reject(error);
-    }
+  async #write<T>(value: Input, send: (data: Data) => Promise<T>): Promise<T> {
+    const result = validate(this.path, this.#schema, value);
+    const data = this.#encode(value);
+    // The faults that the schema has found say more than the error of the codec.
+    this.#valueOf(result instanceof Promise ? await result : result);
+    if (data instanceof InvalidValueError) throw data;
+    return send(data);
   }
 
-  /**
-   * Encodes a value at once. The returned function returns the data, or throws the error of the
-   * codec. That error waits so that the caller first hears of the faults that the schema has found.
-   */
-  #encode(value: Input): () => Uint8Array {
+  #encode(value: unknown): Uint8Array | InvalidValueError {
     try {
-      const data = givenBytes('what it makes', this.#codec.encode(value));
-      return () => data;
+      return ownBytes('what it makes', this.#codec.encode(value));
     } catch (cause) {
-      return () => {
-        throw new InvalidValueError(this.path, { what: 'the codec cannot write the value', cause });
-      };
+      return new InvalidValueError(this.path, { what: 'the codec cannot write the value', cause });
     }
   }
 
-  async #check(value: unknown): Promise<Output> {
-    return this.#valueOf(await this.#schema['~standard'].validate(value));
-  }
-
-  /**
-   * Returns the value of a result of the schema.
-   *
-   * @throws InvalidValueError if the schema has found faults.
-   * @throws TypeError if the schema does not follow the standard.
-   */
+  /** @throws InvalidValueError if the schema has found faults. */
   #valueOf(result: SchemaResult<Output>): Output {
-    if (typeof result !== 'object' || result === null)
-      throw new TypeError(`${this.path}: the schema must answer { value } or { issues }, not ${String(result)}`);
     if (result.issues) throw new InvalidValueError(this.path, result);
     return result.value;
   }
-
-  #pause(): Promise<void> {
-    const { clock, random } = this.#client;
-    return new Promise((resolve) => clock.setTimer(randomBelow(random, PAUSE_MS), resolve));
-  }
 }
 
-function isSame(a: Uint8Array, b: Uint8Array | undefined): boolean {
-  return b !== undefined && hasSameItems(a, b);
-}
-
-/** Returns true for a promise, also for one of another realm or library. */
-function isPromise<T>(result: T | Promise<T>): result is Promise<T> {
-  return typeof (result as Promise<T> | undefined)?.then === 'function';
+function isSame(a: Uint8Array | Error, b: Uint8Array | Error): boolean {
+  return !(a instanceof Error || b instanceof Error) && hasSameItems(a, b);
 }

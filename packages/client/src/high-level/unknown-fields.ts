@@ -5,7 +5,7 @@
  * Standard Schema cannot list the fields of a schema. So a field counts as unknown if the output
  * lacks it, and is the same with and without it. Nothing here changes what this release reads.
  */
-import type { StandardSchema } from './standard-schema.js';
+import { type StandardSchema, validate } from './standard-schema.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -49,7 +49,7 @@ export async function withUnknownFields<Input>(schema: StandardSchema, stored: u
 
 async function outputOf(schema: StandardSchema, input: unknown): Promise<unknown> {
   try {
-    const result = await schema['~standard'].validate(input);
+    const result = await validate('an update', schema, input);
     return result.issues ? REJECTED : result.value;
   } catch {
     return REJECTED;

@@ -27,7 +27,7 @@ export class LeaseSignal {
   }
 }
 
-/** Returns a controller whose signal may have many listeners: each hold of the session is one. */
+/** Returns a controller whose signal may have any number of the application's listeners. */
 function newController(check: () => void): AbortController {
   const controller = checkedController(check);
   allowManyListeners(controller.signal);

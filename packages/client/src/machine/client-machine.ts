@@ -34,7 +34,6 @@ import {
   Xid,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { callListener } from '../call-listener.js';
 import { type Call, CallQueue } from '../calls/call.js';
 import { type Watcher } from '../calls/watcher.js';
 import { ClientSession } from '../connection/client-session.js';
@@ -42,6 +41,7 @@ import type { ClientState, FinalState } from '../connection/client-state.js';
 import { abort, type Connection, type ConnectionHandler, type Connector } from '../connection/connection.js';
 import { deepestReason, expiredError, refusedError } from '../connection/failure-reasons.js';
 import { Lease, type Moment, momentOf } from '../lease/lease.js';
+import { callListener } from '../listeners.js';
 import { EnsembleTracker } from '../routing/ensemble-tracker.js';
 import { LeaderSeeker } from '../routing/leader-seeker.js';
 import { type Found, ReadWriteSearch } from '../routing/read-write-search.js';

@@ -23,7 +23,7 @@ import {
   type Response,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { Call } from '../calls/call.js';
+import { type Call, OwnCall } from '../calls/call.js';
 
 /** The number of ephemerals that are remembered. A session that has more is not audited. */
 const KNOWN_MAX = 100_000;
@@ -148,7 +148,7 @@ export class EphemeralAudit {
   }
 
   #ask(request: Request, onReply: (reply: ReplyMessage) => void): void {
-    this.#options.send(new AuditCall(request, (reply) => this.isRunning && onReply(reply)));
+    this.#options.send(new OwnCall(request, (reply) => this.isRunning && onReply(reply)));
   }
 
   /** Forgets everything, so that the next audit takes no znode for one that has come back. */
@@ -159,18 +159,6 @@ export class EphemeralAudit {
     this.#knownUpTo = NO_ZXID;
     if (wasRunning) this.#options.onPassed();
   }
-}
-
-class AuditCall extends Call {
-  override readonly onReply: (reply: ReplyMessage) => void;
-
-  constructor(request: Request, onReply: (reply: ReplyMessage) => void) {
-    super(request);
-    this.onReply = onReply;
-  }
-
-  /** Does nothing, because the next connection is audited again. */
-  override onFailure(): void {}
 }
 
 function createsEphemeral(request: Request): boolean {

@@ -2,6 +2,7 @@
 import { bindContext } from '@quorate/ports/internal';
 import { type CallOptions, signalOf, takes } from '../calls/arguments.js';
 import { type WatchEvent, type Watcher } from '../calls/watcher.js';
+import { unlessAborted } from '../waiting/aborts.js';
 import { EVENTS_KEPT_MAX, EventStream } from '../watches/event-stream.js';
 
 /**
@@ -73,15 +74,7 @@ export class PersistentWatch implements AsyncIterable<WatchEvent>, AsyncDisposab
   async remove(options?: CallOptions): Promise<void> {
     const signal = signalOf(options, takes('remove'));
     this.#removed ??= this.#remove(this);
-    if (signal === undefined) return this.#removed;
-    await new Promise<void>((resolve, reject) => {
-      const abort = (): void => reject(signal.reason);
-      signal.addEventListener('abort', abort, { once: true });
-      void this.#removed?.then(() => {
-        signal.removeEventListener('abort', abort);
-        resolve();
-      });
-    });
+    await unlessAborted(this.#removed, { signal });
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -17,13 +17,13 @@ import {
   WatcherType,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
-import { callListener } from '../call-listener.js';
 import { type AddWatchOptions, checkWatch, type RemoveWatchesOptions, type WatcherTypeOptions } from '../calls/arguments.js';
 import { PromiseCall } from '../calls/promise-call.js';
 import { addWatchRequest, checkWatchesRequest, removeWatchesRequest } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
 import { type WatchEvent, type Watcher } from '../calls/watcher.js';
 import { isConnected } from '../connection/client-state.js';
+import { callListener } from '../listeners.js';
 import type { ClientMachine } from '../machine/client-machine.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import type { CatchUp } from './catch-up.js';

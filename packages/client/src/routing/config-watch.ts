@@ -6,9 +6,8 @@
  * become dynamic. If the znode is unreadable or malformed, the client keeps the servers it has.
  */
 import { type EnsembleConfig, ErrorCode, epochOf, OpCode, parseConfig, type ReplyMessage, type Zxid } from '@quorate/protocol/internal';
-import { Call } from '../calls/call.js';
+import { type Call, OwnCall } from '../calls/call.js';
 import * as select from '../calls/results.js';
-import { type Watcher } from '../calls/watcher.js';
 
 export interface ConfigWatchOptions {
   readonly path: string;
@@ -57,7 +56,9 @@ export class ConfigWatch {
 
   readonly #read = (): void => {
     if (!this.#isConnected || this.pending !== undefined) return;
-    this.pending = new ConfigRead(this.#options.path, this.#isDynamic ? this.#read : undefined, (reply) => this.#onRead(reply));
+    const watcher = this.#isDynamic ? this.#read : undefined;
+    const request = { type: OpCode.getData, path: this.#options.path, watch: this.#isDynamic };
+    this.pending = new OwnCall(request, (reply) => this.#onRead(reply), watcher);
     this.#options.send(this.pending);
   };
 
@@ -72,18 +73,6 @@ export class ConfigWatch {
     }
     this.#options.onConfig(config);
   }
-}
-
-class ConfigRead extends Call {
-  override readonly onReply: (reply: ReplyMessage) => void;
-
-  constructor(path: string, watcher: Watcher | undefined, onReply: (reply: ReplyMessage) => void) {
-    super({ type: OpCode.getData, path, watch: watcher !== undefined }, watcher);
-    this.onReply = onReply;
-  }
-
-  /** Does nothing, because the next connection reads again. */
-  override onFailure(): void {}
 }
 
 function configIn({ response }: ReplyMessage): EnsembleConfig | undefined {

@@ -9,7 +9,7 @@
  * server would perform the removal after that request, and its watcher would wait in vain.
  */
 import { OpCode, type Request, WatcherType } from '@quorate/protocol';
-import { Call } from '../calls/call.js';
+import { type Call, OwnCall } from '../calls/call.js';
 import type { WatchRegistry } from './watch-registry.js';
 
 export class UnwantedWatches {
@@ -36,7 +36,8 @@ export class UnwantedWatches {
   look(path: string): void {
     if (!this.#paths.has(path) || this.#setting.has(path) || this.#registry.has(path)) return;
     this.#paths.delete(path);
-    this.#send(new RemovalCall(path));
+    // If this fails, the watches have fired, or have ended with the connection.
+    this.#send(new OwnCall({ type: OpCode.removeWatches, path, watcherType: WatcherType.any }));
   }
 
   onSent(request: Request): void {
@@ -69,15 +70,4 @@ export class UnwantedWatches {
 /** Returns the path at which a request sets a watch; undefined if it sets none. */
 function watchedPathOf(request: Request): string | undefined {
   return request.type === OpCode.addWatch || ('watch' in request && request.watch) ? request.path : undefined;
-}
-
-/** Removes all watches of a path. If it fails, they have fired or ended with the connection. */
-class RemovalCall extends Call {
-  constructor(path: string) {
-    super({ type: OpCode.removeWatches, path, watcherType: WatcherType.any });
-  }
-
-  override onReply(): void {}
-
-  override onFailure(): void {}
 }

@@ -17,9 +17,9 @@ import {
   WatcherType,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { callListener } from '../call-listener.js';
 import type { Call } from '../calls/call.js';
 import { type Watcher } from '../calls/watcher.js';
+import { callListener } from '../listeners.js';
 import { UnwantedWatches } from './unwanted-watches.js';
 import { rearm } from './watch-rearming.js';
 import { type Notification, WatchRegistry, watchEventOf } from './watch-registry.js';

@@ -1,7 +1,9 @@
 /** Gives orders to the queues and jobs of a coordinator (docs/reference/data-formats.md). */
+
+import { type WatchOptions } from '@quorate/client';
 import { type Client, unless } from '@quorate/client/internal';
 import { type Acl, baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
-import { persevere, Watchpost } from '@quorate/recipes/internal';
+import { persevere, untilFound } from '@quorate/recipes/internal';
 import { ApiError } from '../api-error.js';
 import { within } from '../own-session.js';
 import { isMasked } from '../tree/znodes.js';
@@ -35,12 +37,8 @@ export async function orderQueue(client: Client, queue: string, order: QueueOrde
     isSent = true;
     if ((await unless('NO_NODE', client.multi([{ op: 'check', path: joinPath(queue, 'reporter') }, create], { signal }))) === undefined)
       throw new ApiError('CONFLICT', 'no instance has this queue open, so nothing can be changed: start one that opens it');
-    const { data } = await new Watchpost(client).until(
-      path,
-      (watch) => client.getData(path, { watch, signal }),
-      ({ stat }) => stat.version >= ANSWERED,
-      { signal },
-    );
+    const findAnswer = (watching: WatchOptions) => client.getData(path, watching).then((found) => found.stat.version >= ANSWERED && found);
+    const { data } = await untilFound(client, path, findAnswer, { signal });
     return fieldsOf(String(data));
   })
     .catch(async (error) => {

@@ -1,10 +1,11 @@
 /** A barrier: a znode that holds clients back while it exists (ZooKeeper's recipe "Barriers"). */
 import type { CallOptions, Client } from '@quorate/client';
-import { CreateMode, checkOptions, isZooKeeperError, validatePath } from '@quorate/protocol/internal';
+import { CreateMode, checkOptions, validatePath } from '@quorate/protocol/internal';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
-import { persevere } from '../parts/persevere.js';
-import { Watchpost } from '../parts/watchpost.js';
+import { catchUp, persevere } from '../parts/persevere.js';
+import { untilGone } from '../parts/znode-waits.js';
+import { deleteIfExists } from '../parts/znodes.js';
 
 /**
  * A barrier that holds back every client that waits for it while it is set. It stays set until a
@@ -20,7 +21,6 @@ export class Barrier {
   readonly path: string;
   readonly #client: Client;
   readonly #options: ZnodeOptions;
-  readonly #watchpost: Watchpost;
 
   /**
    * @param path the path of the znode that is the barrier.
@@ -33,7 +33,6 @@ export class Barrier {
     this.path = path;
     this.#client = client;
     this.#options = { acl: options.acl };
-    this.#watchpost = new Watchpost(client);
   }
 
   /**
@@ -45,12 +44,8 @@ export class Barrier {
   }
 
   /** Removes the barrier, if it is set. All clients that wait for it go on. */
-  async remove(options?: CallOptions): Promise<void> {
-    try {
-      await persevere(this.#client, () => this.#client.delete(this.path, options), options);
-    } catch (error) {
-      if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-    }
+  remove(options?: CallOptions): Promise<void> {
+    return deleteIfExists(this.#client, this.path, options);
   }
 
   /** Returns true if the barrier is set, as of some moment during the call. */
@@ -68,8 +63,8 @@ export class Barrier {
   wait(options?: WaitOptions): Promise<void> {
     return beforeDeadline(this.#client, `waiting at the barrier ${this.path}`, options, async (bounds) => {
       // A server that lags behind may not know yet that the barrier is set.
-      await persevere(this.#client, () => this.#client.sync(this.path, bounds), bounds);
-      await this.#watchpost.untilGone(this.path, bounds);
+      await catchUp(this.#client, this.path, bounds);
+      await untilGone(this.#client, this.path, bounds);
     });
   }
 

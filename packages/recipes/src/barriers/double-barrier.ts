@@ -17,22 +17,13 @@
  * a txn that checks this version acts in the round for which it was made. Servers that have gone
  * back use versions again, so on a later connection a round is known by its keeper too.
  */
-import {
-  type CallOptions,
-  type Client,
-  firstOf,
-  MultiError,
-  type Operation,
-  type Watcher,
-  type WatchOptions,
-} from '@quorate/client/internal';
+import { type CallOptions, type Client, firstOf, MultiError, type Operation, type WatchOptions } from '@quorate/client/internal';
 import { randomBelow } from '@quorate/ports';
 import {
   checkOptions,
   checkWhole,
   decodeUtf8,
   encodeUtf8,
-  isZooKeeperError,
   joinPath,
   NO_ZXID,
   type Stat,
@@ -46,7 +37,8 @@ import { onOneConnection } from '../parts/one-connection.js';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { persevere, standAgain } from '../parts/persevere.js';
 import { RecipeError } from '../parts/recipe-error.js';
-import { type ReadOutcome, Watchpost } from '../parts/watchpost.js';
+import { type ReadOutcome, untilChanged, untilFound, untilGone } from '../parts/znode-waits.js';
+import { statOf, znodeAt } from '../parts/znodes.js';
 
 /** The greatest number of members of a double barrier. */
 const MEMBERS_MAX = 10_000;
@@ -118,7 +110,6 @@ export class DoubleBarrier {
   readonly #line: Line<'member'>;
   readonly #readyPath: string;
   readonly #options: ZnodeOptions;
-  readonly #watchpost: Watchpost;
   #isInLine = false;
   /** Defined from the end of `enter` to the beginning of `leave`. */
   #inside: Inside | undefined;
@@ -140,7 +131,6 @@ export class DoubleBarrier {
     this.#options = { acl };
     this.#line = new Line(client, path, { member: ['member-'] }, this.#options);
     this.#readyPath = joinPath(path, 'ready');
-    this.#watchpost = new Watchpost(client);
   }
 
   /**
@@ -221,15 +211,11 @@ export class DoubleBarrier {
    */
   async #untilOpen(place: Place, options: CallOptions): Promise<Round> {
     for (let opens = false; ; opens = true) {
-      const isOver = await firstOf<boolean>(options, [
-        async (bounds) => {
-          await this.#watchpost.untilChanged(this.#readyPath, (watch) => this.#openIfComplete(place, opens, { ...bounds, watch }), bounds);
-          return false;
-        },
-        async (bounds) => {
-          await this.#watchpost.untilGone(place.path, bounds);
-          return true;
-        },
+      const open = (bounds: CallOptions): Promise<unknown> =>
+        untilChanged(this.#client, this.#readyPath, (watch) => this.#openIfComplete(place, opens, { ...bounds, watch }), bounds);
+      const isOver = await firstOf(options, [
+        (bounds) => open(bounds).then(() => false),
+        (bounds) => untilGone(this.#client, place.path, bounds).then(() => true),
       ]);
       const round = await this.#readRound(options);
       // A place that was removed before the round was opened does not belong to it, whatever its
@@ -246,7 +232,7 @@ export class DoubleBarrier {
    * came last, or the member that came last has not opened the round in time.
    *
    * @param opens true if the last member has not opened the round in time.
-   * @returns how long to wait, as `Watchpost.untilChanged` takes it.
+   * @returns how long to wait, as `untilChanged` takes it.
    */
   async #openIfComplete(place: Place, opens: boolean, { signal, watch }: WatchOptions): Promise<ReadOutcome> {
     for (;;) {
@@ -285,7 +271,7 @@ export class DoubleBarrier {
    */
   async #withdraw(place: Place): Promise<Round | undefined> {
     for (;;) {
-      const directory = await persevere(this.#client, () => this.#client.exists(this.path));
+      const directory = await statOf(this.#client, this.path);
       if (directory === undefined || !(await this.#placeExists(place))) return undefined;
       const round = await this.#readRound();
       if (round !== undefined && this.#belongsTo(round, place)) return round;
@@ -306,7 +292,7 @@ export class DoubleBarrier {
       const last = others.at(-1);
       if (last === undefined) break;
       await firstOf(options, [
-        (bounds) => this.#watchpost.untilGone(joinPath(this.path, last.name), bounds),
+        (bounds) => untilGone(this.#client, joinPath(this.path, last.name), bounds),
         (bounds) => this.#untilReadyGoes(round, bounds).then(() => Promise.reject(this.#lostError())),
       ]);
     }
@@ -320,7 +306,7 @@ export class DoubleBarrier {
    */
   async #untilRoundEnds(round: Round, options: CallOptions): Promise<void> {
     for (let first = round.keeper; ; ) {
-      await firstOf(options, [(bounds) => this.#untilReadyGoes(round, bounds), (bounds) => this.#watchpost.untilGone(first, bounds)]);
+      await firstOf(options, [(bounds) => this.#untilReadyGoes(round, bounds), (bounds) => untilGone(this.#client, first, bounds)]);
       if (!isSameRound(await this.#readRound(options), round)) return;
       const next = (await this.#membersOf(round, options))[0];
       if (next === undefined) return void (await this.#removeReady(round, []));
@@ -330,8 +316,7 @@ export class DoubleBarrier {
 
   /** Waits until `ready` is gone, or stands for another round. */
   async #untilReadyGoes(round: Round, options: CallOptions): Promise<void> {
-    const read = (watch: Watcher): Promise<Round | undefined> => this.#readRound({ ...options, watch });
-    await this.#watchpost.until(this.#readyPath, read, (now) => !isSameRound(now, round), options);
+    await untilFound(this.#client, this.#readyPath, async (watching) => !isSameRound(await this.#readRound(watching), round), options);
   }
 
   #lostError(): RecipeError {
@@ -348,17 +333,12 @@ export class DoubleBarrier {
   }
 
   async #placeExists({ path }: Place, options?: CallOptions): Promise<boolean> {
-    return (await persevere(this.#client, () => this.#client.exists(path, options), options)) !== undefined;
+    return (await statOf(this.#client, path, options)) !== undefined;
   }
 
   async #readRound(options?: WatchOptions): Promise<Round | undefined> {
-    try {
-      const { data } = await persevere(this.#client, () => this.#client.getData(this.#readyPath, options), options);
-      return JSON.parse(decodeUtf8(data)) as Round;
-    } catch (error) {
-      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
-      throw error;
-    }
+    const ready = await znodeAt(this.#client, this.#readyPath, options);
+    return ready && (JSON.parse(decodeUtf8(ready.data)) as Round);
   }
 
   #removeReady(round: Round, operations: readonly Operation[]): Promise<string | undefined> {

@@ -7,7 +7,7 @@
  * the znode `decision`, which wakes the clients that wait. Invariant: a tally with a decision is
  * never changed again.
  */
-import { type CallOptions, type Client, type Data, type Operation, unless, type Watcher, withSignals } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, type Operation, unless, type WatchOptions, withSignals } from '@quorate/client/internal';
 import {
   type Acl,
   checkOneOf,
@@ -25,7 +25,7 @@ import { beforeDeadline } from '../parts/deadline.js';
 import { withParents, type ZnodeOptions } from '../parts/parents.js';
 import { catchUp, persevere, readNewest } from '../parts/persevere.js';
 import { isRecipeError, RecipeError } from '../parts/recipe-error.js';
-import { Watchpost } from '../parts/watchpost.js';
+import { untilFound } from '../parts/znode-waits.js';
 
 /** The decision of a ballot. */
 export interface Decision {
@@ -77,7 +77,9 @@ export class Ballot {
   readonly #client: Client;
   readonly #rule: BallotRule;
   readonly #acl: readonly Acl[] | undefined;
-  readonly #watchpost: Watchpost;
+  readonly #subjectPath: string;
+  readonly #tallyPath: string;
+  readonly #decisionPath: string;
   /**
    * The tally after the last call that has opened the ballot or voted, and the signal of its
    * connection. Undefined once the decision was returned, or the tally was found to be lost.
@@ -91,7 +93,9 @@ export class Ballot {
     this.#client = client;
     this.#rule = rule;
     this.#acl = options.acl;
-    this.#watchpost = new Watchpost(client);
+    this.#subjectPath = joinPath(path, 'subject');
+    this.#tallyPath = joinPath(path, 'tally');
+    this.#decisionPath = joinPath(path, 'decision');
   }
 
   /**
@@ -126,7 +130,8 @@ export class Ballot {
 
   /** Waits until the ballot is open, and returns its subject. */
   async subject(options?: CallOptions): Promise<Uint8Array> {
-    await this.#untilExists(this.#tallyPath, options);
+    const isOpen = async (watching: WatchOptions): Promise<boolean> => (await this.#client.exists(this.#tallyPath, watching)) !== undefined;
+    await untilFound(this.#client, this.#tallyPath, isOpen, options);
     return (await persevere(this.#client, () => this.#client.getData(this.#subjectPath, options), options)).data;
   }
 
@@ -188,8 +193,7 @@ export class Ballot {
    * @throws ZooKeeperError NO_NODE if the ballot is not open.
    */
   async read(options?: CallOptions): Promise<{ readonly tally: Tally; readonly version: number }> {
-    const read = (): ReturnType<Client['getData']> => this.#client.getData(this.#tallyPath, options);
-    const { data, stat } = await readNewest(this.#client, this.#tallyPath, read, options);
+    const { data, stat } = await readNewest(this.#client, this.#tallyPath, options);
     return { tally: JSON.parse(decodeUtf8(data)) as Tally, version: stat.version };
   }
 
@@ -233,12 +237,12 @@ export class Ballot {
   }
 
   async #untilDecided(options: CallOptions): Promise<void> {
-    const read = async (watch: Watcher): Promise<boolean> => {
-      if ((await this.#client.exists(this.#decisionPath, { ...options, watch })) !== undefined) return true;
+    const isDecided = async (watching: WatchOptions): Promise<boolean> => {
+      if ((await this.#client.exists(this.#decisionPath, watching)) !== undefined) return true;
       if (this.#left?.connection.aborted === true) await this.#checkKept(this.#left.tally, options);
       return false;
     };
-    await this.#watchpost.until(this.#decisionPath, read, (isDecided) => isDecided, options);
+    await untilFound(this.#client, this.#decisionPath, isDecided, options);
   }
 
   /** Throws if the ballot lacks a vote of an earlier tally. Nobody would cast that vote again. */
@@ -253,27 +257,6 @@ export class Ballot {
   #lostError(): RecipeError {
     const cause = 'the servers have gone back to an earlier state, or somebody has removed its znodes';
     return new RecipeError('LOST', `${this.path} has lost its proposal or votes, because ${cause}: propose and vote again`);
-  }
-
-  async #untilExists(path: string, options: CallOptions | undefined): Promise<void> {
-    await this.#watchpost.until(
-      path,
-      (watch) => this.#client.exists(path, { ...options, watch }),
-      (stat) => stat !== undefined,
-      options,
-    );
-  }
-
-  get #subjectPath(): string {
-    return joinPath(this.path, 'subject');
-  }
-
-  get #tallyPath(): string {
-    return joinPath(this.path, 'tally');
-  }
-
-  get #decisionPath(): string {
-    return joinPath(this.path, 'decision');
   }
 }
 

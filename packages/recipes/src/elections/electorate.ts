@@ -1,12 +1,13 @@
 /** The candidates of an election at one path. Latches and selectors share this part. */
 import type { CallOptions, Client } from '@quorate/client';
-import { checkString, decodeUtf8, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
+import { checkString, decodeUtf8, joinPath, validatePath } from '@quorate/protocol/internal';
 import type { Hold } from '../locks/hold.js';
 import { Line, type LineNames } from '../locks/line.js';
 import { LineLock, LOCK_NAMES } from '../locks/line-lock.js';
 import type { ZnodeOptions } from '../parts/parents.js';
-import { catchUp, persevere, standAgain } from '../parts/persevere.js';
+import { catchUp, standAgain } from '../parts/persevere.js';
 import type { Holder } from '../parts/recipe-error.js';
+import { znodeAt } from '../parts/znodes.js';
 
 /** Options of a candidate. */
 export interface CandidateOptions extends ZnodeOptions {
@@ -71,12 +72,7 @@ export class Electorate {
 
   /** Returns the id of a candidate; undefined if it has left. */
   async #readId(name: string, options: CallOptions | undefined): Promise<string | undefined> {
-    try {
-      const { data } = await persevere(this.#client, () => this.#client.getData(joinPath(this.path, name), options), options);
-      return decodeUtf8(data);
-    } catch (error) {
-      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
-      throw error;
-    }
+    const found = await znodeAt(this.#client, joinPath(this.path, name), options);
+    return found && decodeUtf8(found.data);
   }
 }

@@ -1,12 +1,11 @@
 /** Leader election for programs that want to know whether they lead. */
 
-import { type CallOptions, type Client, untilAborted } from '@quorate/client/internal';
+import { type CallOptions, type Client, Listeners, untilAborted } from '@quorate/client/internal';
 import { checkOptions } from '@quorate/protocol/internal';
 import type { Hold } from '../locks/hold.js';
 import { Background } from '../parts/background.js';
 import { briefly } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
-import { Listeners } from '../parts/listeners.js';
 import { type CandidateOptions, Electorate } from './electorate.js';
 
 /** A function that is called with the term that begins, or with undefined when a term has ended. */

@@ -4,17 +4,17 @@ import {
   type Client,
   EventStream,
   isFinal,
+  Listeners,
   type PersistentWatch,
   unlessAborted,
   type WatchEvent,
 } from '@quorate/client/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
-import { childrenOf } from '../parts/children.js';
 import { quietly } from '../parts/clean-up.js';
 import { boundController } from '../parts/deadline.js';
-import { Listeners } from '../parts/listeners.js';
-import { persevere } from '../parts/persevere.js';
+import { catchUp, persevere } from '../parts/persevere.js';
 import { RecipeError } from '../parts/recipe-error.js';
+import { childrenOf } from '../parts/znodes.js';
 
 /** A member of a group, as others see it. */
 export interface MemberInfo {
@@ -129,7 +129,7 @@ export class GroupView implements AsyncDisposable {
     const add = (): Promise<PersistentWatch> => this.#client.addWatch(this.path, { recursive: true, watch, ...options });
     this.#watch = await persevere(this.#client, add, options);
     // Every member that joined before the call must be in the view.
-    await persevere(this.#client, () => this.#client.sync(this.path, options), options);
+    await catchUp(this.#client, this.path, options);
     await unlessAborted(this.#readDirty(), options);
     this.#isOpen = true;
   }
@@ -150,7 +150,7 @@ export class GroupView implements AsyncDisposable {
     while (this.#allDirty || this.#dirty.size > 0) {
       if (this.#allDirty) {
         this.#allDirty = false;
-        const { names } = await persevere(this.#client, () => childrenOf(this.#client, this.path, options), options);
+        const { names } = await childrenOf(this.#client, this.path, options);
         for (const name of [...names, ...this.#znodes.keys()]) this.#dirty.add(name);
       }
       const names = [...this.#dirty];

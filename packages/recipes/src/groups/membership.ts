@@ -1,12 +1,12 @@
 /** A group whose members know each other, and see when one of them has failed. */
-import type { CallOptions, Client, Data } from '@quorate/client';
-import { CreateMode, checkOptions, isZooKeeperError, joinPath, validatePath } from '@quorate/protocol/internal';
-import { Hold, untilLeaseIsGood } from '../locks/hold.js';
+import { type CallOptions, type Client, type Created, type Data } from '@quorate/client';
+import { CreateMode, checkOptions, joinPath, validatePath } from '@quorate/protocol/internal';
+import { ephemeralHold, Hold, untilLeaseIsGood } from '../locks/hold.js';
 import { checkComponent, ownData } from '../parts/arguments.js';
 import { inBackground } from '../parts/clean-up.js';
 import { withParents, type ZnodeOptions } from '../parts/parents.js';
 import { persevere } from '../parts/persevere.js';
-import { Watchpost } from '../parts/watchpost.js';
+import { deleteEphemeral } from '../parts/znodes.js';
 import { GroupView } from './group-view.js';
 
 /** Options of `join`. */
@@ -29,7 +29,6 @@ export class Membership {
   readonly path: string;
   readonly #client: Client;
   readonly #options: ZnodeOptions;
-  readonly #watchpost: Watchpost;
 
   /**
    * @param path the directory of the group. It is created when it is needed.
@@ -42,7 +41,6 @@ export class Membership {
     this.path = path;
     this.#client = client;
     this.#options = { acl: options.acl };
-    this.#watchpost = new Watchpost(client);
   }
 
   /**
@@ -66,10 +64,10 @@ export class Membership {
     try {
       await untilLeaseIsGood(this.#client, { signal });
     } catch (error) {
-      inBackground(this.#client, leave(this.#client, created.path));
+      inBackground(this.#client, deleteEphemeral(this.#client, created.path));
       throw error;
     }
-    return new Joined({ client: this.#client, watchpost: this.#watchpost, id, ...created });
+    return new Joined(this.#client, id, created);
   }
 
   /**
@@ -81,14 +79,6 @@ export class Membership {
   }
 }
 
-interface JoinedOptions {
-  readonly client: Client;
-  readonly watchpost: Watchpost;
-  readonly id: string;
-  readonly path: string;
-  readonly stat: { readonly czxid: Hold['fencingToken'] };
-}
-
 /** The membership of this client. */
 export class Joined extends Hold {
   readonly id: string;
@@ -97,8 +87,8 @@ export class Joined extends Hold {
   #previous: Promise<unknown> = Promise.resolve();
 
   /** @internal */
-  constructor({ client, watchpost, id, path, stat }: JoinedOptions) {
-    super({ client, path, fencingToken: stat.czxid, safe: [client.leaseSignal], watchpost, giveUp: () => leave(client, path) });
+  constructor(client: Client, id: string, { path, stat }: Created) {
+    super(ephemeralHold(client, { path, czxid: stat.czxid }));
     this.id = id;
     this.#client = client;
   }
@@ -114,13 +104,5 @@ export class Joined extends Hold {
     const update = this.#previous.then(() => persevere(this.#client, () => this.#client.setData(this.path, own)));
     this.#previous = update.catch(() => {});
     await update;
-  }
-}
-
-async function leave(client: Client, path: string): Promise<void> {
-  try {
-    await persevere(client, () => client.delete(path));
-  } catch (error) {
-    if (!isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
   }
 }

@@ -10,7 +10,7 @@ import { deriveSignal } from '../parts/derived-signal.js';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { catchUp, standAgain } from '../parts/persevere.js';
 import { RecipeError } from '../parts/recipe-error.js';
-import { Watchpost } from '../parts/watchpost.js';
+import { untilGone } from '../parts/znode-waits.js';
 import { divide } from './consistent-hash.js';
 import type { GroupView } from './group-view.js';
 import { type Joined, Membership } from './membership.js';
@@ -134,8 +134,8 @@ export class Partitioner {
 
   async #takePart(view: GroupView, joined: Joined, signal: AbortSignal | undefined): Promise<void> {
     const stop = new AbortController();
-    const unfollow = [forwardAbort(stop, signal), forwardAbort(stop, view.ended)];
-    const tenures = new Set<Promise<void>>();
+    const unfollow = [forwardAbort(stop, signal, view.ended)];
+    const ownerships = new Set<Promise<void>>();
     let failure: { readonly error: unknown } | undefined;
     const lose = (): void => stop.abort(new RecipeError('LOST', `${joined.path} was removed, or another member has the id ${joined.id}`));
     // The view may never show this member if its znode goes at once.
@@ -153,17 +153,17 @@ export class Partitioner {
       for (const partition of mine) if (!this.#claims.has(partition)) begin(partition);
     };
     const begin = (partition: string): void => {
-      const tenure = this.#ownUntilReassigned(partition)
+      const ownership = this.#ownUntilReassigned(partition)
         .catch((error) => {
           if (!stop.signal.aborted) failure = { error };
           stop.abort();
         })
         .finally(() => {
-          tenures.delete(tenure);
+          ownerships.delete(ownership);
           this.#claims.delete(partition);
           settle();
         });
-      tenures.add(tenure);
+      ownerships.add(ownership);
     };
     unfollow.push(view.onChange(settle));
     settle();
@@ -171,14 +171,14 @@ export class Partitioner {
     // While the work ends, the other members can already stand in line for the partitions.
     joined.release().catch(() => {});
     settle();
-    await Promise.all(tenures);
+    await Promise.all(ownerships);
     for (const end of unfollow) end();
     throw failure === undefined ? stop.signal.reason : failure.error;
   }
 
   /** Waits until the znode of this member is gone, and rejects if its session has ended. */
   async #untilRemoved({ path }: Joined, options: CallOptions): Promise<void> {
-    await new Watchpost(this.#client).untilGone(path, options);
+    await untilGone(this.#client, path, options);
     await catchUp(this.#client, path, options);
   }
 

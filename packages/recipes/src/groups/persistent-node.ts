@@ -1,5 +1,5 @@
 /** An ephemeral znode that exists for as long as its owner wants it. */
-import { type CallOptions, type Client, type Data, isFinal, unless, type Watcher } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, isFinal, unless, type WatchOptions } from '@quorate/client/internal';
 import { CreateMode, checkOptions, hasSameItems, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
 import { bytesOf, ownData } from '../parts/arguments.js';
 import { Background } from '../parts/background.js';
@@ -7,7 +7,8 @@ import { quietly } from '../parts/clean-up.js';
 import { onOneConnection } from '../parts/one-connection.js';
 import { withParents, type ZnodeOptions } from '../parts/parents.js';
 import { persevere, retry } from '../parts/persevere.js';
-import { Watchpost } from '../parts/watchpost.js';
+import { untilFound, untilGone } from '../parts/znode-waits.js';
+import { statOf } from '../parts/znodes.js';
 
 /**
  * Keeps an ephemeral znode (Curator: `PersistentNode`). If somebody removes the znode, this object
@@ -141,11 +142,10 @@ export class PersistentNode implements AsyncDisposable {
   /** Keeps the znode for as long as one session lasts. */
   async #keepInSession(client: Client, signal: AbortSignal): Promise<never> {
     this.#client = client;
-    const watchpost = new Watchpost(client);
     try {
       for (;;) {
-        await this.#createNode(client, watchpost, { signal });
-        await this.#untilLost(client, watchpost, { signal });
+        await this.#createNode(client, { signal });
+        await this.#untilLost(client, { signal });
         this.#setOwner(undefined);
       }
     } finally {
@@ -154,7 +154,7 @@ export class PersistentNode implements AsyncDisposable {
     }
   }
 
-  async #createNode(client: Client, watchpost: Watchpost, options: CallOptions): Promise<void> {
+  async #createNode(client: Client, options: CallOptions): Promise<void> {
     const { acl } = this.#options;
     for (;;) {
       try {
@@ -169,7 +169,7 @@ export class PersistentNode implements AsyncDisposable {
         if (!isZooKeeperError(error, 'NODE_EXISTS')) throw error;
       }
       // The znode may be this session's own: the answer to an earlier create may have been lost.
-      if (!(await this.#isOwn(client, options))) await watchpost.untilGone(this.path, options);
+      if (!(await this.#isOwn(client, options))) await untilGone(client, this.path, options);
       else return this.#becomeOwner(client, undefined, options);
     }
   }
@@ -178,17 +178,17 @@ export class PersistentNode implements AsyncDisposable {
    * Waits until the znode is gone. If the servers go back to an earlier state, another znode may be
    * in its place, or it may have older data.
    */
-  async #untilLost(client: Client, watchpost: Watchpost, options: CallOptions): Promise<void> {
+  async #untilLost(client: Client, options: CallOptions): Promise<void> {
     let connection = client.connectionSignal;
-    const isLost = async (watch: Watcher): Promise<boolean> => {
-      const found = await unless('NO_NODE', client.getData(this.path, { ...options, watch }));
+    const isLost = async (watching: WatchOptions): Promise<boolean> => {
+      const found = await unless('NO_NODE', client.getData(this.path, watching));
       if (found?.stat.ephemeralOwner !== client.sessionId) return true;
       const isReconnected = connection.aborted;
       connection = client.connectionSignal;
       if (isReconnected && !hasSameItems(found.data, bytesOf(this.#data))) await this.#writeData(client, options);
       return false;
     };
-    await watchpost.until(this.path, isLost, (lost) => lost, options);
+    await untilFound(client, this.path, isLost, options);
   }
 
   /**
@@ -217,7 +217,7 @@ export class PersistentNode implements AsyncDisposable {
   }
 
   async #isOwn(client: Client, options?: CallOptions): Promise<boolean> {
-    const stat = await persevere(client, () => client.exists(this.path, options), options);
+    const stat = await statOf(client, this.path, options);
     const isOwn = stat?.ephemeralOwner === client.sessionId;
     this.#ownedOn = isOwn ? client.connectionSignal : undefined;
     return isOwn;

@@ -43,7 +43,7 @@ export interface UseOptions extends Pick<PickOptions, 'key'> {
   readonly tries?: number | undefined;
 }
 
-interface Entry<T> {
+interface KnownInstance<T> {
   readonly id: string;
   readonly joined: Zxid;
   data: T;
@@ -59,7 +59,7 @@ export class ServiceView<T> implements AsyncDisposable {
   readonly #group: GroupView;
   readonly #options: ServiceViewOptions<T>;
   readonly #balancer: Balancer;
-  #entries = new Map<string, Entry<T>>();
+  #entries = new Map<string, KnownInstance<T>>();
   /** Settles when all changes so far are taken in. */
   #previous: Promise<void> = Promise.resolve();
 
@@ -122,7 +122,7 @@ export class ServiceView<T> implements AsyncDisposable {
     const except = new Set<string>();
     for (let left = tries; ; left--) {
       const instance = this.pick({ key, except });
-      const entry = this.#entries.get(instance.id) as Entry<T>;
+      const entry = this.#entries.get(instance.id) as KnownInstance<T>;
       entry.underWay++;
       try {
         const result = await call(instance);
@@ -165,7 +165,7 @@ export class ServiceView<T> implements AsyncDisposable {
     return this.#previous;
   }
 
-  async #readEntry({ id, data, joined, changed }: MemberInfo): Promise<Entry<T> | undefined> {
+  async #readEntry({ id, data, joined, changed }: MemberInfo): Promise<KnownInstance<T> | undefined> {
     const known = this.#entries.get(id);
     if (known?.changed === changed) return known;
     try {
@@ -184,6 +184,6 @@ export class ServiceView<T> implements AsyncDisposable {
   }
 }
 
-function instanceOf<T>({ id, data, underWay }: Entry<T>): Instance<T> {
+function instanceOf<T>({ id, data, underWay }: KnownInstance<T>): Instance<T> {
   return { id, data, underWay };
 }

@@ -3,9 +3,10 @@ import { backOff, type CallOptions, type Client, unlessAborted } from '@quorate/
 import { checkFunction, type Zxid } from '@quorate/protocol/internal';
 import { briefly, inBackground, quietly } from '../parts/clean-up.js';
 import { type DerivedSignal, deriveSignal } from '../parts/derived-signal.js';
-import { persevere } from '../parts/persevere.js';
+import { catchUp } from '../parts/persevere.js';
 import { RecipeError } from '../parts/recipe-error.js';
-import type { Watchpost } from '../parts/watchpost.js';
+import { untilGone } from '../parts/znode-waits.js';
+import { deleteEphemeral } from '../parts/znodes.js';
 
 /**
  * A lock, a permit of a semaphore, or a leadership that this client holds.
@@ -33,13 +34,14 @@ export class Hold implements AsyncDisposable {
 
   /** @internal */
   constructor(options: HoldOptions) {
-    const { client, path, fencingToken, safe, watchpost, giveUp } = options;
+    const { client, path, fencingToken, safe, isWatched, giveUp } = options;
     this.#client = client;
     this.path = path;
     this.fencingToken = fencingToken;
     this.#giveUp = giveUp;
     this.#controller = deriveSignal(...safe);
-    watchpost?.untilGone(path, { signal: this.#watching.signal }).then(
+    if (client === undefined || isWatched !== true) return;
+    untilGone(client, path, { signal: this.#watching.signal }).then(
       () => {
         if (this.#released === undefined) this.#controller.abort(new RecipeError('LOST', `${path} was removed by somebody else`));
       },
@@ -106,10 +108,15 @@ export interface HoldOptions {
    * after a reply that showed the znode.
    */
   readonly safe: readonly AbortSignal[];
-  /** Notices that the znode is removed; absent if the signals of `safe` cover that. */
-  readonly watchpost?: Watchpost | undefined;
+  /** True to watch for the removal of the znode; absent if the signals of `safe` cover that. */
+  readonly isWatched?: boolean | undefined;
   /** Removes the znode, or whatever else stands for the hold. */
   readonly giveUp: () => Promise<void>;
+}
+
+/** Returns the parts of the hold for an ephemeral, which a reply must just have shown. */
+export function ephemeralHold(client: Client, { path, czxid }: { readonly path: string; readonly czxid: Zxid }): HoldOptions {
+  return { client, path, fencingToken: czxid, safe: [client.leaseSignal], isWatched: true, giveUp: () => deleteEphemeral(client, path) };
 }
 
 /**
@@ -153,6 +160,6 @@ export async function untilLeaseIsGood(client: Client, options?: CallOptions): P
   for (let attempt = 0; client.leaseSignal.aborted; attempt++) {
     // The client renews the lease by a sync of its own, which may be under way.
     if (attempt > 0) await backOff(client, attempt, options);
-    await persevere(client, () => client.sync('/', options), options);
+    await catchUp(client, '/', options);
   }
 }

@@ -85,7 +85,9 @@ export class LeaseHold extends Hold {
     let check = (): void => {};
     const timeOver = checkedController(() => check());
     super({
-      ...{ client, path, fencingToken },
+      client,
+      path,
+      fencingToken,
       safe: [signal, timeOver.signal],
       giveUp: () => {
         this.#timer?.cancel();

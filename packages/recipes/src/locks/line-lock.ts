@@ -4,8 +4,8 @@ import { joinPath } from '@quorate/protocol';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
-import { Watchpost } from '../parts/watchpost.js';
-import { Hold, runHolding, untilLeaseIsGood } from './hold.js';
+import { untilGone } from '../parts/znode-waits.js';
+import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import type { Line, Member, Place } from './line.js';
 
 /** The names of Curator's `InterProcessMutex` and of kazoo's `Lock`. */
@@ -44,7 +44,6 @@ export class LineLock<Kind extends string = string> {
   readonly client: Client;
   readonly path: string;
   readonly #options: LineLockOptions<Kind>;
-  readonly #watchpost: Watchpost;
   readonly #holds = new WeakSet<Hold>();
 
   /** @internal */
@@ -53,7 +52,6 @@ export class LineLock<Kind extends string = string> {
     this.path = options.line.directory;
     const { data } = options;
     this.#options = { ...options, data: data === undefined ? undefined : ownData('data', data) };
-    this.#watchpost = new Watchpost(options.client);
   }
 
   /**
@@ -72,7 +70,7 @@ export class LineLock<Kind extends string = string> {
         for (;;) {
           const other = await this.#findObstacle(place, bounds);
           if (other === undefined) break;
-          await this.#watchpost.untilGone(joinPath(this.path, other.name), bounds);
+          await untilGone(this.client, joinPath(this.path, other.name), bounds);
         }
         await untilLeaseIsGood(this.client, bounds);
         return this.#makeHold(place);
@@ -114,11 +112,7 @@ export class LineLock<Kind extends string = string> {
   }
 
   #makeHold(place: Place): Hold {
-    const { path, czxid } = place;
-    const giveUp = (): Promise<void> => this.#options.line.leave(place);
-    return this.#register(
-      new Hold({ client: this.client, path, fencingToken: czxid, safe: [this.client.leaseSignal], watchpost: this.#watchpost, giveUp }),
-    );
+    return this.#register(new Hold(ephemeralHold(this.client, place)));
   }
 
   /** Returns a hold within another one: the caller has the lock already. */

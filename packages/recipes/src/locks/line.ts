@@ -15,13 +15,14 @@
  * Two programs that do not recognise each other's names can both hold. `rollingUpgradeFrom` selects
  * the names of 0.1.0, because a znode under each name would double the cost for ever.
  */
-import { type CallOptions, type Client, type Data, isFinal, type WatchOptions } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, type WatchOptions } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
 import { briefly, inBackground } from '../parts/clean-up.js';
 import { isProbablyMissing } from '../parts/directories.js';
 import { makeZnode, withParents, type ZnodeOptions } from '../parts/parents.js';
 import { persevere } from '../parts/persevere.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
+import { deleteEphemeral, statOf } from '../parts/znodes.js';
 
 /** The first number that an Apache server may give twice. */
 const NUMBER_MAX = 2 ** 31 - 1;
@@ -213,7 +214,7 @@ export class Line<Kind extends string> {
    */
   async #isStanding(name: string, options: CallOptions): Promise<boolean> {
     try {
-      const stat = await persevere(this.#client, () => this.#client.exists(joinPath(this.directory, name), options), options);
+      const stat = await statOf(this.#client, joinPath(this.directory, name), options);
       return stat !== undefined && stat.ephemeralOwner !== 0n;
     } catch (error) {
       // If the znode is unreadable, it is safer to take it for a member.
@@ -244,12 +245,8 @@ export class Line<Kind extends string> {
    * Gives up a place, and repeats that until it has succeeded. If the session has ended, the place
    * is gone anyway.
    */
-  async leave(place: Place): Promise<void> {
-    try {
-      await persevere(this.#client, () => this.#client.delete(place.path));
-    } catch (error) {
-      if (!isZooKeeperError(error, 'NO_NODE') && !isFinal(this.#client.state)) throw error;
-    }
+  leave(place: Place): Promise<void> {
+    return deleteEphemeral(this.#client, place.path);
   }
 
   #parseMember(name: string): Member<Kind> | undefined {

@@ -1,11 +1,11 @@
 /** A semaphore: a limited number of permits. */
-import type { CallOptions, Client, Data } from '@quorate/client';
+import { type CallOptions, type Client, type Data, type WatchOptions } from '@quorate/client';
 import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
-import { Watchpost } from '../parts/watchpost.js';
-import { Hold, runHolding, untilLeaseIsGood } from './hold.js';
+import { untilFound } from '../parts/znode-waits.js';
+import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import { Line, type Place } from './line.js';
 import { LOCK_NAMES } from './line-lock.js';
 import { Lock, type LockOptions } from './lock.js';
@@ -39,7 +39,6 @@ export class Semaphore {
   readonly #waiting: Line<'lock'>;
   readonly #leases: Line<'lease'>;
   readonly #data: Data | undefined;
-  readonly #watchpost: Watchpost;
 
   /**
    * @throws ZooKeeperError BAD_ARGUMENTS if the path is invalid.
@@ -57,7 +56,6 @@ export class Semaphore {
     this.#waiting = new Line(client, joinPath(path, 'locks'), { lock: LOCK_NAMES });
     this.#leases = new Line(client, joinPath(path, 'leases'), { lease: ['lease-'] }, { acl });
     this.#data = data === undefined ? undefined : ownData('data', data);
-    this.#watchpost = new Watchpost(client);
   }
 
   /**
@@ -106,15 +104,10 @@ export class Semaphore {
   }
 
   async #waitForPermit(place: Place, options: CallOptions): Promise<Hold> {
-    const { directory } = this.#leases;
-    await this.#watchpost.until(
-      directory,
-      (watch) => this.#leases.before(place, { ...options, watch }),
-      (before) => before.length < this.permits,
-      options,
-    );
+    const isFree = async (watching: WatchOptions): Promise<boolean> => (await this.#leases.before(place, watching)).length < this.permits;
+    await untilFound(this.#client, this.#leases.directory, isFree, options);
     await untilLeaseIsGood(this.#client, options);
-    return this.#makeHold(place);
+    return new Hold(ephemeralHold(this.#client, place));
   }
 
   /**
@@ -127,19 +120,8 @@ export class Semaphore {
   async #takeIfLeft(place: Place, options: CallOptions): Promise<Hold | undefined> {
     const before = await this.#leases.before(place, options);
     const waiting = Math.max(0, (await this.#waiting.members(options)).length - 1);
-    return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
-  }
-
-  #makeHold(place: Place): Hold {
-    const { path, czxid } = place;
-    const giveUp = (): Promise<void> => this.#leases.leave(place);
-    return new Hold({
-      client: this.#client,
-      path,
-      fencingToken: czxid,
-      safe: [this.#client.leaseSignal],
-      watchpost: this.#watchpost,
-      giveUp,
-    });
+    return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted
+      ? new Hold(ephemeralHold(this.#client, place))
+      : undefined;
   }
 }

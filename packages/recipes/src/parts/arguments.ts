@@ -1,6 +1,6 @@
 /** Checks of the arguments that only recipes take. */
 
-import type { Data } from '@quorate/client';
+import { type Data, ownBytes } from '@quorate/client/internal';
 import { encodeUtf8, refuse } from '@quorate/protocol/internal';
 
 /** @throws TypeError for anything but the name of one component of a path. */
@@ -16,10 +16,7 @@ export function checkComponent(name: string, value: string): void {
  * @throws TypeError for anything but a string or bytes.
  */
 export function ownData(name: string, data: Data): Data {
-  if (typeof data === 'string') return data;
-  // The second test accepts bytes from another realm, such as a worker or a test runner.
-  if (data instanceof Uint8Array || Object.prototype.toString.call(data) === '[object Uint8Array]') return new Uint8Array(data);
-  refuse(name, 'a string or a Uint8Array', data);
+  return typeof data === 'string' ? data : ownBytes(name, data);
 }
 
 export function bytesOf(data: Data): Uint8Array {

@@ -1,5 +1,5 @@
 /** A task that runs by itself from `start` to `close`. */
-import type { CallOptions, Client } from '@quorate/client';
+import { type CallOptions, type Client, waitFor } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { RecipeError } from './recipe-error.js';
 
@@ -73,32 +73,18 @@ export class Background<T> {
    * @throws RecipeError DISPOSED before `start`.
    * @throws the signal's reason.
    */
-  until<R>(look: () => R | undefined, { signal }: CallOptions = {}): Promise<R> {
-    return new Promise((resolve, reject) => {
-      const found = look();
-      if (found !== undefined) return resolve(found);
-      if (!this.#isRunning) return void this.ended().then(() => {}, reject);
-      const leave = (): void => {
-        this.#waiters.delete(waiter);
-        signal?.removeEventListener('abort', abort);
+  async until<R>(look: () => R | undefined, { signal }: CallOptions = {}): Promise<R> {
+    const found = look();
+    if (found !== undefined) return found;
+    if (!this.#isRunning) await this.ended();
+    return waitFor(signal, (resolve, fail) => {
+      const lookAgain = (): void => {
+        const found = look();
+        if (found !== undefined) resolve(found);
       };
-      const fail = (reason: unknown): void => {
-        leave();
-        reject(reason);
-      };
-      const abort = (): void => fail(signal?.reason);
-      const waiter: Waiter = {
-        fail,
-        look: () => {
-          const found = look();
-          if (found === undefined) return;
-          leave();
-          resolve(found);
-        },
-      };
+      const waiter = { look: lookAgain, fail };
       this.#waiters.add(waiter);
-      signal?.addEventListener('abort', abort);
-      if (signal?.aborted) abort();
+      return () => this.#waiters.delete(waiter);
     });
   }
 

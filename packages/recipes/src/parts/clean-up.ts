@@ -1,5 +1,5 @@
 /** Work that removes what a caller no longer needs, such as its place in a line. */
-import type { Client } from '@quorate/client';
+import { type Client, waitFor } from '@quorate/client/internal';
 
 /** The longest time that a finished caller waits for its clean-up, in milliseconds. */
 const CLEAN_UP_MS_MAX = 1_000;
@@ -11,20 +11,19 @@ const CLEAN_UP_MS_MAX = 1_000;
  * @throws the error of the clean-up, if it fails in time.
  */
 export function briefly(client: Client, cleanUp: Promise<void>): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const stop = (): void => {
-      timer.cancel();
-      unsubscribe();
-    };
+  return waitFor(undefined, (resolve, reject) => {
     const goOn = (): void => {
-      stop();
       inBackground(client, cleanUp);
       resolve();
     };
     const timer = client.clock.setTimer(CLEAN_UP_MS_MAX, goOn);
-    const unsubscribe = client.onState(goOn);
-    cleanUp.finally(stop).then(resolve, reject);
+    const ignoreStates = client.onState(goOn);
+    cleanUp.then(resolve, reject);
     if (client.state !== 'CONNECTED') goOn();
+    return () => {
+      timer.cancel();
+      ignoreStates();
+    };
   });
 }
 

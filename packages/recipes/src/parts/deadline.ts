@@ -2,7 +2,7 @@
 
 import { type CallOptions, type Client, withDeadline } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
-import { checkMs, checkNames } from '@quorate/protocol/internal';
+import { checkMs, checkOptions } from '@quorate/protocol/internal';
 import { type FindHolders, TimeoutInquiry } from './timeout-inquiry.js';
 
 /** Options of a call that waits. */
@@ -18,21 +18,6 @@ export interface WaitOptions extends CallOptions {
 const WAIT_OPTIONS: readonly string[] = ['signal', 'timeoutMs', 'within', 'retry', 'idempotent'];
 
 /**
- * Refuses wrong options. Other libraries take a number of milliseconds or a signal in place of
- * options. Here such an argument, like a misspelt option, would make the call wait forever.
- *
- * @throws TypeError
- */
-function checkWaitOptions(options: WaitOptions): void {
-  if (typeof options !== 'object' || options === null || 'aborted' in options)
-    throw new TypeError(
-      `options must be an object like { timeoutMs: 1_000, signal }, not ${typeof options === 'object' ? 'that' : String(options)}`,
-    );
-  checkNames('a call that waits', options, WAIT_OPTIONS);
-  if (options.timeoutMs !== undefined) checkMs('timeoutMs', options.timeoutMs);
-}
-
-/**
  * Runs a task with a signal that aborts when the caller's signal does, or when the time has passed.
  *
  * @param what the beginning of the message of TIMEOUT, such as "waiting for the lock /a".
@@ -45,8 +30,9 @@ export async function beforeDeadline<T>(
   task: (options: CallOptions) => Promise<T>,
   findHolders?: FindHolders,
 ): Promise<T> {
-  if (options !== undefined) checkWaitOptions(options);
+  checkOptions('a call that waits', options, WAIT_OPTIONS);
   const { signal, timeoutMs } = options ?? {};
+  if (timeoutMs !== undefined) checkMs('timeoutMs', timeoutMs);
   signal?.throwIfAborted();
   if (timeoutMs === undefined) return task({ signal });
   const inquiry = new TimeoutInquiry(client, timeoutMs, findHolders);

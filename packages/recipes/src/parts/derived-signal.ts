@@ -1,5 +1,5 @@
 /** The signals that recipes give to the application. */
-import { checkedController, onAbort } from '@quorate/client/internal';
+import { checkedController, forwardAbort } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 
 export interface DerivedSignal extends AbortController {
@@ -18,10 +18,10 @@ export function deriveSignal(...sources: readonly AbortSignal[]): DerivedSignal 
     if (source !== undefined) abort(source.reason);
   });
   const abort = bindContext((reason?: unknown) => controller.abort(reason));
-  const stops = sources.map((source) => onAbort(source, abort));
+  const ignoreSources = forwardAbort({ abort }, ...sources);
   const unfollow = (): void => {
     followed = [];
-    for (const stop of stops) stop();
+    ignoreSources();
   };
   return { signal: controller.signal, abort, unfollow };
 }

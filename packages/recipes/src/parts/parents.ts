@@ -1,6 +1,6 @@
 /** Creation of znodes and of the missing znodes above them. */
-import { type CallOptions, type Client, unlessAborted } from '@quorate/client/internal';
-import { type Acl, CreateMode, isZooKeeperError, parentOf } from '@quorate/protocol';
+import { type CallOptions, type Client, unless, unlessAborted, withParent } from '@quorate/client/internal';
+import { type Acl, CreateMode, parentOf } from '@quorate/protocol';
 import { makeDirectory } from './directories.js';
 import { persevere } from './persevere.js';
 
@@ -17,20 +17,8 @@ export interface ZnodeOptions {
  * Parents are containers: the ensemble removes a container some time after its last child is gone.
  * So a recipe leaves no directories behind, and it can never rely on finding one.
  */
-export async function withParents<T>(
-  client: Client,
-  parent: string,
-  create: () => Promise<T>,
-  options?: CallOptions & ZnodeOptions,
-): Promise<T> {
-  for (;;) {
-    try {
-      return await create();
-    } catch (error) {
-      if (parent === '/' || !isZooKeeperError(error, 'NO_NODE')) throw error;
-    }
-    await makeZnode(client, parent, CreateMode.CONTAINER, options);
-  }
+export function withParents<T>(client: Client, parent: string, create: () => Promise<T>, options?: CallOptions & ZnodeOptions): Promise<T> {
+  return parent === '/' ? create() : withParent(create, () => makeZnode(client, parent, CreateMode.CONTAINER, options));
 }
 
 /** Creates a znode without data, and the missing znodes above it. Does nothing if it exists. */
@@ -39,9 +27,5 @@ export async function makeZnode(client: Client, path: string, mode: CreateMode, 
     mode === CreateMode.CONTAINER
       ? unlessAborted(makeDirectory(client, path, options?.acl), options)
       : persevere(client, () => client.create(path, undefined, { mode, ...options }), options);
-  try {
-    await withParents(client, parentOf(path), create, options);
-  } catch (error) {
-    if (!isZooKeeperError(error, 'NODE_EXISTS')) throw error;
-  }
+  await unless('NODE_EXISTS', withParents(client, parentOf(path), create, options));
 }

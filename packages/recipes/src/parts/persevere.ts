@@ -1,6 +1,5 @@
 /** Retries with the backoff that all recipes share. */
-import { backOff, type CallOptions, type Client, isTransient } from '@quorate/client/internal';
-import { isZooKeeperError } from '@quorate/protocol';
+import { backOff, type CallOptions, type Client, isTransient, unless } from '@quorate/client/internal';
 import { isRecipeError } from './recipe-error.js';
 
 /**
@@ -54,20 +53,15 @@ export async function retry<T>(
 }
 
 /**
- * Reads something that another client may have written just now. A server that lags behind answers
+ * Reads a znode that another client may have written just now. A server that lags behind answers
  * NO_NODE. So after that answer the server is made to catch up, and is asked again.
  *
  * @throws the error of the read.
  * @throws the signal's reason.
  */
-export async function readNewest<T>(client: Client, path: string, read: () => Promise<T>, options?: CallOptions): Promise<T> {
-  try {
-    return await persevere(client, read, options);
-  } catch (error) {
-    if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-  }
-  await catchUp(client, path, options);
-  return persevere(client, read, options);
+export async function readNewest(client: Client, path: string, options?: CallOptions): ReturnType<Client['getData']> {
+  const read = (): ReturnType<Client['getData']> => persevere(client, () => client.getData(path, options), options);
+  return (await unless('NO_NODE', read())) ?? catchUp(client, path, options).then(read);
 }
 
 /** Makes the server of a client learn of everything that was done before the call. */

@@ -13,12 +13,13 @@
  * If the session ends before the answer comes, the receipt is gone too, and the outcome stays
  * unknown.
  */
-import { type Client, isTransient, MultiError, type Operation } from '@quorate/client/internal';
+import { type Client, isTransient, MultiError, type Operation, withParent } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
 import { persevere, retry } from './persevere.js';
 import { RecipeError } from './recipe-error.js';
+import { deleteEphemeral } from './znodes.js';
 
 export class Receipt {
   readonly #client: Client;
@@ -72,20 +73,13 @@ export class Receipt {
     await this.#previous;
     const path = this.#path;
     this.#path = undefined;
-    if (path !== undefined) await briefly(this.#client, this.#deleteReceipt(path));
-  }
-
-  async #deleteReceipt(path: string): Promise<void> {
-    try {
-      await persevere(this.#client, () => this.#client.delete(path));
-    } catch (error) {
-      if (!isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'SESSION_EXPIRED')) throw error;
-    }
+    if (path !== undefined) await briefly(this.#client, deleteEphemeral(this.#client, path));
   }
 
   /** Sends a txn once. If the connection is lost, it throws only if the txn was not performed. */
   async #attempt(operations: readonly Operation[], basis: AbortSignal | undefined): Promise<void> {
-    const path = await this.#ensureReceipt();
+    this.#path ??= await this.#createReceipt();
+    const path = this.#path;
     basis?.throwIfAborted();
     try {
       await this.#client.multi([stamp(path, this.#version), ...operations], { signal: basis });
@@ -129,25 +123,14 @@ export class Receipt {
     this.#path = undefined;
     const message = `the servers have gone back to an earlier state, and have lost changes that this client made at ${this.#directory}`;
     this.#client.logger?.warn({ path: this.#directory }, message);
-    inBackground(this.#client, this.#deleteReceipt(path));
-  }
-
-  async #ensureReceipt(): Promise<string> {
-    for (;;) {
-      try {
-        this.#path ??= await this.#createReceipt();
-        return this.#path;
-      } catch (error) {
-        if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-      }
-      await makeZnode(this.#client, this.#directory, this.#directoryMode, this.#options);
-    }
+    inBackground(this.#client, deleteEphemeral(this.#client, path));
   }
 
   async #createReceipt(): Promise<string> {
     const path = joinPath(this.#directory, 'receipt');
     const options = { mode: CreateMode.EPHEMERAL, protected: true, ...this.#options };
-    const created = await this.#client.create(path, undefined, options);
+    const makeParent = (): Promise<void> => makeZnode(this.#client, this.#directory, this.#directoryMode, this.#options);
+    const created = await withParent(() => this.#client.create(path, undefined, options), makeParent);
     this.#version = 0;
     return created.path;
   }

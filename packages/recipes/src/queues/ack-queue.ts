@@ -1,17 +1,16 @@
 /** A queue whose items are delivered until a consumer has acknowledged them. */
 import { type CallOptions, type Client, type Data, firstOf, type Operation } from '@quorate/client/internal';
-import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat, validatePath } from '@quorate/protocol/internal';
+import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol/internal';
 import { untilLeaseIsGood } from '../locks/hold.js';
-import { type Children, childrenOf } from '../parts/children.js';
-import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
+import { type WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
-import { catchUp, persevere } from '../parts/persevere.js';
-import { Receipts } from '../parts/receipts.js';
-import { Watchpost } from '../parts/watchpost.js';
+import { persevere } from '../parts/persevere.js';
+import { untilChildrenChange } from '../parts/znode-waits.js';
+import { type Children, childrenOf, statOf } from '../parts/znodes.js';
 import { Backlog, type Item, type Listing, type QueueOptions } from './backlog.js';
 import { Delivery } from './delivery.js';
 import { Shortlist } from './shortlist.js';
-import { WaitingLine } from './waiting-line.js';
+import { type Source } from './waiting-line.js';
 
 /**
  * A queue with acknowledgement: each item is delivered at least once.
@@ -32,10 +31,8 @@ export class AckQueue implements AsyncDisposable {
   readonly #options: ZnodeOptions;
   readonly #backlog: Backlog;
   readonly #claimsPath: string;
-  readonly #watchpost: Watchpost;
-  readonly #receipts: Receipts;
   readonly #shortlist: Shortlist;
-  readonly #line: WaitingLine;
+  readonly #source: Source<Delivery> = { tryTake: (bounds) => this.#tryTake(bounds), untilWork: (bounds) => this.#untilWork(bounds) };
 
   /**
    * @param path the directory of the queue. It is created when it is needed.
@@ -43,20 +40,16 @@ export class AckQueue implements AsyncDisposable {
    * @throws TypeError if an option is wrong.
    */
   constructor(client: Client, path: string, options: QueueOptions = {}) {
-    validatePath(path);
+    this.#backlog = new Backlog(client, path, options);
     this.path = path;
     this.#client = client;
     this.#options = { acl: options.acl };
-    this.#watchpost = new Watchpost(client);
     this.#claimsPath = joinPath(path, 'claims');
-    this.#receipts = new Receipts(client, path, CreateMode.CONTAINER, this.#options);
-    this.#backlog = new Backlog(client, path, this.#receipts, this.#watchpost, options);
     this.#shortlist = new Shortlist(client, {
       isLasting: true,
       list: async (bounds) => (await this.#listFree(bounds)).free,
       isFree: (item, bounds) => this.#isFree(item, bounds),
     });
-    this.#line = new WaitingLine(client, path, this.#watchpost, this.#options);
   }
 
   /**
@@ -81,11 +74,7 @@ export class AckQueue implements AsyncDisposable {
    * @throws the signal's reason.
    */
   take(options?: WaitOptions): Promise<Delivery> {
-    const source = {
-      tryTake: (bounds: CallOptions) => this.#tryTake(bounds),
-      untilWork: (bounds: CallOptions) => this.#untilWork(bounds),
-    };
-    return beforeDeadline(this.#client, `waiting for an item of ${this.path}`, options, (bounds) => this.#line.take(source, bounds));
+    return this.#backlog.take(this.#source, options);
   }
 
   /**
@@ -93,19 +82,13 @@ export class AckQueue implements AsyncDisposable {
    *
    * @throws as `take`.
    */
-  async tryTake(options?: CallOptions): Promise<Delivery | undefined> {
-    options?.signal?.throwIfAborted();
-    const taken = await this.#tryTake({ ...options });
-    if (taken !== undefined) return taken;
-    // A server that lags behind may not know yet what was put elsewhere.
-    await catchUp(this.#client, this.path, options);
-    return this.#tryTake({ ...options });
+  tryTake(options?: CallOptions): Promise<Delivery | undefined> {
+    return this.#backlog.tryTake(this.#source, options);
   }
 
   /** Returns the number of items, including those that consumers have. */
-  async size(options?: CallOptions): Promise<number> {
-    await catchUp(this.#client, this.path, options);
-    return this.#backlog.count(options);
+  size(options?: CallOptions): Promise<number> {
+    return this.#backlog.size(options);
   }
 
   /**
@@ -113,7 +96,7 @@ export class AckQueue implements AsyncDisposable {
    * them again.
    */
   [Symbol.asyncDispose](): Promise<void> {
-    return this.#receipts.remove();
+    return this.#backlog.receipts.remove();
   }
 
   #tryTake(options: CallOptions): Promise<Delivery | undefined> {
@@ -131,7 +114,7 @@ export class AckQueue implements AsyncDisposable {
         const operation: Operation = { op: 'create', path: claim, mode: CreateMode.EPHEMERAL, ...this.#options };
         const attempt = await this.#countDelivery(item, data, stat, operation);
         await untilLeaseIsGood(this.#client);
-        const [client, receipts] = [this.#client, this.#receipts];
+        const [client, receipts] = [this.#client, this.#backlog.receipts];
         return new Delivery({ client, receipts, item: item.path, created: stat, claim, connection, data, attempt });
       } catch (error) {
         if (isZooKeeperError(error, 'NO_NODE') && error.path === claim) {
@@ -157,7 +140,7 @@ export class AckQueue implements AsyncDisposable {
     const { version } = stat;
     const connection = this.#client.connectionSignal;
     try {
-      await this.#receipts.commit([claim, { op: 'setData', path, data, version }], connection);
+      await this.#backlog.receipts.commit([claim, { op: 'setData', path, data, version }], connection);
       return deliveriesOf(stat) + 1;
     } catch (error) {
       if (!isZooKeeperError(error, 'BAD_ARGUMENTS')) throw error;
@@ -167,29 +150,24 @@ export class AckQueue implements AsyncDisposable {
         { op: 'create', path: child, ...this.#options },
         { op: 'delete', path: child },
       ];
-      await this.#receipts.commit([claim, ...count], connection);
+      await this.#backlog.receipts.commit([claim, ...count], connection);
       // No other client changes the item while it is claimed.
-      return deliveriesOf((await persevere(this.#client, () => this.#client.exists(path))) ?? { version, cversion: stat.cversion + 2 });
+      return deliveriesOf((await statOf(this.#client, path)) ?? { version, cversion: stat.cversion + 2 });
     }
   }
 
   async #untilWork(options: CallOptions): Promise<void> {
     const { free, listing, claims } = await this.#listFree(options);
     if (free.length > 0) return;
-    await firstOf(options, [(bounds) => this.#backlog.untilChanged(listing, bounds), (bounds) => this.#untilClaimsChange(claims, bounds)]);
-  }
-
-  #untilClaimsChange({ pzxid }: Children, options: CallOptions): Promise<void> {
-    return this.#watchpost.untilChanged(
-      this.#claimsPath,
-      async (watch) => ((await childrenOf(this.#client, this.#claimsPath, { ...options, watch })).pzxid === pzxid ? 'wait' : 'found'),
-      options,
-    );
+    await firstOf(options, [
+      (bounds) => this.#backlog.untilChanged(listing, bounds),
+      (bounds) => untilChildrenChange(this.#client, this.#claimsPath, claims.pzxid, bounds),
+    ]);
   }
 
   async #isFree(item: Item, options: CallOptions): Promise<boolean> {
     const claim = joinPath(this.#claimsPath, item.name);
-    const findClaim = persevere(this.#client, () => this.#client.exists(claim, options), options);
+    const findClaim = statOf(this.#client, claim, options);
     const [found, isThere] = await Promise.all([findClaim, this.#backlog.has(item, options)]);
     return found === undefined && isThere;
   }
@@ -197,7 +175,7 @@ export class AckQueue implements AsyncDisposable {
   async #listFree(options: CallOptions): Promise<{ listing: Listing; claims: Children; free: Item[] }> {
     // The claims must be read before the items. In the other order, an item that is acknowledged
     // between the two reads would look free.
-    const claims = await persevere(this.#client, () => childrenOf(this.#client, this.#claimsPath, options), options);
+    const claims = await childrenOf(this.#client, this.#claimsPath, options);
     const listing = await this.#backlog.list(options);
     const claimed = new Set(claims.names);
     return { listing, claims, free: listing.items.filter(({ name }) => !claimed.has(name)) };

@@ -1,13 +1,16 @@
 /** The items of a queue: znodes of one directory, in order. */
-import type { CallOptions, Client, Data } from '@quorate/client';
-import { CreateMode, checkOptions, checkWhole, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol/internal';
+import { type CallOptions, type Client, type Data, withParent } from '@quorate/client/internal';
+import { validatePath } from '@quorate/protocol';
+import { CreateMode, checkOptions, checkWhole, joinPath, type Zxid } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
-import { childrenOf } from '../parts/children.js';
+import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
-import { persevere } from '../parts/persevere.js';
-import type { Receipts } from '../parts/receipts.js';
+import { catchUp } from '../parts/persevere.js';
+import { Receipts } from '../parts/receipts.js';
 import { RecipeError } from '../parts/recipe-error.js';
-import type { Watchpost } from '../parts/watchpost.js';
+import { untilChildrenChange } from '../parts/znode-waits.js';
+import { childrenOf, statOf } from '../parts/znodes.js';
+import { type Source, WaitingLine } from './waiting-line.js';
 
 /** The greatest number of items of a queue, unless its options give another. */
 export const ITEMS_MAX = 10_000;
@@ -63,21 +66,24 @@ const RANK_DIGITS = 15;
 
 export class Backlog {
   readonly directory: string;
+  readonly receipts: Receipts;
+  readonly #path: string;
   readonly #client: Client;
-  readonly #receipts: Receipts;
-  readonly #watchpost: Watchpost;
+  readonly #line: WaitingLine;
   readonly #options: ZnodeOptions;
   readonly #itemsMax: number;
 
-  constructor(client: Client, path: string, receipts: Receipts, watchpost: Watchpost, options: QueueOptions) {
+  constructor(client: Client, path: string, options: QueueOptions) {
+    validatePath(path);
     checkOptions('a queue', options, ['acl', 'itemsMax']);
     const { acl, itemsMax = ITEMS_MAX } = options;
     checkWhole('itemsMax', itemsMax, 1);
     this.directory = joinPath(path, 'items');
     this.#client = client;
-    this.#receipts = receipts;
-    this.#watchpost = watchpost;
+    this.#path = path;
     this.#options = { acl };
+    this.receipts = new Receipts(client, path, CreateMode.CONTAINER, this.#options);
+    this.#line = new WaitingLine(client, path, this.#options);
     this.#itemsMax = Math.min(itemsMax, LISTED_MAX);
   }
 
@@ -92,45 +98,57 @@ export class Backlog {
    */
   async put(data: Data, rank: number | undefined, options: CallOptions | undefined, word = 'item'): Promise<void> {
     const own = ownData('data', data);
-    if ((await this.count(options)) >= this.#itemsMax)
+    if ((await this.#count(options)) >= this.#itemsMax)
       throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
     options?.signal?.throwIfAborted();
     const path = joinPath(this.directory, `${word}${rank === undefined ? '' : String(rank).padStart(RANK_DIGITS, '0')}-`);
-    for (;;) {
-      try {
-        return await this.#receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]);
-      } catch (error) {
-        if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-      }
-      await makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options);
-    }
+    await withParent(
+      () => this.receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]),
+      () => makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options),
+    );
   }
 
-  /** Returns the number of items. */
-  async count(options: CallOptions | undefined): Promise<number> {
-    const stat = await persevere(this.#client, () => this.#client.exists(this.directory, options), options);
+  /** Waits in line until the source has an item, and takes it. */
+  take<T>(source: Source<T>, options: WaitOptions | undefined): Promise<T> {
+    return beforeDeadline(this.#client, `waiting for an item of ${this.#path}`, options, (bounds) => this.#line.take(source, bounds));
+  }
+
+  /** Takes an item if the source has one; otherwise returns undefined. */
+  async tryTake<T>(source: Source<T>, options: CallOptions | undefined): Promise<T | undefined> {
+    options?.signal?.throwIfAborted();
+    const taken = await source.tryTake({ ...options });
+    if (taken !== undefined) return taken;
+    // A server that lags behind may not know yet what was put elsewhere.
+    await catchUp(this.#client, this.#path, options);
+    return source.tryTake({ ...options });
+  }
+
+  /** Returns the number of items, with every change that was made before the call. */
+  async size(options: CallOptions | undefined): Promise<number> {
+    await catchUp(this.#client, this.#path, options);
+    return this.#count(options);
+  }
+
+  async #count(options: CallOptions | undefined): Promise<number> {
+    const stat = await statOf(this.#client, this.directory, options);
     return stat?.numChildren ?? 0;
   }
 
   /** Returns true if an item still exists, as far as the server knows. */
   async has({ path }: Item, options: CallOptions): Promise<boolean> {
-    return (await persevere(this.#client, () => this.#client.exists(path, options), options)) !== undefined;
+    return (await statOf(this.#client, path, options)) !== undefined;
   }
 
   /** Returns all items that the server knows. The server may lag behind. */
   async list(options: CallOptions | undefined): Promise<Listing> {
-    const { names, pzxid } = await persevere(this.#client, () => childrenOf(this.#client, this.directory, options), options);
+    const { names, pzxid } = await childrenOf(this.#client, this.directory, options);
     const items = names.flatMap((name) => this.#parseItem(name));
     return { items: items.sort((a, b) => a.rank - b.rank || compareSequence(a.number, b.number)), pzxid };
   }
 
   /** Resolves when the items may differ from those in a listing. */
   untilChanged({ pzxid }: Listing, options: CallOptions): Promise<void> {
-    return this.#watchpost.untilChanged(
-      this.directory,
-      async (watch) => ((await childrenOf(this.#client, this.directory, { ...options, watch })).pzxid === pzxid ? 'wait' : 'found'),
-      options,
-    );
+    return untilChildrenChange(this.#client, this.directory, pzxid, options);
   }
 
   #parseItem(name: string): Item[] {

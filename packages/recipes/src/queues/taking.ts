@@ -1,8 +1,7 @@
 /** Removal of items from a queue, such that each item goes to one taker. */
 import { type CallOptions, type Client, firstOf, MultiError, pause } from '@quorate/client/internal';
-import { isZooKeeperError } from '@quorate/protocol';
 import { persevere } from '../parts/persevere.js';
-import type { Receipts } from '../parts/receipts.js';
+import { znodeAt } from '../parts/znodes.js';
 import type { Backlog, Item } from './backlog.js';
 import { Shortlist } from './shortlist.js';
 import type { Source } from './waiting-line.js';
@@ -26,9 +25,8 @@ export class Taking implements Source<Uint8Array> {
   readonly #backlog: Backlog;
   readonly #rule: TakingRule;
   readonly #shortlist: Shortlist;
-  readonly #receipts: Receipts;
 
-  constructor(client: Client, backlog: Backlog, receipts: Receipts, rule: TakingRule) {
+  constructor(client: Client, backlog: Backlog, rule: TakingRule) {
     this.#client = client;
     this.#backlog = backlog;
     this.#rule = rule;
@@ -37,12 +35,11 @@ export class Taking implements Source<Uint8Array> {
       list: (bounds) => this.#listReady(bounds),
       isFree: (item, bounds) => backlog.has(item, bounds),
     });
-    this.#receipts = receipts;
   }
 
   tryTake(options: CallOptions): Promise<Uint8Array | undefined> {
     const takeItem = async (item: Item): Promise<Uint8Array | undefined> => {
-      const data = await this.#readData(item, options);
+      const data = (await znodeAt(this.#client, item.path, options))?.data;
       options.signal?.throwIfAborted();
       return data !== undefined && (await this.#removeItem(item)) ? data : undefined;
     };
@@ -63,15 +60,6 @@ export class Taking implements Source<Uint8Array> {
     return items.filter((item) => this.#rule.msUntilReady(item) === 0);
   }
 
-  async #readData({ path }: Item, options: CallOptions): Promise<Uint8Array | undefined> {
-    try {
-      return (await persevere(this.#client, () => this.#client.getData(path, options), options)).data;
-    } catch (error) {
-      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
-      throw error;
-    }
-  }
-
   /**
    * Removes the item that was just read. Returns false if another taker was faster.
    *
@@ -79,7 +67,7 @@ export class Taking implements Source<Uint8Array> {
    */
   async #removeItem({ path }: Item): Promise<boolean> {
     try {
-      await this.#receipts.commit([{ op: 'delete', path }], this.#client.connectionSignal);
+      await this.#backlog.receipts.commit([{ op: 'delete', path }], this.#client.connectionSignal);
       return true;
     } catch (error) {
       if (error instanceof MultiError && error.code === 'NO_NODE') return false;

@@ -5,7 +5,7 @@ import { Line, type Place } from '../locks/line.js';
 import { inBackground } from '../parts/clean-up.js';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { standAgain } from '../parts/persevere.js';
-import type { Watchpost } from '../parts/watchpost.js';
+import { untilGone } from '../parts/znode-waits.js';
 
 /** A source of work, such as a queue. */
 export interface Source<T> {
@@ -18,12 +18,10 @@ export interface Source<T> {
 export class WaitingLine {
   readonly #client: Client;
   readonly #line: Line<'taker'>;
-  readonly #watchpost: Watchpost;
 
-  constructor(client: Client, path: string, watchpost: Watchpost, options: ZnodeOptions) {
+  constructor(client: Client, path: string, options: ZnodeOptions) {
     this.#client = client;
     this.#line = new Line(client, joinPath(path, 'takers'), { taker: ['taker-'] }, options);
-    this.#watchpost = watchpost;
   }
 
   /**
@@ -52,7 +50,7 @@ export class WaitingLine {
       for (;;) {
         const last = (await this.#line.before(place, options)).at(-1);
         if (last === undefined) return place;
-        await this.#watchpost.untilGone(joinPath(this.#line.directory, last.name), options);
+        await untilGone(this.#client, joinPath(this.#line.directory, last.name), options);
       }
     };
     return this.#line.stand('taker', undefined, turn, options);

@@ -6,16 +6,17 @@ import {
   type CallOptions,
   type Client,
   type Data,
-  forwardAbort,
   isTransient,
+  leavableLoop,
   type Operation,
   unlessAborted,
 } from '@quorate/client/internal';
 import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
 import type { ZnodeOptions } from '../parts/parents.js';
-import { catchUp, persevere } from '../parts/persevere.js';
+import { catchUp } from '../parts/persevere.js';
 import { Receipt } from '../parts/receipt.js';
-import { endedError } from '../parts/watchpost.js';
+import { endedError } from '../parts/znode-waits.js';
+import { znodeAt } from '../parts/znodes.js';
 
 /** The content of a cell. */
 export interface Content {
@@ -42,9 +43,6 @@ export interface Reading extends Content {
 
 const NOTHING: Content = { data: new Uint8Array(0), version: 0 };
 
-/** The reason by which a loop is aborted when its caller has left it. */
-const LEFT = Symbol('left');
-
 /**
  * One znode, which the first change creates and nothing removes. The receipts of the clients that
  * change it are its children.
@@ -70,7 +68,7 @@ export class Cell {
 
   /** Returns the content with every change that was made before the call. */
   async read(options?: CallOptions): Promise<Reading> {
-    await this.#catchUp(options);
+    await catchUp(this.#client, this.path, options);
     return this.#readFromServer(options);
   }
 
@@ -106,15 +104,7 @@ export class Cell {
    * @param parse returns the value of a content, or undefined to leave it out.
    */
   follow<T>(parse: (content: Content) => Promise<T | undefined>, options?: CallOptions): AsyncGenerator<T, void, undefined> {
-    const left = new AbortController();
-    const loop = this.#following(parse, left, options);
-    // `return` of a generator takes effect only when the generator goes on, so its wait is aborted.
-    const leave = loop.return.bind(loop);
-    loop.return = (value) => {
-      left.abort(LEFT);
-      return leave(value);
-    };
-    return loop;
+    return leavableLoop(options?.signal, (signal) => this.#following(parse, { ...options, signal }));
   }
 
   /** Removes the receipt. */
@@ -122,25 +112,13 @@ export class Cell {
     return this.#receipt.remove();
   }
 
-  async *#following<T>(
-    parse: (content: Content) => Promise<T | undefined>,
-    left: AbortController,
-    options: CallOptions | undefined,
-  ): AsyncGenerator<T, void, undefined> {
-    const unfollow = forwardAbort(left, options?.signal);
-    const bounds = { ...options, signal: left.signal };
-    try {
-      await this.#catchUp(bounds);
-      for await (const found of this.#client.watchData(this.path, bounds)) {
-        const value = await parse(found === undefined ? NOTHING : contentOf(found));
-        if (value !== undefined) yield value;
-      }
-      throw endedError(this.#client, this.path);
-    } catch (error) {
-      if (error !== LEFT) throw error;
-    } finally {
-      unfollow();
+  async *#following<T>(parse: (content: Content) => Promise<T | undefined>, bounds: CallOptions): AsyncGenerator<T, void, undefined> {
+    await catchUp(this.#client, this.path, bounds);
+    for await (const found of this.#client.watchData(this.path, bounds)) {
+      const value = await parse(contentOf(found));
+      if (value !== undefined) yield value;
     }
+    throw endedError(this.#client, this.path);
   }
 
   async #updateNow(changer: Changer, options: CallOptions | undefined): Promise<number> {
@@ -181,26 +159,13 @@ export class Cell {
     return false;
   }
 
-  #catchUp(options: CallOptions | undefined): Promise<void> {
-    return catchUp(this.#client, this.path, options);
-  }
-
   /** Returns the content that the server knows. The server may lag behind. */
   async #readFromServer(options: CallOptions | undefined): Promise<Reading> {
-    const content = await persevere(this.#client, () => this.#readIfThere(options), options);
-    return { ...(content ?? NOTHING), connection: this.#client.connectionSignal };
-  }
-
-  async #readIfThere(options: CallOptions | undefined): Promise<Content | undefined> {
-    try {
-      return contentOf(await this.#client.getData(this.path, options));
-    } catch (error) {
-      if (isZooKeeperError(error, 'NO_NODE')) return undefined;
-      throw error;
-    }
+    const found = await znodeAt(this.#client, this.path, options);
+    return { ...contentOf(found), connection: this.#client.connectionSignal };
   }
 }
 
-function contentOf({ data, stat }: { readonly data: Uint8Array; readonly stat: Stat }): Content {
-  return { data, version: stat.version };
+function contentOf(found: { readonly data: Uint8Array; readonly stat: Stat } | undefined): Content {
+  return found === undefined ? NOTHING : { data: found.data, version: found.stat.version };
 }

@@ -1,11 +1,11 @@
 /** A configuration that programs follow, and whose versions are kept. */
-import type { CallOptions, Client, Operation, StandardSchema } from '@quorate/client';
+import { type CallOptions, type Client, type Operation, type StandardSchema, withParent } from '@quorate/client/internal';
 import { CreateMode, checkOptions, checkWhole, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
-import { childrenOf } from '../parts/children.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
-import { catchUp, persevere, readNewest } from '../parts/persevere.js';
+import { catchUp, readNewest } from '../parts/persevere.js';
 import { isRecipeError, RecipeError } from '../parts/recipe-error.js';
-import { Cell, type Content } from './cell.js';
+import { childrenOf, deleteIfExists, statOf } from '../parts/znodes.js';
+import { Cell, type Changer, type Content } from './cell.js';
 import { decodeValue, encodeValue } from './schema.js';
 import type { SharedValueOptions, VersionedValue } from './shared-value.js';
 
@@ -134,7 +134,7 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
   async #readData(version: number, options: CallOptions | undefined): Promise<Uint8Array> {
     const path = this.#pathOf(version);
     try {
-      return (await readNewest(this.#client, path, () => this.#client.getData(path, options), options)).data;
+      return (await readNewest(this.#client, path, options)).data;
     } catch (error) {
       if (!isZooKeeperError(error, 'NO_NODE')) throw error;
       throw new RecipeError('NOT_KEPT', `version ${version} of ${this.path} is not kept: history() lists those that are`, { cause: error });
@@ -145,7 +145,7 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
   async history(options?: CallOptions): Promise<ConfigVersion[]> {
     await catchUp(this.#client, this.path, options);
     const versions = await this.#listVersions(options);
-    const stats = versions.map((version) => persevere(this.#client, () => this.#client.exists(this.#pathOf(version), options), options));
+    const stats = versions.map((version) => statOf(this.#client, this.#pathOf(version), options));
     return (await Promise.all(stats)).flatMap((stat, index) =>
       stat === undefined ? [] : [{ version: versions[index] as number, publishedAtMs: stat.ctime }],
     );
@@ -178,21 +178,17 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
   }
 
   async #publishData(data: string, after: number | undefined, options: CallOptions): Promise<number> {
-    for (;;) {
-      try {
-        let isNext = true;
-        const newest = await this.#cell.update(async ({ version }) => {
-          isNext = after === undefined || after === version;
-          return isNext ? { data, alongside: await this.#historyOperations(data, version + 1, options) } : undefined;
-        }, options);
-        if (isNext) return newest;
-        throw new RecipeError('CONFLICT', `version ${newest} of ${this.path} is the newest, not ${after}: read it and decide again`);
-      } catch (error) {
-        // The directory is missing before the first version, and after somebody else has tidied up.
-        if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-      }
-      await makeZnode(this.#client, this.#historyPath, CreateMode.PERSISTENT, { ...this.#options, ...options });
-    }
+    let isNext = true;
+    const change: Changer = async ({ version }) => {
+      isNext = after === undefined || after === version;
+      return isNext ? { data, alongside: await this.#historyOperations(data, version + 1, options) } : undefined;
+    };
+    // The directory is missing before the first version, and after somebody else has tidied up.
+    const makeHistory = (): Promise<void> =>
+      makeZnode(this.#client, this.#historyPath, CreateMode.PERSISTENT, { ...this.#options, ...options });
+    const newest = await withParent(() => this.#cell.update(change, options), makeHistory);
+    if (isNext) return newest;
+    throw new RecipeError('CONFLICT', `version ${newest} of ${this.path} is the newest, not ${after}: read it and decide again`);
   }
 
   /**
@@ -204,26 +200,15 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
     const old = (await this.#listVersions(options)).filter((kept) => kept <= version - this.#versionsKept);
     // If fewer versions are kept than before, more of them may be too old than fit into one txn.
     // All but the last one were too old before this version, so they can be deleted now.
-    await this.#deleteVersions(old.slice(0, -1), options);
+    for (const kept of old.slice(0, -1)) await deleteIfExists(this.#client, this.#pathOf(kept), options);
     return [
       { op: 'create', path: this.#pathOf(version), data, ...this.#options },
       ...old.slice(-1).map((kept) => ({ op: 'delete', path: this.#pathOf(kept) }) as const),
     ];
   }
 
-  /** Deletes versions, even if another client does it at the same time. */
-  async #deleteVersions(versions: readonly number[], options: CallOptions): Promise<void> {
-    for (const version of versions) {
-      try {
-        await persevere(this.#client, () => this.#client.delete(this.#pathOf(version), options), options);
-      } catch (error) {
-        if (!isZooKeeperError(error, 'NO_NODE')) throw error;
-      }
-    }
-  }
-
   async #listVersions(options: CallOptions | undefined): Promise<number[]> {
-    const { names } = await persevere(this.#client, () => childrenOf(this.#client, this.#historyPath, options), options);
+    const { names } = await childrenOf(this.#client, this.#historyPath, options);
     return names
       .filter((name) => /^\d{10}$/.test(name))
       .map(Number)

@@ -16,7 +16,7 @@
 
 import { type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
-import { onOneConnection, RecipeError, Watchpost } from '@quorate/recipes/internal';
+import { onOneConnection, RecipeError, untilGone } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { namedPath } from '../names.js';
 import type { ObservedRecord } from './job-planner.js';
@@ -155,7 +155,7 @@ export class JobStore {
 
   /** Calls `onLost` if the marker of a run is gone before the signal aborts. */
   guard(client: Client, { marker }: Claim, signal: AbortSignal, onLost: (reason: RecipeError) => void): void {
-    new Watchpost(client).untilGone(marker, { signal }).then(
+    untilGone(client, marker, { signal }).then(
       () => onLost(new RecipeError('LOST', `${marker} is gone: somebody has removed it, or the store has gone back`)),
       // The wait fails at the end of the run or the session.
       () => {},

@@ -4,7 +4,7 @@
  */
 import { type Client, unless } from '@quorate/client/internal';
 import { CreateMode, formatSessionId, joinPath, type Stat } from '@quorate/protocol/internal';
-import { isRecipeError, Watchpost } from '@quorate/recipes/internal';
+import { isRecipeError, untilGone } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { type MachineSpec, type OpenReplica, ReopeningReplica } from '../reopening-replica.js';
 import { type ReportedMachine, Reporter } from '../summaries/reporter.js';
@@ -95,16 +95,16 @@ export class MemberGroup<State extends MemberTable, C extends Commands<unknown>>
         logger.error({ err, path }, `this instance cannot tell whether a member of ${this.spec.subject} is alive, and will try again`);
     };
     return sessions.repeat({ signal, pauseMs: PAUSE_MS, onError, isDone: hasLeft }, async () => {
-      await sessions.run((client, either) => untilGone(client, path, either), signal);
+      await sessions.run((client, either) => untilGoneAtLeader(client, path, either), signal);
       if (!hasLeft()) this.#onDeath((await this.replica.submit('leave', { member, isOrderly: false } as never)) as never);
     });
   }
 }
 
 /** A server that lags behind may not have the znode yet. So a txn confirms that it has gone. */
-async function untilGone(client: Client, path: string, signal: AbortSignal): Promise<void> {
+async function untilGoneAtLeader(client: Client, path: string, signal: AbortSignal): Promise<void> {
   for (;;) {
-    await new Watchpost(client).untilGone(path, { signal });
+    await untilGone(client, path, { signal });
     if ((await unless('NO_NODE', client.multi([{ op: 'check', path }], { signal }))) === undefined) return;
   }
 }

@@ -2,9 +2,11 @@
  * Carries out the orders of the dashboard (docs/reference/data-formats.md). The version of an
  * order's znode is its stage: 0 while it waits, 1 once it is taken, and 2 with the answer.
  */
+
+import { type WatchOptions } from '@quorate/client';
 import { type CallOptions, type Client, type ClientLogger, unless } from '@quorate/client/internal';
 import { joinPath, type Stat } from '@quorate/protocol';
-import { Watchpost } from '@quorate/recipes/internal';
+import { untilFound } from '@quorate/recipes/internal';
 import type { OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import { FORMAT, type SummaryWriter } from './summary.js';
@@ -31,13 +33,9 @@ interface OrderTaker {
 export async function serveOrders(taker: OrderTaker, folder: string, options: CallOptions): Promise<never> {
   const { client } = taker;
   for (let seen = new Set<string>(); ; ) {
-    const { children } = await new Watchpost(client).until(
-      folder,
-      (watch) => client.getChildren(folder, { ...options, watch }),
-      (found) => found.children.some((name) => !seen.has(name)),
-      options,
-    );
-    // Its sender may have withdrawn an order or stopped waiting, or it is none of this instance's.
+    const findNew = (watching: WatchOptions): Promise<string[] | false> =>
+      client.getChildren(folder, watching).then(({ children }) => children.some((name) => !seen.has(name)) && children);
+    const children = await untilFound(client, folder, findNew, options);
     for (const name of children.filter((child) => !seen.has(child)))
       await unless('NO_NODE', unless('BAD_VERSION', unless('NO_AUTH', takeOrder(taker, joinPath(folder, name), options))));
     seen = new Set(children);

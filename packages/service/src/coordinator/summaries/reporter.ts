@@ -6,7 +6,7 @@
  */
 import { type CallOptions, type Client, firstOf, pause, unless, waitFor, withSignals } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
-import { Watchpost } from '@quorate/recipes/internal';
+import { untilFound } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
@@ -68,10 +68,10 @@ export class Reporter<State, C> {
     const znode = await this.#createOrRead(client, options);
     if (znode === undefined) return;
     const untilGone = (bounds: CallOptions): Promise<unknown> =>
-      new Watchpost(client).until(
+      untilFound(
+        client,
         this.#znodePath,
-        (watch) => client.exists(this.#znodePath, { ...bounds, watch }),
-        (stat) => stat?.czxid !== znode.czxid,
+        async (watching) => (await client.exists(this.#znodePath, watching))?.czxid !== znode.czxid,
         bounds,
       );
     if (znode.ephemeralOwner !== client.sessionId) return void (await untilGone(options));

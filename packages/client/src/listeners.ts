@@ -1,14 +1,25 @@
-/** Functions of the application that a recipe calls at each change. */
-
-import { callListener } from '@quorate/client/internal';
-import { bindContext, type Clock } from '@quorate/ports/internal';
+/** Calls the functions of the application, whose errors must not stop the library. */
+import type { Clock } from '@quorate/ports';
+import { bindContext } from '@quorate/ports/internal';
 import { checkFunction } from '@quorate/protocol/internal';
 
 /**
- * The listeners of one object. A function that is added twice is called twice. If a listener
- * throws, the error is thrown again from a task of its own, so that the platform reports it. It
- * stops neither the other listeners nor the recipe.
+ * Calls a listener of the application.
+ *
+ * If the listener throws, the client must keep running. The error is rethrown in a separate task,
+ * where the platform reports it as an uncaught exception.
  */
+export function callListener<T>(clock: Clock, listener: (value: T) => void, value: T): void {
+  try {
+    listener(value);
+  } catch (error) {
+    clock.defer(() => {
+      throw error;
+    });
+  }
+}
+
+/** The listeners of one object. A function that is added twice is called twice. */
 export class Listeners<Args extends readonly unknown[] = []> {
   readonly #clock: Clock;
   readonly #registered = new Set<{ readonly listener: (...args: Args) => void }>();

@@ -86,7 +86,7 @@ export const folders = {
   'zab/src': ['membership', 'founding', 'mending', 'election', 'leader', 'learner', 'driver', 'wire'],
   'server/src': ['messages', 'access', 'monitoring', 'state', 'fencing', 'requests', 'leader', 'connections', 'options', 'apache'],
   'client/src': ['waiting', 'connection', 'lease', 'calls', 'watches', 'routing', 'machine', 'persistent-watches', 'high-level'],
-  'recipes/src': ['parts', 'locks', 'elections', 'barriers', 'decisions', 'queues', 'values', 'groups'],
+  'recipes/src': ['formats', 'parts', 'locks', 'elections', 'barriers', 'decisions', 'queues', 'values', 'groups'],
   'machine/src': ['core', 'operating', 'zab', 'znodes'],
   'machine/src/core': ['values', 'state', 'replica'],
   'testkit/src': [
@@ -107,13 +107,13 @@ export const folders = {
     'suites',
   ],
   'testkit/src/suites': ['storage', 'transport'],
-  // dashboard
+  'dashboard/src': ['tree', 'coordination', 'health', 'http'],
   'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
   'node/src/net': ['tls', 'http', 'peers', 'members'],
   'node/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
   'node/src/embedded': ['join', 'directory', 'host', 'threads', 'places'],
   'service/src': ['cron', 'coordinator', 'telemetry'],
-  // coordinator
+  'service/src/coordinator': ['runs', 'summaries', 'members', 'limits', 'queues', 'jobs', 'locks'],
 };
 
 /**

@@ -3,11 +3,12 @@ import assert from 'node:assert/strict';
 import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { TASK_STATES } from '../../../packages/recipes/src/formats/queue-summary.js';
 import { UNBOUNDED } from '../../../packages/service/src/coordinator/limits/limit.js';
 import { type LimiterState, limiterMachine } from '../../../packages/service/src/coordinator/limits/limiter-machine.js';
 import type { Chain, Link } from '../../../packages/service/src/coordinator/members/chain.js';
 import { queueMachine } from '../../../packages/service/src/coordinator/queues/machine/queue-machine.js';
-import { type QueueState, TASK_STATES } from '../../../packages/service/src/coordinator/queues/machine/state.js';
+import type { QueueState } from '../../../packages/service/src/coordinator/queues/machine/state.js';
 import { idOf, sizeOf } from '../../../packages/service/src/coordinator/queues/machine/tasks.js';
 
 const SEARCH = { runs: process.env.QUORATE_THOROUGH === '1' ? 15 : 5, seed: 1 };

@@ -10,14 +10,13 @@ const CONFIG = 'packages/recipes/src/values/versioned-config.ts';
 const DELAY_QUEUE = 'packages/recipes/src/queues/delay-queue.ts';
 const DELIVERY = 'packages/recipes/src/queues/delivery.ts';
 const DOUBLE_BARRIER = 'packages/recipes/src/barriers/double-barrier.ts';
-const ELECTORATE = 'packages/recipes/src/elections/electorate.ts';
 const GROUP_VIEW = 'packages/recipes/src/groups/group-view.ts';
 const HOLD = 'packages/recipes/src/locks/hold.ts';
 const LATCH = 'packages/recipes/src/elections/leader-latch.ts';
 const LEASE = 'packages/recipes/src/locks/lease.ts';
 const LINE = 'packages/recipes/src/locks/line.ts';
 const LINE_LOCK = 'packages/recipes/src/locks/line-lock.ts';
-const LOCK = 'packages/recipes/src/locks/lock.ts';
+const LOCK_ENTRIES = 'packages/recipes/src/formats/lock-entries.ts';
 const MEMBERSHIP = 'packages/recipes/src/groups/membership.ts';
 const MESSAGE_DISCARDING = 'examples/src/messaging/discarding.ts';
 const MESSAGE_NOTES = 'examples/src/messaging/notes.ts';
@@ -46,9 +45,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe lock',
     edits: [
       {
-        file: LINE_LOCK,
-        find: '          await untilGone(this.client, joinPath(this.path, other.name), bounds);\n',
-        replace: '          await untilGone(this.client, joinPath(this.path, other.name), bounds);\n          break;\n',
+        file: LINE,
+        find: '      await untilGone(this.#client, joinPath(this.directory, other.name), options);\n',
+        replace: '      await untilGone(this.#client, joinPath(this.directory, other.name), options);\n      return;\n',
       },
     ],
     expects: 'Exclusion',
@@ -143,9 +142,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe read-write-lock',
     edits: [
       {
-        file: LOCK,
-        find: "before.findLast(({ kind }) => kind === 'write')",
-        replace: "(before.at(-1)?.kind === 'write' ? before.at(-1) : undefined)",
+        file: LOCK_ENTRIES,
+        find: 'before.findLast(',
+        replace: 'before.slice(-1).findLast(',
       },
     ],
     expects: 'Exclusion',
@@ -157,9 +156,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe read-write-lock',
     edits: [
       {
-        file: LOCK,
-        find: "kind: 'write', data, inTheWay: (before) => before.at(-1) });",
-        replace: "kind: 'write', data, inTheWay: (before) => before.findLast(({ kind }) => kind === 'write') });",
+        file: LOCK_ENTRIES,
+        find: "mode === 'exclusive' || other.mode === 'exclusive'",
+        replace: "other.mode === 'exclusive' && mode !== undefined",
       },
     ],
     expects: 'Exclusion',
@@ -211,7 +210,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'the second candidate in line also leads',
     origin: 'this code',
     level: 'recipe leader-latch',
-    edits: [{ file: ELECTORATE, find: 'inTheWay: (before) => before.at(-1)', replace: 'inTheWay: (before) => before.at(-2)' }],
+    edits: [{ file: LOCK_ENTRIES, find: 'before.findLast(', replace: 'before.slice(0, -1).findLast(' }],
   },
   {
     id: 'latch-stays',

@@ -96,7 +96,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     level: 'lives',
     edits: [
       {
-        file: 'packages/service/src/coordinator/leaders/leader-candidate.ts',
+        file: 'packages/service/src/coordinator/leader-candidate.ts',
         find: 'return this.#context.scopes.isWithin(this.#task) ? Promise.resolve() : stopped;',
         replace: 'return stopped;',
       },
@@ -218,7 +218,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     title: 'an exclusive request holds beside the shared ones before it',
     origin: 'this code',
     level: 'recipe service',
-    edits: [{ file: 'packages/service/src/coordinator/locks/entries.ts', find: 'Math.max(1, exclusive)', replace: 'exclusive + 1' }],
+    edits: [{ file: 'packages/recipes/src/formats/lock-entries.ts', find: 'Math.max(1, exclusive)', replace: 'exclusive + 1' }],
     test: { file: 'packages/service/test/locks.test.ts', name: 'grants in the order of the requests' },
   },
   {

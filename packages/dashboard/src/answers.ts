@@ -2,6 +2,7 @@
  * The answers of the JSON API (docs/reference/dashboard-api.md). Scripts read them, so fields may
  * only be added. A field that ends in `AtMs` is a time since the Unix epoch.
  */
+import { type TaskCounts, type TaskState } from '@quorate/recipes/internal';
 import type { DiskSpace, JournalEvent, Sample } from '@quorate/server/internal';
 
 export interface Health {
@@ -212,10 +213,10 @@ export interface Limit {
   readonly rate?: { readonly count: number; readonly perMs: number } | undefined;
 }
 
-export type TaskState = 'waiting' | 'deferred' | 'running' | 'failed' | 'rejected';
+export type { TaskState };
 
 export interface TaskQueue extends Summarized {
-  readonly counts: Readonly<Record<TaskState, number>>;
+  readonly counts: TaskCounts;
   readonly isPaused: boolean;
   /** The time since which the oldest waiting task has waited. */
   readonly oldestAtMs?: number | undefined;

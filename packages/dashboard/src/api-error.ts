@@ -61,3 +61,8 @@ export class ApiError extends Error {
     return new ApiError(CODES[code] ?? 'UNAVAILABLE', path === undefined || !(code in WORDS) ? message : `${path} ${WORDS[code]}`);
   }
 }
+
+/** Returns the error for a request that is wrong in itself. */
+export function badRequest(message: string): ApiError {
+  return new ApiError('BAD_REQUEST', message);
+}

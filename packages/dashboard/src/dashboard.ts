@@ -1,9 +1,9 @@
 /** The dashboard of a coordinator or a client (docs/operating/dashboard.md). */
+
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
-import { type Blueprint, type Client, type ClientLogger, isFinal } from '@quorate/client/internal';
+import { type Blueprint, type Client, type ClientLogger, onAbort, onEnd } from '@quorate/client/internal';
 import { checkFunction, checkOption, checkOptions } from '@quorate/protocol/internal';
-import { onAbort } from '@quorate/recipes/internal';
 import { ApiError } from './api-error.js';
 import { HealthMonitor } from './health/health-monitor.js';
 import { SessionProbes } from './health/session-probes.js';
@@ -114,8 +114,6 @@ function inspectionOf(source: DashboardSource): Inspection {
   const client = source as Client;
   const ending = new AbortController();
   // The dashboard has its own sessions, so it outlives the expiry of the client's.
-  const check = (): void => void (isFinal(client.state) && client.state !== 'EXPIRED' && ending.abort());
-  client.onState(check);
-  check();
+  onEnd(client, () => client.state !== 'EXPIRED' && ending.abort());
   return { blueprint: () => client.blueprint, logger: client.logger, ended: ending.signal };
 }

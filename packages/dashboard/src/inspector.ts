@@ -1,8 +1,7 @@
 /** Everything that the dashboard does with one client's rights. */
-import { type Blueprint, type Client, unless } from '@quorate/client/internal';
+import { type Blueprint, type Client, unless, unlessAborted } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
 import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
-import { unlessAborted } from '@quorate/recipes/internal';
 import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
 import type { Coordination, JobDetail, TaskQueueDetail, Warning } from './answers.js';
 import { ApiError } from './api-error.js';

@@ -7,7 +7,7 @@ export { HealthMonitor } from './health/health-monitor.js';
 export { localProbes } from './health/probe.js';
 export { isCrossSite, isLoopback, namesKnownHost } from './http/foreign-pages.js';
 export { type Host, handlerOf, rawOf } from './http/handler.js';
-export { type Call, changes, reads } from './http/routes.js';
+export { type ApiCall, changes, reads } from './http/routes.js';
 export * from './index.js';
 export { Inspector } from './inspector.js';
 export { exportSubtree, exportText } from './tree/export-subtree.js';

@@ -2,7 +2,7 @@
  * A session of the dashboard's own. It has the servers and the rights of the host's client, but
  * neither a long list nor a lost connection can delay that client or cost it a lock.
  */
-import { type Blueprint, Client, type ClientOptions, type Connector, isFinal } from '@quorate/client/internal';
+import { type Blueprint, Client, type ClientOptions, type Connector, closeWithin, isFinal, withDeadline } from '@quorate/client/internal';
 import { formatSessionId } from '@quorate/protocol';
 import { ApiError } from './api-error.js';
 
@@ -62,7 +62,7 @@ export class OwnSession {
   async close(): Promise<void> {
     const client = this.#client;
     this.#client = undefined;
-    if (client !== undefined) await within(client, CLOSE_MS_MAX, (signal) => client.close({ signal })).catch(() => {});
+    if (client !== undefined) await closeWithin(client, CLOSE_MS_MAX);
   }
 }
 
@@ -80,12 +80,6 @@ function withoutChroot(connector: Connector): Connector {
 }
 
 /** Runs work with a signal that aborts after a time, with ApiError UNAVAILABLE. */
-export async function within<T>({ clock }: Pick<Blueprint, 'clock'>, ms: number, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const deadline = new AbortController();
-  const timer = clock.setTimer(ms, () => deadline.abort(new ApiError('UNAVAILABLE', `the servers have not answered within ${ms} ms`)));
-  try {
-    return await work(deadline.signal);
-  } finally {
-    timer.cancel();
-  }
+export function within<T>({ clock }: Pick<Blueprint, 'clock'>, ms: number, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  return withDeadline({ clock, ms, reason: () => new ApiError('UNAVAILABLE', `the servers have not answered within ${ms} ms`) }, work);
 }

@@ -2,9 +2,9 @@
 
 import type { StandardSchema } from '@quorate/client';
 import { checkOption } from '@quorate/protocol/internal';
+import { LATE_MS_MAX } from '@quorate/recipes/internal';
 import type { Coordinator } from './coordinator/coordinator.js';
 import { FAR_MS } from './coordinator/jobs/clock-leaps.js';
-import { LATE_MS_MAX } from './coordinator/jobs/job-plan.js';
 import { quoted } from './coordinator/names.js';
 
 /** The keys of node-cron, such as `report:2026-01-31T03:00:00.000Z`. */

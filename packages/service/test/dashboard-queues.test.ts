@@ -1,6 +1,14 @@
 /** The dashboard's routes for queues, limiters and the orders of jobs, with real coordinators. */
 import { hostname } from 'node:os';
-import { type Call, type Coordination, changes, Inspector, type JobDetail, reads, type TaskQueueDetail } from '@quorate/dashboard/internal';
+import {
+  type ApiCall,
+  type Coordination,
+  changes,
+  Inspector,
+  type JobDetail,
+  reads,
+  type TaskQueueDetail,
+} from '@quorate/dashboard/internal';
 import { CREATOR_ALL_ACL, CreateMode, Permission, Queue as RecipeQueue } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
@@ -15,7 +23,7 @@ const instance = `${hostname()}:${process.pid}`;
 function dashboardOf(world: World, client = world.operator) {
   const inspector = new Inspector(() => client.blueprint);
   const send = (route: string, fields: object = {}) => {
-    const call = { fields: { path: PATH, ...fields }, inspector: () => inspector, monitor: { sessions: [] } } as unknown as Call;
+    const call = { fields: { path: PATH, ...fields }, inspector: () => inspector, monitor: { sessions: [] } } as unknown as ApiCall;
     return Promise.resolve().then(() => (changes.get(route) ?? reads.get(route))?.(call));
   };
   return {

@@ -1,7 +1,7 @@
 /** Recipes on the sessions that a coordinator gives. */
 import { Client, CREATOR_ALL_ACL, DoubleBarrier, Membership, Partitioner, Semaphore } from 'quorate';
 import { expect, test } from 'vitest';
-import { LOOPS_MAX } from '../src/coordinator/session-loops/session-loop.js';
+import { LOOPS_MAX } from '../src/coordinator/session-loop.js';
 import { openCoordinator, type Session, sharedCoordinator } from '../src/index.js';
 import { World } from './support/world.js';
 

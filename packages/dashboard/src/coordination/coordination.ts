@@ -1,13 +1,16 @@
 /** Reads the locks, elections, jobs, values, queues, limiters and machines that were found. */
+
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
+import { isHash, PAUSED, speltName, storedName } from '@quorate/recipes/internal';
 import type { SessionsReport } from '@quorate/server/internal';
-import type { Coordination, Gap, Job, Line, Machine, Queue, Topic } from '../answers.js';
+import type { Coordination, Gap, Job, Line, Queue, Topic } from '../answers.js';
 import type { Reader } from '../reader.js';
-import { PAUSED, readJob, withRequests } from './jobs.js';
+import { textIn } from './fields.js';
+import { readJob, withRequests } from './jobs.js';
 import { readLine } from './lines.js';
 import { readMachine } from './machines.js';
-import { decodeName, parseMember, textIn } from './names.js';
+import { parseMember } from './names.js';
 import { sessionsOf } from './sessions.js';
 import { readLimiter, readTaskQueue } from './summaries.js';
 import { BRANCHES_MAX, pathsOf, type Survey, VISITS_MAX } from './survey.js';
@@ -43,20 +46,13 @@ export async function readCoordination(reader: Reader, sources: Sources): Promis
   const lines = await readAll('locks', readNamedLine);
   const locks = lines.flatMap(({ line, isElection }) => (isElection ? [] : [line])).sort((a, b) => heldSince(a) - heldSince(b));
   const elections = [...(await readAll('leaders', readNamedLine)), ...lines.filter(({ isElection }) => isElection)].map(({ line }) => line);
-  const jobs = await withRequests(reader, await readAll('jobs', readJob));
+  const jobs = (await withRequests(reader, await readAll('jobs', readJob))).sort(byPath);
   const taskQueues = (await readAll('queues', readTaskQueue)).sort(byPath);
   const limiters = (await readAll('limiters', readLimiter)).sort(byPath);
   // The survey may have passed one of them before it had its summary.
   for (const { path } of [...taskQueues, ...limiters]) paths.machines.delete(path);
-  const machines: Machine[] = await readAll('machines', readMachine);
-  const found = {
-    locks,
-    elections: elections.sort(byPath),
-    jobs: jobs.sort(byPath),
-    machines: machines.sort(byPath),
-    taskQueues,
-    limiters,
-  };
+  const machines = (await readAll('machines', readMachine)).sort(byPath);
+  const found = { locks, elections: elections.sort(byPath), jobs, machines, taskQueues, limiters };
   const queues = (await readAll('recipeQueues', readQueue)).sort(byPath);
   const values = (await readAll('values', readValue)).sort(byPath);
   const { listed, survey } = sources;
@@ -73,7 +69,7 @@ async function findPaths(reader: Reader, { survey, root, listed }: Sources, gaps
       const { names = [], count = 0 } = (await reader.list(path)) ?? {};
       if (names.length === 0 && count > 0)
         gaps.push({ topic: topicOf(folder), text: `${path} has ${count} children, and this server cannot list a part of them.` });
-      for (const name of names) paths[folder].set(joinPath(path, name), decodeName(name));
+      for (const name of names) paths[folder].set(joinPath(path, name), speltName(name));
     }
   }
   // The ephemerals of the sessions lead to lines that the survey has not reached.
@@ -87,13 +83,8 @@ async function findPaths(reader: Reader, { survey, root, listed }: Sources, gaps
 
 /** Reads a line. If its directory is named by a hash, the data has the name. */
 async function readNamedLine(reader: Reader, path: string, name: string): ReturnType<typeof readLine> {
-  const stored = baseNameOf(path).startsWith('#') ? await reader.text(path) : undefined;
-  try {
-    name = textIn(JSON.parse(stored?.text ?? '')) ?? name;
-  } catch {
-    // The hash has to do.
-  }
-  return readLine(reader, path, name);
+  const found = isHash(baseNameOf(path)) ? await reader.text(path) : undefined;
+  return readLine(reader, path, textIn(storedName(found?.text)) ?? name);
 }
 
 async function readQueue(reader: Reader, items: string): Promise<Queue | undefined> {
@@ -116,10 +107,8 @@ async function runMarkers(reader: Reader, jobs: readonly Job[]): Promise<(readon
 
 function gapsOf({ survey, listed }: Sources, reader: Reader): Gap[] {
   const gaps: Gap[] = [];
-  if (!survey.isComplete)
-    gaps.push({
-      text: `The tree is large. The search for recipes covers ${VISITS_MAX} znodes near its root, and ${BRANCHES_MAX} in a directory.`,
-    });
+  const covered = `${VISITS_MAX} znodes near its root, and ${BRANCHES_MAX} in a directory`;
+  if (!survey.isComplete) gaps.push({ text: `The tree is large. The search for recipes covers ${covered}.` });
   if (survey.wasRefused || reader.wasRefused) gaps.push({ text: 'ACLs hide some znodes from this client.' });
   if (listed === undefined)
     gaps.push({ topic: 'sessions', text: 'The server does not list its sessions to this client. Only the owners of znodes are shown.' });

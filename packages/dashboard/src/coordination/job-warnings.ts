@@ -1,10 +1,10 @@
 /** Finds the jobs whose last time was missed, has failed or hangs. */
 import { inBatches } from '@quorate/client/internal';
 import { joinPath } from '@quorate/protocol';
+import { speltName } from '@quorate/recipes/internal';
 import type { Job, Warning } from '../answers.js';
 import type { Reader } from '../reader.js';
 import { readJob } from './jobs.js';
-import { decodeName } from './names.js';
 
 /** The number of jobs that have a warning of their own. */
 const WARNINGS_MAX = 10;
@@ -15,7 +15,7 @@ export async function readJobWarnings(reader: Reader, roots: readonly string[]):
   let unread = 0;
   for (const folder of roots.map((root) => joinPath(root, 'jobs'))) {
     const { names = [], count = 0 } = (await reader.list(folder)) ?? {};
-    const jobs = await inBatches(names.toSorted(), (name) => readJob(reader, joinPath(folder, name), decodeName(name)));
+    const jobs = await inBatches(names.toSorted(), (name) => readJob(reader, joinPath(folder, name), speltName(name)));
     warnings.push(...jobs.flatMap((job) => (job && warningOf(job)) ?? []));
     unread += count - names.length;
   }

@@ -1,19 +1,25 @@
 /** Reads the record and the history of a coordinator's job (docs/reference/data-formats.md). */
+
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf, type Stat } from '@quorate/protocol';
+import {
+  type Fields,
+  fieldsOf,
+  type JobRecord,
+  LATE_MS_MAX,
+  PAUSED,
+  type RunRecord,
+  type SkipRecord,
+  type Success,
+  speltName,
+} from '@quorate/recipes/internal';
 import type { Job, JobDetail, JobRun, Skip } from '../answers.js';
 import type { Reader } from '../reader.js';
-import { decodeName, type Fields, fieldsOf, instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './names.js';
-
-/** The delay after which no instance begins a run without `catchUp`. */
-const LATE_MS_MAX = 60_000;
+import { instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './fields.js';
 
 /** A run hangs if it takes both this many times as long as the last success, and this long. */
 const HANGING_FACTOR = 10;
 const HANGING_MS_MIN = 600_000;
-
-/** The child of a job's znode that pauses it. Any other child is a run. */
-export const PAUSED = 'paused';
 
 const EXPLANATIONS = new Map([
   ['overlap', 'the run before had not ended'],
@@ -31,9 +37,8 @@ interface JobChildren {
 
 export async function readJob(reader: Reader, path: string, name: string): Promise<Job | undefined> {
   const found = await reader.text(path);
-  return (
-    found && { name, path, ...jobOf(fieldsOf(found.text), await readChildren(reader, path, found.stat), reader.client.clock.wallNow()) }
-  );
+  if (found === undefined) return undefined;
+  return { name, path, ...jobOf(fieldsOf(found.text), await readChildren(reader, path, found.stat), reader.client.clock.wallNow()) };
 }
 
 /** Adds the requests for runs that wait. It costs little if there are none. */
@@ -49,7 +54,7 @@ export async function withRequests(reader: Reader, jobs: readonly Job[]): Promis
 export async function readJobDetail(reader: Reader, path: string): Promise<JobDetail | undefined> {
   const found = await reader.text(path);
   if (found === undefined) return undefined;
-  const record = fieldsOf(found.text);
+  const record: Fields<JobRecord> = fieldsOf(found.text);
   const children = await readChildren(reader, path, found.stat);
   const job = { ...jobOf(record, children, reader.client.clock.wallNow()), requestedAtMs: await requestedAtMs(reader, path) };
   const stored = fieldsOf((await reader.text(besideJob(path, 'job-history')))?.text ?? '');
@@ -69,7 +74,7 @@ export async function readJobDetail(reader: Reader, path: string): Promise<JobDe
   const history = [...new Map(entries.map((entry) => [`${entry.scheduledAtMs} ${attemptOf(entry)}`, entry])).values()];
   history.sort((a, b) => b.scheduledAtMs - a.scheduledAtMs || attemptOf(b) - attemptOf(a));
   const succeededAtMs = job.succeededAtMs ?? timeIn(Object(past.success).endedAtMs);
-  return { name: decodeName(baseNameOf(path)), path, ...job, succeededAtMs, history };
+  return { name: speltName(baseNameOf(path)), path, ...job, succeededAtMs, history };
 }
 
 /** Returns the znode that a job has in another folder of its coordinator. */
@@ -87,10 +92,10 @@ async function readChildren(reader: Reader, path: string, { numChildren }: Stat)
   return { isRunning: numChildren > (paused === undefined ? 0 : 1), pausedAtMs: paused?.ctime };
 }
 
-function jobOf(record: Fields, { isRunning, pausedAtMs }: JobChildren, nowMs: number): Omit<Job, 'name' | 'path'> {
+function jobOf(record: Fields<JobRecord>, { isRunning, pausedAtMs }: JobChildren, nowMs: number): Omit<Job, 'name' | 'path'> {
   const nextAtMs = timeIn(record.nextMs);
   const lastRun = runOf(Object(record.run), isRunning);
-  const success: Fields = Object(record.success);
+  const success: Fields<Success> = Object(record.success);
   const usualMs = Math.max(HANGING_MS_MIN, HANGING_FACTOR * (numberIn(success.tookMs) ?? Infinity));
   const startedAtMs = lastRun?.outcome === 'running' ? lastRun.startedAtMs : Infinity;
   // With `catchUp`, a time that has passed waits for the end of a pause, or for a retry.
@@ -111,7 +116,7 @@ function jobOf(record: Fields, { isRunning, pausedAtMs }: JobChildren, nowMs: nu
   };
 }
 
-function runOf(run: Fields, isRunning: boolean): JobRun | undefined {
+function runOf(run: Fields<RunRecord>, isRunning: boolean): JobRun | undefined {
   const startedAtMs = timeIn(run.startedAtMs);
   if (startedAtMs === undefined) return undefined;
   return {
@@ -129,7 +134,7 @@ function runOf(run: Fields, isRunning: boolean): JobRun | undefined {
   };
 }
 
-function missedOf(record: Fields, lastRun: JobRun | undefined): Skip | undefined {
+function missedOf(record: Fields<JobRecord>, lastRun: JobRun | undefined): Skip | undefined {
   const throughMs = timeIn(record.throughMs);
   if (throughMs === undefined || !numberIn(record.skipped)) return undefined;
   // Release 0.3.0 records only the last of the times. Later ones also raise it for a new schedule.
@@ -138,7 +143,7 @@ function missedOf(record: Fields, lastRun: JobRun | undefined): Skip | undefined
   return skip !== undefined && skip.lastScheduledAtMs > (lastRun?.scheduledAtMs ?? -Infinity) ? skip : undefined;
 }
 
-function skipOf(skip: Fields): Skip | undefined {
+function skipOf(skip: Fields<SkipRecord>): Skip | undefined {
   const [scheduledAtMs, lastScheduledAtMs] = [timeIn(skip.firstMs), timeIn(skip.lastMs)];
   if (scheduledAtMs === undefined || lastScheduledAtMs === undefined) return undefined;
   const reason = textIn(skip.reason) ?? 'unknown';

@@ -2,9 +2,10 @@
 import { inBatches } from '@quorate/client/internal';
 import { entriesOf, ZnodeLayout } from '@quorate/machine/internal';
 import { formatSessionId, joinPath, pathFault } from '@quorate/protocol';
+import { fieldsOf } from '@quorate/recipes/internal';
 import type { Machine, Replica } from '../answers.js';
 import type { Reader } from '../reader.js';
-import { fieldsOf, numberIn, textIn } from './names.js';
+import { numberIn, textIn } from './fields.js';
 
 const REPLICAS_MAX = 100;
 

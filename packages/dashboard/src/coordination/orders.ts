@@ -1,15 +1,13 @@
 /** Gives orders to the queues and jobs of a coordinator (docs/reference/data-formats.md). */
 
-import { type WatchOptions } from '@quorate/client';
-import { type Client, unless } from '@quorate/client/internal';
+import { type Client, unless, type WatchOptions } from '@quorate/client/internal';
 import { type Acl, baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
-import { persevere, untilFound } from '@quorate/recipes/internal';
+import { fieldsOf, PAUSED, persevere, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
 import { ApiError } from '../api-error.js';
 import { within } from '../own-session.js';
 import { isMasked } from '../tree/znodes.js';
-import { besideJob, PAUSED } from './jobs.js';
-import { fieldsOf, numberIn, textIn } from './names.js';
-import { FORMAT } from './summaries.js';
+import { numberIn, textIn } from './fields.js';
+import { besideJob } from './jobs.js';
 
 /** The time that an instance, or a server, gets for an order. */
 const ANSWER_MS_MAX = 10_000;
@@ -33,7 +31,13 @@ export async function orderQueue(client: Client, queue: string, order: QueueOrde
   const answer = await within(client, ANSWER_MS_MAX, async (signal) => {
     const acl = await unless('NO_NODE', aclOf(client, parentOf(path), signal));
     if (acl === undefined) throw new ApiError('NOT_FOUND', `there is no queue of a coordinator at ${queue}`);
-    const create = { op: 'create', path, data: JSON.stringify({ format: FORMAT, ...order }), acl, mode: CreateMode.EPHEMERAL } as const;
+    const create = {
+      op: 'create',
+      path,
+      data: JSON.stringify({ format: SUMMARY_FORMAT, ...order }),
+      acl,
+      mode: CreateMode.EPHEMERAL,
+    } as const;
     isSent = true;
     if ((await unless('NO_NODE', client.multi([{ op: 'check', path: joinPath(queue, 'reporter') }, create], { signal }))) === undefined)
       throw new ApiError('CONFLICT', 'no instance has this queue open, so nothing can be changed: start one that opens it');

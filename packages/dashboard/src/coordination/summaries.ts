@@ -2,15 +2,12 @@
  * Reads the queues and limiters of a coordinator from their summaries, which one of its instances
  * writes (docs/reference/data-formats.md).
  */
+
 import { formatSessionId, joinPath } from '@quorate/protocol';
+import { type Fields, fieldsOf, SUMMARY_FORMAT, TASK_STATES } from '@quorate/recipes/internal';
 import type { Limit, Limiter, Summarized, Task, TaskQueue, TaskQueueDetail, TaskState } from '../answers.js';
 import type { Reader } from '../reader.js';
-import { type Fields, fieldsOf, instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './names.js';
-
-/** The format of summaries and orders. */
-export const FORMAT = 1;
-
-const STATES = ['waiting', 'deferred', 'running', 'failed', 'rejected'] as const;
+import { instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './fields.js';
 
 export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQueue | undefined> {
   const found = await readSummary(reader, path);
@@ -24,7 +21,7 @@ export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQ
   }));
   return {
     ...head,
-    counts: byState(STATES.map((state) => countIn(counts[state]))),
+    counts: byState(TASK_STATES.map((state) => countIn(counts[state]))),
     isPaused: fields.isPaused === true,
     oldestAtMs: timeIn(fields.oldestAtMs),
     bytes: countIn(fields.bytes),
@@ -37,7 +34,7 @@ export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQ
 export async function readTaskQueueDetail(reader: Reader, path: string): Promise<TaskQueueDetail | undefined> {
   const readTasks = async (state: TaskState): Promise<Task[]> =>
     listIn(known(fieldsOf((await reader.text(joinPath(joinPath(path, 'summary'), state)))?.text ?? '')).tasks).map(taskOf);
-  const [queue, lists] = await Promise.all([readTaskQueue(reader, path), Promise.all(STATES.map(readTasks))]);
+  const [queue, lists] = await Promise.all([readTaskQueue(reader, path), Promise.all(TASK_STATES.map(readTasks))]);
   return queue && { ...queue, tasks: byState(lists) };
 }
 
@@ -59,23 +56,18 @@ export async function readLimiter(reader: Reader, path: string): Promise<Limiter
 }
 
 async function readSummary(reader: Reader, path: string): Promise<{ readonly head: Summarized; readonly fields: Fields } | undefined> {
-  const [summary, seat] = await Promise.all([reader.text(joinPath(path, 'summary')), reader.text(joinPath(path, 'reporter'))]);
+  const [summary, owner] = await Promise.all([reader.text(joinPath(path, 'summary')), reader.text(joinPath(path, 'reporter'))]);
   const stored = fieldsOf(summary?.text ?? '');
   if (summary === undefined || numberIn(stored.format) === undefined) return undefined;
-  const reporter = seat && { session: formatSessionId(seat.stat.ephemeralOwner), instance: instanceIn(fieldsOf(seat.text)) };
-  const head = {
-    name: textIn(stored.name) ?? path,
-    path,
-    isReadable: stored.format === FORMAT,
-    reportedAtMs: summary.stat.mtime,
-    reporter,
-  };
+  const reporter = owner && { session: formatSessionId(owner.stat.ephemeralOwner), instance: instanceIn(fieldsOf(owner.text)) };
+  const isReadable = stored.format === SUMMARY_FORMAT;
+  const head = { name: textIn(stored.name) ?? path, path, isReadable, reportedAtMs: summary.stat.mtime, reporter };
   return { head, fields: known(stored) };
 }
 
 /** Returns no fields of another format, in which they may have other meanings. */
 function known(fields: Fields): Fields {
-  return fields.format === FORMAT ? fields : {};
+  return fields.format === SUMMARY_FORMAT ? fields : {};
 }
 
 function taskOf(task: Fields): Task {
@@ -110,5 +102,5 @@ function countIn(value: unknown): number {
 }
 
 function byState<T>(values: readonly T[]): Record<TaskState, T> {
-  return Object.fromEntries(STATES.map((state, at) => [state, values[at]])) as Record<TaskState, T>;
+  return Object.fromEntries(TASK_STATES.map((state, at) => [state, values[at]])) as Record<TaskState, T>;
 }

@@ -1,7 +1,7 @@
 /** Reads a value of a coordinator. */
 import type { Value } from '../answers.js';
 import type { Reader } from '../reader.js';
-import { textIn } from './names.js';
+import { textIn } from './fields.js';
 
 /** The size of the largest value that a list fetches. */
 const FETCHED_BYTES_MAX = 16_384;

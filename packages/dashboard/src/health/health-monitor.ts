@@ -1,10 +1,11 @@
 /** Asks the servers while somebody looks, and remembers what they have said. */
+
+import { endsWithin, pause } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
-import { pause } from '@quorate/recipes/internal';
 import { Journal, SAMPLE_MS, type ServerReport } from '@quorate/server/internal';
 import type { Health, History } from '../answers.js';
 import { assess, bestReport } from './assess.js';
-import type { Probes } from './probe.js';
+import type { Probes, Reading } from './probe.js';
 
 /** The time for which callers share one round of questions. */
 const FRESH_MS = 200;
@@ -74,16 +75,13 @@ export class HealthMonitor {
     const isFirst = ageMs === Infinity;
     await this.#refresh(isFirst ? FIRST_ROUND_MS_MAX : ROUND_MS_MAX);
     // The first answers have named the other members.
-    if (isFirst && this.#probes.all().some(({ reading }) => reading.state === 'unreachable' && !reading.problem))
+    if (isFirst && this.#readings.some(({ state, problem }) => state === 'unreachable' && !problem))
       await this.#refresh(FIRST_ROUND_MS_MAX);
-    if (
-      ageMs > STALE_MS &&
-      this.#probes.all().some(({ reading }) => reading.state === 'serving' && reading.report?.service !== undefined)
-    ) {
+    if (ageMs > STALE_MS && this.#readings.some(({ state, report }) => state === 'serving' && report?.service !== undefined)) {
       await pause(this.#clock, GREETING_MS);
       await this.#refresh(ROUND_MS_MAX);
     }
-    const readings = this.#probes.all().map(({ reading }) => reading);
+    const readings = this.#readings;
     const atMs = this.#clock.wallNow();
     const verdict = assess(readings, this.#report);
     this.#report = bestReport(readings) ?? this.#report;
@@ -100,15 +98,12 @@ export class HealthMonitor {
     return health;
   }
 
-  #refresh(waitMs: number): Promise<void> {
-    if (this.#isClosed) return Promise.resolve();
-    return new Promise((resolve) => {
-      const timer = this.#clock.setTimer(waitMs, resolve);
-      void Promise.all(this.#probes.all().map((probe) => probe.refresh())).then(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
+  async #refresh(waitMs: number): Promise<void> {
+    if (!this.#isClosed) await endsWithin(this.#clock, waitMs, Promise.all(this.#probes.all().map((probe) => probe.refresh())));
+  }
+
+  get #readings(): Reading[] {
+    return this.#probes.all().map(({ reading }) => reading);
   }
 
   #record(atMs: number, { leader, mayFail, servers }: Pick<Health, 'leader' | 'mayFail' | 'servers'>): void {

@@ -53,7 +53,7 @@ export class SessionProbe implements Probe {
 
   async refresh(): Promise<void> {
     const client = this.#currentClient();
-    if (client.state === 'CONNECTING' && client.disconnectReason !== undefined) void this.#askSrvr().then((it) => this.#onSrvr(it));
+    if (client.state === 'CONNECTING' && client.disconnectReason !== undefined) void this.#checkAlive();
     if (this.#isAsking) return;
     this.#isAsking = true;
     try {
@@ -80,8 +80,8 @@ export class SessionProbe implements Probe {
 
   get #seen(): Reading {
     const { connector, clock } = this.#blueprint;
-    const place = addressAt(connector, this.#index);
-    const known = { sid: this.sid, address: place && hostPort(place.host, place.port) };
+    const server = addressAt(connector, this.#index);
+    const known = { sid: this.sid, address: server && hostPort(server.host, server.port) };
     if (clock.now() - (this.#unansweredSinceMs ?? Infinity) > SILENT_MS) return { ...known, state: 'silent' };
     if (this.#answer !== undefined) return { ...known, ...this.#answer, state: 'serving' };
     const problem = this.#problem ?? this.#client?.disconnectReason?.message;
@@ -152,9 +152,9 @@ export class SessionProbe implements Probe {
     return asked.answer;
   }
 
-  /** Notes that a server which was silent is alive. */
-  #onSrvr(answer: Srvr | 'looking' | undefined): void {
-    if (answer !== undefined) this.#unansweredSinceMs = undefined;
+  /** Notes it if a server which was silent is alive. */
+  async #checkAlive(): Promise<void> {
+    if ((await this.#askSrvr()) !== undefined) this.#unansweredSinceMs = undefined;
   }
 }
 

@@ -90,10 +90,7 @@ function stateWarnings({ name, state, votes }: ServerHealth, { readings, isServi
       if (votes) return warning('has failed', `Its log says why. ${NEXT_INSTANCE}`);
       return warning('has failed', 'Its log says why. It has no vote, and is dropped from the members unless it returns.');
     case 'looking':
-      return warning(
-        'runs, but does not follow the leader',
-        'After a start it joins by itself. Otherwise check its network. Its log says more.',
-      );
+      return warning('runs, but does not follow the leader', AWAIT_JOIN);
     case 'lagging':
       return warning('lags behind', 'After a start it catches up by itself. Otherwise check its disk, load and network.');
     case 'unknown':
@@ -102,6 +99,7 @@ function stateWarnings({ name, state, votes }: ServerHealth, { readings, isServi
 }
 
 const NEXT_INSTANCE = 'Once it is back, or another instance is ready, the vote counts again.';
+const AWAIT_JOIN = 'After a start it joins by itself. Otherwise check its network. Its log says more.';
 const ADD_ADDRESS = 'Add its client address to the connect string.';
 const ASK_LEADER = "The leader's dashboard sees all servers.";
 

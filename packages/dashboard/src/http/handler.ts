@@ -13,7 +13,7 @@ import type { Inspector } from '../inspector.js';
 import { exportText } from '../tree/export-subtree.js';
 import { isCrossSite, isProxiedPage } from './foreign-pages.js';
 import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from './request-body.js';
-import { type Call, changes, reads } from './routes.js';
+import { type ApiCall, changes, reads } from './routes.js';
 import { Transfers, transferOf } from './transfers.js';
 
 /** A request of `node:http` or Express, or one of Fastify. */
@@ -111,7 +111,7 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTu
     await takeTurn();
   }
   const bytesMax = name === 'import' ? IMPORT_BYTES_MAX : BODY_BYTES_MAX;
-  const call: Call = {
+  const call: ApiCall = {
     fields:
       change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await readBody(request, Reflect.get(given, 'body'), bytesMax),
     monitor: host.monitorFor(request),

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { ApiError } from '../api-error.js';
+import { ApiError, badRequest } from '../api-error.js';
 
 /** The largest body of an import. It has room for the largest export. */
 export const IMPORT_BYTES_MAX = 48 * 2 ** 20;
@@ -15,15 +15,15 @@ export const BODY_BYTES_MAX = 8 * 2 ** 20;
 export async function readBody(request: IncomingMessage, parsed: unknown, bytesMax: number): Promise<Readonly<Record<string, unknown>>> {
   // A foreign page cannot send this type without asking first, and it is never given leave.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
-    throw new ApiError('BAD_REQUEST', 'a change needs the header "Content-Type: application/json"');
+    throw badRequest('a change needs the header "Content-Type: application/json"');
   let body = request.readableEnded ? parsed : await bytesOf(request, bytesMax);
   try {
     if (body instanceof Uint8Array) body = new TextDecoder('utf-8', { fatal: true }).decode(body);
     if (typeof body === 'string') body = JSON.parse(body);
   } catch (error) {
-    throw new ApiError('BAD_REQUEST', `the body must be JSON in UTF-8: ${(error as Error).message}`);
+    throw badRequest(`the body must be JSON in UTF-8: ${(error as Error).message}`);
   }
-  if (typeof body !== 'object' || body === null || Array.isArray(body)) throw new ApiError('BAD_REQUEST', 'the body must be a JSON object');
+  if (typeof body !== 'object' || body === null || Array.isArray(body)) throw badRequest('the body must be a JSON object');
   return body as Record<string, unknown>;
 }
 

@@ -1,8 +1,9 @@
 /** The routes of the JSON API (docs/reference/dashboard-api.md). */
+
 import { pathFault } from '@quorate/protocol';
+import { type Fields, KEY_LENGTH_MAX, ORDER_TASKS_MAX } from '@quorate/recipes/internal';
 import type { Coordination, Health } from '../answers.js';
-import { ApiError } from '../api-error.js';
-import type { Fields } from '../coordination/names.js';
+import { ApiError, badRequest } from '../api-error.js';
 import { type JobOrder, orderJob, orderQueue } from '../coordination/orders.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
@@ -14,12 +15,8 @@ import { bytesIn, countSubtree, deleteSubtree, readZnode, statOf, writeData } fr
 const ZNODES_MAX = 100_000;
 const EXPORT_BYTES_MAX = 16 * 2 ** 20;
 
-/** The limits of an order for a queue: the length of an id, and the number of tasks. */
-const ID_LENGTH_MAX = 1_000;
-const ORDER_TASKS_MAX = 1_000;
-
 /** One request to the API. */
-export interface Call {
+export interface ApiCall {
   /** The query of a GET, or the body of a POST. */
   readonly fields: Fields;
   readonly monitor: HealthMonitor;
@@ -32,7 +29,10 @@ export interface Call {
   mayChange(): Promise<boolean>;
 }
 
-type Route = (call: Call) => Promise<object>;
+type Route = (call: ApiCall) => Promise<object>;
+
+/** Returns the answer to a change that has no result. */
+const noResult = (): object => ({});
 
 /** The routes for GET. */
 export const reads = new Map<string, Route>([
@@ -43,14 +43,8 @@ export const reads = new Map<string, Route>([
   ['job', (call) => call.inspector().job(pathIn(call))],
   ['queue', (call) => call.inspector().queue(pathIn(call))],
   ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
-  [
-    'children',
-    (call) => call.inspector().read((reader) => call.inspector().children.page(reader, pathIn(call), optionalText(call, 'cursor'))),
-  ],
-  [
-    'count',
-    (call) => call.inspector().read(async ({ client, options }) => ({ znodes: await countSubtree(client, pathIn(call), options) })),
-  ],
+  ['children', children],
+  ['count', countRoute],
   ['export', exportRoute],
 ]);
 
@@ -67,52 +61,46 @@ export const changes = new Map<string, Route>([
   ['withdraw-run', jobRoute('withdraw')],
   ['pause-job', jobRoute('pause')],
   ['resume-job', jobRoute('resume')],
-  [
-    'end-session',
-    (call) =>
-      call
-        .inspector()
-        .endSession(sessionIn(call))
-        .then(() => ({})),
-  ],
-  [
-    'hand-over',
-    (call) =>
-      call
-        .inspector()
-        .handOver()
-        .then(() => ({})),
-  ],
+  ['end-session', (call) => call.inspector().endSession(sessionIn(call)).then(noResult)],
+  ['hand-over', (call) => call.inspector().handOver().then(noResult)],
 ]);
 
-async function health({ monitor, inspector, mayInspect }: Call): Promise<Health> {
+async function health({ monitor, inspector, mayInspect }: ApiCall): Promise<Health> {
   const found = await monitor.health();
   if (found.mayFail === null || !mayInspect()) return found;
   return { ...found, warnings: [...found.warnings, ...(await inspector().jobWarnings())] };
 }
 
-async function coordination({ inspector, monitor }: Call): Promise<Coordination> {
+async function coordination({ inspector, monitor }: ApiCall): Promise<Coordination> {
   const found = await inspector().coordination();
   const own = [...inspector().sessions, ...monitor.sessions];
   return { ...found, sessions: found.sessions.filter(({ id }) => !own.includes(id)) };
 }
 
-function exportRoute(call: Call): Promise<object> {
+function children(call: ApiCall): Promise<object> {
+  return call.inspector().read((reader) => call.inspector().children.page(reader, pathIn(call), optionalText(call, 'cursor')));
+}
+
+function countRoute(call: ApiCall): Promise<object> {
+  return call.inspector().read(async ({ client, options }) => ({ znodes: await countSubtree(client, pathIn(call), options) }));
+}
+
+function exportRoute(call: ApiCall): Promise<object> {
   const options = { znodesMax: ZNODES_MAX, bytesMax: EXPORT_BYTES_MAX, keepsDigests: false, signal: call.signal };
   return call.inspector().use((client) => exportSubtree(client, pathIn(call), options));
 }
 
-function set(call: Call): Promise<object> {
+function set(call: ApiCall): Promise<object> {
   const { fields } = call;
   const isNull = flagIn(call, 'isNull');
   if (isNull === (fields.text !== undefined || fields.base64 !== undefined))
-    throw new ApiError('BAD_REQUEST', 'the body must have "text" or "base64", or else "isNull": true');
+    throw badRequest('the body must have "text" or "base64", or else "isNull": true');
   const [path, data, version] = [pathIn(call), isNull ? null : bytesIn(fields, 'the body'), wholeIn(call, 'version')];
-  if (version === -1) throw new ApiError('BAD_REQUEST', 'version must be that of the znode: -1 would switch the check off');
+  if (version === -1) throw badRequest('version must be that of the znode: -1 would switch the check off');
   return call.inspector().change(async (client) => ({ stat: statOf(await writeData(client, path, data, { version })) }));
 }
 
-function importRoute(call: Call): Promise<object> {
+function importRoute(call: ApiCall): Promise<object> {
   const options = { znodesMax: ZNODES_MAX, overwrite: flagIn(call, 'overwrite'), dryRun: flagIn(call, 'dryRun') };
   return call.inspector().change((client) => importSubtree(client, pathIn(call), call.fields.subtree, options));
 }
@@ -131,7 +119,7 @@ function queueRoute(command: 'pause' | 'resume'): Route {
   return async (call) => {
     const path = pathIn(call);
     await call.inspector().change((client) => orderQueue(client, path, { command }));
-    return {};
+    return noResult();
   };
 }
 
@@ -139,43 +127,43 @@ function jobRoute(order: JobOrder): Route {
   return async (call) => {
     const path = pathIn(call);
     await call.inspector().change((client) => orderJob(client, path, order));
-    return {};
+    return noResult();
   };
 }
 
-function tasksIn(call: Call): { id: string } | { state: string; count: number } {
+function tasksIn(call: ApiCall): { id: string } | { state: string; count: number } {
   const { id, state } = call.fields;
-  if (typeof id === 'string' && id.length <= ID_LENGTH_MAX && state === undefined) return { id };
+  if (typeof id === 'string' && id.length <= KEY_LENGTH_MAX && state === undefined) return { id };
   if (id !== undefined || (state !== 'failed' && state !== 'rejected'))
-    throw new ApiError('BAD_REQUEST', 'the body must have the "id" of a task, or else a "count" and the "state" failed or rejected');
+    throw badRequest('the body must have the "id" of a task, or else a "count" and the "state" failed or rejected');
   const count = wholeIn(call, 'count');
-  if (count < 1 || count > ORDER_TASKS_MAX) throw new ApiError('BAD_REQUEST', `count must be from 1 to ${ORDER_TASKS_MAX}`);
+  if (count < 1 || count > ORDER_TASKS_MAX) throw badRequest(`count must be from 1 to ${ORDER_TASKS_MAX}`);
   return { state, count };
 }
 
-function pathIn({ fields: { path } }: Call): string {
+function pathIn({ fields: { path } }: ApiCall): string {
   const fault = typeof path === 'string' ? pathFault(path) : 'it is missing';
-  if (fault !== undefined) throw new ApiError('BAD_REQUEST', `path must be that of a znode, like /config: ${fault}`);
+  if (fault !== undefined) throw badRequest(`path must be that of a znode, like /config: ${fault}`);
   return path as string;
 }
 
-function sessionIn({ fields: { id } }: Call): bigint {
+function sessionIn({ fields: { id } }: ApiCall): bigint {
   if (typeof id !== 'string' || !/^0x(?!0+$)[\da-f]{1,16}$/i.test(id))
-    throw new ApiError('BAD_REQUEST', 'id must be that of a session, like "0x100000c8f2a0001"');
+    throw badRequest('id must be that of a session, like "0x100000c8f2a0001"');
   return BigInt.asIntN(64, BigInt(id));
 }
 
-function wholeIn({ fields }: Call, name: string): number {
-  if (!Number.isSafeInteger(fields[name])) throw new ApiError('BAD_REQUEST', `${name} must be a whole number`);
+function wholeIn({ fields }: ApiCall, name: string): number {
+  if (!Number.isSafeInteger(fields[name])) throw badRequest(`${name} must be a whole number`);
   return fields[name] as number;
 }
 
-function flagIn({ fields }: Call, name: string): boolean {
+function flagIn({ fields }: ApiCall, name: string): boolean {
   const { [name]: flag = false } = fields;
-  if (typeof flag !== 'boolean') throw new ApiError('BAD_REQUEST', `${name} must be true or false`);
+  if (typeof flag !== 'boolean') throw badRequest(`${name} must be true or false`);
   return flag;
 }
 
-function optionalText({ fields }: Call, name: string): string | undefined {
+function optionalText({ fields }: ApiCall, name: string): string | undefined {
   return fields[name] === undefined ? undefined : String(fields[name]);
 }

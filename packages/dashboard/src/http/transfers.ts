@@ -3,6 +3,7 @@
  * caller has taken the answer.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { onAbort } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { ApiError } from '../api-error.js';
 
@@ -53,7 +54,7 @@ export class Transfers {
         resolve();
       };
       let timer = this.#clock.setTimer(WAIT_MS_MAX, giveUp);
-      transfer.ended.addEventListener('abort', () => {
+      onAbort(transfer.ended, () => {
         timer.cancel();
         if (this.#running.delete(transfer)) this.#waiting.values().next().value?.();
         else giveUp();

@@ -2,10 +2,11 @@
  * Lists a directory in pages. A short one is sorted by name. A long one comes in the server's
  * order, which in Quorate is that of creation.
  */
-import { type Client, inBatches, unless } from '@quorate/client/internal';
+
+import { type Client, inBatches } from '@quorate/client/internal';
 import { joinPath, NO_ZXID, type Stat, type Zxid } from '@quorate/protocol';
 import type { Children } from '../answers.js';
-import { ApiError } from '../api-error.js';
+import { ApiError, badRequest } from '../api-error.js';
 import { type Reader, SHORT_LIST_MAX } from '../reader.js';
 import { statOf } from './znodes.js';
 
@@ -24,7 +25,7 @@ export class ChildLists {
   async page(reader: Reader, path: string, cursor = '0'): Promise<Children> {
     const { client, options } = reader;
     const [, digits, after] = CURSOR.exec(cursor) ?? [];
-    if (digits === undefined) throw new ApiError('BAD_REQUEST', 'cursor must be the field "next" of the previous page');
+    if (digits === undefined) throw badRequest('cursor must be the field "next" of the previous page');
     const stat = await client.exists(path, options);
     if (stat === undefined) throw new ApiError('NOT_FOUND', `${path} does not exist`);
     const from = Number(digits);
@@ -60,9 +61,4 @@ export class ChildLists {
     names.catch(() => this.forget());
     return names;
   }
-}
-
-/** Returns all names in a directory, sorted; none if it is gone. */
-export async function allChildren(client: Client, path: string, options: { readonly signal?: AbortSignal | undefined }): Promise<string[]> {
-  return (await unless('NO_NODE', client.getChildren(path, options)))?.children.sort() ?? [];
 }

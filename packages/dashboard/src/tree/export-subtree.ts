@@ -5,7 +5,6 @@ import { type Acl, isZooKeeperError, joinPath, Permission } from '@quorate/proto
 import { maskDigests } from '@quorate/server/internal';
 import type { ExportedZnode, Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
-import { allChildren } from './children.js';
 import { aclEntries, countSubtree, isReserved } from './znodes.js';
 
 export interface ExportOptions {
@@ -45,9 +44,9 @@ export async function exportSubtree(
     if (data === null) nullData.push(path);
     bytes += path.length + (data?.length ?? 0);
     if (bytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
-    const names = stat.numChildren === 0 ? [] : await allChildren(client, absolute, options);
+    const listing = stat.numChildren === 0 ? undefined : await unless('NO_NODE', client.getChildren(absolute, options));
     const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: aclEntries(keepsDigests ? acl : maskDigests(acl)) }) };
-    return { znode, children: names.map((name) => joinPath(path, name)) };
+    return { znode, children: listing?.children.sort().map((name) => joinPath(path, name)) ?? [] };
   };
   const readIfAllowed = (path: string): ReturnType<typeof read> =>
     read(path).catch((error) => {

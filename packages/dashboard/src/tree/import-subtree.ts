@@ -2,10 +2,11 @@
  * Writes an exported subtree. It checks the whole file and compares it with the tree before it
  * writes anything. It deletes nothing, so it can be repeated after a failure.
  */
+
 import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import type { Imported } from '../answers.js';
-import { ApiError } from '../api-error.js';
+import { ApiError, badRequest } from '../api-error.js';
 import { below } from './export-subtree.js';
 import { bytesIn, isMasked, isReserved, withPartialResult, writeData } from './znodes.js';
 
@@ -27,15 +28,11 @@ interface ImportedZnode {
 }
 
 /** @throws ApiError BAD_REQUEST, TOO_LARGE or CONFLICT before any write; any error of a write. */
-export async function importSubtree(
-  client: Client,
-  top: string,
-  subtree: unknown,
-  { znodesMax, overwrite, dryRun, signal }: ImportOptions,
-): Promise<Imported> {
+export async function importSubtree(client: Client, top: string, subtree: unknown, options: ImportOptions): Promise<Imported> {
+  const { znodesMax, overwrite, dryRun, signal } = options;
   const wanted = parseSubtree(top, subtree, znodesMax);
   const reserved = wanted.find(({ path }) => isReserved(client, path));
-  if (reserved !== undefined) throw new ApiError('BAD_REQUEST', `${reserved.path} belongs to the servers: import to another path`);
+  if (reserved !== undefined) throw badRequest(`${reserved.path} belongs to the servers: import to another path`);
   const steps = await inBatches(wanted, async (znode) => {
     const found = await unless('NO_NODE', client.getDataOrNull(znode.path, { signal }));
     const action = found === undefined ? 'create' : hasData(znode, found.data) ? 'keep' : 'change';
@@ -44,17 +41,11 @@ export async function importSubtree(
   const [creates, changes] = [steps.filter(({ action }) => action === 'create'), steps.filter(({ action }) => action === 'change')];
   const masked = creates.find(({ acl }) => acl?.some(isMasked));
   if (masked !== undefined)
-    throw new ApiError(
-      'BAD_REQUEST',
-      `the ACL of ${masked.path} lacks the hash of a digest id: write it into the file, or remove "acl" there`,
-    );
+    throw badRequest(`the ACL of ${masked.path} lacks the hash of a digest id: write it into the file, or remove "acl" there`);
   const counts = { created: creates.length, changed: changes.length, unchanged: steps.length - creates.length - changes.length };
   if (dryRun) return counts;
-  if (changes.length > 0 && !overwrite)
-    throw new ApiError(
-      'CONFLICT',
-      `${changes.length} znodes have other data, first ${changes[0]?.path}: nothing was imported. Allow overwrite`,
-    );
+  const conflict = `${changes.length} znodes have other data, first ${changes[0]?.path}: nothing was imported. Allow overwrite`;
+  if (changes.length > 0 && !overwrite) throw new ApiError('CONFLICT', conflict);
   try {
     if (top !== '/' && creates[0]?.path === top) await client.ensurePath(parentOf(top), { signal });
     // The requests of a session are applied in order, so a child may follow its parent at once.
@@ -76,19 +67,16 @@ function hasData({ data, isExact }: ImportedZnode, found: Uint8Array | null): bo
 function parseSubtree(top: string, subtree: unknown, znodesMax: number): ImportedZnode[] {
   const { format, znodes, nullData } = Object(subtree) as Record<string, unknown>;
   if (format !== 1 || !Array.isArray(znodes))
-    throw new ApiError(
-      'BAD_REQUEST',
-      'the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}',
-    );
+    throw badRequest('the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}');
   if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
   if (nullData !== undefined && !(Array.isArray(nullData) && nullData.every((path) => typeof path === 'string')))
-    throw new ApiError('BAD_REQUEST', '"nullData" must be a list of paths, like ["/", "/a"]');
+    throw badRequest('"nullData" must be a list of paths, like ["/", "/a"]');
   const nulls = new Set(nullData);
   const seen = new Set<string>();
   return znodes.map((entry, index): ImportedZnode => {
     const where = `znodes[${index}]`;
     const { path, acl, text, base64, ...others } = Object(entry) as Record<string, unknown>;
-    const refuse = (reason: string): ApiError => new ApiError('BAD_REQUEST', `${where} ${reason}`);
+    const refuse = (reason: string): ApiError => badRequest(`${where} ${reason}`);
     if (typeof path !== 'string' || pathFault(path) !== undefined) throw refuse('must have a "path" like "/a/b"');
     const [other] = Object.keys(others);
     if (other !== undefined) throw refuse(`has the field ${JSON.stringify(other)}: the fields are path, text, base64 and acl`);
@@ -111,7 +99,7 @@ function parseSubtree(top: string, subtree: unknown, znodesMax: number): Importe
 
 function parseAcl(acl: unknown, where: string): Acl[] {
   const refusal = (): ApiError =>
-    new ApiError('BAD_REQUEST', `the "acl" of ${where} must be like [{"scheme": "world", "id": "anyone", "permissions": "r"}]`);
+    badRequest(`the "acl" of ${where} must be like [{"scheme": "world", "id": "anyone", "permissions": "r"}]`);
   if (!Array.isArray(acl) || acl.length === 0) throw refusal();
   return acl.map((entry) => {
     const { scheme, id, permissions } = Object(entry) as Record<string, unknown>;

@@ -1,9 +1,10 @@
 /** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
+
 import type { Client, VersionOptions } from '@quorate/client/internal';
 import { type Acl, formatSessionId, formatZxid, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, Znode, ZnodeStat } from '../answers.js';
-import { ApiError } from '../api-error.js';
+import { ApiError, badRequest } from '../api-error.js';
 import type { Reader } from '../reader.js';
 
 /** @param knownMzxid the `mzxid` of the data that the caller has. */
@@ -27,8 +28,7 @@ export async function countSubtree(client: Client, path: string, options?: { rea
 
 /** Deletes a subtree, unless it has grown beyond the size that the caller has agreed to. */
 export async function deleteSubtree(client: Client, path: string, znodesMax: number): Promise<{ deleted: number }> {
-  if (path === '/' || isReserved(client, path))
-    throw new ApiError('BAD_REQUEST', `${path} cannot be deleted: choose a path below the root`);
+  if (path === '/' || isReserved(client, path)) throw badRequest(`${path} cannot be deleted: choose a path below the root`);
   const count = await countSubtree(client, path);
   if (count > znodesMax) throw new ApiError('CONFLICT', `${path} has ${count} znodes by now, not ${znodesMax}: nothing was deleted`);
   await client.deleteSubtree(path).catch((error) => {
@@ -66,7 +66,7 @@ export function bytesIn({ text, base64 }: Readonly<Record<string, unknown>>, whe
   const bytes = typeof base64 === 'string' && text === undefined ? Buffer.from(base64, 'base64') : undefined;
   // Node skips what is not Base64.
   if (bytes !== undefined && bytes.toString('base64') === base64) return bytes;
-  throw new ApiError('BAD_REQUEST', `${where} must have either "text", a string of Unicode, or "base64", a string in padded Base64`);
+  throw badRequest(`${where} must have either "text", a string of Unicode, or "base64", a string in padded Base64`);
 }
 
 /** Returns true if an entry of an ACL lacks the hash of its digest id. */

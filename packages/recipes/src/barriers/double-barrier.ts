@@ -30,7 +30,7 @@ import {
   validatePath,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { Line, type Member, type Place } from '../locks/line.js';
+import { Line, type Member, type OwnMember } from '../locks/line.js';
 import { inBackground } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { onOneConnection } from '../parts/one-connection.js';
@@ -89,7 +89,7 @@ interface Round {
 
 /** The place and the round of a member, and the signal of the connection of its entry. */
 interface Inside {
-  readonly place: Place;
+  readonly place: OwnMember;
   readonly round: Round;
   readonly connection: AbortSignal;
 }
@@ -150,7 +150,7 @@ export class DoubleBarrier {
   async enter(options?: WaitOptions): Promise<void> {
     if (this.#isInLine) throw new RecipeError('CONFLICT', `this member stands at ${this.path} already: leave() first`);
     this.#isInLine = true;
-    let place: Place | undefined;
+    let place: OwnMember | undefined;
     try {
       this.#inside = await beforeDeadline(this.#client, `waiting for the members of ${this.path}`, options, (bounds) => {
         const stand = async (): Promise<Inside> => {
@@ -209,7 +209,7 @@ export class DoubleBarrier {
    *
    * @throws RecipeError LOST if the place is removed before that.
    */
-  async #untilOpen(place: Place, options: CallOptions): Promise<Round> {
+  async #untilOpen(place: OwnMember, options: CallOptions): Promise<Round> {
     for (let opens = false; ; opens = true) {
       const open = (bounds: CallOptions): Promise<unknown> =>
         untilChanged(this.#client, this.#readyPath, (watch) => this.#openIfComplete(place, opens, { ...bounds, watch }), bounds);
@@ -234,7 +234,7 @@ export class DoubleBarrier {
    * @param opens true if the last member has not opened the round in time.
    * @returns how long to wait, as `untilChanged` takes it.
    */
-  async #openIfComplete(place: Place, opens: boolean, { signal, watch }: WatchOptions): Promise<ReadOutcome> {
+  async #openIfComplete(place: OwnMember, opens: boolean, { signal, watch }: WatchOptions): Promise<ReadOutcome> {
     for (;;) {
       // The watch is set before the members are counted. In the other order, the end of another
       // round could go unnoticed.
@@ -269,7 +269,7 @@ export class DoubleBarrier {
    * Removes a place, unless a round was opened with it. Returns that round, or undefined if the
    * place is gone.
    */
-  async #withdraw(place: Place): Promise<Round | undefined> {
+  async #withdraw(place: OwnMember): Promise<Round | undefined> {
     for (;;) {
       const directory = await statOf(this.#client, this.path);
       if (directory === undefined || !(await this.#placeExists(place))) return undefined;
@@ -286,7 +286,7 @@ export class DoubleBarrier {
   /**
    * Waits until all other members have left, and then ends the round. Only the keeper does this.
    */
-  async #leaveAsKeeper(round: Round, place: Place, options: CallOptions): Promise<void> {
+  async #leaveAsKeeper(round: Round, place: OwnMember, options: CallOptions): Promise<void> {
     for (;;) {
       const others = (await this.#membersOf(round, options)).filter(({ name }) => name !== place.name);
       const last = others.at(-1);
@@ -328,11 +328,11 @@ export class DoubleBarrier {
     return (await this.#line.members(options)).filter(({ number }) => number <= round.last);
   }
 
-  #belongsTo({ directory = NO_ZXID, last }: Round, { czxid, number }: Place): boolean {
+  #belongsTo({ directory = NO_ZXID, last }: Round, { czxid, number }: OwnMember): boolean {
     return czxid > directory && number <= last;
   }
 
-  async #placeExists({ path }: Place, options?: CallOptions): Promise<boolean> {
+  async #placeExists({ path }: OwnMember, options?: CallOptions): Promise<boolean> {
     return (await statOf(this.#client, path, options)) !== undefined;
   }
 

@@ -34,7 +34,7 @@ export class Electorate {
     this.path = path;
     this.#client = client;
     this.#line = new Line(client, path, NAMES, { acl });
-    this.#lock = new LineLock({ client, line: this.#line, kind, data: id, inTheWay: (before) => before.at(-1) });
+    this.#lock = new LineLock({ client, line: this.#line, kind, data: id });
   }
 
   /**

@@ -1,12 +1,12 @@
 /** The common part of all locks: a client waits in line until no earlier member blocks it. */
+
 import type { CallOptions, Client, Data } from '@quorate/client';
-import { joinPath } from '@quorate/protocol';
+import { obstacleOf } from '../formats/lock-entries.js';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
-import { untilGone } from '../parts/znode-waits.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
-import type { Line, Member, Place } from './line.js';
+import type { Line, OwnMember } from './line.js';
 
 /** The names of Curator's `InterProcessMutex` and of kazoo's `Lock`. */
 export const LOCK_NAMES = ['lock-', '__lock__'] as const;
@@ -28,13 +28,6 @@ export interface LineLockOptions<Kind extends string> {
   readonly kind: Kind;
   /** The data of the znode that stands in line. */
   readonly data: Data | undefined;
-  /**
-   * Returns the member to wait for, of those that stand before this client; undefined if none is in
-   * the way.
-   */
-  readonly inTheWay: (before: readonly Member<Kind>[]) => Member<Kind> | undefined;
-  /** The kind of the members that hold together; absent if there is none. */
-  readonly shared?: Kind | undefined;
   /** A lock whose holds cover calls of this one too, as `within`. */
   readonly wider?: LineLock<Kind> | undefined;
 }
@@ -65,13 +58,10 @@ export class LineLock<Kind extends string = string> {
    */
   async acquire(options: AcquireOptions = {}): Promise<Hold> {
     if (options?.within !== undefined) return this.#acquireWithin(options.within);
+    const { line } = this.#options;
     const wait = (bounds: CallOptions): Promise<Hold> =>
       this.#standInLine(async (place) => {
-        for (;;) {
-          const other = await this.#findObstacle(place, bounds);
-          if (other === undefined) break;
-          await untilGone(this.client, joinPath(this.path, other.name), bounds);
-        }
+        await line.untilTurn(place, bounds);
         await untilLeaseIsGood(this.client, bounds);
         return this.#makeHold(place);
       }, bounds);
@@ -85,8 +75,9 @@ export class LineLock<Kind extends string = string> {
    */
   async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
     options.signal?.throwIfAborted();
+    const { line } = this.#options;
     return this.#standInLine(async (place) => {
-      const isFree = (await this.#findObstacle(place, options)) === undefined;
+      const isFree = obstacleOf(await line.before(place, options), place.mode) === undefined;
       return isFree && !this.client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
     }, options);
   }
@@ -101,17 +92,12 @@ export class LineLock<Kind extends string = string> {
     return runHolding(this.client, () => this.acquire(options), task);
   }
 
-  #standInLine<T>(turn: (place: Place) => Promise<T>, options: CallOptions): Promise<T> {
+  #standInLine<T>(turn: (place: OwnMember) => Promise<T>, options: CallOptions): Promise<T> {
     const { line, kind, data } = this.#options;
     return line.stand(kind, data, turn, { ...options, willLook: true });
   }
 
-  async #findObstacle(place: Place, options: CallOptions): Promise<Member<Kind> | undefined> {
-    const { line, inTheWay } = this.#options;
-    return inTheWay(await line.before(place, options));
-  }
-
-  #makeHold(place: Place): Hold {
+  #makeHold(place: OwnMember): Hold {
     return this.#register(new Hold(ephemeralHold(this.client, place)));
   }
 
@@ -136,8 +122,7 @@ export class LineLock<Kind extends string = string> {
    * @internal
    */
   holders(options: CallOptions): Promise<readonly Holder[]> {
-    const { line, shared } = this.#options;
-    return line.holders((before, member) => before.length === 0 || [...before, member].every(({ kind }) => kind === shared), options);
+    return this.#options.line.holders(options);
   }
 
   /** @internal */

@@ -15,13 +15,15 @@
  * Two programs that do not recognise each other's names can both hold. `rollingUpgradeFrom` selects
  * the names of 0.1.0, because a znode under each name would double the cost for ever.
  */
-import { type CallOptions, type Client, type Data, type WatchOptions } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, unless, type WatchOptions } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
+import { countHolders, type LockMode, obstacleOf } from '../formats/lock-entries.js';
 import { briefly, inBackground } from '../parts/clean-up.js';
 import { isProbablyMissing } from '../parts/directories.js';
 import { makeZnode, withParents, type ZnodeOptions } from '../parts/parents.js';
 import { persevere } from '../parts/persevere.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
+import { untilGone } from '../parts/znode-waits.js';
 import { deleteEphemeral, statOf } from '../parts/znodes.js';
 
 /** The first number that an Apache server may give twice. */
@@ -33,17 +35,14 @@ const HOLDERS_MAX = 10;
 /** The random id with which this package, Curator and kazoo begin the name of a member. */
 const MEMBER_ID = /^(?:_c_[\da-f-]{32,36}-|[\da-f]{32}__)/;
 
-/** A place of this client in the line. */
-export interface Place {
-  readonly name: string;
+/** A member of this client. */
+export interface OwnMember extends Member<string> {
   readonly path: string;
-  /** The txn that created the znode. Later places have greater ones. */
+  /** The txn that created the znode. Later members have greater ones. */
   readonly czxid: Zxid;
-  /** The number at the end of the name. */
-  readonly number: number;
 }
 
-export interface JoinOptions extends CallOptions {
+export interface StandOptions extends CallOptions {
   /** True if the caller will ask `before` at once. The listing then travels with the create. */
   readonly willLook?: boolean;
 }
@@ -52,6 +51,8 @@ export interface JoinOptions extends CallOptions {
 export interface Member<Kind extends string> {
   readonly name: string;
   readonly kind: Kind;
+  /** Members of the kind `read` hold together. Any other member holds alone. */
+  readonly mode: LockMode;
   /** The number at the end of the name. */
   readonly number: number;
 }
@@ -71,11 +72,9 @@ export class Line<Kind extends string> {
   /** The names of the places of this object that wait for their turn. */
   readonly #waiting = new Set<string>();
   /** The listings that have travelled with a create, until `before` uses them. */
-  readonly #listings = new WeakMap<Place, Promise<readonly string[] | undefined>>();
+  readonly #listings = new WeakMap<OwnMember, Promise<readonly string[] | undefined>>();
 
-  /**
-   * @param names the names of the members. Other znodes in the directory do not stand in the line.
-   */
+  /** @param names the names of the members. Other znodes do not stand in the line. */
   constructor(client: Client, directory: string, names: LineNames<Kind>, options: ZnodeOptions = {}) {
     this.#client = client;
     this.directory = directory;
@@ -91,7 +90,7 @@ export class Line<Kind extends string> {
    *
    * @throws RecipeError OUT_OF_RANGE if the numbers of the line are used up.
    */
-  async join(kind: Kind, data: Data | undefined, { willLook, ...options }: JoinOptions = {}): Promise<Place> {
+  async join(kind: Kind, data: Data | undefined, { willLook, ...options }: StandOptions = {}): Promise<OwnMember> {
     // From the first read of `leaseSignal` on, only answers of a leader renew the lease. Before
     // that, a server that has lost its leader renews it too. So the property is read before there
     // is a place to hold: no answer of such a server counts for the place.
@@ -107,7 +106,7 @@ export class Line<Kind extends string> {
     const created = await this.#withDirectory(create, { ...this.#options, ...options });
     const name = baseNameOf(created.path);
     const number = this.#parseMember(name)?.number ?? NUMBER_MAX;
-    const place = { name, path: created.path, czxid: created.stat.czxid, number };
+    const place = { name, kind, mode: modeOf(kind), path: created.path, czxid: created.stat.czxid, number };
     if (listing !== undefined) this.#listings.set(place, listing);
     if (number < NUMBER_MAX) return place;
     await this.leave(place);
@@ -136,7 +135,7 @@ export class Line<Kind extends string> {
    * @param turn waits or works in the place that it is given.
    * @returns the result of `turn`.
    */
-  async stand<T>(kind: Kind, data: Data | undefined, turn: (place: Place) => Promise<T>, options?: JoinOptions): Promise<T> {
+  async stand<T>(kind: Kind, data: Data | undefined, turn: (place: OwnMember) => Promise<T>, options?: StandOptions): Promise<T> {
     const place = await this.join(kind, data, options);
     let result: T;
     this.#waiting.add(place.name);
@@ -157,7 +156,7 @@ export class Line<Kind extends string> {
    *
    * @throws RecipeError LOST if the place does not exist any more.
    */
-  async before(place: Place, options?: WatchOptions): Promise<Member<Kind>[]> {
+  async before(place: OwnMember, options?: WatchOptions): Promise<Member<Kind>[]> {
     const listing = this.#listings.get(place);
     this.#listings.delete(place);
     const early = await listing;
@@ -169,6 +168,15 @@ export class Line<Kind extends string> {
     return members.slice(0, index);
   }
 
+  /** Waits until no earlier member keeps a place from holding. It throws as `before`. */
+  async untilTurn(place: OwnMember, options: CallOptions): Promise<void> {
+    for (;;) {
+      const other = obstacleOf(await this.before(place, options), place.mode);
+      if (other === undefined) return;
+      await untilGone(this.#client, joinPath(this.directory, other.name), options);
+    }
+  }
+
   /** Returns all members of the line, the first in line first. */
   async members(options?: WatchOptions): Promise<Member<Kind>[]> {
     return this.#membersUpTo(Number.POSITIVE_INFINITY, await this.#listNames(options), options);
@@ -178,11 +186,11 @@ export class Line<Kind extends string> {
    * Returns the members at the front of the line that hold something, except those that still wait
    * in `stand` of this object.
    *
-   * @param holds returns true if a member holds, although the given ones stand before it.
+   * @param permits the number of members that hold; if absent, their modes decide.
    */
-  async holders(holds: (before: readonly Member<Kind>[], member: Member<Kind>) => boolean, options: CallOptions): Promise<Holder[]> {
+  async holders(options: CallOptions, permits?: number): Promise<Holder[]> {
     const front = (await this.members(options)).slice(0, HOLDERS_MAX);
-    const holding = front.filter((member, index) => holds(front.slice(0, index), member) && !this.#waiting.has(member.name));
+    const holding = front.slice(0, permits ?? countHolders(front)).filter(({ name }) => !this.#waiting.has(name));
     const reads = await Promise.allSettled(holding.map(({ name }) => this.#readHolder(joinPath(this.directory, name), options)));
     return reads.flatMap((read) => (read.status === 'fulfilled' ? [read.value] : []));
   }
@@ -232,28 +240,28 @@ export class Line<Kind extends string> {
   }
 
   async #listNames(options: WatchOptions | undefined): Promise<readonly string[]> {
-    try {
-      return (await persevere(this.#client, () => this.#client.getChildren(this.directory, options), options)).children;
-    } catch (error) {
-      // A line without a directory has no members.
-      if (isZooKeeperError(error, 'NO_NODE')) return [];
-      throw error;
-    }
+    const listing = persevere(this.#client, () => this.#client.getChildren(this.directory, options), options);
+    // A line without a directory has no members.
+    return (await unless('NO_NODE', listing))?.children ?? [];
   }
 
   /**
    * Gives up a place, and repeats that until it has succeeded. If the session has ended, the place
    * is gone anyway.
    */
-  leave(place: Place): Promise<void> {
+  leave(place: OwnMember): Promise<void> {
     return deleteEphemeral(this.#client, place.path);
   }
 
   #parseMember(name: string): Member<Kind> | undefined {
     for (const [kind, pattern] of this.#patterns) {
       const number = pattern.exec(name)?.[1];
-      if (number !== undefined) return { name, kind, number: Number(number) };
+      if (number !== undefined) return { name, kind, mode: modeOf(kind), number: Number(number) };
     }
     return undefined;
   }
+}
+
+function modeOf(kind: string): LockMode {
+  return kind === 'read' ? 'shared' : 'exclusive';
 }

@@ -50,7 +50,7 @@ export class Lock extends LineLock<'lock'> {
     checkOptions('Lock', options, ['data', 'acl']);
     const { data, acl } = options;
     const line = new Line(client, path, { lock: LOCK_NAMES }, { acl });
-    super({ client, line, kind: 'lock', data, inTheWay: (before) => before.at(-1) });
+    super({ client, line, kind: 'lock', data });
   }
 }
 
@@ -84,10 +84,7 @@ export class ReadWriteLock {
     const { data, acl } = options;
     this.path = path;
     const line = new Line(client, path, isUpgrading(options) ? OLD_READ_WRITE_NAMES : READ_WRITE_NAMES, { acl });
-    this.write = new LineLock({ client, line, shared: 'read', kind: 'write', data, inTheWay: (before) => before.at(-1) });
-    this.read = new LineLock({
-      ...{ client, line, data, kind: 'read', shared: 'read', wider: this.write },
-      inTheWay: (before) => before.findLast(({ kind }) => kind === 'write'),
-    });
+    this.write = new LineLock({ client, line, kind: 'write', data });
+    this.read = new LineLock({ client, line, kind: 'read', data, wider: this.write });
   }
 }

@@ -6,7 +6,7 @@ import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
 import { untilFound } from '../parts/znode-waits.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
-import { Line, type Place } from './line.js';
+import { Line, type OwnMember } from './line.js';
 import { LOCK_NAMES } from './line-lock.js';
 import { Lock, type LockOptions } from './lock.js';
 
@@ -69,7 +69,7 @@ export class Semaphore {
   acquire(options: WaitOptions = {}): Promise<Hold> {
     const wait = async (bounds: CallOptions): Promise<Hold> =>
       this.#takeLease(await this.#gate.acquire(bounds), (place) => this.#waitForPermit(place, bounds), bounds);
-    const findHolders: FindHolders = (bounds) => this.#leases.holders((before) => before.length < this.permits, bounds);
+    const findHolders: FindHolders = (bounds) => this.#leases.holders(bounds, this.permits);
     return beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, wait, findHolders);
   }
 
@@ -94,7 +94,7 @@ export class Semaphore {
   }
 
   /** Takes a lease while this client holds the gate, and then opens the gate for the next. */
-  async #takeLease<T>(gate: Hold, turn: (place: Place) => Promise<T>, options: CallOptions): Promise<T> {
+  async #takeLease<T>(gate: Hold, turn: (place: OwnMember) => Promise<T>, options: CallOptions): Promise<T> {
     try {
       return await this.#leases.stand('lease', this.#data, turn, options);
     } finally {
@@ -103,7 +103,7 @@ export class Semaphore {
     }
   }
 
-  async #waitForPermit(place: Place, options: CallOptions): Promise<Hold> {
+  async #waitForPermit(place: OwnMember, options: CallOptions): Promise<Hold> {
     const isFree = async (watching: WatchOptions): Promise<boolean> => (await this.#leases.before(place, watching)).length < this.permits;
     await untilFound(this.#client, this.#leases.directory, isFree, options);
     await untilLeaseIsGood(this.#client, options);
@@ -117,7 +117,7 @@ export class Semaphore {
    * has a lease already, or is about to take one. Callers that only try do not pass the gate:
    * otherwise those that try at the same time would refuse each other.
    */
-  async #takeIfLeft(place: Place, options: CallOptions): Promise<Hold | undefined> {
+  async #takeIfLeft(place: OwnMember, options: CallOptions): Promise<Hold | undefined> {
     const before = await this.#leases.before(place, options);
     const waiting = Math.max(0, (await this.#waiting.members(options)).length - 1);
     return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted

@@ -1,9 +1,9 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 
-import { type CallOptions, type Client, withDeadline } from '@quorate/client/internal';
+import type { CallOptions, Client } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { checkMs, checkOptions } from '@quorate/protocol/internal';
-import { type FindHolders, TimeoutInquiry } from './timeout-inquiry.js';
+import { type FindHolders, inquiryOf, withInquiry } from './timeout-inquiry.js';
 
 /** Options of a call that waits. */
 export interface WaitOptions extends CallOptions {
@@ -35,13 +35,8 @@ export async function beforeDeadline<T>(
   if (timeoutMs !== undefined) checkMs('timeoutMs', timeoutMs);
   signal?.throwIfAborted();
   if (timeoutMs === undefined) return task({ signal });
-  const inquiry = new TimeoutInquiry(client, timeoutMs, findHolders);
-  const deadline = { clock: client.clock, ms: timeoutMs, signal, reason: () => inquiry.error(what) };
-  try {
-    return await withDeadline(deadline, (limited) => task({ signal: limited }));
-  } finally {
-    inquiry.end();
-  }
+  const wait = { what, clock: client.clock, timeoutMs, signal };
+  return withInquiry(wait, inquiryOf(client, findHolders), (limited) => task({ signal: limited }));
 }
 
 /**

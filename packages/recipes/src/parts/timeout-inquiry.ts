@@ -4,8 +4,8 @@
  * The servers are asked shortly before the deadline. So the answer is fresh, the call still ends
  * on time, and a wait that ends earlier costs no request.
  */
-import type { CallOptions, Client } from '@quorate/client';
-import type { Timer } from '@quorate/ports';
+import { type CallOptions, type Client, withDeadline } from '@quorate/client/internal';
+import type { Clock } from '@quorate/ports';
 import { type Holder, RecipeError } from './recipe-error.js';
 
 /** Returns the clients that hold what a caller waits for. */
@@ -19,61 +19,69 @@ const SHOWN_LENGTH_MAX = 100;
 
 const ENDED = new Error('the wait has ended');
 
-export class TimeoutInquiry {
-  readonly #client: Client;
-  readonly #timeoutMs: number;
-  readonly #timer: Timer;
-  #asking: AbortController | undefined;
-  #hasLeaderAnswered = false;
-  #holders: readonly Holder[] = [];
-
-  constructor(client: Client, timeoutMs: number, findHolders: FindHolders | undefined) {
-    this.#client = client;
-    this.#timeoutMs = timeoutMs;
-    this.#timer = client.clock.setTimer(timeoutMs - this.#answerMs, () => this.#ask(findHolders));
-  }
-
-  /** Returns the error of the wait, from what is known by now. */
-  error(what: string): RecipeError {
-    const { state, disconnectReason: cause } = this.#client;
-    const holders = this.#holders;
-    const passed = `${what}: ${this.#timeoutMs} ms have passed`;
-    if (state !== 'CONNECTED') {
-      const why = state === 'CONNECTED_READ_ONLY' ? 'the connected server has lost its ensemble' : 'no server can be reached';
-      return new RecipeError('TIMEOUT', `${passed}, and ${why}${cause?.message ? `: ${cause.message}` : ''}`, {
-        reason: 'NO_CONNECTION',
-        cause,
-      });
-    }
-    if (holders.length > 0)
-      return new RecipeError('TIMEOUT', `${passed}, and it is held by ${holders.map(describe).join(', ')}`, { reason: 'HELD', holders });
-    if (this.#hasLeaderAnswered) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
-    return new RecipeError('TIMEOUT', `${passed}, and the ensemble has not answered within ${this.#answerMs} ms`, { reason: 'NO_ANSWER' });
-  }
-
-  /** Stops asking, because the wait has ended. */
-  end(): void {
-    this.#timer.cancel();
-    this.#asking?.abort(ENDED);
-  }
-
-  get #answerMs(): number {
-    return Math.min(ANSWER_MS, this.#timeoutMs / 2);
-  }
-
+/** The questions about one wait, and their answers so far. */
+export interface Inquiry {
   /** Asks the servers. A question that fails leaves its answer unknown. */
-  #ask(findHolders: FindHolders | undefined): void {
-    this.#asking = new AbortController();
-    const options = { signal: this.#asking.signal };
-    const askForHolders = async (): Promise<void> => {
-      this.#holders = (await findHolders?.(options)) ?? [];
-    };
-    const askLeader = async (): Promise<void> => {
-      await this.#client.sync('/', options);
-      this.#hasLeaderAnswered = true;
-    };
-    void Promise.allSettled([askForHolders(), askLeader()]);
+  ask(options: CallOptions): void;
+  /** @param answerMs the time that the servers have had. */
+  findings(answerMs: number): Findings;
+}
+
+type Findings =
+  | { readonly reason: 'NO_CONNECTION' | 'NO_ANSWER'; readonly why: string; readonly cause?: unknown }
+  | { readonly holders: readonly Holder[] };
+
+interface Wait extends Pick<CallOptions, 'signal'> {
+  /** The beginning of the message of TIMEOUT, such as "waiting for the lock /a". */
+  readonly what: string;
+  readonly clock: Clock;
+  readonly timeoutMs: number;
+}
+
+/** Runs work with a signal that aborts with the given one, or with a TIMEOUT that says why. */
+export async function withInquiry<T>(wait: Wait, inquiry: Inquiry, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const { what, clock, timeoutMs, signal } = wait;
+  const answerMs = Math.min(ANSWER_MS, timeoutMs / 2);
+  let asking: AbortController | undefined;
+  const timer = clock.setTimer(timeoutMs - answerMs, () => {
+    asking = new AbortController();
+    inquiry.ask({ signal: asking.signal });
+  });
+  const reason = (): RecipeError => timeoutError(`${what}: ${timeoutMs} ms have passed`, inquiry.findings(answerMs));
+  try {
+    return await withDeadline({ clock, ms: timeoutMs, signal, reason }, work);
+  } finally {
+    timer.cancel();
+    asking?.abort(ENDED);
   }
+}
+
+/** Returns the inquiry of a recipe, which has one client. */
+export function inquiryOf(client: Client, findHolders: FindHolders | undefined): Inquiry {
+  let holders: readonly Holder[] = [];
+  let hasLeaderAnswered = false;
+  return {
+    ask(options) {
+      const askForHolders = async (): Promise<unknown> => (holders = (await findHolders?.(options)) ?? []);
+      void Promise.allSettled([askForHolders(), client.sync('/', options).then(() => (hasLeaderAnswered = true))]);
+    },
+    findings(answerMs) {
+      const { state, disconnectReason: cause } = client;
+      if (state !== 'CONNECTED') {
+        const fact = state === 'CONNECTED_READ_ONLY' ? 'the connected server has lost its ensemble' : 'no server can be reached';
+        return { reason: 'NO_CONNECTION', why: cause?.message ? `${fact}: ${cause.message}` : fact, cause };
+      }
+      if (holders.length > 0 || hasLeaderAnswered) return { holders };
+      return { reason: 'NO_ANSWER', why: `the ensemble has not answered within ${answerMs} ms` };
+    },
+  };
+}
+
+function timeoutError(passed: string, findings: Findings): RecipeError {
+  if ('reason' in findings) return new RecipeError('TIMEOUT', `${passed}, and ${findings.why}`, findings);
+  const { holders } = findings;
+  if (holders.length === 0) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
+  return new RecipeError('TIMEOUT', `${passed}, and it is held by ${holders.map(describe).join(', ')}`, { reason: 'HELD', holders });
 }
 
 function describe({ data, session }: Holder): string {

@@ -1,11 +1,10 @@
 /** A line of clients that wait for work. Only the first of them looks for it. */
 import type { CallOptions, Client } from '@quorate/client';
 import { joinPath } from '@quorate/protocol';
-import { Line, type Place } from '../locks/line.js';
+import { Line, type OwnMember } from '../locks/line.js';
 import { inBackground } from '../parts/clean-up.js';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { standAgain } from '../parts/persevere.js';
-import { untilGone } from '../parts/znode-waits.js';
 
 /** A source of work, such as a queue. */
 export interface Source<T> {
@@ -45,14 +44,7 @@ export class WaitingLine {
   }
 
   /** Joins the line, and waits until this client is the first. */
-  #reachFront(options: CallOptions): Promise<Place> {
-    const turn = async (place: Place): Promise<Place> => {
-      for (;;) {
-        const last = (await this.#line.before(place, options)).at(-1);
-        if (last === undefined) return place;
-        await untilGone(this.#client, joinPath(this.#line.directory, last.name), options);
-      }
-    };
-    return this.#line.stand('taker', undefined, turn, options);
+  #reachFront(options: CallOptions): Promise<OwnMember> {
+    return this.#line.stand('taker', undefined, (place) => this.#line.untilTurn(place, options).then(() => place), options);
   }
 }

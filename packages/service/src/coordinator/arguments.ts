@@ -1,5 +1,7 @@
 /** Checks of the arguments that only a coordinator takes. Each throws a TypeError. */
+
 import { checkMs, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
+import { KEY_LENGTH_MAX } from '@quorate/recipes/internal';
 
 /** The options of a call that only takes a signal. */
 export interface AbortOptions {
@@ -23,9 +25,6 @@ export function timeoutOf(call: string, options: { readonly timeoutMs?: number |
   if (options.timeoutMs !== undefined) checkMs('timeoutMs', options.timeoutMs);
   return options.timeoutMs;
 }
-
-/** The length of the longest key, and of the longest id of a task. */
-export const KEY_LENGTH_MAX = 1_000;
 
 export function checkOptionalKey(name: string, key: unknown): void {
   if (key === undefined) return;

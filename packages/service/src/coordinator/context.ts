@@ -1,18 +1,13 @@
 /** The things that all parts of one coordinator use. */
+
 import type { ClientLogger } from '@quorate/client';
 import type { MetricsRegistry } from '@quorate/machine';
 import type { Acl } from '@quorate/protocol';
+import type { InstanceId, TaskCounts } from '@quorate/recipes/internal';
+import type { Schedule } from '../cron/schedule.js';
 import type { FencingTokens } from './fencing-tokens.js';
-import type { ScheduleOf } from './jobs/job-planner.js';
-import type { TaskCounts } from './queues/views.js';
 import type { Sessions } from './sessions.js';
 import type { Tasks } from './tasks.js';
-
-/** A process of the service. */
-export interface Instance {
-  readonly host: string;
-  readonly pid: number;
-}
 
 export type Activity = 'lock.wait' | 'lock.hold' | 'lock.query' | 'job' | 'value.get' | 'value.set' | 'value.update' | 'queue.add' | 'task';
 
@@ -72,6 +67,8 @@ export interface Scopes {
   isWithin(scope: object | undefined): boolean;
 }
 
+export type ScheduleOf = (expression: string, timeZone: string) => Schedule;
+
 export interface Context {
   readonly sessions: Sessions;
   readonly tasks: Tasks;
@@ -79,7 +76,7 @@ export interface Context {
   /** The path below which the coordinator has its znodes. */
   readonly root: string;
   readonly acl: readonly Acl[] | undefined;
-  readonly instance: Instance;
+  readonly instance: InstanceId;
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
   readonly telemetry: Telemetry;

@@ -14,7 +14,7 @@ import { type JobHandle, SharedJob } from './jobs/job-handle.js';
 import { type JobOptions, type JobSchedule, jobRulesOf } from './jobs/job-options.js';
 import type { JobRun } from './jobs/job-run.js';
 import { Jobs } from './jobs/jobs.js';
-import { LeaderCandidate, type Leadership, type Term } from './leaders/leader-candidate.js';
+import { LeaderCandidate, type Leadership, type Term } from './leader-candidate.js';
 import { boundsOf, type Limit } from './limits/limit.js';
 import { type Limiter, limiterOf } from './limits/limiter.js';
 import { Permits } from './limits/permits.js';
@@ -26,7 +26,7 @@ import { NamedLoops } from './named-loops.js';
 import { quoted } from './names.js';
 import { isolation, OpenQueue } from './queues/open-queue.js';
 import { type Queue, type QueueOptions, queueOf, queueSettingsOf } from './queues/queue.js';
-import { LOOPS_MAX, RunningLoop, type Session, type SessionLoop } from './session-loops/session-loop.js';
+import { LOOPS_MAX, RunningLoop, type Session, type SessionLoop } from './session-loop.js';
 import { inTurns } from './turns.js';
 import { LiveValue, type Value } from './value.js';
 

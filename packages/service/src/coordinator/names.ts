@@ -22,20 +22,6 @@ export function namedPath(root: string, folder: string, name: string): string {
   return joinPath(joinPath(root, folder), znodeName(name));
 }
 
-/** Returns true if a result of `znodeName` is a hash. */
-export function isHash(znode: string): boolean {
-  return znode.startsWith('#');
-}
-
-/** Returns the name that a znode spells out, or undefined if it spells none. */
-export function speltName(znode: string): string | undefined {
-  try {
-    return isHash(znode) ? undefined : decodeURIComponent(znode);
-  } catch {
-    return undefined;
-  }
-}
-
 /** Returns a name as a message shows it: in quotes, on one line, and not too long. */
 export function quoted(name: string): string {
   return JSON.stringify(name.length > SHOWN_LENGTH_MAX ? `${name.slice(0, SHOWN_LENGTH_MAX)}…` : name);

@@ -6,7 +6,7 @@
  * them when its clocks get there again.
  */
 import { assert } from '@quorate/protocol/internal';
-import type { JobRecord } from './job-record.js';
+import type { JobRecord } from '@quorate/recipes/internal';
 
 /**
  * The distance up to which a job waits for the time of its record, and repeats nothing. It is the

@@ -8,13 +8,12 @@
 
 import { type Client, isTransient, unless } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';
-import { isRecipeError } from '@quorate/recipes';
+import { isRecipeError, type JobRecord, type Success, successOf } from '@quorate/recipes/internal';
 import type { Schedule } from '../../cron/schedule.js';
 import type { Context } from '../context.js';
 import { namedPath, quoted } from '../names.js';
 import { decodeHistory, encodeHistory, type JobHistory, merged, type ZnodeCreation } from './job-history.js';
 import { storedScheduleOf } from './job-planner.js';
-import { type JobRecord, type Success, successOf } from './job-record.js';
 import type { StoredJob } from './job-store.js';
 
 /** The number of times that a write is tried while other instances are faster. */

@@ -1,12 +1,12 @@
 /** The things that any instance can ask of a job, whether or not it schedules the job. */
 import type { Client } from '@quorate/client';
 import { ZooKeeperError } from '@quorate/protocol';
+import { isSameAttempt, type JobRecord } from '@quorate/recipes/internal';
 import type { Schedule } from '../../cron/schedule.js';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { HistoryStore } from './history-store.js';
-import { isSameAttempt, type JobRecord } from './job-record.js';
 import { JobStore, type StoredJob } from './job-store.js';
 import { entriesOf, type PastRun, pastRunOf, type SkippedTimes } from './past-runs.js';
 

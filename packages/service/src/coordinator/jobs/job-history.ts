@@ -4,12 +4,22 @@
  * It decides nothing. It is made by merging records of the job, in any order and as often as any
  * instance likes.
  */
-import { RecipeError } from '@quorate/recipes';
+import {
+  fieldsOf,
+  isRun,
+  isSkip,
+  type JobRecord,
+  RecipeError,
+  type RunRecord,
+  type SkipRecord,
+  type Success,
+  successIn,
+  successOf,
+} from '@quorate/recipes/internal';
 import type { Schedule } from '../../cron/schedule.js';
 import { jsonBytes } from '../runs/failure.js';
 import { FAR_MS } from './clock-leaps.js';
 import { lastDue } from './job-plan.js';
-import { isRun, isSkip, type JobRecord, type RunRecord, type SkipRecord, type Success, successIn, successOf } from './job-record.js';
 
 /** The number of runs that are kept. Skips count apart, so that they push out no run. */
 export const ENTRIES_MAX = 20;
@@ -114,12 +124,4 @@ export function decodeHistory(path: string, text: string, { czxid, ctime }: Znod
   if (found.czxid !== czxid || ![throughMs, skipped].every(Number.isSafeInteger) || ![runs, skips].every(Array.isArray))
     return { czxid, throughMs: ctime, skipped: 0, success: undefined, runs: [], skips: [] };
   return { czxid, throughMs, skipped, success: successIn(found.success), runs: runs.filter(isRun), skips: skips.filter(isSkip) };
-}
-
-function fieldsOf(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(text));
-  } catch {
-    return {};
-  }
 }

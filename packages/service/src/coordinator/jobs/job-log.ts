@@ -1,10 +1,11 @@
 /** The lines that a job logs about its record. */
+
+import type { JobRecord, RunRecord, SkipRecord } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { isRepeated } from './job-plan.js';
 import type { NamedRules, Notice } from './job-planner.js';
-import type { JobRecord, RunRecord, SkipRecord } from './job-record.js';
 import { describeSkips } from './skips.js';
 
 export function logNotice(context: Context, job: string, rules: NamedRules, notice: Notice): void {

@@ -1,12 +1,9 @@
 /** Decides which of a job's scheduled times runs next, and which are skipped. */
+import { type JobRecord, LATE_MS_MAX, type RunRecord, type SkipRecord } from '@quorate/recipes/internal';
 import type { Schedule } from '../../cron/schedule.js';
 import type { RetryRules } from '../runs/retries.js';
 import { FAR_MS } from './clock-leaps.js';
-import type { JobRecord, RunRecord, SkipRecord } from './job-record.js';
 import { type Period, periodsOf, type SkipEvidence } from './skips.js';
-
-/** The delay up to which a run still begins without `catchUp`, in milliseconds. */
-export const LATE_MS_MAX = 60_000;
 
 /** The number of interruptions of one run with `rerun`. The task may be what kills. */
 export const ATTEMPTS_MAX = 3;

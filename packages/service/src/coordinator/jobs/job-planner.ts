@@ -6,13 +6,15 @@
  * removes that. A doubt that stands shows that no such instance is left, and the doubter prevails.
  * So instances never take turns at overwriting each other, and none waits for one that is gone.
  */
+
 import { assert } from '@quorate/protocol/internal';
+import { type Doubt, type JobRecord, LATE_MS_MAX, type RunRecord, type SkipRecord } from '@quorate/recipes/internal';
 import { parsePlainSchedule } from '../../cron/plain-schedules.js';
 import type { Schedule } from '../../cron/schedule.js';
+import type { ScheduleOf } from '../context.js';
 import type { Outage } from '../outages.js';
 import { advanced, corrected, FAR_MS } from './clock-leaps.js';
-import { failuresOf, hasGoneBack, type JobRules, LATE_MS_MAX, nextAttemptMs, nextStep, requestedMs } from './job-plan.js';
-import type { Doubt, JobRecord, RunRecord, SkipRecord } from './job-record.js';
+import { failuresOf, hasGoneBack, type JobRules, nextAttemptMs, nextStep, requestedMs } from './job-plan.js';
 
 /** The time for which a doubt must stand, and the least time between two, in milliseconds. */
 export const DOUBT_MS = 10_000;
@@ -31,8 +33,6 @@ export interface NamedRules extends JobRules {
   /** The time of a schedule that has only one. */
   readonly onlyMs: number | undefined;
 }
-
-export type ScheduleOf = (expression: string, timeZone: string) => Schedule;
 
 /** A record as it was read. */
 export interface ObservedRecord {

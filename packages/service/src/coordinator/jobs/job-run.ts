@@ -1,5 +1,6 @@
 /** One run of a job's task in this instance, and the judgement of its outcome. */
 import { assert } from '@quorate/protocol/internal';
+import { LATE_MS_MAX, type RunRecord } from '@quorate/recipes/internal';
 import { dateOf, TIME_MS_MAX } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
@@ -8,8 +9,6 @@ import { failureOf, textOf } from '../runs/failure.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
 import { inTurn } from '../turns.js';
-import { LATE_MS_MAX } from './job-plan.js';
-import type { RunRecord } from './job-record.js';
 
 /** The argument of a job's task. */
 export interface JobRun {

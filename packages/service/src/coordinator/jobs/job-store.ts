@@ -16,13 +16,23 @@
 
 import { type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
-import { onOneConnection, RecipeError, untilGone } from '@quorate/recipes/internal';
+import {
+  decodeRecord,
+  encodeRecord,
+  isSameAttempt,
+  JOB_FORMAT,
+  type JobRecord,
+  onOneConnection,
+  PAUSED,
+  RecipeError,
+  type RunRecord,
+  untilGone,
+} from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { namedPath } from '../names.js';
 import type { ObservedRecord } from './job-planner.js';
-import { decodeRecord, encodeRecord, isSameAttempt, type JobRecord, type RunRecord } from './job-record.js';
 
-const PAUSED = 'paused';
+const UNREADABLE = `is not the record of a job in format ${JOB_FORMAT}: upgrade Quorate, or delete the znode`;
 
 export interface StoredJob extends Omit<ObservedRecord, 'isRequested'> {
   readonly stat: Stat;
@@ -61,7 +71,8 @@ export class JobStore {
     const below = stat.numChildren > 0 ? await unless('NO_NODE', client.getChildren(this.path, { signal, watch })) : { children: [], stat };
     // The children say nothing about an earlier record.
     if (below?.stat.mzxid !== stat.mzxid) return this.read(client, signal, watch);
-    const written = decodeRecord(this.path, String(found.data));
+    const written = decodeRecord(String(found.data));
+    if (written === undefined) throw new RecipeError('INVALID_DATA', `${this.path} ${UNREADABLE}`);
     const isPaused = below.children.some((child) => child === PAUSED);
     const isRunning = below.children.some((child) => child !== PAUSED);
     const isOrphaned = written.run?.outcome === 'running' && !isRunning;

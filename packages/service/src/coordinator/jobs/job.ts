@@ -5,14 +5,13 @@
 import type { Client } from '@quorate/client';
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol/internal';
-import { RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
+import { type JobRecord, RecipeError, type RunRecord, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { inTurn } from '../turns.js';
 import { type JobHandle, SharedJob } from './job-handle.js';
 import { logIfGivenUp, logIfOvertaken, logNotice } from './job-log.js';
 import { type Decision, JobPlanner, type NamedRules, type Notice, type ObservedRecord } from './job-planner.js';
-import type { JobRecord, RunRecord } from './job-record.js';
 import { type JobRun, Run } from './job-run.js';
 import type { Claim, StoredJob } from './job-store.js';
 import type { Stepper, StepQueue } from './step-queue.js';

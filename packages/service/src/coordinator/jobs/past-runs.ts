@@ -1,8 +1,8 @@
 /** The past of a job, as the application sees it. */
+
+import type { InstanceId, JobOutcome, RunRecord, SkipReason, SkipRecord } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
-import type { Instance } from '../context.js';
 import type { JobHistory } from './job-history.js';
-import type { JobOutcome, RunRecord, SkipReason, SkipRecord } from './job-record.js';
 
 /** A run of a job, in any instance. */
 export interface PastRun {
@@ -11,7 +11,7 @@ export interface PastRun {
   readonly startedAt: Date;
   /** The end of the task; undefined while it runs, or if its instance has died. */
   readonly endedAt: Date | undefined;
-  readonly instance: Instance;
+  readonly instance: InstanceId;
   readonly attempt: number;
   /** True if `runNow` has begun this attempt. */
   readonly isRequested: boolean;

@@ -1,7 +1,8 @@
 /** Decides why scheduled times did not run, from what one instance has seen. */
+
+import type { RunRecord, SkipReason, SkipRecord } from '@quorate/recipes/internal';
 import type { Outage } from '../outages.js';
 import { clipped } from '../runs/failure.js';
-import type { RunRecord, SkipReason, SkipRecord } from './job-record.js';
 
 /** The time that an instance may need to notice that it has no connection, in milliseconds. */
 const NOTICE_MS = 60_000;

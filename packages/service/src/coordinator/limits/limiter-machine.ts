@@ -4,7 +4,7 @@
  */
 import { type ActingContext, defineMachine } from '@quorate/machine';
 import { assert } from '@quorate/protocol/internal';
-import type { Instance } from '../context.js';
+import type { InstanceId } from '@quorate/recipes/internal';
 import { append, type Chain, existing, type Link, unlink } from '../members/chain.js';
 import type { LeaveArguments, MemberTable } from '../members/member-table.js';
 import type { Bounds } from './limit.js';
@@ -22,7 +22,7 @@ export interface LimiterState extends MemberTable<LimiterUser> {
   lastNumber: number;
 }
 
-export interface LimiterUser extends Instance {
+export interface LimiterUser extends InstanceId {
   /** The numbers of its requests, by the tickets under which it knows them. */
   readonly requests: Map<number, number>;
   /** The tickets that are granted, and whose start it has not reported. */
@@ -66,7 +66,7 @@ export const limiterMachine = defineMachine({
   name: 'limiter',
   initial: (): LimiterState => ({ members: new Map(), joins: 0, requests: new Map(), buckets: new Map(), lastNumber: 0 }),
   commands: {
-    join(state, { member, host, pid }: Instance & { member: string }) {
+    join(state, { member, host, pid }: InstanceId & { member: string }) {
       state.joins++;
       if (!state.members.has(member)) state.members.set(member, { host, pid, requests: new Map(), granted: new Set() });
     },

@@ -10,8 +10,8 @@
  */
 import { type Client, MultiError, type Operation } from '@quorate/client';
 import { NO_ZXID, type Zxid } from '@quorate/protocol';
+import type { LockMode } from '@quorate/recipes/internal';
 import type { LockDirectory, OwnEntry } from './directory.js';
-import type { LockMode } from './entries.js';
 
 /** The number of parts in one multi. It bounds the size, and the locks that one failure delays. */
 const PARTS_MAX = 32;

@@ -1,10 +1,9 @@
 /** The requests to the servers that concern one lock. */
 import { type Client, type Operation, unless } from '@quorate/client/internal';
 import { assert, CreateMode, isZooKeeperError, joinPath, NO_ZXID, parentOf, type Zxid } from '@quorate/protocol';
-import { persevere } from '@quorate/recipes';
+import { entryPrefix, firstEntry, isHash, type LockEntry, type LockMode, lineOf, parseEntry, persevere } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { isHash, quoted, znodeName } from '../names.js';
-import { entryPrefix, firstEntry, type LockEntry, type LockMode, lineOf, parseEntry } from './entries.js';
+import { quoted, znodeName } from '../names.js';
 
 /** The number of characters of a name that its directory stores, if it does not spell it out. */
 const STORED_LENGTH_MAX = 10_000;

@@ -2,11 +2,12 @@
 
 import { unlessAborted } from '@quorate/client/internal';
 import { checkBoolean, checkFunction, checkMs, checkOption, checkOptions, formatSessionId } from '@quorate/protocol/internal';
+import { type LockMode, withInquiry } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import { type AbortOptions, checkName } from '../arguments.js';
 import type { Context } from '../context.js';
-import { LockDeadlines } from './deadlines.js';
-import type { LockMode } from './entries.js';
+import { quoted } from '../names.js';
+import { lockInquiries } from './inquiries.js';
 import type { Grant, LockTable } from './lock-table.js';
 import { type LockInfo, readEntries } from './query.js';
 
@@ -63,7 +64,7 @@ type Callback = (lock: HeldLock | null) => unknown;
 
 export function lockManager(context: Context, table: LockTable): LockManager {
   const { sessions, telemetry, instance } = context;
-  const deadlines = new LockDeadlines(sessions, table.path);
+  const inquiryFor = lockInquiries(sessions, table.path);
 
   async function request(name: string, ...rest: [Callback] | [LockRequestOptions | undefined, Callback]): Promise<unknown> {
     const options = rest.length === 2 ? rest[0] : undefined;
@@ -74,7 +75,13 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     const { mode = 'exclusive', ifAvailable = false, signal, timeoutMs } = options ?? {};
     const acquire = (signal: AbortSignal | undefined): Promise<Grant | undefined> => table.acquire(name, { mode, ifAvailable, signal });
     const wait = (): Promise<Grant | undefined> =>
-      timeoutMs === undefined ? acquire(signal) : deadlines.within(name, timeoutMs, signal, acquire);
+      timeoutMs === undefined
+        ? acquire(signal)
+        : withInquiry(
+            { what: `waiting for the lock ${quoted(name)}`, clock: sessions.clock, timeoutMs, signal },
+            inquiryFor(name),
+            acquire,
+          );
     let grant: Grant | undefined;
     try {
       grant = await telemetry.observe('lock.wait', name, wait);

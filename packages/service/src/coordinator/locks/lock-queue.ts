@@ -8,20 +8,28 @@
  * Two shortcuts save work. The first round of a lone request is a claim (batch.ts). And if a recent
  * listing shows only this instance before a request, the lock passes to it without a round.
  *
- * The recipes' locks would not do: they end with their session, and each of them makes its own
- * writes, while the requests of one turn share theirs here.
+ * The recipes' locks share the rule for holding, but not this queue. Their requests end with their
+ * session, and each makes its own writes. Here requests outlive sessions, and share their writes.
+ * Both formats of znodes are released, so a lock of one kind does not exclude one of the other.
  */
 
 import { backOff, type Client, isTransient } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { assert, joinPath } from '@quorate/protocol';
-import { RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
+import {
+  countHolders,
+  type LockEntry,
+  type LockMode,
+  obstacleOf,
+  RecipeError,
+  SEQUENCE_MAX,
+  untilLeaseIsGood,
+} from '@quorate/recipes/internal';
 import type { FencingTokens } from '../fencing-tokens.js';
 import { take } from '../take.js';
 import type { Task } from '../tasks.js';
 import type { InContext, LockBatch } from './batch.js';
 import type { LockDirectory, OwnEntry } from './directory.js';
-import { countHolders, type LockEntry, type LockMode, obstacleOf, SEQUENCE_MAX } from './entries.js';
 import type { RecentUse } from './recent-use.js';
 import { LockWatches } from './watches.js';
 
@@ -256,7 +264,7 @@ export class LockQueue {
       } else {
         request.hasWaited = true;
         request.handOverEntry = foreign === -1 || index < foreign ? request.entry : undefined;
-        obstacle ??= obstacleOf(line, index);
+        obstacle ??= obstacleOf(line.slice(0, index), request.mode);
       }
     }
     if (obstacle !== undefined && !this.#isHeldHere(obstacle)) watched.add(joinPath(this.#directory.path, obstacle.znode));

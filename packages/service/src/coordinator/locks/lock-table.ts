@@ -3,13 +3,12 @@
 import { onAbort } from '@quorate/client/internal';
 import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
-import { RecipeError } from '@quorate/recipes/internal';
+import { type LockMode, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { LockBatch } from './batch.js';
 import { LockDirectory, type OwnEntry } from './directory.js';
-import type { LockMode } from './entries.js';
 import { LockQueue, type QueuedRequest } from './lock-queue.js';
 import { RecentUse } from './recent-use.js';
 

@@ -1,16 +1,24 @@
 /** Reads who holds a lock, and who waits for it. */
-import { type Client, inBatches, unless } from '@quorate/client/internal';
+import { type Abortable, type Client, inBatches, unless } from '@quorate/client/internal';
 import { formatSessionId, joinPath, type Stat } from '@quorate/protocol';
+import {
+  countHolders,
+  type InstanceId,
+  isHash,
+  type LockEntry,
+  type LockMode,
+  lineOf,
+  speltName,
+  storedName,
+} from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
-import type { Instance } from '../context.js';
-import { speltName, znodeName } from '../names.js';
-import { countHolders, type LockEntry, type LockMode, lineOf } from './entries.js';
+import { znodeName } from '../names.js';
 
 /** The number of holders that `readHolders` returns. */
 const HOLDERS_MAX = 10;
 
 /** A request that holds a lock or waits for it. */
-export interface LockInfo extends Instance {
+export interface LockInfo extends InstanceId {
   readonly name: string;
   readonly mode: LockMode;
   /** The id of its session, as the servers show it. */
@@ -27,32 +35,28 @@ export interface ObservedEntry {
   readonly stat: Stat;
 }
 
+type LineOptions = Abortable & { readonly onlyHolders?: true };
+
 /** Returns the entries of one lock, or of all, each lock's in the order of its line. */
 export async function readEntries(client: Client, parent: string, name: string | undefined, signal: AbortSignal): Promise<ObservedEntry[]> {
   await client.sync('/', { signal });
-  if (name !== undefined) return readLine(client, joinPath(parent, znodeName(name)), name, (line) => line, signal);
+  if (name !== undefined) return readLine(client, joinPath(parent, znodeName(name)), name, { signal });
   const znodes = (await unless('NO_NODE', client.getChildren(parent, { signal })))?.children.sort() ?? [];
   const read = async (znode: string): Promise<ObservedEntry[]> => {
     const path = joinPath(parent, znode);
-    return readLine(client, path, speltName(znode) ?? (await storedName(client, path, signal)) ?? znode, (line) => line, signal);
+    const found = isHash(znode) ? await unless('NO_NODE', client.getData(path, { signal })) : undefined;
+    return readLine(client, path, storedName(found?.data.toString()) ?? speltName(znode), { signal });
   };
   return (await inBatches(znodes, read)).flat();
 }
 
 /** Returns the first holders of a lock. */
 export async function readHolders(client: Client, parent: string, name: string, signal?: AbortSignal): Promise<ObservedEntry[]> {
-  const holders = (line: LockEntry[]): LockEntry[] => line.slice(0, Math.min(HOLDERS_MAX, countHolders(line)));
   await client.sync('/', { signal });
-  return readLine(client, joinPath(parent, znodeName(name)), name, holders, signal);
+  return readLine(client, joinPath(parent, znodeName(name)), name, { signal, onlyHolders: true });
 }
 
-async function readLine(
-  client: Client,
-  directory: string,
-  name: string,
-  head: (line: LockEntry[]) => LockEntry[],
-  signal: AbortSignal | undefined,
-): Promise<ObservedEntry[]> {
+async function readLine(client: Client, directory: string, name: string, { signal, onlyHolders }: LineOptions): Promise<ObservedEntry[]> {
   const line = lineOf((await unless('NO_NODE', client.getChildren(directory, { signal })))?.children ?? []);
   const holders = countHolders(line);
   const read = async ({ znode, mode, host, pid }: LockEntry, index: number): Promise<ObservedEntry[]> => {
@@ -62,14 +66,5 @@ async function readLine(
     const info = { name, mode, clientId: formatSessionId(stat.ephemeralOwner), host, pid, since: dateOf(stat.mtime) };
     return [{ info, isHolder: index < holders, path, stat }];
   };
-  return (await Promise.all(head(line).map(read))).flat();
-}
-
-async function storedName(client: Client, path: string, signal: AbortSignal): Promise<string | undefined> {
-  const found = await unless('NO_NODE', client.getData(path, { signal }));
-  try {
-    return String(JSON.parse(String(found?.data)));
-  } catch {
-    return undefined;
-  }
+  return (await Promise.all(line.slice(0, onlyHolders ? Math.min(HOLDERS_MAX, holders) : undefined).map(read))).flat();
 }

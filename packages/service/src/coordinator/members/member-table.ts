@@ -1,7 +1,7 @@
 /** The part of its state that every machine with members has. */
-import type { Instance } from '../context.js';
+import type { InstanceId } from '@quorate/recipes/internal';
 
-export interface MemberTable<Entry extends Instance = Instance> {
+export interface MemberTable<Entry extends InstanceId = InstanceId> {
   /** The members, by the names of their znodes. */
   readonly members: Map<string, Entry>;
   /** The number of members that have ever joined. */

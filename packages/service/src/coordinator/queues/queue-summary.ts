@@ -1,5 +1,7 @@
 /** The summary of a queue for the dashboard, and the orders that a queue takes. */
+
 import { checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal';
+import { ORDER_TASKS_MAX } from '@quorate/recipes/internal';
 import { existing } from '../members/chain.js';
 import type { ExecuteOrder } from '../summaries/orders.js';
 import { LIST_MAX, listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from '../summaries/summary.js';
@@ -11,9 +13,6 @@ import { countsOf, oldestAtMs } from './views.js';
 
 /** The number of characters of a task's JSON that a summary has. */
 const DATA_LENGTH_MAX = 300;
-
-/** The number of tasks that one order changes. */
-const ORDER_TASKS_MAX = 1_000;
 
 /** The time after which the commands of an order are given up. */
 const SUBMIT_OPTIONS = { timeoutMs: 5_000 };

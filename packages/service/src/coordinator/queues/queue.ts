@@ -2,17 +2,18 @@
 
 import { type StandardSchema, unlessAborted } from '@quorate/client/internal';
 import { checkFunction, checkMs, checkOneOf, checkOptions, checkString, checkWhole } from '@quorate/protocol/internal';
-import { type AbortOptions, KEY_LENGTH_MAX, signalOf } from '../arguments.js';
+import { KEY_LENGTH_MAX, TASK_STATES, type TaskCounts, type TaskState } from '@quorate/recipes/internal';
+import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { boundsOf, type Limit, UNBOUNDED } from '../limits/limit.js';
 import { RETRY_OPTIONS, retryRulesOf } from '../runs/retries.js';
 import { take } from '../take.js';
-import { type QueueState, TASK_STATES, type TaskState } from './machine/state.js';
+import type { QueueState } from './machine/state.js';
 import { find } from './machine/tasks.js';
 import type { OpenQueue } from './open-queue.js';
 import { type AddOptions, Producer, type ProducerSettings } from './producer.js';
 import type { AddedTask } from './task-submitter.js';
-import { countsOf, infoOf, type TaskCounts, type TaskInfo } from './views.js';
+import { countsOf, infoOf, type TaskInfo } from './views.js';
 import type { QueueWorker, TaskRun, WorkerConfig, WorkOptions } from './worker.js';
 
 const ATTEMPTS = 5;

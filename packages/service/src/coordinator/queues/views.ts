@@ -1,12 +1,9 @@
 /** The form in which a queue shows its tasks. */
+import type { Failure, TaskCounts, TaskState } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import type { QueueFigures } from '../context.js';
-import type { Failure } from '../runs/failure.js';
-import type { QueueState, StoredTask, TaskState } from './machine/state.js';
+import type { QueueState, StoredTask } from './machine/state.js';
 import { idOf } from './machine/tasks.js';
-
-/** The number of tasks in each state. */
-export type TaskCounts = Readonly<Record<TaskState, number>>;
 
 /** A task as the queue has it. `error`, `cause` and `stack` are those of its last attempt. */
 export interface TaskInfo extends Failure {

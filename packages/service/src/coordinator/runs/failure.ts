@@ -1,5 +1,7 @@
 /** Turns whatever a task has thrown into text of a bounded size. It never throws itself. */
+
 import { encodeUtf8 } from '@quorate/protocol/internal';
+import { type Failure } from '@quorate/recipes/internal';
 
 /** The limits in bytes of JSON. Every instance reads them again and again with the record. */
 const ERROR_BYTES_MAX = 1_000;
@@ -9,14 +11,6 @@ const STACK_BYTES_MAX = 2_000;
 /** The limits on the causes, which may form a cycle, and on the characters of each. */
 const CAUSES_MAX = 5;
 const CAUSE_LENGTH_MAX = 300;
-
-export interface Failure {
-  readonly error?: string | undefined;
-  /** The causes of the error, one in each line. */
-  readonly cause?: string | undefined;
-  /** The frames of its stack. */
-  readonly stack?: string | undefined;
-}
 
 export function failureOf(thrown: unknown): Failure {
   const causes = causesOf(thrown).map((cause) => textOf(cause).slice(0, CAUSE_LENGTH_MAX).replace(/\s+/g, ' '));

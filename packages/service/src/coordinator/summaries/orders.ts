@@ -3,19 +3,15 @@
  * order's znode is its stage: 0 while it waits, 1 once it is taken, and 2 with the answer.
  */
 
-import { type WatchOptions } from '@quorate/client';
-import { type CallOptions, type Client, type ClientLogger, unless } from '@quorate/client/internal';
+import { type CallOptions, type Client, type ClientLogger, unless, type WatchOptions } from '@quorate/client/internal';
 import { joinPath, type Stat } from '@quorate/protocol';
-import { untilFound } from '@quorate/recipes/internal';
+import { type Fields, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
 import type { OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
-import { FORMAT, type SummaryWriter } from './summary.js';
-
-/** The fields of an order. Any client may have written them. */
-export type Order = Readonly<Record<string, unknown>>;
+import type { SummaryWriter } from './summary.js';
 
 /** Carries out an order, and returns the number of tasks that it has changed. */
-export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Order) => Promise<number>;
+export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Fields) => Promise<number>;
 
 /** The things with which the reporter of a machine takes orders. */
 interface OrderTaker {
@@ -26,7 +22,7 @@ interface OrderTaker {
   /** The znode of this reporter. */
   readonly znode: Stat;
   readonly writer: SummaryWriter;
-  execute(order: Order): Promise<number>;
+  execute(order: Fields): Promise<number>;
 }
 
 /** @throws the signal's reason, or the error of a request. */
@@ -50,12 +46,12 @@ async function takeOrder(taker: OrderTaker, path: string, options: CallOptions):
   await client.setData(path, data, { ...options, version: 0 });
   const answer = await carryOut(taker, String(data)).catch((error) => ({ error: textOf(error) }));
   await writer.write(options);
-  await client.setData(path, JSON.stringify({ format: FORMAT, ...answer }), options);
+  await client.setData(path, JSON.stringify({ format: SUMMARY_FORMAT, ...answer }), options);
 }
 
 async function carryOut({ client, logger, path, execute }: OrderTaker, text: string): Promise<object> {
-  const order: Order = Object(JSON.parse(text));
-  if (order.format !== FORMAT) throw new Error(`this instance takes only orders of format ${FORMAT}: upgrade its Quorate`);
+  const order: Fields = Object(JSON.parse(text));
+  if (order.format !== SUMMARY_FORMAT) throw new Error(`this instance takes only orders of format ${SUMMARY_FORMAT}: upgrade its Quorate`);
   // This process may have stood still since it has taken the order.
   client.leaseSignal.throwIfAborted();
   const changed = await execute(order);

@@ -1,10 +1,9 @@
 /** The summary of a machine in its znodes, and the limits that keep it small. */
+
 import { type CallOptions, type Client, unless } from '@quorate/client/internal';
 import { type Acl, joinPath } from '@quorate/protocol';
+import { SUMMARY_FORMAT } from '@quorate/recipes/internal';
 import { jsonBytes } from '../runs/failure.js';
-
-/** The format of summaries and of the answers to orders. */
-export const FORMAT = 1;
 
 /** The limits of each list in a summary. */
 export const LIST_MAX = 20;
@@ -63,7 +62,7 @@ export class SummaryWriter {
   }
 
   async #put(path: string, fields: object, options: CallOptions): Promise<void> {
-    const text = JSON.stringify({ format: FORMAT, ...fields });
+    const text = JSON.stringify({ format: SUMMARY_FORMAT, ...fields });
     if (this.#written.get(path) === text) return;
     if ((await unless('NO_NODE', this.#client.setData(path, text, options))) === undefined) {
       // Somebody may have deleted the others too.

@@ -3,8 +3,8 @@
  * by itself, so a task starts with the entry that adds it, or with the one that frees a slot.
  */
 import { defineMachine } from '@quorate/machine';
+import type { Failure } from '@quorate/recipes/internal';
 import type { LeaveArguments } from '../../members/member-table.js';
-import type { Failure } from '../../runs/failure.js';
 import { take } from '../../take.js';
 import { dequeue, enqueue, freeKey } from './lines.js';
 import { assign, endRuns, giveBack, noteStarts, onWorkersChanged, recordDeath } from './runs.js';

@@ -2,20 +2,12 @@
  * The state of a queue. It is stored as it is (docs/reference/data-formats.md), so any change of
  * these types needs a new version of the machine.
  */
+
 import type { ActingContext } from '@quorate/machine';
-import type { Instance } from '../../context.js';
+import type { Failure, InstanceId, TaskState } from '@quorate/recipes/internal';
 import { type Bounds, UNBOUNDED } from '../../limits/limit.js';
 import type { Chain, Link } from '../../members/chain.js';
 import type { MemberTable } from '../../members/member-table.js';
-import type { Failure } from '../../runs/failure.js';
-
-export const TASK_STATES = ['waiting', 'deferred', 'running', 'failed', 'rejected'] as const;
-
-/**
- * A task is `deferred` until its time, and between two attempts. It is `rejected` if the schema of
- * a worker has refused its data.
- */
-export type TaskState = (typeof TASK_STATES)[number];
 
 /** The tasks in each state by their numbers, in the order in which they have entered it. */
 type TasksByState = Readonly<Record<TaskState, Map<number, StoredTask>>>;
@@ -84,7 +76,7 @@ export interface TaskOptions {
   readonly trace?: string;
 }
 
-export interface WorkerSettings extends Instance {
+export interface WorkerSettings extends InstanceId {
   /** The number of tasks that it runs at once; 0 once it stops. */
   slots: number;
   readonly attempts: number;

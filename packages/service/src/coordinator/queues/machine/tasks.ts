@@ -1,7 +1,9 @@
 /** The way of a task into a queue and out of it, and the ids by which it is known. */
+
+import { TASK_STATES, type TaskState } from '@quorate/recipes/internal';
 import { take } from '../../take.js';
 import { freeKey } from './lines.js';
-import { type QueueContext, type QueueState, type StoredTask, TASK_STATES, type TaskOptions, type TaskState } from './state.js';
+import type { QueueContext, QueueState, StoredTask, TaskOptions } from './state.js';
 
 /** The beginning of the id of a task that was given none. Its number follows. */
 export const OWN_ID_PREFIX = 'quorate#';

@@ -1,12 +1,12 @@
 /** A candidate for a leadership, which is an exclusive lock that is requested again and again. */
 import { onAbort, pause } from '@quorate/client/internal';
-import { RecipeError } from '@quorate/recipes/internal';
-import { type AbortOptions, signalOf } from '../arguments.js';
-import type { Context, Instance } from '../context.js';
-import type { Grant, LockTable } from '../locks/lock-table.js';
-import { readHolders } from '../locks/query.js';
-import { quoted } from '../names.js';
-import { isCausedBy, type Task } from '../tasks.js';
+import { type InstanceId, RecipeError } from '@quorate/recipes/internal';
+import { type AbortOptions, signalOf } from './arguments.js';
+import type { Context } from './context.js';
+import type { Grant, LockTable } from './locks/lock-table.js';
+import { readHolders } from './locks/query.js';
+import { quoted } from './names.js';
+import { isCausedBy, type Task } from './tasks.js';
 
 /** The least time between the beginnings of two terms of one instance, in milliseconds. */
 const TERM_INTERVAL_MS = 1_000;
@@ -26,7 +26,7 @@ export interface Leadership {
   /** True while the task runs in this instance and its signal has not aborted. */
   readonly isLeader: boolean;
   /** Returns the instance that leads, or undefined if none does. */
-  leader(options?: AbortOptions): Promise<Instance | undefined>;
+  leader(options?: AbortOptions): Promise<InstanceId | undefined>;
   /**
    * Withdraws this instance: aborts its task, and resolves when the task has ended. If that task
    * calls it, it resolves at once.
@@ -54,7 +54,7 @@ export class LeaderCandidate implements Leadership {
     return this.#task?.signal.aborted === false;
   }
 
-  async leader(options?: AbortOptions): Promise<Instance | undefined> {
+  async leader(options?: AbortOptions): Promise<InstanceId | undefined> {
     const { sessions } = this.#context;
     const [holder] = await sessions.run(
       (client, signal) => readHolders(client, this.#table.path, this.#name, signal),

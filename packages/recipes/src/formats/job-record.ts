@@ -2,9 +2,13 @@
  * The record of a job, which all instances share: the data of its znode
  * (docs/reference/data-formats.md).
  */
-import { RecipeError } from '@quorate/recipes';
-import type { Instance } from '../context.js';
-import type { Failure } from '../runs/failure.js';
+import { type Failure, fieldsOf, type InstanceId } from './fields.js';
+
+/** The child of a job's znode that pauses it. Any other child is the marker of a run. */
+export const PAUSED = 'paused';
+
+/** The delay up to which a run still begins without `catchUp`, in milliseconds. */
+export const LATE_MS_MAX = 60_000;
 
 /**
  * - `running`: the task has not ended.
@@ -40,7 +44,7 @@ export interface Success {
 }
 
 /** One attempt. Release 0.3.0 keeps all its fields, until it begins another. */
-export interface RunRecord extends Instance, Failure {
+export interface RunRecord extends InstanceId, Failure {
   readonly scheduledAtMs: number;
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
@@ -56,7 +60,7 @@ export interface RunRecord extends Instance, Failure {
   readonly retryAtMs?: number | undefined;
 }
 
-/** The part of the record with which an instance disagrees (job-planner.ts). */
+/** The part of the record with which an instance disagrees. */
 export type Doubt = 'time' | 'schedule';
 
 export interface JobRecord {
@@ -84,23 +88,17 @@ export interface JobRecord {
   readonly spent?: { readonly fromMs: number; readonly throughMs: number } | undefined;
 }
 
-const FORMAT = 1;
+export const JOB_FORMAT = 1;
 
 export function encodeRecord(record: JobRecord): string {
-  return JSON.stringify({ ...record, format: FORMAT });
+  return JSON.stringify({ ...record, format: JOB_FORMAT });
 }
 
-/** @throws RecipeError INVALID_DATA */
-export function decodeRecord(path: string, text: string): JobRecord {
-  let record: (JobRecord & { readonly format: unknown }) | undefined;
-  try {
-    record = JSON.parse(text);
-  } catch {
-    record = undefined;
-  }
-  if (record?.format !== FORMAT || !hasNumbers(record))
-    throw new RecipeError('INVALID_DATA', `${path} is not the record of a job in format ${FORMAT}: upgrade Quorate, or delete the znode`);
-  const { throughMs, skipped, run, schedule, timeZone, nextMs, skips, success, isLowerBound, doubt, leap, spent } = record;
+/** Returns undefined if the text is damaged, or has another format. */
+export function decodeRecord(text: string): JobRecord | undefined {
+  const record = fieldsOf(text) as unknown as JobRecord & { readonly format: unknown };
+  const { format, throughMs, skipped, run, schedule, timeZone, nextMs, skips, success, isLowerBound, doubt, leap, spent } = record;
+  if (format !== JOB_FORMAT || ![throughMs, skipped].every(Number.isSafeInteger) || !(run === undefined || isRun(run))) return undefined;
   return {
     throughMs,
     skipped,
@@ -115,10 +113,6 @@ export function decodeRecord(path: string, text: string): JobRecord {
     leap: [leap?.fromMs, leap?.toMs].every(Number.isSafeInteger) ? leap : undefined,
     spent: [spent?.fromMs, spent?.throughMs].every(Number.isSafeInteger) ? spent : undefined,
   };
-}
-
-function hasNumbers({ throughMs, skipped, run }: JobRecord): boolean {
-  return [throughMs, skipped].every(Number.isSafeInteger) && (run === undefined || isRun(run));
 }
 
 export function isRun(run: RunRecord | null): boolean {

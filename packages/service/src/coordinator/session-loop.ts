@@ -20,12 +20,12 @@ import {
 } from '@quorate/client/internal';
 import { type Acl, isZooKeeperError } from '@quorate/protocol/internal';
 import { isRecipeError, RecipeError } from '@quorate/recipes/internal';
-import { type AbortOptions, checkName, signalOf } from '../arguments.js';
-import type { Context } from '../context.js';
-import { namedPath, quoted } from '../names.js';
-import { textOf } from '../runs/failure.js';
-import { CLOSE_MS } from '../sessions.js';
-import { isCausedBy, type Task } from '../tasks.js';
+import { type AbortOptions, checkName, signalOf } from './arguments.js';
+import type { Context } from './context.js';
+import { namedPath, quoted } from './names.js';
+import { textOf } from './runs/failure.js';
+import { CLOSE_MS } from './sessions.js';
+import { isCausedBy, type Task } from './tasks.js';
 
 /** The number of loops. Each has a connection, and by default a server takes 60 per address. */
 export const LOOPS_MAX = 50;

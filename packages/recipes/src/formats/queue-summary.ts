@@ -1,0 +1,21 @@
+/** The things on which a queue and the dashboard agree (docs/reference/data-formats.md). */
+
+/** The format of summaries, of orders, and of the answers to orders. */
+export const SUMMARY_FORMAT = 1;
+
+/** The number of tasks that one order changes. */
+export const ORDER_TASKS_MAX = 1_000;
+
+/** The length of the longest key, and of the longest id of a task. */
+export const KEY_LENGTH_MAX = 1_000;
+
+export const TASK_STATES = ['waiting', 'deferred', 'running', 'failed', 'rejected'] as const;
+
+/**
+ * A task is `deferred` until its time, and between two attempts. It is `rejected` if the schema of
+ * a worker has refused its data.
+ */
+export type TaskState = (typeof TASK_STATES)[number];
+
+/** The number of tasks in each state. */
+export type TaskCounts = Readonly<Record<TaskState, number>>;

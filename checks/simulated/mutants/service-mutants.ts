@@ -250,7 +250,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     title: 'a client that leaves a frozen leader dials it again first',
     origin: 'this code',
     level: 'recipe service',
-    edits: [{ file: 'packages/client/src/machine/client-machine.ts', find: 'this.#rotation.postpone(server);', replace: '' }],
+    edits: [{ file: 'packages/client/src/machine/session-moves.ts', find: 'rotation.postpone(server);', replace: '' }],
     test: { file: 'packages/quorate/test/leader-seeker.test.ts', name: 'leaves a frozen leader within its lease' },
     survives: NO_SEARCH,
   },

@@ -49,7 +49,7 @@ import {
 } from './calls/requests.js';
 import * as select from './calls/results.js';
 import { Transaction } from './calls/transaction.js';
-import { type Watcher } from './calls/watcher.js';
+import type { Watcher } from './calls/watcher.js';
 import { CLIENT_OPTION_NAMES, type ClientOptions, CONNECT_TIMEOUT_MS } from './client-options.js';
 import { configPath } from './connection/chroot.js';
 import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';

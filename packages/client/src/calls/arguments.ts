@@ -25,7 +25,7 @@ import {
   ZooKeeperError,
 } from '@quorate/protocol/internal';
 import type { RetryPolicy } from './retries.js';
-import { type Watcher } from './watcher.js';
+import type { Watcher } from './watcher.js';
 
 /** Data to store: bytes, or a string, which is stored as UTF-8. Bytes are copied at the call. */
 export type Data = Uint8Array | string;

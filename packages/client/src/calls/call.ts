@@ -7,7 +7,7 @@
  */
 import type { ErrorName, ReplyMessage, Request } from '@quorate/protocol';
 import { requestBytesAtMost } from './requests.js';
-import { type Watcher } from './watcher.js';
+import type { Watcher } from './watcher.js';
 
 export abstract class Call {
   readonly request: Request;

@@ -19,7 +19,7 @@ import {
 } from '@quorate/protocol/internal';
 import { PromiseCall } from './promise-call.js';
 import * as select from './results.js';
-import { type Watcher } from './watcher.js';
+import type { Watcher } from './watcher.js';
 
 /** A change of members: either `joining` and `leaving`, or `members`. */
 export interface ConfigChange {

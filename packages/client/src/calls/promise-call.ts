@@ -16,7 +16,7 @@ import { onAbort } from '../waiting/aborts.js';
 import { Call } from './call.js';
 import { operationOf } from './requests.js';
 import { changesNothing, type Failures, type Retries, type RetryRule, WHILE_IT_LIVES } from './retries.js';
-import { type Watcher } from './watcher.js';
+import type { Watcher } from './watcher.js';
 
 /**
  * Turns a response into the caller's result. It may instead throw an error for the caller.

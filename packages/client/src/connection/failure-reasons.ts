@@ -64,6 +64,10 @@ export function refusedError(): Error {
   );
 }
 
+export function protocolError(): Error {
+  return new Error('the server does not keep to the protocol');
+}
+
 /**
  * Returns the error that says why the session has expired.
  *

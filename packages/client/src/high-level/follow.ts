@@ -13,7 +13,7 @@ import { type CallOptions, checkPath, signalOf, takes, type WatchOptions } from 
 import { unless } from '../calls/expected-errors.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
-import { type WatchEvent, type Watcher } from '../calls/watcher.js';
+import type { WatchEvent, Watcher } from '../calls/watcher.js';
 import type { Client } from '../client.js';
 import { isFinal } from '../connection/client-state.js';
 import { onAbort } from '../waiting/aborts.js';

@@ -18,13 +18,13 @@ import {
   type Stat,
   ZooKeeperError,
 } from '@quorate/protocol';
-import { type CallOptions } from '../calls/arguments.js';
+import type { CallOptions } from '../calls/arguments.js';
 import { isTransient } from '../calls/expected-errors.js';
 import { PromiseCall } from '../calls/promise-call.js';
 import { created } from '../calls/results.js';
 import type { Client } from '../client.js';
 import { explainAbort } from '../connection/failure-reasons.js';
-import { type Dispatch } from '../machine/dispatch.js';
+import type { Dispatch } from '../machine/dispatch.js';
 import { onAbort } from '../waiting/aborts.js';
 import { pause } from '../waiting/timers.js';
 

@@ -16,7 +16,7 @@ import { baseNameOf, checkWhole, isZooKeeperError, joinPath, parentOf, type Stat
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
-import { type WatchEvent } from '../calls/watcher.js';
+import type { WatchEvent } from '../calls/watcher.js';
 import type { Client } from '../client.js';
 import { isFinal } from '../connection/client-state.js';
 import type { PersistentWatch } from '../persistent-watches/persistent-watch.js';

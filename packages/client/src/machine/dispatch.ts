@@ -10,7 +10,7 @@ import { type CallTerms, PromiseCall, type Select } from '../calls/promise-call.
 import { checkSize, operationOf, takenBy } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
 import { Retries, type RetryRule, retryRule } from '../calls/retries.js';
-import { type Watcher } from '../calls/watcher.js';
+import type { Watcher } from '../calls/watcher.js';
 import { calls } from '../client-log.js';
 import { requestBelow, shownPath } from '../connection/chroot.js';
 import { explainAbort } from '../connection/failure-reasons.js';

@@ -11,7 +11,7 @@ import type { CallOptions } from '../calls/arguments.js';
 import { PromiseCall } from '../calls/promise-call.js';
 import { children } from '../calls/results.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
-import { type NodeEventType, type WatchEvent, type Watcher } from '../calls/watcher.js';
+import type { NodeEventType, WatchEvent, Watcher } from '../calls/watcher.js';
 import type { Dispatch } from '../machine/dispatch.js';
 
 /**

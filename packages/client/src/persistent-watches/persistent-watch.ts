@@ -1,7 +1,7 @@
 /** A persistent watch, as its owner sees it (ZooKeeper: `addWatch`). */
 import { bindContext } from '@quorate/ports/internal';
 import { type CallOptions, signalOf, takes } from '../calls/arguments.js';
-import { type WatchEvent, type Watcher } from '../calls/watcher.js';
+import type { WatchEvent, Watcher } from '../calls/watcher.js';
 import { unlessAborted } from '../waiting/aborts.js';
 import { EVENTS_KEPT_MAX, EventStream } from '../watches/event-stream.js';
 

@@ -21,7 +21,7 @@ import { type AddWatchOptions, checkWatch, type RemoveWatchesOptions, type Watch
 import { PromiseCall } from '../calls/promise-call.js';
 import { addWatchRequest, checkWatchesRequest, removeWatchesRequest } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
-import { type WatchEvent, type Watcher } from '../calls/watcher.js';
+import type { WatchEvent, Watcher } from '../calls/watcher.js';
 import { isConnected } from '../connection/client-state.js';
 import { callListener } from '../listeners.js';
 import type { ClientMachine } from '../machine/client-machine.js';

@@ -21,7 +21,7 @@ import {
   WatcherType,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { type NodeEventType, type WatchEvent, type WatchEventType, type Watcher } from '../calls/watcher.js';
+import type { NodeEventType, WatchEvent, WatchEventType, Watcher } from '../calls/watcher.js';
 import { OUTER_CONFIG_PATH, shownPath } from '../connection/chroot.js';
 
 /** Watchers, each with the function that calls it. */

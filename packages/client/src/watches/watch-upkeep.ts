@@ -18,7 +18,7 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import type { Call } from '../calls/call.js';
-import { type Watcher } from '../calls/watcher.js';
+import type { Watcher } from '../calls/watcher.js';
 import { callListener } from '../listeners.js';
 import { UnwantedWatches } from './unwanted-watches.js';
 import { rearm } from './watch-rearming.js';

@@ -39,7 +39,7 @@ export class Network {
     this.#ends.set(station, new Set());
   }
 
-  /** Removes a station. The peers of a machine that dies in silence are told nothing. */
+  /** Removes a station. The peers of a computer that dies in silence are told nothing. */
   detach(station: Station, isSilent: boolean): void {
     if (!isSilent) for (const end of this.#ends.get(station) ?? []) end.close();
     this.#stations.delete(station.address);

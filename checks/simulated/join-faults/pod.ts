@@ -142,7 +142,14 @@ export class Pod implements Station {
   #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): LocalServer {
     const { tickTimeMs, syncLimit } = this.#options.settings;
     const server: Server = new Server({
-      ...{ sid, config, tokens, transport, tickTimeMs, syncLimit, snapshotEvery: SNAPSHOT_EVERY, reconfigEnabled: true },
+      sid,
+      config,
+      tokens,
+      transport,
+      tickTimeMs,
+      syncLimit,
+      snapshotEvery: SNAPSHOT_EVERY,
+      reconfigEnabled: true,
       clock: this.process,
       storage: this.volume.storage(this.process, this.#diskMs),
       founding: { id: randomId(this.#random).slice(0, 12), fromNothing: autocreate },

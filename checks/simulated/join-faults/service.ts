@@ -76,7 +76,10 @@ export class Service {
     // Every service has the same name and no secret, as staging and production often do.
     const defaults = settingsOf({ name: 'shop', dataDir: name, listen: address, members: this.#list ?? 'peers', insecurePeers: true });
     const pod = new Pod(this.world, {
-      ...{ name, volume, side, settings: { ...defaults, servesCoordinators: this.world.knobs.servesCoordinators, ...this.settings } },
+      name,
+      volume,
+      side,
+      settings: { ...defaults, servesCoordinators: this.world.knobs.servesCoordinators, ...this.settings },
       lookUp: () => this.#lookUp(),
       fence: () => this.fence,
       onAcknowledged: (write, writer) => this.#onAcknowledged(write, writer),

@@ -175,7 +175,10 @@ async function runMany(options: Options): Promise<boolean> {
   const timer = setInterval(show, live ? 500 : 10_000);
   const endsAt = minutes === undefined ? Number.POSITIVE_INFINITY : performance.now() + minutes * 60_000;
   await runSeeds({
-    ...{ from, count, jobs, how: options },
+    from,
+    count,
+    jobs,
+    how: options,
     shouldContinue: () => performance.now() < endsAt,
     onOutcome: (outcome) => {
       tally.add(outcome);

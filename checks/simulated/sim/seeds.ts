@@ -62,7 +62,9 @@ export function simulationOf(
   const reconfigures = reconfig === 'some' ? reconfiguresByDefault(seed) : reconfig === 'all';
   const founds = founding === 'some' ? foundsByDefault(seed) : founding === 'all';
   return {
-    ...{ seed, level, servers },
+    seed,
+    level,
+    servers,
     ...(onlyFaults !== undefined && { onlyFaults: new Set(onlyFaults) }),
     knobs: {
       ...(runMs !== undefined && { runMs }),

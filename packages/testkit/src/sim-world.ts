@@ -7,7 +7,7 @@ import { Trace } from './trace/trace.js';
 import type { Knobs } from './world/knobs.js';
 import { linkConditionsOf } from './world/knobs.js';
 import { RandomStreams } from './world/random-streams.js';
-import type { Machine } from './world/sim-ensemble.js';
+import type { SimServer } from './world/sim-ensemble.js';
 import { SimEnsemble } from './world/sim-ensemble.js';
 import { SimNetwork } from './world/sim-network.js';
 
@@ -19,7 +19,7 @@ export abstract class SimWorld {
   readonly streams: RandomStreams;
   readonly trace: Trace;
   readonly network: SimNetwork;
-  abstract readonly ensemble: SimEnsemble<Machine>;
+  abstract readonly ensemble: SimEnsemble<SimServer>;
 
   /** @param eventsKept the number of recent events that the trace keeps. */
   constructor(seed: number, knobs: Knobs, eventsKept: number | undefined) {

@@ -115,7 +115,7 @@ test('slow commands take virtual time', async () => {
   expect((await timeOfAnswer(20)) - (await timeOfAnswer(0))).toBeGreaterThan(10);
 });
 
-test('in virtual replicas, a rehearsal emits nothing, a timer fires, and a close fires a monitor', async () => {
+test('in virtual replicas, a dry run emits nothing, a timer fires, and a close fires a monitor', async () => {
   await using group = await virtualReplicas(seats);
   const handled: unknown[] = [];
   for (const sid of [1, 2, 3]) group.replica(sid).handle('held', (args) => void handled.push(args));

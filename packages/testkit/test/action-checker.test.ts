@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { Verdict } from '../src/check/verdict.js';
 import { ActionChecker } from '../src/machines/action-checker.js';
-import type { Request } from '../src/machines/recorded-context.js';
+import type { ContextRequest } from '../src/machines/recorded-context.js';
 import { imageOf } from '../src/machines/value-image.js';
 
-type Asked = Pick<Request, 'type'> & Partial<Request>;
+type Asked = Pick<ContextRequest, 'type'> & Partial<ContextRequest>;
 
 class History {
   readonly verdict = new Verdict();
@@ -33,8 +33,8 @@ class History {
     return this.checker.observed(this.#processes[at], effect, handler)([tag, args], { id, signal, attempt: 1 });
   }
 
-  get debts(): unknown[] {
-    return this.checker.debts(10).map(({ fault }) => fault());
+  get obligations(): unknown[] {
+    return this.checker.obligations(10).map(({ fault }) => fault());
   }
 
   #process(name: 'a' | 'b') {
@@ -89,8 +89,8 @@ test.each(['aborted', 'paused', 'ended'])('another replica may take over from on
 test('what is owed in the end: near timers, the monitors of ended replicas, and all effects', async () => {
   const history = new History().command([AFTER, { type: 'after', delayMs: 11 }, { type: 'monitor' }, EMIT]);
   const timer = 'x() from the timer of command 1 has not run';
-  expect(history.debts).toEqual([timer, 'no replica has handled x() of command 1']);
+  expect(history.obligations).toEqual([timer, 'no replica has handled x() of command 1']);
   await history.handle('1.3', {}, done);
   history.states.a = 'ended';
-  expect(history.debts).toEqual([timer, 'x() from the monitor of command 1 has not run']);
+  expect(history.obligations).toEqual([timer, 'x() from the monitor of command 1 has not run']);
 });

@@ -153,7 +153,7 @@ describe('the checkers of clients', () => {
       elsewhere.commit({ type: OpCode.createSession, timeOut: 400 });
       elsewhere.commit(createTxn('/b', 1), xid);
       // The forged txn has the same index as the one that the client has already seen.
-      const [, , forged] = elsewhere.witness.committed;
+      const [, , forged] = elsewhere.reference.committed;
       if (forged !== undefined) script.checker.onCommitted(forged);
     });
     afterEachExpect(() => script, 'Linearizability');

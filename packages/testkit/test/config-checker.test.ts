@@ -81,7 +81,7 @@ test('a removed leader stops serving', () => {
 
 test('both configurations are required until a txn of a later epoch is committed', () => {
   const script = proposed(3, 4);
-  const required = () => requiredConfigs(script.checker.witness);
+  const required = () => requiredConfigs(script.checker.reference);
   expect(required()).toMatchObject([OLD, NEW]);
   for (const sid of [1, 3, 4]) uses(script, sid, NEW).deliver(sid, CHANGE);
   nextEpoch(script, 3, 4);

@@ -163,7 +163,7 @@ describe('quotas', () => {
   function shows(text: string): string | undefined {
     const { script, client } = scene();
     const path = '/zookeeper/quota/d/zookeeper_stats';
-    const created = script.witness.committed[4]?.zxid as Zxid;
+    const created = script.reference.committed[4]?.zxid as Zxid;
     const data = encodeUtf8(text);
     const stat = { ...freshStat(created), ctime: 1000, mtime: 1000, dataLength: data.length };
     script.reply(client, script.send(client, { type: OpCode.getData, path, watch: false }), script.last, {

@@ -18,11 +18,11 @@ import {
   type WireRule,
 } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
+import type { ByteFault, ByteFaultRate } from '../src/world/byte-faults.ts';
 import { between, chance, millis } from '../src/world/random-streams.ts';
 import { simFramedTransport } from '../src/world/sim-byte-transport.ts';
 import { bothWays, SimNetwork } from '../src/world/sim-network.ts';
 import { SimProcess } from '../src/world/sim-process.ts';
-import type { Spoil, SpoilFault } from '../src/world/spoil.ts';
 
 const CONDITIONS = {
   latencyMinMs: 0.125,
@@ -38,15 +38,15 @@ class World {
   readonly clock = new VirtualClock();
   readonly random: SeededRandom;
   readonly network: SimNetwork;
-  readonly spoil: Spoil;
+  readonly faultRate: ByteFaultRate;
   readonly rules = new Map<WireRule, number>();
-  readonly faults = new Map<SpoilFault, number>();
+  readonly faults = new Map<ByteFault, number>();
   readonly processes = new Map<Sid, SimProcess>();
 
   constructor(seed: number, permille: number) {
     this.random = new SeededRandom(seed);
     this.network = new SimNetwork({ clock: this.clock, random: new SeededRandom(seed + 1000), conditions: CONDITIONS });
-    this.spoil = { permille };
+    this.faultRate = { permille };
   }
 
   transport(sid: Sid): Transport {
@@ -57,10 +57,10 @@ class World {
       network: this.network,
       process,
       random: this.random,
-      spoil: this.spoil,
+      faultRate: this.faultRate,
       ensembleId: 'simulated',
       answerTimeoutMs: 200,
-      onSpoilt: (fault) => count(this.faults, fault),
+      onByteFault: (fault) => count(this.faults, fault),
       onViolation: ({ rule }) => count(this.rules, rule),
     });
   }
@@ -146,7 +146,7 @@ describe('channels', () => {
   });
 
   test('with faults deliver a prefix, and nothing after a close', () => {
-    const [rules, faults] = [new Set<WireRule>(), new Set<SpoilFault>()];
+    const [rules, faults] = [new Set<WireRule>(), new Set<ByteFault>()];
     for (let seed = 1; seed <= 300; seed++) {
       const world = new World(seed, 20);
       for (const ear of talk(world)) {
@@ -240,7 +240,7 @@ class Ensemble extends World {
 
   /** Ends the faults and checks that all servers agree, including on at least one new txn. */
   calm(): void {
-    this.spoil.permille = 0;
+    this.faultRate.permille = 0;
     this.network.heal();
     this.clock.advance(3000);
     const leaders = [...this.replicas.values()].filter((replica) => replica.isServingLeader);

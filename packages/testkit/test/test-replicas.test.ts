@@ -98,7 +98,7 @@ test('a command may read the clock if that changes nothing, and the globals stay
   expect([Date, Date.now, Math.random]).toEqual(before);
 });
 
-test('the copies of a rehearsal keep what a snapshot keeps', async () => {
+test('the copies of a dry run keep what a snapshot keeps', async () => {
   const machine = counterWith((state) => {
     const ring = Object.assign([], { 3: new Error('kept'), 4: /x/g, 5: Float32Array.of(1), self: {} });
     Object.assign(state, { ring: Object.assign(ring, { self: ring }) });

@@ -450,7 +450,7 @@ describe('the checkers of Zab', () => {
       script.establish(1, 1, 2);
       script.checker.onDown(3);
       script.checker.onStoreLost(3, { acceptedEpoch: 1, currentEpoch: 1, snapshot: undefined, runs: [], mark: undefined });
-      script.checker.onStart(3, script.checker.witness.config);
+      script.checker.onStart(3, script.checker.reference.config);
       script.checker.onFlushed(3, { type: 'saveMark', mark: { ensembleId: 'test' } });
     });
     afterEachExpect(() => script, 'VoteHonesty');

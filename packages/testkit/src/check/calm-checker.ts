@@ -8,7 +8,7 @@
 import { OpCode, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { type ClientHistory, nameOf, type SentRequest, type SessionHistory, type WireConnection } from './client-history.js';
-import type { Entry } from './witness.js';
+import type { ProposedTxn } from './reference-history.js';
 import type { Znode } from './znode-history.js';
 
 /**
@@ -64,8 +64,8 @@ export class CalmChecker {
     this.#due.clear();
     this.#silent.clear();
     this.#open.clear();
-    const { witness, znodes, txns } = this.#history;
-    this.#committed = witness.committed.length - 1;
+    const { reference, znodes, txns } = this.#history;
+    this.#committed = reference.committed.length - 1;
     this.#expired = znodes.overBy(txns[this.#committed]?.header.time ?? 0);
     for (const { connections } of servers) {
       for (const connection of connections) {
@@ -87,9 +87,9 @@ export class CalmChecker {
     for (const { server, session, isOpen } of this.#open)
       if (!isOpen)
         this.#history.fail('Undisturbed', `server ${server} closed the connection of ${nameOf(session)} although there was no fault`);
-    const { committed } = this.#history.witness;
+    const { committed } = this.#history.reference;
     for (const { sid, lastZxid } of servers)
-      if (lastZxid < (committed[this.#committed] as Entry).zxid)
+      if (lastZxid < (committed[this.#committed] as ProposedTxn).zxid)
         this.#history.fail(
           'Timeliness',
           `server ${sid} lacks a transaction that was committed ${TICKS_TO_ANSWER} ticks ago, although there was no fault`,
@@ -146,10 +146,10 @@ export class CalmChecker {
    * has changed.
    */
   checkSwept(): void {
-    const { znodes, witness, sometimes } = this.#history;
+    const { znodes, reference, sometimes } = this.#history;
     for (const [path, znode] of this.#expired) {
       sometimes.note('over while all is well');
-      if (znodes.at(path, witness.committed.length) === znode)
+      if (znodes.at(path, reference.committed.length) === znode)
         this.#history.fail('Sweep', `${path} is an expired container or TTL znode, but was not deleted in time`);
     }
   }

@@ -32,10 +32,10 @@ import {
 } from './client-history.js';
 import { ANN, BOB, type ProvedIds } from './identities.js';
 import { ReadChecker } from './read-checker.js';
+import { type ProposedTxn, type ReferenceHistory, sameBytes } from './reference-history.js';
 import { describeError, describeRequest } from './request-model.js';
 import type { Sometimes } from './sometimes.js';
 import { WatchChecker } from './watch-checker.js';
-import { type Entry, sameBytes, type Witness } from './witness.js';
 import { isWrite, WriteChecker } from './write-checker.js';
 
 const TOUCHES_HEAD_BYTES = 4;
@@ -58,12 +58,12 @@ export class ClientChecker {
   #incarnationCount = 0;
 
   constructor(options: {
-    readonly witness: Witness;
+    readonly reference: ReferenceHistory;
     readonly sometimes: Sometimes;
     readonly rules: Rules;
     readonly clockOf: (sid: Sid) => number;
   }) {
-    this.#history = new ClientHistory(options.witness, options.sometimes, options.rules);
+    this.#history = new ClientHistory(options.reference, options.sometimes, options.rules);
     this.#clockOf = options.clockOf;
     this.#writes = new WriteChecker(this.#history);
     this.#reads = new ReadChecker(this.#history);
@@ -72,7 +72,7 @@ export class ClientChecker {
   }
 
   /** Checks a txn that has just been delivered for the first time. */
-  onCommitted(entry: Entry): void {
+  onCommitted(entry: ProposedTxn): void {
     const { header, txn } = decodeTxn(entry.payload);
     const committed: CommittedTxn = { entry, header, txn };
     this.#history.txns[entry.committedIndex] = committed;
@@ -148,7 +148,7 @@ export class ClientChecker {
     if (sessionId === 0n) return;
     const session = this.#history.session(sessionId);
     const { createdIndex, closedIndex } = session;
-    const applied = this.#history.witness.find(lastZxid)?.committedIndex ?? -1;
+    const applied = this.#history.reference.find(lastZxid)?.committedIndex ?? -1;
     if (createdIndex === -1 || (this.#history.rules.localSessions && createdIndex > applied)) return;
     if (closedIndex === -1)
       this.#history.fail('ExpiredOnlyWhenClosed', `${nameOf(session)} was reported as expired before its expiry was committed`);

@@ -1,14 +1,14 @@
 /**
  * The connections, sessions and requests of all clients of a run, as seen on the wire. An "index"
- * is a position in the committed log, `Witness.committed`.
+ * is a position in the committed log, `ReferenceHistory.committed`.
  */
 
 import type { ReplyMessage, Request, Txn, TxnHeader } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { getOrAdd } from '../get-or-add.js';
 import { NOBODY, type ProvedIds } from './identities.js';
+import type { ProposedTxn, ReferenceHistory } from './reference-history.js';
 import type { Sometimes } from './sometimes.js';
-import type { Entry, Witness } from './witness.js';
 import { ZnodeHistory } from './znode-history.js';
 
 /** A request that was sent. */
@@ -96,7 +96,7 @@ export class SessionHistory {
 
 /** A committed txn, decoded. */
 export interface CommittedTxn {
-  readonly entry: Entry;
+  readonly entry: ProposedTxn;
   readonly header: TxnHeader;
   readonly txn: Txn;
 }
@@ -109,7 +109,7 @@ export interface Rules {
 }
 
 export class ClientHistory {
-  readonly witness: Witness;
+  readonly reference: ReferenceHistory;
   readonly rules: Rules;
   readonly sometimes: Sometimes;
   readonly znodes = new ZnodeHistory();
@@ -121,8 +121,8 @@ export class ClientHistory {
   /** For each server: the end of each of its pauses, by its beginning, on the server's clock. */
   readonly stalls = new Map<Sid, Map<number, number>>();
 
-  constructor(witness: Witness, sometimes: Sometimes, rules: Rules) {
-    this.witness = witness;
+  constructor(reference: ReferenceHistory, sometimes: Sometimes, rules: Rules) {
+    this.reference = reference;
     this.rules = rules;
     this.sometimes = sometimes;
   }
@@ -133,7 +133,7 @@ export class ClientHistory {
 
   /** Reports a violation. */
   fail(property: string, message: string, rule?: number): void {
-    this.witness.fail(property, message, rule);
+    this.reference.fail(property, message, rule);
   }
 }
 

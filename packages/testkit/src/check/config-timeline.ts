@@ -7,24 +7,25 @@
  */
 import { epochOf } from '@quorate/protocol';
 import type { Config, Sid } from '@quorate/zab';
-import { type Change, type Entry, holds, type Witness } from './witness.js';
+import { type Change, holds, type ProposedTxn, type ReferenceHistory } from './reference-history.js';
 
 /** Returns the newest decided configuration. */
-export function currentConfig({ decided, config }: Witness): Config {
+export function currentConfig({ decided, config }: ReferenceHistory): Config {
   return decided?.config ?? config;
 }
 
 /** Returns the configurations that each need a healthy quorum, or the ensemble may stop. */
-export function requiredConfigs(witness: Witness): readonly Config[] {
-  const { decided, committed } = witness;
-  const required = [currentConfig(witness)];
-  if (decided !== undefined && changesQuorums(decided) && !isProvenBy(committed.at(-1) as Entry, decided)) required.push(decided.before);
-  const pending = pendingChange(witness);
+export function requiredConfigs(reference: ReferenceHistory): readonly Config[] {
+  const { decided, committed } = reference;
+  const required = [currentConfig(reference)];
+  if (decided !== undefined && changesQuorums(decided) && !isProvenBy(committed.at(-1) as ProposedTxn, decided))
+    required.push(decided.before);
+  const pending = pendingChange(reference);
   return pending === undefined ? required : [...required, pending.config];
 }
 
 /** Returns the undecided change that the current leader or the next may still commit. */
-export function pendingChange({ changes, newestEpoch, servers }: Witness): Change | undefined {
+export function pendingChange({ changes, newestEpoch, servers }: ReferenceHistory): Change | undefined {
   const change = changes.findLast(({ entry }) => epochOf(entry.zxid) === newestEpoch);
   if (change === undefined || change.isDecided) return undefined;
   const tips = [...servers.values()].flatMap(({ ordered, flushed, beforeDamage }) => [ordered, beforeDamage ?? flushed]);
@@ -32,25 +33,25 @@ export function pendingChange({ changes, newestEpoch, servers }: Witness): Chang
 }
 
 /** Returns the configurations in each of which a leader with this history needs a quorum. */
-export function quorumsAt({ config }: Witness, { change }: Entry): readonly Config[] {
+export function quorumsAt({ config }: ReferenceHistory, { change }: ProposedTxn): readonly Config[] {
   if (change === undefined) return [config];
   return change.isDecided ? [change.config] : [change.before, change.config];
 }
 
 /** Returns the newest configuration that this history alone proves to be committed. */
-export function provenConfig({ config }: Witness, tip: Entry): Config {
+export function provenConfig({ config }: ReferenceHistory, tip: ProposedTxn): Config {
   const { change } = tip;
   if (change === undefined) return config;
   return isProvenBy(tip, change) ? change.config : change.before;
 }
 
 /** Returns the current version if no change is under way and this server's disk proves it. */
-export function settledVersion(witness: Witness, sid: Sid): number | undefined {
-  const proven = provenConfig(witness, witness.server(sid).flushed);
-  return requiredConfigs(witness).every((config) => config === proven) ? proven.version : undefined;
+export function settledVersion(reference: ReferenceHistory, sid: Sid): number | undefined {
+  const proven = provenConfig(reference, reference.server(sid).flushed);
+  return requiredConfigs(reference).every((config) => config === proven) ? proven.version : undefined;
 }
 
-function isProvenBy(tip: Entry, { entry }: Change): boolean {
+function isProvenBy(tip: ProposedTxn, { entry }: Change): boolean {
   return epochOf(tip.zxid) > epochOf(entry.zxid);
 }
 

@@ -8,7 +8,7 @@
 import { type ChannelId, compareVotes, hasQuorum, type Notification, type Sid, type Status } from '@quorate/zab/internal';
 import { isEligible } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
-import type { Witness } from './witness.js';
+import type { ReferenceHistory } from './reference-history.js';
 
 /** The notifications that a LOOKING server has sent and received. */
 class Election {
@@ -25,27 +25,27 @@ class Election {
 }
 
 export class ElectionChecker {
-  readonly #witness: Witness;
+  readonly #reference: ReferenceHistory;
   readonly #elections = new Map<Sid, Election>();
   /** The rounds in which each server may have made its decision. */
   readonly #rounds = new Map<Sid, ReadonlySet<number>>();
   /** The last vote that each server announced, in this election or an earlier one. */
   readonly #lastSaid = new Map<Sid, Notification>();
 
-  constructor(witness: Witness) {
-    this.#witness = witness;
+  constructor(reference: ReferenceHistory) {
+    this.#reference = reference;
   }
 
   onNotification(sid: Sid, from: Sid, notification: Notification): void {
     const election = this.#elections.get(sid);
     const { leader, peerEpoch } = notification.vote;
     if (election === undefined || peerEpoch < 0 || notification.state === 'OBSERVING') return;
-    const { configs } = this.#witness.server(sid);
+    const { configs } = this.#reference.server(sid);
     if (!configs.some(({ voters }) => voters.includes(from))) return;
     // A vote for this server does not count if this server has lost its store.
-    if (leader === sid && !this.#witness.votes(sid)) return;
+    if (leader === sid && !this.#reference.votes(sid)) return;
     // A vote counts only if its candidate may lead in a configuration that this server knows.
-    if (this.#witness.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
+    if (this.#reference.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
     const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
     election.heard.set(notification.electionEpoch, round.set(from, notification));
     if (notification.state === 'LOOKING') election.decided.delete(from);
@@ -66,8 +66,8 @@ export class ElectionChecker {
     if (election === undefined || notification.state !== 'LOOKING') return;
     const { said } = election;
     const counts = notification.vote.peerEpoch >= 0;
-    if (counts && !this.#witness.votes(sid))
-      this.#witness.fail('VoteHonesty', `server ${sid} voted in an election although its store is new, wiped or damaged`, 25);
+    if (counts && !this.#reference.votes(sid))
+      this.#reference.fail('VoteHonesty', `server ${sid} voted in an election although its store is new, wiped or damaged`, 25);
     if (
       counts &&
       said !== undefined &&
@@ -116,7 +116,7 @@ export class ElectionChecker {
   }
 
   #reportMissingQuorum({ heard, decided, said }: Election, sid: Sid, leader: Sid): void {
-    const { config } = this.#witness.server(sid);
+    const { config } = this.#reference.server(sid);
     const joins = [...decided.values()].some(({ vote }) => vote.leader === leader);
     const latest = new Map(joins ? decided : heard.get(said?.electionEpoch ?? -1));
     if (said !== undefined) latest.set(sid, said);
@@ -139,7 +139,7 @@ export class ElectionChecker {
   /** Returns true if a quorum already follows this server, whatever rounds it decided in. */
   #isFollowed({ followers }: Election, sid: Sid): boolean {
     const all = new Set([sid, ...followers.values()]);
-    return hasQuorum(this.#witness.server(sid).config, (voter) => all.has(voter));
+    return hasQuorum(this.#reference.server(sid).config, (voter) => all.has(voter));
   }
 
   /**
@@ -151,7 +151,7 @@ export class ElectionChecker {
       if (votes && said?.electionEpoch !== round) continue;
       const supports = (voter: Sid): boolean =>
         voter === sid ? votes && said?.vote.leader === leader : notifications.get(voter)?.vote.leader === leader;
-      if (hasQuorum(this.#witness.server(sid).config, supports)) return true;
+      if (hasQuorum(this.#reference.server(sid).config, supports)) return true;
     }
     return false;
   }
@@ -171,13 +171,13 @@ export class ElectionChecker {
         const notification = decided.get(voter);
         return notification?.vote.leader === leader && notification.vote.peerEpoch === vote.peerEpoch;
       };
-      if (hasQuorum(this.#witness.server(sid).config, supports)) return true;
+      if (hasQuorum(this.#reference.server(sid).config, supports)) return true;
     }
     return false;
   }
 
   #fail(message: string, rule?: number): void {
-    this.#witness.fail('ElectionQuorum', message, rule);
+    this.#reference.fail('ElectionQuorum', message, rule);
   }
 }
 

@@ -3,27 +3,27 @@
  * started. So it cannot have forgotten one (docs/decisions/founding-by-unanimity.md).
  */
 import type { Sid, Status } from '@quorate/zab';
-import type { Witness } from './witness.js';
+import type { ReferenceHistory } from './reference-history.js';
 
 export class FoundingChecker {
-  readonly #witness: Witness;
+  readonly #reference: ReferenceHistory;
   /** The servers that last started after the first commit. */
   readonly #latecomers = new Set<Sid>();
 
-  constructor(witness: Witness) {
-    this.#witness = witness;
-    for (const view of witness.servers.values()) view.marked = false;
+  constructor(reference: ReferenceHistory) {
+    this.#reference = reference;
+    for (const view of reference.servers.values()) view.marked = false;
   }
 
   onStart(sid: Sid): void {
-    if (this.#witness.committed.length > 1) this.#latecomers.add(sid);
+    if (this.#reference.committed.length > 1) this.#latecomers.add(sid);
   }
 
   onStatus(sid: Sid, { votes }: Status): void {
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     if (!votes || view.marked) return;
     view.founds = true;
     if (this.#latecomers.has(sid))
-      this.#witness.fail('FoundersAreNew', `server ${sid} votes as a founder, but started after the first commit`, 25);
+      this.#reference.fail('FoundersAreNew', `server ${sid} votes as a founder, but started after the first commit`, 25);
   }
 }

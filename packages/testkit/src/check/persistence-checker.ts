@@ -7,10 +7,10 @@
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
 import { type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, lastZxidIn } from '../world/disk-content.js';
-import { cutAt, type Entry, holds, lastCommittedOf, nameTxn, type Witness } from './witness.js';
+import { cutAt, holds, lastCommittedOf, nameTxn, type ProposedTxn, type ReferenceHistory } from './reference-history.js';
 
 export class PersistenceChecker {
-  readonly #witness: Witness;
+  readonly #reference: ReferenceHistory;
   /** The leader that was sent ACK(NEWLEADER), by server and epoch. Kept across restarts. */
   readonly #acknowledged = new Map<string, Sid>();
   /** The leader that was given a binding promise, by server and epoch. Lost with the disk. */
@@ -21,17 +21,17 @@ export class PersistenceChecker {
    */
   readonly #observing = new Set<string>();
   /** The history that was sent before NEWLEADER, by leader, learner and epoch. */
-  readonly #sent = new Map<string, Entry>();
-  readonly #sentShortest = new Map<string, Entry>();
+  readonly #sent = new Map<string, ProposedTxn>();
+  readonly #sentShortest = new Map<string, ProposedTxn>();
   /** The history that must be durable before currentEpoch, by server and epoch. */
-  readonly #historyOf = new Map<string, Entry>();
+  readonly #historyOf = new Map<string, ProposedTxn>();
   /** The epoch and sender of the last LEADERINFO that each server received. */
   readonly #invited = new Map<Sid, { readonly epoch: number; readonly leader: Sid }>();
   /** The epochs that were established when each server last started. */
   readonly #earlierEpochs = new Map<Sid, ReadonlySet<number>>();
 
-  constructor(witness: Witness) {
-    this.#witness = witness;
+  constructor(reference: ReferenceHistory) {
+    this.#reference = reference;
   }
 
   /** Returns the epoch of the last LEADERINFO that the learner received. */
@@ -40,7 +40,7 @@ export class PersistenceChecker {
   }
 
   onStart(sid: Sid): void {
-    this.#earlierEpochs.set(sid, new Set(this.#witness.established.keys()));
+    this.#earlierEpochs.set(sid, new Set(this.#reference.established.keys()));
   }
 
   onInvited(sid: Sid, leader: Sid, epoch: number): void {
@@ -49,15 +49,15 @@ export class PersistenceChecker {
 
   /** Notes that a leader received FOLLOWERINFO or OBSERVERINFO. */
   onIntroduced(leader: Sid, learner: Sid, observes: boolean): void {
-    if (observes) this.#witness.server(learner).markedFor.delete(leader);
-    else this.#witness.server(learner).markedFor.add(leader);
+    if (observes) this.#reference.server(learner).markedFor.delete(leader);
+    else this.#reference.server(learner).markedFor.add(leader);
     if (observes) this.#observing.add(`${leader} ${learner}`);
     else this.#observing.delete(`${leader} ${learner}`);
   }
 
   /** Records the history that a leader has sent to a learner. */
   onNewLeaderSent(leader: Sid, learner: Sid, epoch: number): void {
-    const { ordered, delivered, leads } = this.#witness.server(leader);
+    const { ordered, delivered, leads } = this.#reference.server(leader);
     // An established leader sends an observer only committed txns. The leader may not have applied
     // all of them, so `delivered` is a lower bound.
     const key = `${leader} ${learner} ${epoch}`;
@@ -70,10 +70,10 @@ export class PersistenceChecker {
 
   /** Checks a learner's promise to follow no leader of an earlier epoch. */
   onPromise(sid: Sid, leader: Sid, message: Message & { readonly type: 'ACKEPOCH' }): void {
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     const epoch = this.invitedTo(sid);
     if (this.#observes(sid) ? view.flushedAcceptedEpoch < epoch && view.marked : view.flushedAcceptedEpoch !== epoch)
-      return this.#witness.fail(
+      return this.#reference.fail(
         'AckHonesty',
         `server ${sid} promised to follow the leader of epoch ${epoch} before saving that promise: its disk has epoch ${view.flushedAcceptedEpoch}`,
         6,
@@ -82,7 +82,7 @@ export class PersistenceChecker {
     const promised = this.#promised.get(sid) ?? new Map<number, Sid>();
     const other = promised.get(epoch);
     if (other !== undefined && other !== leader)
-      this.#witness.fail(
+      this.#reference.fail(
         'PromiseUniqueness',
         `server ${sid} promised to follow two leaders in epoch ${epoch}: first server ${other}, then server ${leader}`,
         7,
@@ -101,25 +101,25 @@ export class PersistenceChecker {
   }
 
   onAck(sid: Sid, leader: Sid, zxid: Zxid): void {
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     const epoch = epochOf(zxid);
     if (epoch < view.flushedAcceptedEpoch && !this.#observes(sid))
-      return this.#witness.fail(
+      return this.#reference.fail(
         'PersistMonotonicity',
         `server ${sid} sent an acknowledgement to the leader of epoch ${epoch} after promising to follow the later epoch ${view.flushedAcceptedEpoch}`,
         7,
       );
     if (counterOf(zxid) === 0) return this.#onNewLeaderAck(sid, leader, epoch);
     view.markedFor.add(leader);
-    const entry = this.#witness.find(zxid);
+    const entry = this.#reference.find(zxid);
     if (!view.marked)
-      this.#witness.fail(
+      this.#reference.fail(
         'AckHonesty',
         `server ${sid} acknowledged ${nameTxn(zxid)} although it has no vote: its store is not marked as complete`,
         25,
       );
     else if (entry === undefined || !holds(view.flushed, entry))
-      this.#witness.fail(
+      this.#reference.fail(
         'AckHonesty',
         `server ${sid} acknowledged ${nameTxn(zxid)} before it was on its disk, which ends at ${formatZxid(view.flushed.zxid)}`,
         18,
@@ -127,25 +127,25 @@ export class PersistenceChecker {
   }
 
   #onNewLeaderAck(sid: Sid, leader: Sid, epoch: number): void {
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     const key = `${sid} ${epoch}`;
     const other = this.#acknowledged.get(key);
     if (other !== undefined && other !== leader)
-      this.#witness.fail(
+      this.#reference.fail(
         'PrimaryUniqueness',
         `server ${sid} accepted two leaders in epoch ${epoch}: first server ${other}, then server ${leader}`,
         7,
       );
     this.#acknowledged.set(key, leader);
     if (view.flushedCurrentEpoch !== epoch)
-      this.#witness.fail(
+      this.#reference.fail(
         'AckHonesty',
         `server ${sid} confirmed the new leader of epoch ${epoch} before saving that epoch: its disk has epoch ${view.flushedCurrentEpoch}`,
         10,
       );
     const sent = this.#sent.get(`${leader} ${key}`);
     if (sent === undefined || !holds(view.flushed, sent))
-      this.#witness.fail(
+      this.#reference.fail(
         'AckHonesty',
         `server ${sid} confirmed the new leader of epoch ${epoch} before that leader's log was on its disk, as in ZOOKEEPER-4646`,
         10,
@@ -154,11 +154,11 @@ export class PersistenceChecker {
 
   /** Checks an order that became durable. Must run before `HistoryChecker.onFlushed`. */
   onFlushed(sid: Sid, order: DiskOrder): void {
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     switch (order.type) {
       case 'saveAcceptedEpoch':
         if (order.epoch < view.flushedAcceptedEpoch)
-          this.#witness.fail(
+          this.#reference.fail(
             'PersistMonotonicity',
             `server ${sid} took back a promise: it lowered acceptedEpoch from ${view.flushedAcceptedEpoch} to ${order.epoch}`,
             7,
@@ -167,13 +167,13 @@ export class PersistenceChecker {
         return;
       case 'saveCurrentEpoch':
         if (order.epoch < view.flushedCurrentEpoch)
-          this.#witness.fail(
+          this.#reference.fail(
             'PersistMonotonicity',
             `server ${sid} went back to an earlier leader: it lowered currentEpoch from ${view.flushedCurrentEpoch} to ${order.epoch}`,
             7,
           );
         if (order.epoch > view.flushedAcceptedEpoch && !this.#observes(sid))
-          this.#witness.fail(
+          this.#reference.fail(
             'PersistMonotonicity',
             `server ${sid} joined epoch ${order.epoch}, but the latest promise on its disk is for epoch ${view.flushedAcceptedEpoch}`,
             6,
@@ -190,7 +190,7 @@ export class PersistenceChecker {
         return;
       case 'append':
         if (epochOf(order.run.zxid) > view.flushedAcceptedEpoch && !this.#observes(sid))
-          this.#witness.fail(
+          this.#reference.fail(
             'PersistMonotonicity',
             `server ${sid} stored ${nameTxn(order.run.zxid)} of epoch ${epochOf(order.run.zxid)}, but the latest promise on its disk is for epoch ${view.flushedAcceptedEpoch}`,
             6,
@@ -199,7 +199,7 @@ export class PersistenceChecker {
       case 'truncate':
         return this.#checkCut(sid, cutAt(view.flushed, order.zxid), 'TRUNC');
       case 'installSnapshot': {
-        const end = this.#witness.find(lastZxidIn(order));
+        const end = this.#reference.find(lastZxidIn(order));
         if (end !== undefined) this.#checkCut(sid, end, 'SNAP');
         return;
       }
@@ -208,18 +208,18 @@ export class PersistenceChecker {
 
   /** Checks that a server earns its mark in an epoch that cannot count on what it has forgotten. */
   #checkRegainedVote(sid: Sid): void {
-    const epoch = this.#witness.server(sid).flushedCurrentEpoch;
+    const epoch = this.#reference.server(sid).flushedCurrentEpoch;
     if (this.#earlierEpochs.get(sid)?.has(epoch) === true)
-      this.#witness.fail('VoteHonesty', `server ${sid} regained its vote in epoch ${epoch}, which began before the server started`, 25);
+      this.#reference.fail('VoteHonesty', `server ${sid} regained its vote in epoch ${epoch}, which began before the server started`, 25);
   }
 
   /** Records the history that must be durable before this currentEpoch is. */
   onEpochOrdered(sid: Sid, epoch: number): void {
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     const leader = this.#invited.get(sid)?.leader ?? 0;
     const sent = view.state === 'LEADING' ? view.ordered : this.#sentShortest.get(`${leader} ${sid} ${epoch}`);
     if (sent === undefined)
-      this.#witness.fail(
+      this.#reference.fail(
         'HistoryBeforeEpoch',
         `server ${sid} recorded that it has the log of epoch ${epoch} before the leader had sent that log`,
         10,
@@ -229,10 +229,10 @@ export class PersistenceChecker {
 
   /** Checks that an epoch's history is durable before currentEpoch (ZOOKEEPER-4643, 4785). */
   #checkHistory(sid: Sid, epoch: number): void {
-    const { flushed } = this.#witness.server(sid);
+    const { flushed } = this.#reference.server(sid);
     const history = this.#historyOf.get(`${sid} ${epoch}`);
     if (history !== undefined && !holds(flushed, history))
-      this.#witness.fail(
+      this.#reference.fail(
         'HistoryBeforeEpoch',
         `server ${sid} recorded that it has the log of epoch ${epoch} before that log was on its disk, which ends at ${formatZxid(flushed.zxid)}`,
         10,
@@ -240,10 +240,10 @@ export class PersistenceChecker {
   }
 
   onSnapshotSaved(sid: Sid, snapshot: Snapshot): void {
-    const view = this.#witness.server(sid);
-    const entry = this.#witness.find(snapshot.zxid);
+    const view = this.#reference.server(sid);
+    const entry = this.#reference.find(snapshot.zxid);
     if (entry === undefined || !holds(view.flushed, entry))
-      this.#witness.fail(
+      this.#reference.fail(
         'AppliedDurable',
         `server ${sid} saved a snapshot with ${nameTxn(snapshot.zxid)}, but the log on its disk ends at ${formatZxid(view.flushed.zxid)}`,
         19,
@@ -251,10 +251,10 @@ export class PersistenceChecker {
   }
 
   /** Checks that every committed txn on this disk survives, in the log or in a snapshot. */
-  #checkCut(sid: Sid, end: Entry, how: 'TRUNC' | 'SNAP'): void {
-    const held = lastCommittedOf(this.#witness.server(sid).flushed);
+  #checkCut(sid: Sid, end: ProposedTxn, how: 'TRUNC' | 'SNAP'): void {
+    const held = lastCommittedOf(this.#reference.server(sid).flushed);
     if (held.committedIndex <= lastCommittedOf(end).committedIndex) return;
-    this.#witness.fail(
+    this.#reference.fail(
       'CommittedLogDurability',
       `server ${sid} removed the committed ${nameTxn(held.zxid)} from its disk by ${how === 'SNAP' ? 'installing a snapshot' : 'truncating its log'}; it now ends at ${formatZxid(end.zxid)}`,
       how === 'SNAP' ? 15 : 16,
@@ -263,6 +263,6 @@ export class PersistenceChecker {
 
   /** Returns true if the server has no vote, so that its promises are not binding. */
   #observes(sid: Sid): boolean {
-    return !this.#witness.participates(sid);
+    return !this.#reference.participates(sid);
   }
 }

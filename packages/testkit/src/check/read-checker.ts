@@ -41,7 +41,7 @@ export class ReadChecker {
    * client may later see an earlier state at a server without a leader.
    */
   onShown(session: SessionHistory, { xid, zxid }: ReplyMessage): number {
-    const entry = this.#history.witness.find(zxid);
+    const entry = this.#history.reference.find(zxid);
     if (entry === undefined || entry.committedIndex < 0) {
       this.#history.fail('CommitConsistency', `${nameOf(session)} saw transaction ${formatZxid(zxid)}, which is not committed`);
       return -1;

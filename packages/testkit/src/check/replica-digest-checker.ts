@@ -5,8 +5,8 @@
 import { concatBytes, formatZxid, type Zxid } from '@quorate/protocol/internal';
 import { Database } from '@quorate/server';
 import type { Sid, Snapshot } from '@quorate/zab';
+import { sameBytes } from './reference-history.js';
 import type { Verdict } from './verdict.js';
-import { sameBytes } from './witness.js';
 
 interface Seen {
   readonly sid: Sid;

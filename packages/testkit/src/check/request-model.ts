@@ -48,8 +48,8 @@ export interface RequestContext {
   readonly enforcesQuotas: boolean;
 }
 
-type Outcome = Txn | number;
-type Draft = Pick<Znode, 'data' | 'acl' | 'version' | 'cversion' | 'aversion' | 'childCount' | 'ephemeralOwner'>;
+type TxnOrError = Txn | number;
+type DraftZnode = Pick<Znode, 'data' | 'acl' | 'version' | 'cversion' | 'aversion' | 'childCount' | 'ephemeralOwner'>;
 
 const BUILT_IN: ReadonlySet<string> = new Set(['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']);
 
@@ -131,7 +131,7 @@ function multiTxn({ ops }: MultiRequest, tree: DraftTree): Txn {
   return { type: OpCode.multi, txns: outcomes };
 }
 
-function opOutcome(op: MultiOp, tree: DraftTree): Outcome {
+function opOutcome(op: MultiOp, tree: DraftTree): TxnOrError {
   switch (op.type) {
     case OpCode.delete:
       return deleteOutcome(op, tree);
@@ -149,7 +149,7 @@ function opOutcome(op: MultiOp, tree: DraftTree): Outcome {
   }
 }
 
-function createOutcome(request: CreateRequest | CreateTtlRequest, tree: DraftTree): Outcome {
+function createOutcome(request: CreateRequest | CreateTtlRequest, tree: DraftTree): TxnOrError {
   const { path: asked, data, flags } = request;
   if (!isModeOf(request)) return ErrorCode.BAD_ARGUMENTS;
   const ephemeral = flags === CreateMode.EPHEMERAL || flags === CreateMode.EPHEMERAL_SEQUENTIAL;
@@ -200,7 +200,7 @@ function tenDigits(number: number): string {
   return number < 0 ? `-${'0'.repeat(Math.max(0, 9 - digits.length))}${digits}` : `${'0'.repeat(10 - digits.length)}${digits}`;
 }
 
-function deleteOutcome({ path, version }: DeleteRequest, tree: DraftTree): Outcome {
+function deleteOutcome({ path, version }: DeleteRequest, tree: DraftTree): TxnOrError {
   if (BUILT_IN.has(path)) return ErrorCode.BAD_ARGUMENTS;
   const parent = tree.find(parentOf(path));
   if (parent === undefined) return ErrorCode.NO_NODE;
@@ -215,7 +215,7 @@ function deleteOutcome({ path, version }: DeleteRequest, tree: DraftTree): Outco
   return { type: OpCode.delete, path };
 }
 
-function setDataOutcome({ path, data, version }: SetDataRequest, tree: DraftTree): Outcome {
+function setDataOutcome({ path, data, version }: SetDataRequest, tree: DraftTree): TxnOrError {
   const znode = tree.find(path);
   if (znode === undefined) return ErrorCode.NO_NODE;
   if (!tree.permits(znode, Permission.WRITE)) return ErrorCode.NO_AUTH;
@@ -227,7 +227,7 @@ function setDataOutcome({ path, data, version }: SetDataRequest, tree: DraftTree
   return { type: OpCode.setData, path, data, version: next(znode.version) };
 }
 
-function setAclOutcome({ path, acl: asked, version }: SetAclRequest, tree: DraftTree): Outcome {
+function setAclOutcome({ path, acl: asked, version }: SetAclRequest, tree: DraftTree): TxnOrError {
   const acl = aclOf(asked, tree.context.proved);
   if (acl === undefined) return ErrorCode.INVALID_ACL;
   const znode = tree.find(path);
@@ -240,7 +240,7 @@ function setAclOutcome({ path, acl: asked, version }: SetAclRequest, tree: Draft
 /** The tree before a request, plus the changes by the earlier operations of a multi. */
 class DraftTree {
   readonly context: RequestContext;
-  readonly #drafts = new Map<string, Draft | undefined>();
+  readonly #drafts = new Map<string, DraftZnode | undefined>();
   /** The change of usage by the earlier operations, per quota. */
   readonly #changes = new Map<string, Usage>();
 
@@ -263,15 +263,15 @@ class DraftTree {
     this.#changes.set(quota, sum(change, this.#changes.get(quota)));
   }
 
-  permits(znode: Draft, permission: number): boolean {
+  permits(znode: DraftZnode, permission: number): boolean {
     return mayDo(znode.acl, permission, this.context.proved);
   }
 
-  find(path: string): Draft | undefined {
+  find(path: string): DraftZnode | undefined {
     return this.#drafts.has(path) ? this.#drafts.get(path) : this.context.znodes.at(path, this.context.before);
   }
 
-  set(path: string, draft: Draft | undefined): void {
+  set(path: string, draft: DraftZnode | undefined): void {
     this.#drafts.set(path, draft);
   }
 }
@@ -284,7 +284,7 @@ function lengthOf(data: Uint8Array | null): number {
   return data?.length ?? 0;
 }
 
-function txnOrRefusal(outcome: Outcome): Txn {
+function txnOrRefusal(outcome: TxnOrError): Txn {
   return typeof outcome === 'number' ? refusal(outcome) : outcome;
 }
 

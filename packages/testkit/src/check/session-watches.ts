@@ -1,7 +1,7 @@
 /** The watches of a session and when each was armed, derived from the client's messages. */
 import { type EventMessage, EventType, WatcherType } from '@quorate/protocol';
 import type { WireConnection } from './client-history.js';
-import { StandingWatches } from './standing-watches.js';
+import { PersistentWatches } from './persistent-watches.js';
 import type { TriggerType, ZnodeHistory } from './znode-history.js';
 
 /** Maps a path to the index in the committed log after which a change fires its watch. */
@@ -15,7 +15,7 @@ export class SessionWatches {
   readonly data: Table = new Map();
   readonly exist: Table = new Map();
   readonly child: Table = new Map();
-  readonly standing: StandingWatches;
+  readonly standing: PersistentWatches;
   /**
    * The paths for which setWatches has caused an event on this connection. The client fires
    * all its matching watches then, even one that the same request has armed on the server.
@@ -28,7 +28,7 @@ export class SessionWatches {
 
   constructor(znodes: ZnodeHistory, connection: WireConnection) {
     this.connection = connection;
-    this.standing = new StandingWatches(znodes);
+    this.standing = new PersistentWatches(znodes);
   }
 
   /** Returns the tables that a `WatcherType` selects. */

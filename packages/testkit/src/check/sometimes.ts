@@ -4,7 +4,7 @@
  */
 
 import type { WireRule } from '@quorate/zab';
-import type { SpoilFault } from '../world/spoil.js';
+import type { ByteFault } from '../world/byte-faults.js';
 
 const ENSEMBLE_CONDITIONS = [
   'leader established',
@@ -85,7 +85,7 @@ const CHANGE_CONDITIONS = [
 ] as const;
 
 /** The ways in which byte channels break their contract, and the findings of `framed`. */
-const WIRE_CONDITIONS: readonly (`bytes ${SpoilFault}` | `found: ${WireRule}`)[] = [
+const WIRE_CONDITIONS: readonly (`bytes ${ByteFault}` | `found: ${WireRule}`)[] = [
   'bytes lost',
   'bytes doubled',
   'bytes swapped',

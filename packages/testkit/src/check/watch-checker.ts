@@ -31,9 +31,9 @@ import { getOrAdd } from '../get-or-add.js';
 import { mayDo } from './acl-model.js';
 import { type ClientHistory, nameOf, type SentRequest, type SessionHistory, type WireConnection } from './client-history.js';
 import type { ProvedIds } from './identities.js';
+import type { DueEvent } from './persistent-watches.js';
 import { describeError } from './request-model.js';
 import { arm, SessionWatches, SPENT, type Table, TRIGGER_TYPES, takeFired } from './session-watches.js';
-import type { DueEvent } from './standing-watches.js';
 import type { Trigger, TriggerType, Znode } from './znode-history.js';
 
 /** A pending setWatches request, with the client's ids and the events received since. */
@@ -206,7 +206,7 @@ export class WatchChecker {
     const watches = this.#watchesOf(connection);
     const type = TRIGGER_TYPES.get(event.type);
     if (watches === undefined || type === undefined) return;
-    const due = this.#takeStanding(connection, watches, event, type);
+    const due = this.#takePersistent(connection, watches, event, type);
     const fired = [
       ...(type === 'childrenChanged'
         ? []
@@ -218,7 +218,7 @@ export class WatchChecker {
     if (right === undefined && due === undefined) {
       const told = this.#history.znodes.triggersAt(event.path, this.#indexOf(event)).find((trigger) => trigger.type === type);
       if (told !== undefined && mayRead(connection, told.acl) === false) return this.#reportLeak(connection, event);
-      const standing = this.#standingDue(connection, watches, this.#indexOf(event));
+      const standing = this.#persistentDue(connection, watches, this.#indexOf(event));
       const others = [...fired, ...(standing === undefined ? [] : [standing])]
         .map((trigger) => `${trigger.type} at ${formatZxid(this.#zxidAt(trigger.index))}`)
         .join(', ');
@@ -237,10 +237,10 @@ export class WatchChecker {
   }
 
   /** Consumes and returns the next event of the persistent watches if it matches `event`. */
-  #takeStanding(connection: WireConnection, watches: SessionWatches, event: EventMessage, type: TriggerType): DueEvent | undefined {
+  #takePersistent(connection: WireConnection, watches: SessionWatches, event: EventMessage, type: TriggerType): DueEvent | undefined {
     const index = this.#indexOf(event);
     const { standing } = watches;
-    const next = (): DueEvent | undefined => this.#standingDue(connection, watches, index);
+    const next = (): DueEvent | undefined => this.#persistentDue(connection, watches, index);
     const isTold = (one: DueEvent): boolean => one.index === index && one.type === type && one.path === event.path;
     let due = next();
     for (; due?.isSure === false && due.index < index; due = next()) standing.take();
@@ -268,8 +268,8 @@ export class WatchChecker {
     this.#checkAllDelivered(connection, watches.data, 'data', index);
     this.#checkAllDelivered(connection, watches.exist, 'data', index);
     this.#checkAllDelivered(connection, watches.child, 'child', index);
-    let due = this.#standingDue(connection, watches, index);
-    for (; due?.isSure === false; due = this.#standingDue(connection, watches, index)) watches.standing.take();
+    let due = this.#persistentDue(connection, watches, index);
+    for (; due?.isSure === false; due = this.#persistentDue(connection, watches, index)) watches.standing.take();
     if (due !== undefined) this.#reportMissingEvent(connection, due, due.path, index);
     watches.standing.skipTo(index);
   }
@@ -300,7 +300,7 @@ export class WatchChecker {
     }
   }
 
-  #standingDue(connection: WireConnection, { standing }: SessionWatches, index: number): DueEvent | undefined {
+  #persistentDue(connection: WireConnection, { standing }: SessionWatches, index: number): DueEvent | undefined {
     return standing.dueUpTo(
       index,
       (acl) => mayRead(connection, acl),
@@ -336,11 +336,11 @@ export class WatchChecker {
 
   /** Returns the index of the event's txn in the committed log, or −1. */
   #indexOf({ zxid }: EventMessage): number {
-    return this.#history.witness.find(zxid)?.committedIndex ?? -1;
+    return this.#history.reference.find(zxid)?.committedIndex ?? -1;
   }
 
   #zxidAt(index: number): Zxid {
-    return this.#history.witness.committed[index]?.zxid ?? (0 as Zxid);
+    return this.#history.reference.committed[index]?.zxid ?? (0 as Zxid);
   }
 
   #watchesOf(connection: WireConnection): SessionWatches | undefined {

@@ -134,7 +134,7 @@ export class WriteChecker {
     const session = this.#history.session(id);
     const created = this.#history.txns[session.createdIndex]?.entry;
     if (created === undefined) return;
-    const termAtMs = this.#history.witness.established.get(epoch)?.termAtMs ?? 0;
+    const termAtMs = this.#history.reference.established.get(epoch)?.termAtMs ?? 0;
     const createdAtMs = created.proposer === leader ? created.proposedAtMs : 0;
     const heardAtMs = session.lastHeard(leader, atMs);
     const sinceMs = Math.max(termAtMs, createdAtMs, heardAtMs);

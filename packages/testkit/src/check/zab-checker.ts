@@ -12,9 +12,9 @@ import { FoundingChecker } from './founding-checker.js';
 import { HistoryChecker } from './history-checker.js';
 import { PersistenceChecker } from './persistence-checker.js';
 import { PrimaryChecker } from './primary-checker.js';
+import { type ProposedTxn, type Reconfigurable, ReferenceHistory, type ServerView } from './reference-history.js';
 import { ReplicaDigestChecker } from './replica-digest-checker.js';
 import type { Verdict } from './verdict.js';
-import { type Entry, type Reconfigurable, type ServerView, Witness } from './witness.js';
 
 export interface ZabCheckerOptions {
   readonly config: Config;
@@ -29,11 +29,11 @@ export interface ZabCheckerOptions {
   /** The limit of txns per epoch. */
   readonly epochTxnsMax?: number | undefined;
   /** Called for each txn when the first server delivers it. */
-  readonly onCommitted?: (entry: Entry) => void;
+  readonly onCommitted?: (entry: ProposedTxn) => void;
 }
 
 export class ZabChecker {
-  readonly witness: Witness;
+  readonly reference: ReferenceHistory;
   readonly #clockOf: (sid: Sid) => number;
   readonly #configs: ConfigChecker;
   readonly #delivery: DeliveryChecker;
@@ -52,15 +52,15 @@ export class ZabChecker {
   #notified: (Input & { readonly type: 'notification' }) | undefined;
 
   constructor(options: ZabCheckerOptions) {
-    this.witness = new Witness(options.config, options.verdict, options.reconfigurable);
-    this.#configs = new ConfigChecker(this.witness);
+    this.reference = new ReferenceHistory(options.config, options.verdict, options.reconfigurable);
+    this.#configs = new ConfigChecker(this.reference);
     this.#clockOf = options.clockOf;
-    this.#delivery = new DeliveryChecker(this.witness, options.onCommitted);
-    this.#election = new ElectionChecker(this.witness);
-    this.#founding = options.founds === true ? new FoundingChecker(this.witness) : undefined;
-    this.#history = new HistoryChecker(this.witness);
-    this.#persistence = new PersistenceChecker(this.witness);
-    this.#primary = new PrimaryChecker(this.witness, options.epochTxnsMax);
+    this.#delivery = new DeliveryChecker(this.reference, options.onCommitted);
+    this.#election = new ElectionChecker(this.reference);
+    this.#founding = options.founds === true ? new FoundingChecker(this.reference) : undefined;
+    this.#history = new HistoryChecker(this.reference);
+    this.#persistence = new PersistenceChecker(this.reference);
+    this.#primary = new PrimaryChecker(this.reference, options.epochTxnsMax);
     this.#digest = new ReplicaDigestChecker(options.verdict);
     this.#portable = options.portable ?? ((snapshot) => snapshot);
   }
@@ -81,12 +81,12 @@ export class ZabChecker {
         if (input.name === 'finalize') this.#election.onWaited(sid);
         return;
       case 'learnerOpened':
-        this.witness.server(sid).learners.set(input.channel, input.from);
+        this.reference.server(sid).learners.set(input.channel, input.from);
         return;
       case 'learnerMessage': {
         const { type } = input.message;
         if (type !== 'FOLLOWERINFO' && type !== 'OBSERVERINFO') return;
-        const learner = this.witness.server(sid).learners.get(input.channel) as Sid;
+        const learner = this.reference.server(sid).learners.get(input.channel) as Sid;
         this.#persistence.onIntroduced(sid, learner, type === 'OBSERVERINFO');
         if (type === 'FOLLOWERINFO') this.#election.onFollower(sid, input.channel, learner);
         return;
@@ -97,7 +97,7 @@ export class ZabChecker {
         return this.#onSnapshotRead(sid, input);
       case 'leaderMessage':
         if (input.message.type === 'LEADERINFO')
-          this.#persistence.onInvited(sid, this.witness.server(sid).leaders.get(input.channel) as Sid, input.message.epoch);
+          this.#persistence.onInvited(sid, this.reference.server(sid).leaders.get(input.channel) as Sid, input.message.epoch);
         return;
     }
   }
@@ -124,7 +124,7 @@ export class ZabChecker {
         this.#recount(sid);
         return;
       case 'saveAcceptedEpoch':
-        if (this.witness.server(sid).state === 'LEADING') this.#primary.onEpochChosen(sid);
+        if (this.reference.server(sid).state === 'LEADING') this.#primary.onEpochChosen(sid);
         return;
       case 'truncate':
         return this.#history.onTruncate(sid, effect.zxid);
@@ -141,10 +141,10 @@ export class ZabChecker {
         this.#delivery.onRestore(sid, effect.snapshot);
         return;
       case 'openToLeader':
-        this.witness.server(sid).leaders.set(effect.channel, effect.to);
+        this.reference.server(sid).leaders.set(effect.channel, effect.to);
         return;
       case 'sendToLeader':
-        return this.#onSentToLeader(this.witness.server(sid), effect.channel, effect.message);
+        return this.#onSentToLeader(this.reference.server(sid), effect.channel, effect.message);
       case 'sendToLearner':
         return this.#onSentToLearner(sid, effect.channel, effect.message);
       case 'closeToLearner':
@@ -158,7 +158,7 @@ export class ZabChecker {
         this.#founding?.onStatus(sid, effect.status);
         this.#election.onStatus(sid, effect.status);
         this.#recount(sid);
-        const view = this.witness.server(sid);
+        const view = this.reference.server(sid);
         view.serving = effect.status.serving;
         view.state = effect.status.state;
         if (view.state === 'LOOKING') view.timesLooked++;
@@ -186,12 +186,12 @@ export class ZabChecker {
       case 'SNAP':
         return this.#primary.onSynchronize(sid);
       case 'HANDOVER': {
-        const { learners, dead } = this.witness.server(sid);
+        const { learners, dead } = this.reference.server(sid);
         if (learners.get(channel) === message.leader && !dead.has(channel)) this.#primary.onHandOver(sid, message.leader);
         return;
       }
       case 'NEWLEADER':
-        return this.#persistence.onNewLeaderSent(sid, this.witness.server(sid).learners.get(channel) as Sid, message.epoch);
+        return this.#persistence.onNewLeaderSent(sid, this.reference.server(sid).learners.get(channel) as Sid, message.epoch);
     }
   }
 
@@ -200,11 +200,11 @@ export class ZabChecker {
     if (message.type === 'ACKEPOCH') {
       this.#persistence.onPromise(view.sid, leader, message);
       const epoch = this.#persistence.invitedTo(view.sid);
-      if (message.currentEpoch !== -1 && this.witness.participates(view.sid)) this.#primary.onPromised(view.sid, epoch);
+      if (message.currentEpoch !== -1 && this.reference.participates(view.sid)) this.#primary.onPromised(view.sid, epoch);
       else if (view.serving) this.#primary.onRegains(view.sid, epoch);
     } else if (message.type === 'ACK') {
       this.#persistence.onAck(view.sid, leader, message.zxid);
-      if (counterOf(message.zxid) === 0 && this.witness.participates(view.sid))
+      if (counterOf(message.zxid) === 0 && this.reference.participates(view.sid))
         this.#primary.onNewLeaderAcknowledged(view.sid, epochOf(message.zxid));
     }
   }
@@ -225,7 +225,7 @@ export class ZabChecker {
     this.#persistence.onStoreLost(sid, image);
     this.#history.onStoreLost(sid, image);
     // A paused leader does not know yet that this server is gone, and still trusts its ACKs.
-    for (const { learners, dead } of this.witness.servers.values())
+    for (const { learners, dead } of this.reference.servers.values())
       for (const [channel, learner] of learners) if (learner === sid) dead.add(channel);
   }
 
@@ -236,14 +236,14 @@ export class ZabChecker {
 
   /** Notes the configuration with which a server is started. */
   onStart(sid: Sid, config: Config): void {
-    this.witness.server(sid).configs = [config];
+    this.reference.server(sid).configs = [config];
     this.#founding?.onStart(sid);
     this.#persistence.onStart(sid);
   }
 
   /** Forgets the volatile state of a server that has stopped. */
   onDown(sid: Sid): void {
-    const view = this.witness.server(sid);
+    const view = this.reference.server(sid);
     view.serving = false;
     view.state = 'LOOKING';
     view.leads = false;

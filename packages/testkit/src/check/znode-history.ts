@@ -52,7 +52,7 @@ export interface Trigger {
 }
 
 /** The effect of a txn on one znode. */
-export interface Change {
+export interface TreeChange {
   readonly index: number;
   readonly type: Exclude<TriggerType, 'childrenChanged'>;
   readonly path: string;
@@ -85,7 +85,7 @@ class PathHistory {
 export class ZnodeHistory {
   readonly #paths = new Map<string, PathHistory>();
   /** All changes in commit order, and within a multi in the order of its operations. */
-  readonly changes: Change[] = [];
+  readonly changes: TreeChange[] = [];
   /** The current ephemerals of each session, and all that it ever had. */
   readonly #ephemerals = new Map<bigint, Set<string>>();
   readonly #everEphemeral = new Map<bigint, Set<string>>();

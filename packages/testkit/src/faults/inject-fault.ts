@@ -8,7 +8,7 @@ import { unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import { SimWorld } from '../sim-world.js';
 import type { Part } from '../world/disk-content.js';
-import type { EarlierContent } from '../world/server-disk.js';
+import type { DiskBackup } from '../world/server-disk.js';
 import type { Route } from '../world/sim-network.js';
 
 /** A fault that lasts until it is ended. */
@@ -20,12 +20,12 @@ export type LastingFault =
   | { readonly type: 'cutLinks'; readonly routes: readonly Route[]; readonly resets?: boolean }
   | { readonly type: 'slowLinks'; readonly routes: readonly Route[]; readonly factor: number };
 
-/** A change that happens at once. A disk can be wiped, rot or be restored only while it is closed. */
+/** A change that happens at once. The contents of a disk can change only while it is closed. */
 export type InstantFault =
   | { readonly type: 'start' | 'failFlush' | 'wipeDisk' | 'healServer' | 'retire' | 'recall' | 'reinstall'; readonly server: Sid }
   | { readonly type: 'rotDisk'; readonly server: Sid; readonly part: Part; readonly at: number }
-  | { readonly type: 'restoreDisk'; readonly backup: EarlierContent }
-  | { readonly type: 'restoreAllDisks'; readonly backups: readonly EarlierContent[] }
+  | { readonly type: 'restoreDisk'; readonly backup: DiskBackup }
+  | { readonly type: 'restoreAllDisks'; readonly backups: readonly DiskBackup[] }
   | { readonly type: 'jumpWallClock'; readonly server: Sid; readonly byMs: number }
   | { readonly type: 'handOver'; readonly server: Sid; readonly to: Sid | undefined }
   | { readonly type: 'resetLinks'; readonly routes: readonly Route[] }
@@ -57,7 +57,7 @@ export function injectFault({ ensemble, network }: SimWorld, fault: LastingFault
       return () => process?.resume();
     }
     case 'handOver':
-      return ensemble.machine(fault.server)?.handOver(fault.to);
+      return ensemble.server(fault.server)?.handOver(fault.to);
     case 'clockRate':
       return override(ensemble.clock(fault.server), 'rate', fault.rate, 1);
     case 'jumpWallClock':
@@ -78,7 +78,7 @@ export function injectFault({ ensemble, network }: SimWorld, fault: LastingFault
     case 'restoreDisk':
       return fault.backup.restore();
     case 'restoreAllDisks':
-      return ensemble.putBack(fault.backups);
+      return ensemble.restoreAll(fault.backups);
     case 'cutLinks':
       return fault.resets === true ? network.cutWithResets(fault.routes, random) : network.cut(fault.routes);
     case 'slowLinks':

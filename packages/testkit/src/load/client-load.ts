@@ -8,11 +8,11 @@ import { injectFault } from '../faults/inject-fault.js';
 import { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick, STREAMS } from '../world/random-streams.js';
 import { bothWays, hostOf, oneWay, type Route } from '../world/sim-network.js';
+import { accountsOf } from './checked-server.js';
 import { ClientWire } from './client-wire.js';
+import { ForeignClient } from './foreign-client.js';
 import type { Load } from './load.js';
-import { accountsOf } from './server-machine.js';
 import { SimClient } from './sim-client.js';
-import { Stranger } from './stranger.js';
 import { TreeSketch } from './tree-sketch.js';
 
 /** The number of requests that each client sends when a calm begins (see `CalmChecker`). */
@@ -28,14 +28,14 @@ export class ClientLoad implements Load {
   readonly #clients: SimClient[] = [];
   /** The clients whose connection is cut when they receive their next watch event. */
   readonly #cutAtEvent = new Set<number>();
-  readonly #stranger: Stranger;
+  readonly #foreignClient: ForeignClient;
   #settled = false;
 
   constructor(world: SimWorld, wire: ClientWire) {
     const { knobs, streams } = world;
     this.#world = world;
     this.#wire = wire;
-    this.#stranger = new Stranger(wire, knobs.clients + 1);
+    this.#foreignClient = new ForeignClient(wire, knobs.clients + 1);
     this.#faultRandom = streams.stream(STREAMS.clientFaults);
     wire.onEvent = (client) => this.#onEvent(client);
     wire.onExpiring = (session) => {
@@ -46,7 +46,7 @@ export class ClientLoad implements Load {
     };
     wire.onReadOnly = (server) => {
       if (!this.#settled && chance(this.#faultRandom, 500))
-        this.#sendStranger(pick(this.#faultRandom, this.#clients), chance(this.#faultRandom, 300), [server]);
+        this.#sendForeignClient(pick(this.#faultRandom, this.#clients), chance(this.#faultRandom, 300), [server]);
     };
     const machineRandom = streams.stream('client machines');
     const sketch = new TreeSketch();
@@ -72,7 +72,7 @@ export class ClientLoad implements Load {
   settle(): void {
     this.#settled = true;
     this.#cutAtEvent.clear();
-    this.#stranger.leave();
+    this.#foreignClient.leave();
     for (const client of this.#clients) {
       client.process?.resume();
       client.settle();
@@ -120,11 +120,11 @@ export class ClientLoad implements Load {
     };
     for (const client of this.#clients) client.askFor(REQUESTS_IN_CALM);
     checker.calm.begin(accountsOf(this.#world));
-    this.#sendStranger(pick(this.#faultRandom, this.#clients), false);
+    this.#sendForeignClient(pick(this.#faultRandom, this.#clients), false);
     afterTicks(TICKS_TO_ANSWER, () => {
       checker.checkAnswered(accountsOf(this.#world));
       checker.calm.beginTakeover();
-      this.#sendStranger(pick(this.#faultRandom, this.#clients), true);
+      this.#sendForeignClient(pick(this.#faultRandom, this.#clients), true);
     });
     afterTicks(2 * TICKS_TO_ANSWER, () => checker.calm.noteTaken());
     afterTicks(3 * TICKS_TO_ANSWER, () => checker.calm.checkTaken());
@@ -169,12 +169,12 @@ export class ClientLoad implements Load {
     } else if (draw < 82) {
       this.#outrunRequests(client);
     } else {
-      this.#sendStranger(client, draw < 92);
+      this.#sendForeignClient(client, draw < 92);
     }
   }
 
-  #sendStranger({ session }: SimClient, knowsPassword: boolean, sids = this.#world.ensemble.sids): void {
-    if (session !== undefined) this.#stranger.visit(session, knowsPassword, sids);
+  #sendForeignClient({ session }: SimClient, knowsPassword: boolean, sids = this.#world.ensemble.sids): void {
+    if (session !== undefined) this.#foreignClient.visit(session, knowsPassword, sids);
   }
 
   #pause(client: SimClient): void {

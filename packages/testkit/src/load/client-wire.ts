@@ -24,13 +24,13 @@ import type { SimProcess } from '../world/sim-process.js';
 import type { StreamEnd } from '../world/stream.js';
 
 /** A message in flight, encoded if codecs are on. It names its connection for the checker. */
-export interface Parcel<M> {
+export interface TaggedMessage<M> {
   readonly connection: WireConnection;
   readonly content: M | Uint8Array;
 }
 
 /** A client's end of its connection. */
-export type ClientEnd = StreamEnd<Parcel<ClientMessage>, Parcel<ServerMessage>>;
+export type ClientEnd = StreamEnd<TaggedMessage<ClientMessage>, TaggedMessage<ServerMessage>>;
 
 interface ConnectorOptions {
   readonly client: number;
@@ -77,7 +77,7 @@ export class ClientWire {
     const { network, trace, knobs } = this.world;
     const connection = checker.onDialled(client, server, isForeign);
     const reader = new ServerMessageReader(FRAME_BYTES_MAX);
-    const end: ClientEnd = network.dial<Parcel<ClientMessage>, Parcel<ServerMessage>>({
+    const end: ClientEnd = network.dial<TaggedMessage<ClientMessage>, TaggedMessage<ServerMessage>>({
       from: ClientWire.hostOf(client),
       process,
       to: hostOf(server),

@@ -3,28 +3,28 @@
 import type { Random } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import type { Witness } from '../check/witness.js';
+import type { ReferenceHistory } from '../check/reference-history.js';
 import { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import type { SimEnsemble } from '../world/sim-ensemble.js';
-import type { LedgerMachine } from './ledger.js';
+import type { LedgerServer } from './ledger.js';
 import type { Load } from './load.js';
 
 export class LedgerLoad implements Load {
   readonly #world: SimWorld;
   readonly #random: Random;
-  readonly #ensemble: SimEnsemble<LedgerMachine>;
-  readonly #witness: Witness;
+  readonly #ensemble: SimEnsemble<LedgerServer>;
+  readonly #reference: ReferenceHistory;
   /** The length of the committed log when each sync was requested, by tag. */
   readonly #syncs = new Map<number, number>();
   #settled = false;
   #count = 0;
 
-  constructor(world: SimWorld, ensemble: SimEnsemble<LedgerMachine>, witness: Witness) {
+  constructor(world: SimWorld, ensemble: SimEnsemble<LedgerServer>, reference: ReferenceHistory) {
     this.#world = world;
     this.#random = world.streams.stream('load');
     this.#ensemble = ensemble;
-    this.#witness = witness;
+    this.#reference = reference;
   }
 
   start(): void {
@@ -38,10 +38,10 @@ export class LedgerLoad implements Load {
   probe(done: () => void): void {
     const payload = this.#nextPayload();
     const ask = (): void => {
-      if (this.#witness.committed.some((entry) => entry.payload === payload)) return done();
+      if (this.#reference.committed.some((entry) => entry.payload === payload)) return done();
       const leader = this.#ensemble.leader;
-      const machine = leader === undefined ? undefined : this.#ensemble.machine(leader);
-      if (machine?.replica.isServingLeader === true) machine.propose(payload);
+      const server = leader === undefined ? undefined : this.#ensemble.server(leader);
+      if (server?.replica.isServingLeader === true) server.propose(payload);
       this.#world.clock.setTimer(this.#world.knobs.tickTimeMs, ask);
     };
     ask();
@@ -58,9 +58,9 @@ export class LedgerLoad implements Load {
     if (length === undefined) return;
     this.#syncs.delete(tag);
     this.#world.sometimes.note('sync answered');
-    const delivered = this.#witness.server(sid).delivered.committedIndex;
+    const delivered = this.#reference.server(sid).delivered.committedIndex;
     if (delivered < length - 1)
-      this.#witness.fail(
+      this.#reference.fail(
         'SyncFreshness',
         `server ${sid} completed a sync with ${delivered} transactions applied, but ${length - 1} were committed before the sync began`,
         21,
@@ -71,28 +71,28 @@ export class LedgerLoad implements Load {
     if (this.#settled) return;
     this.#world.clock.setTimer(millis(this.#random, 1, this.#world.knobs.thinkMs), () => this.#issueOperations());
     // Always sync at a deposed leader, which is the most likely server to answer with stale state.
-    for (const sid of this.#ensemble.sids) if (this.#isDeposed(sid)) this.#sync(this.#ensemble.machine(sid) as LedgerMachine);
+    for (const sid of this.#ensemble.sids) if (this.#isDeposed(sid)) this.#sync(this.#ensemble.server(sid) as LedgerServer);
     const sid = pick(this.#random, this.#ensemble.sids);
-    const machine = this.#ensemble.machine(sid);
-    if (machine === undefined || !machine.status.serving || this.#ensemble.isPaused(sid)) return;
-    if (chance(this.#random, 150)) return this.#sync(machine);
-    const { replica } = machine;
+    const server = this.#ensemble.server(sid);
+    if (server === undefined || !server.status.serving || this.#ensemble.isPaused(sid)) return;
+    if (chance(this.#random, 150)) return this.#sync(server);
+    const { replica } = server;
     const count = between(this.#random, 1, 4);
     for (let i = 0; i < count; i++) {
-      if (replica.isServingLeader) machine.propose(this.#nextPayload());
+      if (replica.isServingLeader) server.propose(this.#nextPayload());
       else replica.request(this.#nextPayload());
     }
   }
 
   #isDeposed(sid: Sid): boolean {
     const { leader } = this.#ensemble;
-    const status = this.#ensemble.machine(sid)?.status;
+    const status = this.#ensemble.server(sid)?.status;
     return sid !== leader && status?.state === 'LEADING' && status.serving && !this.#ensemble.isPaused(sid);
   }
 
-  #sync({ replica }: LedgerMachine): void {
+  #sync({ replica }: LedgerServer): void {
     const tag = ++this.#count;
-    this.#syncs.set(tag, this.#witness.committed.length);
+    this.#syncs.set(tag, this.#reference.committed.length);
     replica.sync(tag);
   }
 

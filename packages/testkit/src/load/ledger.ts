@@ -13,7 +13,7 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab/internal';
-import type { Machine, MachineContext } from '../world/sim-ensemble.js';
+import type { ServerContext, SimServer } from '../world/sim-ensemble.js';
 import { replicaOptionsOf } from '../world/sim-ensemble.js';
 
 /** The size of an ordinary txn. A longer one is the text of a configuration. */
@@ -27,7 +27,7 @@ export function configInLedgerTxn(payload: Uint8Array): Config | undefined {
 }
 
 /** A server that runs only Zab and the ledger. */
-export class LedgerMachine implements Machine, Application {
+export class LedgerServer implements SimServer, Application {
   readonly replica: Replica;
   readonly onSynced: (tag: number) => void;
   readonly #onConfig: () => void;
@@ -38,7 +38,7 @@ export class LedgerMachine implements Machine, Application {
   /** The last txn that this server has proposed since it became the leader. */
   #lastProposed = 0 as Zxid;
 
-  constructor(context: MachineContext, onSynced: (tag: number) => void) {
+  constructor(context: ServerContext, onSynced: (tag: number) => void) {
     this.onSynced = onSynced;
     this.#onConfig = context.onConfig;
     this.replica = new Replica({

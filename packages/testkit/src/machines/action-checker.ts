@@ -3,7 +3,7 @@ import type { EffectContext } from '@quorate/machine';
 import type { Verdict } from '../check/verdict.js';
 import { EffectOracle, type Emitted } from './effect-oracle.js';
 import type { Caller, Submit } from './machine-history.js';
-import type { Envelope, Request } from './recorded-context.js';
+import type { ContextRequest, Envelope } from './recorded-context.js';
 import { type Deferred, TimerOracle } from './timer-oracle.js';
 import { imageOf } from './value-image.js';
 
@@ -17,12 +17,12 @@ interface FirstRun {
   readonly origin: Envelope[0];
   /** The process that has submitted it; undefined for the command of a timer or a monitor. */
   readonly caller: Caller | undefined;
-  readonly requests: readonly Request[];
+  readonly requests: readonly ContextRequest[];
   readonly hasThrown: boolean;
 }
 
 /** Something that has not happened yet, although it must in the end. */
-export interface Debt {
+export interface Obligation {
   readonly property: string;
   /** Returns what is wrong; undefined once it has happened. */
   fault(): string | undefined;
@@ -94,13 +94,13 @@ export class ActionChecker {
    * Returns the monitors of ended processes, the waiting effects, and the timers that are due
    * within `withinMs` after the last command.
    */
-  debts(withinMs: number): Debt[] {
+  obligations(withinMs: number): Obligation[] {
     const isDue = ({ trigger }: Deferred): boolean => (typeof trigger === 'number' ? trigger <= this.#now + withinMs : trigger.hasEnded());
-    const ofDeferred = (deferred: Deferred): Debt => ({
+    const ofDeferred = (deferred: Deferred): Obligation => ({
       property: typeof deferred.trigger === 'number' ? 'Timers' : 'Monitors',
       fault: () => (this.#timers.isWaiting(deferred) ? `${deferred.name} has not run` : undefined),
     });
-    const ofEmitted = (emitted: Emitted): Debt => ({ property: 'Effects', fault: () => this.#effects.faultOf(emitted) });
+    const ofEmitted = (emitted: Emitted): Obligation => ({ property: 'Effects', fault: () => this.#effects.faultOf(emitted) });
     return [...this.#timers.waiting.filter(isDue).map(ofDeferred), ...this.#effects.waiting.map(ofEmitted)];
   }
 }

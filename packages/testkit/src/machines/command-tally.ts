@@ -1,7 +1,7 @@
 /** Counts how commands have ended, so that runs which pass cannot hide an untested command. */
 import { platformWarning } from '@quorate/ports/internal';
 import type { MachineFaultOptions } from './machine-fault-options.js';
-import { describeError } from './trials.js';
+import { describeError } from './step-check.js';
 
 /** How often a command was applied. */
 export interface CommandCounts {
@@ -13,8 +13,8 @@ export interface CommandCounts {
 interface Throws {
   count: number;
   last: unknown;
-  /** True while each was an error that the engine throws for a slip in the code. */
-  areSlips: boolean;
+  /** True while each was an error that the engine throws for a bug in the code. */
+  areBugs: boolean;
 }
 
 interface Row {
@@ -27,7 +27,7 @@ interface Row {
   hasTimer: boolean;
 }
 
-const SLIPS: readonly unknown[] = ['TypeError', 'ReferenceError'];
+const BUG_ERRORS: readonly unknown[] = ['TypeError', 'ReferenceError'];
 
 export class CommandTally {
   readonly #rows = new Map<string, Row>();
@@ -70,8 +70,8 @@ export class CommandTally {
   judge({ machine: { name: machine }, commands = {}, handlers = {} }: MachineFaultOptions): void {
     const untested = [...this.#rows].filter(([, row]) => row.succeeded === 0);
     for (const [name, { command, arbitrary, hasChosen }] of untested) {
-      failIfSlips(command, `command ${name} of ${machine}`, 'repair it, or give it arguments that it accepts');
-      if (!hasChosen) failIfSlips(arbitrary, `the function commands.${name}`, 'repair it, or let it return undefined');
+      failIfBugs(command, `command ${name} of ${machine}`, 'repair it, or give it arguments that it accepts');
+      if (!hasChosen) failIfBugs(arbitrary, `the function commands.${name}`, 'repair it, or let it return undefined');
     }
     for (const [name, row] of untested) {
       if (row.command.count === 0 && !row.hasTimer && !Object.hasOwn(commands, name)) continue;
@@ -82,7 +82,7 @@ export class CommandTally {
   }
 
   #row(name: string): Row {
-    const none = (): Throws => ({ count: 0, last: undefined, areSlips: true });
+    const none = (): Throws => ({ count: 0, last: undefined, areBugs: true });
     const row = this.#rows.get(name) ?? { succeeded: 0, command: none(), arbitrary: none(), hasChosen: false, hasTimer: false };
     this.#rows.set(name, row);
     return row;
@@ -93,11 +93,11 @@ function note(throws: Throws, thrown: unknown): void {
   throws.count++;
   throws.last = thrown;
   // `instanceof` would fail, because test runners have several realms.
-  throws.areSlips &&= SLIPS.includes(Object(thrown).name);
+  throws.areBugs &&= BUG_ERRORS.includes(Object(thrown).name);
 }
 
-function failIfSlips({ count, last, areSlips }: Throws, what: string, advice: string): void {
-  if (count === 0 || !areSlips) return;
+function failIfBugs({ count, last, areBugs }: Throws, what: string, advice: string): void {
+  if (count === 0 || !areBugs) return;
   throw new Error(`${what} threw a ${(last as Error).name} in each of its ${count} calls: ${describeError(last)}. Either ${advice}`, {
     cause: last,
   });

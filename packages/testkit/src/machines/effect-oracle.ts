@@ -4,7 +4,7 @@
  */
 import type { Verdict } from '../check/verdict.js';
 import type { Caller } from './machine-history.js';
-import { describeError } from './trials.js';
+import { describeError } from './step-check.js';
 import { differenceOf, type Image } from './value-image.js';
 
 /** One call of `emit`. */

@@ -17,11 +17,21 @@ import { checkOption } from '@quorate/protocol/internal';
 import type { Verdict } from '../check/verdict.js';
 import { ActionChecker, type AnyHandler } from './action-checker.js';
 import { type Caller, MachineHistory, type Submit } from './machine-history.js';
-import { type Envelope, type Recording, type Request, recordingsOf, type TimeScale, textOfCall } from './recorded-context.js';
-import { describeError, type Effect, imageOfOutcome, imageOfRequests, PLAIN, restored, type Step, survives, Trial } from './trials.js';
+import { type ContextRequest, type Envelope, type Recording, recordingsOf, type TimeScale, textOfCall } from './recorded-context.js';
+import {
+  describeError,
+  imageOfOutcome,
+  imageOfRequests,
+  PLAIN,
+  restored,
+  type Step,
+  StepCheck,
+  type StepOutcome,
+  survives,
+} from './step-check.js';
 import { differenceOf, type Image, imageOf } from './value-image.js';
 
-/** The number of values in a state for which one more command passes between two trials. */
+/** The number of values in a state for which one more command passes between two checks. */
 const VALUES_PER_SKIPPED_COMMAND = 1_000;
 
 type Command = (state: unknown, args: unknown, context: CommandContext) => unknown;
@@ -49,7 +59,7 @@ export interface FirstCommand {
   readonly replica: string;
   /** Undefined if the command has returned. */
   readonly failure: { readonly thrown: unknown } | undefined;
-  readonly requests: readonly Request[];
+  readonly requests: readonly ContextRequest[];
 }
 
 export interface MachineCheckerOptions {
@@ -70,7 +80,7 @@ export class MachineChecker {
   readonly #submits: Submit[] = [];
   readonly #watched = new WeakMap<AnyReplica, Watched>();
   /** The index from which the next command is tried. */
-  #trialAt = 1;
+  #checkAt = 1;
   /** The number of queries that run unchecked before the next check. */
   #queriesToSkip = 0;
   /** The copy on which the last command has run first. Only the next command changes it. */
@@ -115,8 +125,8 @@ export class MachineChecker {
       },
     ]);
     const build = (what: string, make: (state: unknown) => unknown, before?: Step['before']): unknown => {
-      const rehearse = (state: unknown): Effect => ({ state: make(state), returned: { value: undefined } });
-      return this.#try({ name: `${what} of version ${version}`, machine, before, rehearse }, () => rehearse(before?.state)).effect.state;
+      const dryRun = (state: unknown): StepOutcome => ({ state: make(state), returned: { value: undefined } });
+      return this.#try({ name: `${what} of version ${version}`, machine, before, dryRun }, () => dryRun(before?.state)).outcome.state;
     };
     return {
       ...machine,
@@ -231,7 +241,7 @@ export class MachineChecker {
     const { index, now } = context;
     const submit = typeof origin === 'number' ? (this.#submits[origin] as Submit) : this.actions.submitOf(origin);
     const newRecording = recordingsOf(context, this.#options.timeScale);
-    const run = (own: unknown, ownArgs: unknown, recording: Recording): Effect & { readonly thrown?: unknown } => {
+    const run = (own: unknown, ownArgs: unknown, recording: Recording): StepOutcome & { readonly thrown?: unknown } => {
       try {
         const value = command.call(machine.commands, own, ownArgs, recording.context);
         return { state: own, returned: { value }, requests: recording.image(), isRefused: recording.isRefused };
@@ -240,39 +250,39 @@ export class MachineChecker {
       }
     };
     const isFirst = index > this.#history.length;
-    const rehearse = (copy: unknown): Effect => run(copy, restored(PLAIN, args), newRecording('rehearsal'));
-    const step = { name: `${submit.name} as command ${index}`, machine, before: { machine, state }, rehearse };
+    const dryRun = (copy: unknown): StepOutcome => run(copy, restored(PLAIN, args), newRecording('dry'));
+    const step = { name: `${submit.name} as command ${index}`, machine, before: { machine, state }, dryRun };
     const real = newRecording('real');
     const take = (): ReturnType<typeof run> => run(state, args, real);
-    const { effect, image } = isFirst && index >= this.#trialAt ? this.#try(step, take) : { effect: take(), image: undefined };
-    if (image !== undefined) this.#trialAt = index + 1 + Math.floor(image.size / VALUES_PER_SKIPPED_COMMAND);
-    const hasThrown = effect.returned === undefined;
+    const { outcome, image } = isFirst && index >= this.#checkAt ? this.#try(step, take) : { outcome: take(), image: undefined };
+    if (image !== undefined) this.#checkAt = index + 1 + Math.floor(image.size / VALUES_PER_SKIPPED_COMMAND);
+    const hasThrown = outcome.returned === undefined;
     if (isFirst) {
       this.#newest = { machine, state };
       this.actions.onFirstRun({ index, now, origin, caller: submit.caller, requests: real.requests, hasThrown });
       this.#options.onCommand?.({
         name,
         submit,
-        failure: hasThrown ? { thrown: effect.thrown } : undefined,
+        failure: hasThrown ? { thrown: outcome.thrown } : undefined,
         requests: real.requests,
         replica,
       });
     }
     const after = image ?? (this.#history.hasState(index) ? imageOf(state, 'state') : undefined);
-    this.#history.onApplied({ replica, index, now, submit, outcome: imageOfOutcome(effect), requests: imageOfRequests(effect) }, after);
-    if (effect.returned === undefined) throw effect.thrown;
-    return effect.returned.value;
+    this.#history.onApplied({ replica, index, now, submit, outcome: imageOfOutcome(outcome), requests: imageOfRequests(outcome) }, after);
+    if (outcome.returned === undefined) throw outcome.thrown;
+    return outcome.returned.value;
   }
 
-  /** Takes a step for real, between its rehearsals and its judgement. */
-  #try<Real extends Effect>(step: Step, take: () => Real): { readonly effect: Real; readonly image: Image } {
-    const trial = new Trial(step);
-    const effect = take();
-    const image = imageOf(effect.state, 'state');
-    const violation = trial.judge(effect, image);
+  /** Takes a step for real, between its dry runs and its judgement. */
+  #try<Real extends StepOutcome>(step: Step, take: () => Real): { readonly outcome: Real; readonly image: Image } {
+    const check = new StepCheck(step);
+    const outcome = take();
+    const image = imageOf(outcome.state, 'state');
+    const violation = check.judge(outcome, image);
     if (violation !== undefined) this.#verdict.fail(violation.property, violation.message);
-    if (step.machine.version === this.#options.machine.version) this.#checkInvariant(step, effect.state, image);
-    return { effect, image };
+    if (step.machine.version === this.#options.machine.version) this.#checkInvariant(step, outcome.state, image);
+    return { outcome, image };
   }
 
   #checkInvariant({ name }: Step, state: unknown, image: Image): void {

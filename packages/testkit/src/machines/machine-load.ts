@@ -6,7 +6,7 @@ import { pause } from '@quorate/client/internal';
 import { isMachineError, type Machine, type MachineError, type MachineErrorCode, type MachineOptions } from '@quorate/machine';
 import type { FaultSchedule } from '../faults/schedule.js';
 import { ENDING_MS, type ScenarioSimulator } from '../scenario/scenario-simulator.js';
-import type { AnyHandler, Debt } from './action-checker.js';
+import type { AnyHandler, Obligation } from './action-checker.js';
 import { ArgumentChoices } from './argument-choices.js';
 import type { CommandTally } from './command-tally.js';
 import { handleUnreliably } from './effect-load.js';
@@ -15,7 +15,7 @@ import { type FirstCommand, MachineChecker } from './machine-checker.js';
 import { checkedReplicaOptions, type MachineFaultOptions, replicasOf } from './machine-fault-options.js';
 import { textOfCall } from './recorded-context.js';
 import type { ReplicaProcess } from './replica-process.js';
-import { describeError } from './trials.js';
+import { describeError } from './step-check.js';
 import { summaryOf } from './value-image.js';
 
 const POLL_MS = 100;
@@ -125,7 +125,7 @@ export class MachineLoad {
     await untilAll('has not begun the newest version', ({ replica }) => replica.status.version === machine.version);
     // The second round is for what the timers and monitors of the first have emitted.
     for (const withinMs of [TIMERS_AWAITED_MS, Number.NEGATIVE_INFINITY])
-      await this.#collect(this.checker.actions.debts(withinMs), deadlineMs);
+      await this.#collect(this.checker.actions.obligations(withinMs), deadlineMs);
     await pause(clock, COMPARISON_MS);
     // Timers may go on for ever.
     const { commands } = this.checker;
@@ -133,9 +133,9 @@ export class MachineLoad {
     await this.checker.compare([...this.#running.values()].map(({ replica }) => replica));
   }
 
-  async #collect(debts: readonly Debt[], deadlineMs: number): Promise<void> {
+  async #collect(obligations: readonly Obligation[], deadlineMs: number): Promise<void> {
     const { clock, stage } = this.#world;
-    for (const { property, fault } of debts) {
+    for (const { property, fault } of obligations) {
       while (fault() !== undefined) {
         if (clock.now() > deadlineMs) stage.fail(property, `long after the last fault, ${fault()}`);
         await pause(clock, POLL_MS);

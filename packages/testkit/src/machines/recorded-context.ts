@@ -1,17 +1,17 @@
 /**
  * The contexts that the kit gives to a command. Each records what the command asks for. Only that
- * of the real run passes it on, so a rehearsal sets no timer and emits nothing.
+ * of the real run passes it on, so a dry run sets no timer and emits nothing.
  */
 import type { CommandContext } from '@quorate/machine';
+import { survives } from './step-check.js';
 import type { Key } from './timer-oracle.js';
-import { survives } from './trials.js';
 import { type Image, imageOf, joinImages, summaryOf } from './value-image.js';
 
 /** An argument as the replicas carry it: with the number of its call, or the tag of its request. */
 export type Envelope = readonly [origin: number | string, args: unknown];
 
 /** One call of a function of the context. */
-export interface Request {
+export interface ContextRequest {
   readonly type: 'after' | 'monitor' | 'cancel' | 'emit';
   /** The name of a command or an effect; empty for `cancel`. */
   readonly name: string;
@@ -33,7 +33,7 @@ export interface TimeScale {
 }
 
 /** The context without the types of a machine. */
-interface Acting {
+interface UntypedContext {
   after(delayMs: number, command: string, args?: unknown, options?: { readonly key?: Key | undefined }): void;
   monitor(command: string, args?: unknown, options?: { readonly key?: Key | undefined }): void;
   cancel(key: Key): void;
@@ -43,28 +43,28 @@ interface Acting {
 /** One run of a command. */
 export interface Recording {
   readonly context: CommandContext;
-  readonly requests: readonly Request[];
+  readonly requests: readonly ContextRequest[];
   /** Returns the image of all requests so far. */
   image(): Image;
-  /** True if the replica has refused a request by throwing, which it never does in a rehearsal. */
+  /** True if the replica has refused a request by throwing, which it never does in a dry run. */
   isRefused: boolean;
 }
 
 /** Returns a source of recordings that all draw the same random numbers as the context would. */
-export function recordingsOf(context: CommandContext, scale: TimeScale | undefined): (run: 'real' | 'rehearsal') => Recording {
+export function recordingsOf(context: CommandContext, scale: TimeScale | undefined): (run: 'real' | 'dry') => Recording {
   const { factor, originMs } = scale ?? { factor: 1, originMs: 0 };
   const now = originMs + (context.now - originMs) * factor;
-  const real = context as unknown as Acting;
+  const real = context as unknown as UntypedContext;
   const draws: number[] = [];
   return (run) => {
-    const requests: Request[] = [];
+    const requests: ContextRequest[] = [];
     const images: Image[] = [];
     let taken = 0;
     const random = (): number => {
       if (taken === draws.length) draws.push(context.random());
       return draws[taken++] as number;
     };
-    const ask = (type: Request['type'], asked: Asked, pass: (sealed: unknown) => void): void => {
+    const ask = (type: ContextRequest['type'], asked: Asked, pass: (enveloped: unknown) => void): void => {
       const { name = '', args, key, delayMs } = asked;
       const tag = `${context.index}.${requests.length}`;
       try {
@@ -88,15 +88,16 @@ export function recordingsOf(context: CommandContext, scale: TimeScale | undefin
     // An invalid delay stays as it is, for the replica to refuse.
     const shortened = (delayMs: number): number =>
       factor > 1 && typeof delayMs === 'number' && delayMs > 0 ? Math.ceil(delayMs / factor) : delayMs;
-    const acting: Acting = {
+    const recorded: UntypedContext = {
       after: (delayMs, name, args, options) =>
-        ask('after', { delayMs, name, args, key: options?.key }, (sealed) => real.after(shortened(delayMs), name, sealed, options)),
-      monitor: (name, args, options) => ask('monitor', { name, args, key: options?.key }, (sealed) => real.monitor(name, sealed, options)),
+        ask('after', { delayMs, name, args, key: options?.key }, (enveloped) => real.after(shortened(delayMs), name, enveloped, options)),
+      monitor: (name, args, options) =>
+        ask('monitor', { name, args, key: options?.key }, (enveloped) => real.monitor(name, enveloped, options)),
       cancel: (key) => ask('cancel', { key }, () => real.cancel(key)),
-      emit: (name, args) => ask('emit', { name, args }, (sealed) => real.emit(name, sealed)),
+      emit: (name, args) => ask('emit', { name, args }, (enveloped) => real.emit(name, enveloped)),
     };
     const recording: Recording = {
-      context: { ...context, ...acting, now, random },
+      context: { ...context, ...recorded, now, random },
       requests,
       image: () => joinImages(images),
       isRefused: false,

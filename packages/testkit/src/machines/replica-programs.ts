@@ -25,13 +25,13 @@ export function spawnReplicas(stage: ScenarioRun, load: MachineLoad): void {
   }
 }
 
-interface Role {
+interface ReplicaProgram {
   readonly number: number;
   readonly stage: ScenarioRun;
   readonly load: MachineLoad;
 }
 
-async function runReplica(actor: Actor, { number, stage, load }: Role): Promise<void> {
+async function runReplica(actor: Actor, { number, stage, load }: ReplicaProgram): Promise<void> {
   const { machine, options, onStarted, onStopped } = load.prepare(number, (ms) => (actor.client.clock as ActorProcess).spend(ms));
   const restart = (): void =>
     stage.vulnerable.find(({ name }) => name === actor.name)?.inject({ type: 'crashProgram', program: actor.name });

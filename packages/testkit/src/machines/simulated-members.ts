@@ -6,27 +6,27 @@ import { type Effect, lastZxidOf, type Status } from '@quorate/zab/internal';
 import { SimWorld } from '../sim-world.js';
 import type { Trace } from '../trace/trace.js';
 import { DiskError } from '../world/server-disk.js';
-import { type EnsembleObserver, type MachineContext, type Machine as Server, SimEnsemble } from '../world/sim-ensemble.js';
+import { type EnsembleObserver, type ServerContext, SimEnsemble, type SimServer } from '../world/sim-ensemble.js';
 import type { AnyReplica } from './machine-checker.js';
 import type { MachineLoad } from './machine-load.js';
 
 /** Returns an ensemble whose members found the machine on empty disks. */
-export function simulateMembers(world: SimWorld, load: () => MachineLoad): SimEnsemble<Server> {
+export function simulateMembers(world: SimWorld, load: () => MachineLoad): SimEnsemble<SimServer> {
   return new SimEnsemble(world, {
     observer: tracing(world.trace),
-    createMachine: (context) => new SimulatedMember(context, world, load()),
+    createServer: (context) => new SimulatedMember(context, world, load()),
   });
 }
 
-class SimulatedMember implements Server {
+class SimulatedMember implements SimServer {
   status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   lastZxid = 0 as Zxid;
-  readonly #context: MachineContext;
+  readonly #context: ServerContext;
   readonly #world: SimWorld;
   readonly #load: MachineLoad;
   #member: MachineMember | undefined;
 
-  constructor(context: MachineContext, world: SimWorld, load: MachineLoad) {
+  constructor(context: ServerContext, world: SimWorld, load: MachineLoad) {
     this.#context = context;
     this.#world = world;
     this.#load = load;

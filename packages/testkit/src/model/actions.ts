@@ -2,9 +2,9 @@
 import type { Sid, TimerName } from '@quorate/zab';
 import { Draft } from './draft.js';
 import { elect } from './elect.js';
-import type { Printer } from './print.js';
+import type { Fingerprinter } from './fingerprinter.js';
 import type { Scope } from './scope.js';
-import type { Server, Wire, World } from './world.js';
+import type { ModelServer, Wire, World } from './world.js';
 
 export type Action =
   /** The oldest item on a channel, its opening or a message, arrives at one end. */
@@ -51,7 +51,7 @@ function addWireActions(actions: Action[], { wire, index, canCut }: { wire: Wire
   if (canCut && wire.learnerOpen && wire.leaderOpen && !wire.cut) actions.push({ type: 'cut', wire: index });
 }
 
-function addServerActions(actions: Action[], { server, world, scope }: { server: Server; world: World; scope: Scope }): void {
+function addServerActions(actions: Action[], { server, world, scope }: { server: ModelServer; world: World; scope: Scope }): void {
   const { sid, peer, lane, timers, answers } = server;
   const { used } = world;
   if (peer === undefined) {
@@ -99,7 +99,7 @@ function bits(mask: number): number {
 export function perform(
   world: World,
   action: Action,
-  { scope, printer }: { readonly scope: Scope; readonly printer: Printer },
+  { scope, fingerprinter }: { readonly scope: Scope; readonly fingerprinter: Fingerprinter },
 ): World | undefined {
   const draft = new Draft(world, scope);
   switch (action.type) {
@@ -155,5 +155,5 @@ export function perform(
       if (!elect(draft, action.members)) return undefined;
       break;
   }
-  return draft.finish(printer);
+  return draft.finish(fingerprinter);
 }

@@ -2,7 +2,7 @@
 import { decodeUtf8, encodeUtf8, formatConfig } from '@quorate/protocol/internal';
 import { type Config, type ConfigReader, readConfig } from '@quorate/zab/internal';
 import type { Scope } from './scope.js';
-import type { Entry } from './store.js';
+import type { ModelTxn } from './store.js';
 
 /** The content of the txn that records the first voters. An ordinary txn follows it. */
 const RECORD = 0;
@@ -15,7 +15,7 @@ export function initialConfig({ servers, change }: Scope): Config {
 }
 
 /** Returns the configuration that is in force after these txns. */
-export function configAfter(scope: Scope, entries: readonly Entry[]): Config {
+export function configAfter(scope: Scope, entries: readonly ModelTxn[]): Config {
   const entry = entries.findLast(({ content }) => configOf(scope, content) !== undefined);
   return { ...(configOf(scope, entry?.content) ?? initialConfig(scope)), version: entry?.zxid ?? 0 };
 }
@@ -26,7 +26,7 @@ function configOf({ change }: Scope, content: number | undefined): Config | unde
 }
 
 /** Returns the bytes of a snapshot: the number of its txns, and their last configuration. */
-export function snapshotBytes(scope: Scope, entries: readonly Entry[]): Uint8Array {
+export function snapshotBytes(scope: Scope, entries: readonly ModelTxn[]): Uint8Array {
   const text = scope.change === undefined || entries.length === 0 ? '' : formatConfig(configAfter(scope, entries));
   return Uint8Array.of(entries.length, ...encodeUtf8(text));
 }

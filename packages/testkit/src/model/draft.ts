@@ -17,7 +17,7 @@ import {
 } from '@quorate/zab/internal';
 import type { DiskOrder } from '../world/disk-content.js';
 import { configReader, initialConfig, snapshotBytes } from './change.js';
-import type { Printer } from './print.js';
+import type { Fingerprinter } from './fingerprinter.js';
 import {
   checkDelivery,
   checkEstablished,
@@ -30,9 +30,9 @@ import {
   type Ghosts,
 } from './properties.js';
 import type { Scope, Used } from './scope.js';
-import { EMPTY_STORE, type Entry, entriesOf, flushed, imageOf, lastZxidOfEntries } from './store.js';
+import { EMPTY_STORE, entriesOf, flushed, imageOf, lastZxidOfEntries, type ModelTxn } from './store.js';
 import { fail } from './violation.js';
-import { NO_TIMERS, printOfServer, printOfWire, type Server, type Wire, type World } from './world.js';
+import { fingerprintOfServer, fingerprintOfWire, type ModelServer, NO_TIMERS, type Wire, type World } from './world.js';
 
 /** Timing with limits of zero. One tick exceeds them, so it stands for silence of any length. */
 const TIMING = { tickTimeMs: 2, initLimit: 0, syncLimit: 0 };
@@ -48,18 +48,18 @@ const NEW_WIRE: Omit<Wire, 'learner' | 'leader' | 'near' | 'far' | 'leaderOpen'>
   historyEnd: lastZxidOfEntries([]),
   newLeaderReceived: false,
   newLeaderAcked: false,
-  print: { low: 0, high: 0 },
+  fingerprint: { low: 0, high: 0 },
 };
 
 export class Draft implements Ghosts {
   readonly scope: Scope;
-  readonly servers: Server[];
-  readonly #copied = new Set<Server | Wire>();
+  readonly servers: ModelServer[];
+  readonly #copied = new Set<ModelServer | Wire>();
   #wires: Wire[];
   #mail: readonly (Notification | undefined)[];
-  committed: readonly Entry[];
+  committed: readonly ModelTxn[];
   established: World['established'];
-  proposed: readonly Entry[];
+  proposed: readonly ModelTxn[];
   used: Used;
   /** The notifications in flight during a single-step election. Undefined in other steps. */
   notifications: { readonly from: Sid; readonly to: Sid; readonly notification: Notification }[] | undefined;
@@ -75,8 +75,9 @@ export class Draft implements Ghosts {
     this.used = world.used;
   }
 
-  finish(printer: Printer): World {
-    for (const one of this.#copied) one.print = 'sid' in one ? printOfServer(printer, one) : printOfWire(printer, one);
+  finish(fingerprinter: Fingerprinter): World {
+    for (const one of this.#copied)
+      one.fingerprint = 'sid' in one ? fingerprintOfServer(fingerprinter, one) : fingerprintOfWire(fingerprinter, one);
     const { servers, committed, established, proposed, used } = this;
     return { servers, wires: this.#wires, mail: this.#mail, committed, established, proposed, used };
   }
@@ -86,8 +87,8 @@ export class Draft implements Ghosts {
   }
 
   /** Returns the copy of a server that this step may change. */
-  server(sid: Sid): Server {
-    const server = this.servers[sid - 1] as Server;
+  server(sid: Sid): ModelServer {
+    const server = this.servers[sid - 1] as ModelServer;
     if (this.#copied.has(server)) return server;
     const copy = { ...server, peer: server.peer?.clone() };
     this.#copied.add(copy);
@@ -245,7 +246,7 @@ export class Draft implements Ghosts {
     else if (opened) this.input(leader, { type: 'learnerClosed', channel: far });
   }
 
-  #perform(server: Server, effect: Effect, announces: boolean): void {
+  #perform(server: ModelServer, effect: Effect, announces: boolean): void {
     const { sid } = server;
     switch (effect.type) {
       case 'notify':
@@ -330,7 +331,7 @@ export class Draft implements Ghosts {
     this.#wires.sort((a, b) => key(a) - key(b));
   }
 
-  #sendToLeader(server: Server, channel: ChannelId, message: Message): void {
+  #sendToLeader(server: ModelServer, channel: ChannelId, message: Message): void {
     const index = this.#wires.findIndex((wire) => wire.learner === server.sid && wire.near === channel && wire.learnerOpen);
     if (index === -1) return;
     const wire = this.wire(index);
@@ -340,7 +341,7 @@ export class Draft implements Ghosts {
     if (wire.leaderOpen && !wire.cut) wire.toLeader = [...wire.toLeader, message];
   }
 
-  #sendToLearner(server: Server, channel: ChannelId, message: Message): void {
+  #sendToLearner(server: ModelServer, channel: ChannelId, message: Message): void {
     const index = this.#wires.findIndex((wire) => wire.leader === server.sid && wire.far === channel && wire.leaderOpen);
     if (index === -1) return;
     const wire = this.wire(index);
@@ -384,12 +385,12 @@ interface LeaderState {
   readonly learners: ReadonlyMap<ChannelId, { silentHalfTicks: number }>;
 }
 
-function leaderState({ peer }: Server): LeaderState {
+function leaderState({ peer }: ModelServer): LeaderState {
   return (peer as Peer).role.state as LeaderState;
 }
 
 /** Returns true if the leader is telling its application to stop proposing. */
-function pauses(server: Server): boolean {
+function pauses(server: ModelServer): boolean {
   const { state, serving } = (server.peer as Peer).status;
   return state === 'LEADING' && !serving && leaderState(server).pausing;
 }

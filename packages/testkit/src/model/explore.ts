@@ -10,12 +10,12 @@ import { type Action, actionsOf, perform } from './actions.js';
 import { describeAction } from './describe-action.js';
 import { Draft } from './draft.js';
 import { FingerprintSet } from './fingerprint-set.js';
+import { Fingerprinter } from './fingerprinter.js';
 import { pastWorlds } from './histories.js';
-import { Printer } from './print.js';
 import { nameZxid } from './properties.js';
 import type { Scope } from './scope.js';
 import { PropertyViolation } from './violation.js';
-import { printOfWorld, type World } from './world.js';
+import { fingerprintOfWorld, type World } from './world.js';
 
 export interface ExploreOptions {
   readonly scope: Scope;
@@ -68,7 +68,7 @@ export function explore(options: ExploreOptions): Exploration {
 class Search {
   readonly #options: ExploreOptions;
   readonly #scope: Scope;
-  readonly #printer = new Printer();
+  readonly #fingerprinter = new Fingerprinter();
   readonly #seen = new FingerprintSet();
   readonly #happened = new Map<string, number>();
   readonly #beginnings: readonly Beginning[];
@@ -80,14 +80,14 @@ class Search {
   constructor(options: ExploreOptions) {
     this.#options = options;
     this.#scope = options.scope;
-    this.#beginnings = beginnings(options.scope, this.#printer);
+    this.#beginnings = beginnings(options.scope, this.#fingerprinter);
   }
 
   breadthFirst(): Exploration {
     const paths = new Paths();
     let level: World[] = [];
     this.#beginnings.forEach(({ world }, index) => {
-      if (!this.#seen.add(printOfWorld(this.#printer, world))) return;
+      if (!this.#seen.add(fingerprintOfWorld(this.#fingerprinter, world))) return;
       level.push(world);
       paths.add(index, 0);
     });
@@ -118,7 +118,7 @@ class Search {
 
   depthFirst(): Exploration {
     for (const [index, { world }] of this.#beginnings.entries()) {
-      if (!this.#seen.add(printOfWorld(this.#printer, world))) continue;
+      if (!this.#seen.add(fingerprintOfWorld(this.#fingerprinter, world))) continue;
       const path: Branch[] = [this.#branch(world)];
       while (path.length > 0) {
         const branch = path[path.length - 1] as Branch;
@@ -133,7 +133,7 @@ class Search {
           const choices = path.map(({ next }) => next - 1);
           return this.#result(this.#explain(index, choices, child), false);
         }
-        if (child === undefined || !this.#seen.add(printOfWorld(this.#printer, child))) continue;
+        if (child === undefined || !this.#seen.add(fingerprintOfWorld(this.#fingerprinter, child))) continue;
         path.push(this.#branch(child));
         this.#depth = Math.max(this.#depth, path.length - 1);
       }
@@ -160,7 +160,7 @@ class Search {
     for (let choice = 0; choice < actions.length; choice++) {
       const child = this.#performAction(world, actions[choice] as Action);
       if (child instanceof PropertyViolation) return { choice, error: child };
-      if (child !== undefined && this.#seen.add(printOfWorld(this.#printer, child))) onNew(child, choice);
+      if (child !== undefined && this.#seen.add(fingerprintOfWorld(this.#fingerprinter, child))) onNew(child, choice);
     }
     return undefined;
   }
@@ -171,7 +171,7 @@ class Search {
     const kind = kindOf(world, action);
     this.#happened.set(kind, (this.#happened.get(kind) ?? 0) + 1);
     try {
-      return perform(world, action, { scope: this.#scope, printer: this.#printer });
+      return perform(world, action, { scope: this.#scope, fingerprinter: this.#fingerprinter });
     } catch (error) {
       if (error instanceof PropertyViolation) return error;
       throw error;
@@ -245,13 +245,13 @@ class Paths {
   }
 }
 
-function beginnings(scope: Scope, printer: Printer): Beginning[] {
+function beginnings(scope: Scope, fingerprinter: Fingerprinter): Beginning[] {
   const pasts = pastWorlds(scope);
   const chosen = scope.from !== 'start' ? pasts : pasts.slice(0, 1);
   return chosen.map(({ name, world }) => {
     const draft = new Draft(world, scope);
     for (const { sid } of world.servers) draft.start(sid);
-    return { name, world: draft.finish(printer) };
+    return { name, world: draft.finish(fingerprinter) };
   });
 }
 

@@ -2,7 +2,7 @@
  * A set of 64-bit fingerprints with open addressing. It uses two flat arrays, 8 bytes per slot, and
  * fills at most 60% of the slots.
  */
-import type { Print } from './print.js';
+import type { Fingerprint } from './fingerprinter.js';
 
 const FILL_MAX = 0.6;
 
@@ -25,7 +25,7 @@ export class FingerprintSet {
   }
 
   /** Adds a fingerprint. Returns false if it was already present. */
-  add({ low, high }: Print): boolean {
+  add({ low, high }: Fingerprint): boolean {
     if (this.#size >= this.#low.length * FILL_MAX) this.#grow();
     return this.#insert(low, high);
   }

@@ -7,8 +7,8 @@ import { makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { nameZxid } from './properties.js';
 import type { Scope } from './scope.js';
-import { damaged as damage, EMPTY_STORE, type Entry, type Store } from './store.js';
-import { NO_TIMERS, type Server, type World } from './world.js';
+import { damaged as damage, EMPTY_STORE, type ModelStore, type ModelTxn } from './store.js';
+import { type ModelServer, NO_TIMERS, type World } from './world.js';
 
 interface Past {
   readonly name: string;
@@ -167,10 +167,10 @@ function lostText(copies: readonly Copy[]): string {
 }
 
 function worldOf(past: Past, stores: readonly PastStore[]): World {
-  const proposed: Entry[] = [];
+  const proposed: ModelTxn[] = [];
   for (const { zxids } of stores)
     for (const zxid of zxids) if (!proposed.some((one) => one.zxid === zxid)) proposed.push({ zxid, content: proposed.length });
-  const entry = (zxid: Zxid): Entry => proposed.find((one) => one.zxid === zxid) as Entry;
+  const entry = (zxid: Zxid): ModelTxn => proposed.find((one) => one.zxid === zxid) as ModelTxn;
   const servers = stores.map(({ epochs: [acceptedEpoch, currentEpoch], zxids }, i) =>
     downServer(i + 1, { ...EMPTY_STORE, acceptedEpoch, currentEpoch, entries: zxids.map(entry) }),
   );
@@ -185,10 +185,10 @@ function worldOf(past: Past, stores: readonly PastStore[]): World {
   };
 }
 
-function downServer(sid: number, store: Store): Server {
+function downServer(sid: number, store: ModelStore): ModelServer {
   const promised = store.acceptedEpoch;
-  const print = { low: 0, high: 0 };
-  return { sid, peer: undefined, store, lane: [], timers: NO_TIMERS, answers: [], applied: 0, promised, lost: [], print };
+  const fingerprint = { low: 0, high: 0 };
+  return { sid, peer: undefined, store, lane: [], timers: NO_TIMERS, answers: [], applied: 0, promised, lost: [], fingerprint };
 }
 
 function permutations<T>(items: readonly T[]): T[][] {

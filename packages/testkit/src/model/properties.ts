@@ -8,21 +8,31 @@ import type { Config, Message, Run, Sid, Snapshot } from '@quorate/zab';
 import { describeQuorum } from '../check/describe-quorum.js';
 import { configAfter } from './change.js';
 import type { Scope } from './scope.js';
-import { beginsWith, containsZxid, coveredBy, type Entry, entriesOf, flushed, lastZxidOfEntries, type Store, sameEntry } from './store.js';
+import {
+  beginsWith,
+  containsZxid,
+  coveredBy,
+  entriesOf,
+  flushed,
+  lastZxidOfEntries,
+  type ModelStore,
+  type ModelTxn,
+  sameEntry,
+} from './store.js';
 import { fail } from './violation.js';
-import type { Establishment, Server, Wire } from './world.js';
+import type { Establishment, ModelServer, Wire } from './world.js';
 
 /** The servers, and the ghost variables that exist only for checking the properties. */
 export interface Ghosts {
   readonly scope: Scope;
-  readonly servers: readonly Server[];
-  committed: readonly Entry[];
+  readonly servers: readonly ModelServer[];
+  committed: readonly ModelTxn[];
   established: readonly Establishment[];
-  proposed: readonly Entry[];
+  proposed: readonly ModelTxn[];
 }
 
 /** Returns a server's store as it will be once all pending orders are flushed. */
-function ordered(ghosts: Ghosts, server: Server): Store {
+function ordered(ghosts: Ghosts, server: ModelServer): ModelStore {
   return server.lane.reduce((store, order) => flushed(store, order, ghosts.committed), server.store);
 }
 
@@ -30,7 +40,7 @@ function ordered(ghosts: Ghosts, server: Server): Store {
  * Describes the shortfall if `holds` is not true of a quorum of stores; otherwise returns
  * undefined. A lost store counts too: its server had acknowledged, and has since lost its vote.
  */
-function quorumShortfall(ghosts: Ghosts, config: Config, holds: (store: Store) => boolean): string | undefined {
+function quorumShortfall(ghosts: Ghosts, config: Config, holds: (store: ModelStore) => boolean): string | undefined {
   const voters = ghosts.servers.filter(({ sid }) => config.voters.includes(sid));
   const counted = voters.filter(({ store, lost }) => (store.marked && store.behind.length === 0 && holds(store)) || lost.some(holds));
   if (counted.length * 2 > voters.length) return undefined;
@@ -48,7 +58,7 @@ function quorumShortfall(ghosts: Ghosts, config: Config, holds: (store: Store) =
  * - QuorumDurability: at its first delivery, a quorum has flushed it and all earlier txns.
  * - AppliedDurable: the delivering server has flushed them too.
  */
-export function checkDelivery(ghosts: Ghosts, server: Server, run: Run): void {
+export function checkDelivery(ghosts: Ghosts, server: ModelServer, run: Run): void {
   for (const entry of entriesOf([run])) {
     const next = ghosts.committed[server.applied];
     if (next === undefined) checkCommit(ghosts, entry);
@@ -63,7 +73,7 @@ export function checkDelivery(ghosts: Ghosts, server: Server, run: Run): void {
   }
 }
 
-function checkCommit(ghosts: Ghosts, entry: Entry): void {
+function checkCommit(ghosts: Ghosts, entry: ModelTxn): void {
   const { zxid, content } = entry;
   const last = lastZxidOfEntries(ghosts.committed);
   if (ghosts.proposed[content]?.zxid !== zxid)
@@ -81,7 +91,7 @@ function checkCommit(ghosts: Ghosts, entry: Entry): void {
   // A change of the configuration needs a quorum of the voters before it and of those after it.
   const before = configAfter(ghosts.scope, ghosts.committed);
   ghosts.committed = [...ghosts.committed, entry];
-  const holds = ({ entries }: Store): boolean => beginsWith(entries, ghosts.committed);
+  const holds = ({ entries }: ModelStore): boolean => beginsWith(entries, ghosts.committed);
   const holders = quorumShortfall(ghosts, before, holds) ?? quorumShortfall(ghosts, configAfter(ghosts.scope, ghosts.committed), holds);
   if (holders !== undefined)
     fail(
@@ -92,7 +102,7 @@ function checkCommit(ghosts: Ghosts, entry: Entry): void {
 }
 
 /** Checks that a restored snapshot holds a committed state and is durable on this server. */
-export function checkRestore(ghosts: Ghosts, server: Server, snapshot: Snapshot): void {
+export function checkRestore(ghosts: Ghosts, server: ModelServer, snapshot: Snapshot): void {
   const applied = coveredBy(snapshot);
   if (snapshot.zxid !== lastZxidOfEntries(ghosts.committed.slice(0, applied)))
     fail(
@@ -110,7 +120,7 @@ export function checkRestore(ghosts: Ghosts, server: Server, snapshot: Snapshot)
  *   keeps every committed txn on a quorum at all times.
  * - HistoryConsistency: two stores that share a zxid share everything before it.
  */
-export function checkFlushed(ghosts: Ghosts, server: Server, before: Store): void {
+export function checkFlushed(ghosts: Ghosts, server: ModelServer, before: ModelStore): void {
   const { store } = server;
   const held = ghosts.committed.findIndex(
     (entry, index) => before.entries[index] === undefined || !sameEntry(before.entries[index], entry),
@@ -124,7 +134,7 @@ export function checkFlushed(ghosts: Ghosts, server: Server, before: Store): voi
   for (const other of ghosts.servers) checkConsistent(server.sid, store.entries, other.sid, other.store.entries);
 }
 
-function checkConsistent(sid: Sid, a: readonly Entry[], other: Sid, b: readonly Entry[]): void {
+function checkConsistent(sid: Sid, a: readonly ModelTxn[], other: Sid, b: readonly ModelTxn[]): void {
   const shared = a.findLastIndex(({ zxid }) => b.some((entry) => entry.zxid === zxid));
   if (shared === -1) return;
   const common = a.slice(0, shared + 1);
@@ -143,7 +153,7 @@ function checkConsistent(sid: Sid, a: readonly Entry[], other: Sid, b: readonly 
  * - LeaderCompleteness: its history has all committed txns of earlier epochs.
  * - QuorumSynchronization: a quorum has flushed that history, and this epoch or a later one.
  */
-export function checkEstablished(ghosts: Ghosts, server: Server, epoch: number): void {
+export function checkEstablished(ghosts: Ghosts, server: ModelServer, epoch: number): void {
   const other = ghosts.established.find((one) => one.epoch === epoch);
   if (other !== undefined)
     fail('PrimaryUniqueness', `epoch ${epoch} got a leader twice: first server ${other.leader}, then server ${server.sid}`, 7);
@@ -151,7 +161,7 @@ export function checkEstablished(ghosts: Ghosts, server: Server, epoch: number):
   const earlier = ghosts.committed.filter(({ zxid }) => epochOf(zxid) < epoch);
   if (!beginsWith(initial, earlier))
     fail('LeaderCompleteness', `server ${server.sid} became the leader of epoch ${epoch} although it lacks a committed transaction`, 8);
-  const shortfallAfter = (history: readonly Entry[]): string | undefined =>
+  const shortfallAfter = (history: readonly ModelTxn[]): string | undefined =>
     quorumShortfall(
       ghosts,
       configAfter(ghosts.scope, history),
@@ -169,7 +179,7 @@ export function checkEstablished(ghosts: Ghosts, server: Server, epoch: number):
 }
 
 /** Checks that a follower applies its leader's initial history before serving (ZOOKEEPER-3023). */
-export function checkServes(ghosts: Ghosts, server: Server, epoch: number): void {
+export function checkServes(ghosts: Ghosts, server: ModelServer, epoch: number): void {
   const leader = ghosts.established.find((one) => one.epoch === epoch);
   if (leader === undefined)
     fail('ServesInitialHistory', `server ${server.sid} began to serve in epoch ${epoch}, which has no established leader`);
@@ -182,7 +192,7 @@ export function checkServes(ghosts: Ghosts, server: Server, epoch: number): void
 }
 
 /** Checks and records a proposal. */
-export function checkProposal(ghosts: Ghosts, server: Server, entry: Entry): void {
+export function checkProposal(ghosts: Ghosts, server: ModelServer, entry: ModelTxn): void {
   const { zxid } = entry;
   if (ghosts.established.find(({ epoch }) => epoch === epochOf(zxid))?.leader !== server.sid)
     fail(
@@ -204,7 +214,7 @@ export function checkProposal(ghosts: Ghosts, server: Server, entry: Entry): voi
  * - HistoryConsistency: at that point it has the leader's history, followed only by txns of the new
  *   epoch.
  */
-export function checkSentToLeader(server: Server, wire: Wire, message: Message): void {
+export function checkSentToLeader(server: ModelServer, wire: Wire, message: Message): void {
   const { store, sid } = server;
   if (message.type === 'ACKEPOCH') {
     if (store.marked ? store.acceptedEpoch !== wire.invited : store.acceptedEpoch < wire.invited)
@@ -242,7 +252,7 @@ export function checkSentToLeader(server: Server, wire: Wire, message: Message):
  */
 export function checkSentToLearner(
   ghosts: Ghosts,
-  server: Server,
+  server: ModelServer,
   { wire, message }: { readonly wire: Wire; readonly message: Message },
 ): void {
   const { sid, store } = server;

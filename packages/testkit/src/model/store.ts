@@ -6,28 +6,28 @@ import type { DiskOrder } from '../world/disk-content.js';
 import { fail } from './violation.js';
 
 /** A txn. Its content is a number that is unique within a world. */
-export interface Entry {
+export interface ModelTxn {
   readonly zxid: Zxid;
   readonly content: number;
 }
 
 /** The data that would survive a crash. */
-export interface Store {
+export interface ModelStore {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly snapshot: Snapshot | undefined;
   /** The whole history; the snapshot covers its first `covered` entries. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly ModelTxn[];
   readonly covered: number;
   /** The entries from the first unreadable one onwards. Empty if the store is undamaged. */
-  readonly behind: readonly Entry[];
+  readonly behind: readonly ModelTxn[];
   readonly unreadable: readonly Zxid[];
   /** True if the store has its mark. Its server may then vote, unless the store is damaged. */
   readonly marked: boolean;
 }
 
 /** The store of a founder. */
-export const EMPTY_STORE: Store = {
+export const EMPTY_STORE: ModelStore = {
   acceptedEpoch: 0,
   currentEpoch: 0,
   snapshot: undefined,
@@ -39,31 +39,31 @@ export const EMPTY_STORE: Store = {
 };
 
 /** Returns the store with the given entries made unreadable. */
-export function damaged(store: Store, unreadable: readonly Zxid[]): Store {
+export function damaged(store: ModelStore, unreadable: readonly Zxid[]): ModelStore {
   const from = store.entries.findIndex(({ zxid }) => unreadable.includes(zxid));
   return { ...store, entries: store.entries.slice(0, from), behind: store.entries.slice(from), unreadable };
 }
 
 /** Returns the last zxid of a history, or 0 if it is empty. */
-export function lastZxidOfEntries(entries: readonly Entry[]): Zxid {
+export function lastZxidOfEntries(entries: readonly ModelTxn[]): Zxid {
   return entries[entries.length - 1]?.zxid ?? (0 as Zxid);
 }
 
 /** Returns true if `zxid` is 0 or in the history. */
-export function containsZxid(entries: readonly Entry[], zxid: Zxid): boolean {
+export function containsZxid(entries: readonly ModelTxn[], zxid: Zxid): boolean {
   return zxid === 0 || entries.some((entry) => entry.zxid === zxid);
 }
 
-export function sameEntry(a: Entry, b: Entry): boolean {
+export function sameEntry(a: ModelTxn, b: ModelTxn): boolean {
   return a.zxid === b.zxid && a.content === b.content;
 }
 
-export function beginsWith(entries: readonly Entry[], prefix: readonly Entry[]): boolean {
-  return prefix.length <= entries.length && prefix.every((entry, index) => sameEntry(entry, entries[index] as Entry));
+export function beginsWith(entries: readonly ModelTxn[], prefix: readonly ModelTxn[]): boolean {
+  return prefix.length <= entries.length && prefix.every((entry, index) => sameEntry(entry, entries[index] as ModelTxn));
 }
 
-export function entriesOf(runs: readonly Run[]): Entry[] {
-  const entries: Entry[] = [];
+export function entriesOf(runs: readonly Run[]): ModelTxn[] {
+  const entries: ModelTxn[] = [];
   for (const { zxid, payloads } of runs)
     for (let i = 0; i < payloads.length; i++) entries.push({ zxid: (zxid + i) as Zxid, content: (payloads[i] as Uint8Array)[0] as number });
   return entries;
@@ -74,7 +74,7 @@ export function entriesOf(runs: readonly Run[]): Entry[] {
  *
  * @param committed the global log. A snapshot is just the length of a prefix of it.
  */
-export function flushed(store: Store, order: DiskOrder, committed: readonly Entry[]): Store {
+export function flushed(store: ModelStore, order: DiskOrder, committed: readonly ModelTxn[]): ModelStore {
   switch (order.type) {
     case 'append':
       if (order.run.zxid <= lastZxidOfEntries(store.entries)) fail('HistoryConsistency', 'a transaction was stored after a later one', 17);
@@ -129,7 +129,7 @@ export function coveredBy({ pieces }: Snapshot): number {
 }
 
 /** Returns the image that recovery finds. */
-export function imageOf(store: Store): StoredImage {
+export function imageOf(store: ModelStore): StoredImage {
   const { acceptedEpoch, currentEpoch, snapshot, entries, covered, marked } = store;
   const mark = marked ? { ensembleId: 'model' } : undefined;
   const image = { acceptedEpoch, currentEpoch, snapshot, runs: runsOf(entries.slice(covered)), mark };
@@ -137,7 +137,7 @@ export function imageOf(store: Store): StoredImage {
 }
 
 /** Describes the damage: each range of unreadable entries is one gap. */
-function salvageOf({ entries, behind, unreadable }: Store): Salvage {
+function salvageOf({ entries, behind, unreadable }: ModelStore): Salvage {
   const gaps: Gap[] = [];
   let chain = entries.reduce((before, { zxid, content }) => extendChain(before, zxid, Uint8Array.of(content)), 0);
   let after = lastZxidOfEntries(entries);
@@ -157,7 +157,7 @@ function salvageOf({ entries, behind, unreadable }: Store): Salvage {
   return { gaps, runs, endIsKnown: open === undefined };
 }
 
-function runsOf(entries: readonly Entry[]): Run[] {
+function runsOf(entries: readonly ModelTxn[]): Run[] {
   const runs: { zxid: Zxid; payloads: Uint8Array[] }[] = [];
   for (const { zxid, content } of entries) {
     const last = runs[runs.length - 1];

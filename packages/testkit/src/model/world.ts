@@ -11,15 +11,15 @@
 import type { Zxid } from '@quorate/protocol';
 import type { ChannelId, Input, Message, Notification, Peer, Sid, TimerName } from '@quorate/zab';
 import type { DiskOrder } from '../world/disk-content.js';
-import type { Print, Printer } from './print.js';
+import type { Fingerprint, Fingerprinter } from './fingerprinter.js';
 import type { Used } from './scope.js';
-import type { Entry, Store } from './store.js';
+import type { ModelStore, ModelTxn } from './store.js';
 
-export interface Server {
+export interface ModelServer {
   readonly sid: Sid;
   /** The core, or undefined while the server is down. */
   peer: Peer | undefined;
-  store: Store;
+  store: ModelStore;
   /** The pending storage orders. */
   lane: readonly DiskOrder[];
   timers: Timers;
@@ -28,10 +28,10 @@ export interface Server {
   /** The number of committed txns that the application has applied. */
   applied: number;
   /** The stores that this server has lost. Its earlier acknowledgements still count. */
-  lost: readonly Store[];
+  lost: readonly ModelStore[];
   /** The highest epoch for which it sent an ACKEPOCH that counts. Kept across restarts. */
   promised: number;
-  print: Print;
+  fingerprint: Fingerprint;
 }
 
 /**
@@ -62,34 +62,34 @@ export interface Wire {
   historyEnd: Zxid;
   newLeaderReceived: boolean;
   newLeaderAcked: boolean;
-  print: Print;
+  fingerprint: Fingerprint;
 }
 
 export interface Establishment {
   readonly epoch: number;
   readonly leader: Sid;
   /** The leader's history at that moment. */
-  readonly initial: readonly Entry[];
+  readonly initial: readonly ModelTxn[];
 }
 
 export interface World {
   /** The servers, indexed by sid − 1. */
-  readonly servers: readonly Server[];
+  readonly servers: readonly ModelServer[];
   /** The channels, sorted by learner, leader and the leader's channel number. */
   readonly wires: readonly Wire[];
   /** The latest notification from one server to another, at (from − 1) × servers + to − 1. */
   readonly mail: readonly (Notification | undefined)[];
   /** All delivered txns, in the order of their first delivery. */
-  readonly committed: readonly Entry[];
+  readonly committed: readonly ModelTxn[];
   readonly established: readonly Establishment[];
   /** All proposed txns, indexed by content. */
-  readonly proposed: readonly Entry[];
+  readonly proposed: readonly ModelTxn[];
   readonly used: Used;
 }
 
-export function printOfServer(printer: Printer, server: Server): Print {
+export function fingerprintOfServer(fingerprinter: Fingerprinter, server: ModelServer): Fingerprint {
   const { store, lane, timers, answers, applied, promised, lost, peer } = server;
-  if (peer === undefined) return printer.print(store, promised, lost);
+  if (peer === undefined) return fingerprinter.fingerprint(store, promised, lost);
   const { role, state, status } = peer;
   // Timers may fire at any time, so counters that only set their lengths are irrelevant. A learner
   // listens to only one channel, so its number is irrelevant too. A mending server asks its peers
@@ -99,17 +99,17 @@ export function printOfServer(printer: Printer, server: Server): Print {
   const canonicalMending = mending && { ...mending, asked: mending.asked % turn, channel: mending.channel === undefined ? undefined : 0 };
   const canonicalState = { ...state, channelsOpened: 0, failedTries: state.failedTries > 0, mending: canonicalMending };
   const canonicalRole = { ...role.state, channel: 0, resends: 0, announced: false };
-  return printer.print(store, promised, lost, lane, timers, answers, applied, status, role.name, canonicalState, canonicalRole);
+  return fingerprinter.fingerprint(store, promised, lost, lane, timers, answers, applied, status, role.name, canonicalState, canonicalRole);
 }
 
-export function printOfWire(printer: Printer, wire: Wire): Print {
-  return printer.print({ ...wire, near: 0, print: 0 });
+export function fingerprintOfWire(fingerprinter: Fingerprinter, wire: Wire): Fingerprint {
+  return fingerprinter.fingerprint({ ...wire, near: 0, fingerprint: 0 });
 }
 
-export function printOfWorld(printer: Printer, world: World): Print {
+export function fingerprintOfWorld(fingerprinter: Fingerprinter, world: World): Fingerprint {
   const { servers, wires, mail, committed, used, established } = world;
   const parts: number[] = [];
-  for (const { print } of servers) parts.push(print.low, print.high);
-  for (const { print } of wires) parts.push(print.low, print.high);
-  return printer.print(parts, mail, committed, used, established);
+  for (const { fingerprint } of servers) parts.push(fingerprint.low, fingerprint.high);
+  for (const { fingerprint } of wires) parts.push(fingerprint.low, fingerprint.high);
+  return fingerprinter.fingerprint(parts, mail, committed, used, established);
 }

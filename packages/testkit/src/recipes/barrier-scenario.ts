@@ -14,7 +14,7 @@ export const barrierScenario: Scenario = {
     const gate = new Gate(stage);
     await Promise.all([
       stage.spawn('keeper', (actor) => setAndRemove(stage, actor, gate)),
-      ...['a', 'b'].map((name) => stage.spawn(name, (actor) => passAgainAndAgain(stage, actor, gate))),
+      ...['a', 'b'].map((name) => stage.spawn(name, (actor) => passInLoop(stage, actor, gate))),
     ]);
     gate.judge();
   },
@@ -35,7 +35,7 @@ async function setAndRemove(stage: Stage, { client, random, finishSignal, pause 
   await barrier.remove();
 }
 
-async function passAgainAndAgain(stage: Stage, { client, random, finishSignal, pause }: Actor, gate: Gate): Promise<void> {
+async function passInLoop(stage: Stage, { client, random, finishSignal, pause }: Actor, gate: Gate): Promise<void> {
   const barrier = new Barrier(client, PATH);
   while (!finishSignal.aborted) {
     const fromMs = stage.now();

@@ -13,14 +13,14 @@ export const configScenario: Scenario = {
   async play(stage) {
     const known = new KnownVersions(stage);
     await Promise.all([
-      ...['a', 'b'].map((name) => stage.spawn(name, (actor) => publishAgainAndAgain(stage, actor, known))),
+      ...['a', 'b'].map((name) => stage.spawn(name, (actor) => publishInLoop(stage, actor, known))),
       ...['reader-a', 'reader-b'].map((name) => stage.spawn(name, (actor) => follow(actor, known))),
     ]);
     await stage.spawn('judge', async ({ client }) => known.judge(new VersionedConfig(client, PATH)), { unharmed: true });
   },
 };
 
-async function publishAgainAndAgain(stage: Stage, actor: Actor, known: KnownVersions): Promise<void> {
+async function publishInLoop(stage: Stage, actor: Actor, known: KnownVersions): Promise<void> {
   const { client, random, finishSignal, pause, id } = actor;
   await using config = new VersionedConfig<string>(client, PATH, { versionsKept: 5 });
   for (let number = 0; !finishSignal.aborted; number++) {
@@ -51,8 +51,8 @@ class KnownVersions {
   readonly #stage: Stage;
   readonly #values = new Map<number, string>();
   /**
-   * The version that each part has seen last, in all its processes: `get` and `follow` begin with
-   * the newest.
+   * The version that each program has seen last, in all its processes: `get` and `follow` begin
+   * with the newest.
    */
   readonly #last = new Map<string, number>();
   #begun = 0;

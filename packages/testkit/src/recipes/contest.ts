@@ -22,10 +22,10 @@ type Locks = Readonly<Record<string, Acquirable>>;
  */
 export async function contest(stage: Stage, holders: Holders, locks: (actor: Actor) => Locks): Promise<void> {
   const names = ['a', 'b', 'c', 'd'].slice(0, between(stage.random, 2, 4));
-  await Promise.all(names.map((name) => stage.spawn(name, (actor) => wantAgainAndAgain(stage, actor, holders, locks(actor)))));
+  await Promise.all(names.map((name) => stage.spawn(name, (actor) => acquireInLoop(stage, actor, holders, locks(actor)))));
 }
 
-async function wantAgainAndAgain(stage: Stage, actor: Actor, holders: Holders, locks: Locks): Promise<void> {
+async function acquireInLoop(stage: Stage, actor: Actor, holders: Holders, locks: Locks): Promise<void> {
   while (!actor.finishSignal.aborted) {
     await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
     const [kind, lock] = pick(actor.random, Object.entries(locks));

@@ -28,7 +28,7 @@ function rounds<Outcome>(directory: string): Round<Outcome>[] {
  * Votes, and records the vote if it counts. It does not count if an earlier process of the voter
  * has chosen otherwise, or if it comes too late.
  */
-async function say(stage: Stage, said: Map<string, string>, who: string, choice: string, cast: () => Promise<void>): Promise<void> {
+async function castVote(stage: Stage, said: Map<string, string>, who: string, choice: string, cast: () => Promise<void>): Promise<void> {
   try {
     await cast();
     const before = said.get(who);
@@ -43,17 +43,17 @@ async function say(stage: Stage, said: Map<string, string>, who: string, choice:
 async function playVoting(stage: Stage): Promise<void> {
   const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, between(stage.random, 3, 5));
   const all = rounds<VotingOutcome>('/votings');
-  const part = async ({ name, client, random, pause }: Actor): Promise<void> => {
+  const program = async ({ name, client, random, pause }: Actor): Promise<void> => {
     for (const { path, said, outcomes } of all) {
       await pause(millis(random, 0, stage.sessionTimeoutMs / 2));
       const voting = new Voting(client, path);
       await voting.open(voters);
       const choice = pick(random, ['yes', 'yes', 'no']);
-      if (chance(random, 900)) await say(stage, said, name, choice, () => voting.vote(name, choice));
+      if (chance(random, 900)) await castVote(stage, said, name, choice, () => voting.vote(name, choice));
       outcomes.push(await voting.outcome({ closeAfterMs: millis(random, 0, stage.sessionTimeoutMs * 3) }));
     }
   };
-  await Promise.all(voters.map((name) => stage.spawn(name, part)));
+  await Promise.all(voters.map((name) => stage.spawn(name, program)));
   for (const round of all) judgeVoting(stage, round, voters.length);
 }
 
@@ -80,18 +80,18 @@ async function playTwoPhaseCommit(stage: Stage): Promise<void> {
       if (chance(random, 800)) outcomes.push(await commit.outcome({ closeAfterMs: millis(random, 0, stage.sessionTimeoutMs * 4) }));
     }
   };
-  const part = async ({ name, client, random, pause }: Actor): Promise<void> => {
+  const program = async ({ name, client, random, pause }: Actor): Promise<void> => {
     for (const { path, said, tried, outcomes } of all) {
       const commit = new TwoPhaseCommit(client, path);
       await commit.proposal();
       await pause(millis(random, 0, stage.sessionTimeoutMs / 2));
       const choice = chance(random, 900) ? 'COMMIT' : 'ABORT';
       tried.add(`${name} ${choice}`);
-      await say(stage, said, name, choice, () => commit.vote(name, choice));
+      await castVote(stage, said, name, choice, () => commit.vote(name, choice));
       outcomes.push(await commit.outcome({ closeAfterMs: stage.sessionTimeoutMs * 3 }));
     }
   };
-  await Promise.all([stage.spawn('coordinator', coordinator), ...participants.map((name) => stage.spawn(name, part))]);
+  await Promise.all([stage.spawn('coordinator', coordinator), ...participants.map((name) => stage.spawn(name, program))]);
   for (const { path, said, tried, outcomes } of all) {
     const [first = 'ABORT'] = outcomes;
     stage.seen(first);

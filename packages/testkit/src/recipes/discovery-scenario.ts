@@ -32,11 +32,11 @@ export const discoveryScenario: Scenario = {
   async play(stage) {
     const registry = new Registry(stage);
     await Promise.all([
-      ...['a', 'b', 'c'].map((name) => stage.spawn(name, (actor) => comeAndGo(stage, actor, registry))),
-      ...callerKinds(stage, registry).map((kind) => stage.spawn(kind.name, (actor) => callAgainAndAgain(stage, actor, registry, kind))),
+      ...['a', 'b', 'c'].map((name) => stage.spawn(name, (actor) => joinAndLeave(stage, actor, registry))),
+      ...callerKinds(stage, registry).map((kind) => stage.spawn(kind.name, (actor) => callInLoop(stage, actor, registry, kind))),
       // If these processes could lose their sessions, one of them might be missing just when a
       // caller looks.
-      ...STAYING.map((name) => stage.spawn(name, (actor) => comeToStay(stage, actor, registry), { unharmed: true })),
+      ...STAYING.map((name) => stage.spawn(name, (actor) => joinAtTheEnd(stage, actor, registry), { unharmed: true })),
     ]);
     await judgeNothingLeft(stage, DIRECTORY);
   },
@@ -52,7 +52,7 @@ interface InstanceData {
 
 // Instances
 
-async function comeAndGo(stage: Stage, actor: Actor, registry: Registry): Promise<void> {
+async function joinAndLeave(stage: Stage, actor: Actor, registry: Registry): Promise<void> {
   const { random, finishSignal, pause } = actor;
   while (!finishSignal.aborted) {
     const registration = await registry.register(actor);
@@ -66,7 +66,7 @@ async function comeAndGo(stage: Stage, actor: Actor, registry: Registry): Promis
 }
 
 /** Registers when all faults have ended, and stays until every caller has looked. */
-async function comeToStay(stage: Stage, actor: Actor, registry: Registry): Promise<void> {
+async function joinAtTheEnd(stage: Stage, actor: Actor, registry: Registry): Promise<void> {
   while (!actor.finishSignal.aborted) await actor.pause(stage.sessionTimeoutMs, actor.finishSignal);
   const registration = await registry.register(actor);
   await actor.pause(stage.sessionTimeoutMs * 6);
@@ -75,7 +75,7 @@ async function comeToStay(stage: Stage, actor: Actor, registry: Registry): Promi
 
 /** A registration, as the scenario knows it. */
 class Registration {
-  readonly card: InstanceData;
+  readonly data: InstanceData;
   readonly #stage: Stage;
   readonly #actor: Actor;
   #joined: { readonly held: Joined; readonly atMs: number } | undefined;
@@ -84,7 +84,7 @@ class Registration {
   #isLeaving = false;
 
   constructor(stage: Stage, actor: Actor, number: number) {
-    this.card = { number, edition: 1 };
+    this.data = { number, edition: 1 };
     this.#stage = stage;
     this.#actor = actor;
   }
@@ -95,12 +95,12 @@ class Registration {
 
   async register(): Promise<void> {
     const discovery = new Discovery(this.#actor.client, PATH);
-    const held = await discovery.register(SERVICE, { id: this.id, data: this.card });
+    const held = await discovery.register(SERVICE, { id: this.id, data: this.data });
     this.#joined = { held, atMs: this.#stage.now() };
   }
 
   async update(): Promise<void> {
-    await this.#joined?.held.update(JSON.stringify({ ...this.card, edition: 2 }));
+    await this.#joined?.held.update(JSON.stringify({ ...this.data, edition: 2 }));
     this.#updatedAtMs = this.#stage.now();
   }
 
@@ -198,10 +198,10 @@ class Registry {
     for (const instance of instances) this.judge(who, instance, syncedAtMs);
     const seen = new Set(instances.map(({ data }) => data.number));
     for (const registration of this.#all)
-      if (registration.wasThereBy(syncedAtMs) && registration.isSurelyThere && !seen.has(registration.card.number))
+      if (registration.wasThereBy(syncedAtMs) && registration.isSurelyThere && !seen.has(registration.data.number))
         this.#stage.fail(
           'Known',
-          `${who} does not see ${registration.id} (${JSON.stringify(registration.card)}), which had registered before`,
+          `${who} does not see ${registration.id} (${JSON.stringify(registration.data)}), which had registered before`,
         );
   }
 }
@@ -288,7 +288,7 @@ function judgeAllDiffer(stage: Stage, who: string, given: readonly Instance<Inst
   if (new Set(ids).size < ids.length) stage.fail('Spread', `${who} was given ${ids.join(', ')}`);
 }
 
-async function callAgainAndAgain(stage: Stage, actor: Actor, registry: Registry, kind: CallerKind): Promise<void> {
+async function callInLoop(stage: Stage, actor: Actor, registry: Registry, kind: CallerKind): Promise<void> {
   const { id, client, random, finishSignal, pause } = actor;
   // A new view has everything that changed before it was opened.
   let syncedAtMs = stage.now();

@@ -18,14 +18,14 @@ export const doubleBarrierScenario: Scenario = {
     const size = between(stage.random, 2, 4);
     const rounds = new Rounds(stage, size);
     const names = ['a', 'b', 'c', 'd'].slice(0, size);
-    await Promise.all(names.map((name) => stage.spawn(name, (actor) => takePart(stage, actor, rounds, size))));
+    await Promise.all(names.map((name) => stage.spawn(name, (actor) => participate(stage, actor, rounds, size))));
     rounds.judge();
-    await stage.spawn('latecomer', (actor) => comeAlone(stage, actor, size), { unharmed: true });
+    await stage.spawn('latecomer', (actor) => enterAlone(stage, actor, size), { unharmed: true });
     await judgeNothingLeft(stage, PATH);
   },
 };
 
-async function takePart(stage: Stage, actor: Actor, rounds: Rounds, members: number): Promise<void> {
+async function participate(stage: Stage, actor: Actor, rounds: Rounds, members: number): Promise<void> {
   const barrier = new DoubleBarrier(actor.client, PATH, { members });
   while (!actor.finishSignal.aborted) {
     await actor.pause(millis(actor.random, 0, stage.sessionTimeoutMs / 10), actor.finishSignal);
@@ -34,7 +34,7 @@ async function takePart(stage: Stage, actor: Actor, rounds: Rounds, members: num
 }
 
 /** Comes after all members have died inside. It ends their round, and must not enter alone. */
-async function comeAlone(stage: Stage, { client, pause }: Actor, members: number): Promise<void> {
+async function enterAlone(stage: Stage, { client, pause }: Actor, members: number): Promise<void> {
   // The members that have died count until their sessions are over.
   await pause(stage.sessionTimeoutMs * 1.5);
   try {

@@ -17,17 +17,17 @@ export const groupScenario: Scenario = {
   name: 'group',
   async play(stage) {
     await Promise.all([
-      ...['a', 'b', 'c'].map((name) => stage.spawn(name, (actor) => comeAndGo(stage, actor))),
-      ...['viewer-a', 'viewer-b'].map((name) => stage.spawn(name, (actor) => lookOn(stage, actor))),
+      ...['a', 'b', 'c'].map((name) => stage.spawn(name, (actor) => joinAndLeave(stage, actor))),
+      ...['viewer-a', 'viewer-b'].map((name) => stage.spawn(name, (actor) => watchGroup(stage, actor))),
       // If this process could lose its session, the group might be empty just when a viewer looks.
-      stage.spawn('last', (actor) => comeToStay(stage, actor), { unharmed: true }),
+      stage.spawn('last', (actor) => joinAtTheEnd(stage, actor), { unharmed: true }),
     ]);
     await stage.spawn('restless', (actor) => changeInPairs(stage, actor), { unharmed: true });
     await judgeNothingLeft(stage, PATH);
   },
 };
 
-async function comeAndGo(stage: Stage, { name, id, client, random, finishSignal, pause }: Actor): Promise<void> {
+async function joinAndLeave(stage: Stage, { name, id, client, random, finishSignal, pause }: Actor): Promise<void> {
   const group = new Membership(client, PATH);
   while (!finishSignal.aborted) {
     const joined = await group.join(name, { data: id });
@@ -40,7 +40,7 @@ async function comeAndGo(stage: Stage, { name, id, client, random, finishSignal,
 }
 
 /** Joins when all faults have ended, and stays until every viewer has looked. */
-async function comeToStay(stage: Stage, { name, client, finishSignal, pause }: Actor): Promise<void> {
+async function joinAtTheEnd(stage: Stage, { name, client, finishSignal, pause }: Actor): Promise<void> {
   while (!finishSignal.aborted) await pause(stage.sessionTimeoutMs, finishSignal);
   const joined = await new Membership(client, PATH).join(name, { data: 'to stay' });
   await pause(stage.sessionTimeoutMs * 6);
@@ -67,7 +67,7 @@ async function changeInPairs(stage: Stage, { name, client, pause }: Actor): Prom
   }
 }
 
-async function lookOn(stage: Stage, { id, client, finishSignal, pause }: Actor): Promise<void> {
+async function watchGroup(stage: Stage, { id, client, finishSignal, pause }: Actor): Promise<void> {
   await using view = await new Membership(client, PATH).view();
   const told = new Map(view.members.map((member) => [member.id, member.changed]));
   const loop = followChanges(stage, view, told);

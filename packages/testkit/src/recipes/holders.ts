@@ -106,8 +106,8 @@ export class Holders {
     for (const [index, later] of all.entries()) {
       for (const earlier of all.slice(0, index)) {
         if (!excludes(earlier.kind, later.kind)) continue;
-        if (later.fromMs < earlier.untilMs) this.#stage.fail('Exclusion', `${tell(later)} while ${tell(earlier)}`);
-        if (later.token <= earlier.token) this.#stage.fail('FencingOrder', `${tell(later)} after ${tell(earlier)}`);
+        if (later.fromMs < earlier.untilMs) this.#stage.fail('Exclusion', `${describeHolding(later)} while ${describeHolding(earlier)}`);
+        if (later.token <= earlier.token) this.#stage.fail('FencingOrder', `${describeHolding(later)} after ${describeHolding(earlier)}`);
       }
     }
   }
@@ -117,7 +117,7 @@ export class Holders {
     const all = this.holdings();
     for (const one of all) {
       const together = all.filter(({ fromMs, untilMs }) => fromMs <= one.fromMs && one.fromMs < untilMs);
-      if (together.length > limit) this.#stage.fail('Limit', `${together.length} at a time: ${together.map(tell).join('; ')}`);
+      if (together.length > limit) this.#stage.fail('Limit', `${together.length} at a time: ${together.map(describeHolding).join('; ')}`);
     }
     if (new Set(all.map(({ token }) => token)).size < all.length) this.#stage.fail('FencingOrder', 'two have the same token');
   }
@@ -131,6 +131,6 @@ function lastActive({ frozenAtMs }: Actor, actedAtMs: number, nowMs: number): nu
   return frozenAtMs !== undefined && frozenAtMs >= actedAtMs ? frozenAtMs : nowMs;
 }
 
-function tell({ who, kind, token, fromMs, untilMs }: Holding): string {
+function describeHolding({ who, kind, token, fromMs, untilMs }: Holding): string {
   return `${who} was ${kind} with token ${token} from ${fromMs.toFixed(3)} to ${untilMs.toFixed(3)} ms`;
 }

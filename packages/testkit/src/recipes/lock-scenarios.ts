@@ -61,7 +61,7 @@ async function playMultiLock(stage: Stage): Promise<void> {
   const holders = new Map(paths.map((path) => [path, new Holders(stage)]));
   const keep = (actor: Actor, holds: readonly Hold[], forMs: number): Promise<unknown> =>
     Promise.all(holds.map((held) => holders.get(held.path.slice(0, held.path.lastIndexOf('/')))?.keep(actor, held, { forMs })));
-  const part = async (actor: Actor): Promise<void> => {
+  const program = async (actor: Actor): Promise<void> => {
     const { client, random, finishSignal, pause } = actor;
     const locks = paths.map((path) => new Lock(client, path));
     const both = new MultiLock(chance(random, 500) ? locks : locks.toReversed());
@@ -80,7 +80,7 @@ async function playMultiLock(stage: Stage): Promise<void> {
     }
     await keep(actor, (await both.acquire()).holds, 1);
   };
-  await Promise.all(['a', 'b', 'c'].map((name) => stage.spawn(name, part)));
+  await Promise.all(['a', 'b', 'c'].map((name) => stage.spawn(name, program)));
   for (const [path, each] of holders) {
     each.judgeExclusion();
     await judgeNothingLeft(stage, path);

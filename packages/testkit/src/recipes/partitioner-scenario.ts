@@ -16,12 +16,12 @@ export const partitionerScenario: Scenario = {
   async play(stage) {
     const ownership = new Ownership(stage);
     const names = ['a', 'b', 'c'].slice(0, between(stage.random, 2, 3));
-    await Promise.all(names.map((name) => stage.spawn(name, (actor) => takePart(stage, actor, ownership))));
+    await Promise.all(names.map((name) => stage.spawn(name, (actor) => participate(stage, actor, ownership))));
     ownership.judge();
   },
 };
 
-async function takePart(stage: Stage, actor: Actor, ownership: Ownership): Promise<void> {
+async function participate(stage: Stage, actor: Actor, ownership: Ownership): Promise<void> {
   const { name, random, finishSignal, pause } = actor;
   while (!finishSignal.aborted) {
     await runUntil(ownership.partitioner(actor), pause(millis(random, 0, stage.sessionTimeoutMs * 2), finishSignal));
@@ -51,7 +51,7 @@ class Ownership {
   readonly #owners = new Map<string, Holders>();
   /** The member that works on each partition. */
   readonly #working = new Map<string, { readonly actor: Actor; readonly signal: AbortSignal }>();
-  /** The newest partitioner of each part. */
+  /** The newest partitioner of each program. */
   readonly #partitioners = new Map<string, Partitioner>();
 
   #hasLeft = false;

@@ -19,12 +19,8 @@ export const queueScenario: Scenario = {
     const putters = between(stage.random, 1, 2);
     stage.note(`${kind.name} queue, ${putters} put and ${takers} take`);
     await Promise.all([
-      ...Array.from({ length: putters }, (_, index) =>
-        stage.spawn(`putter-${index}`, (actor) => putAgainAndAgain(stage, actor, kind, ledger)),
-      ),
-      ...Array.from({ length: takers }, (_, index) =>
-        stage.spawn(`taker-${index}`, (actor) => takeAgainAndAgain(stage, actor, kind, ledger)),
-      ),
+      ...Array.from({ length: putters }, (_, index) => stage.spawn(`putter-${index}`, (actor) => putInLoop(stage, actor, kind, ledger))),
+      ...Array.from({ length: takers }, (_, index) => stage.spawn(`taker-${index}`, (actor) => takeInLoop(stage, actor, kind, ledger))),
     ]);
     await stage.spawn('rest', (actor) => takeRest(stage, actor, kind, ledger), { unharmed: true });
     ledger.judge(kind.isOrdered && takers === 1);
@@ -32,14 +28,14 @@ export const queueScenario: Scenario = {
   },
 };
 
-interface Kind {
+interface QueueKind {
   readonly name: string;
   /** True if a single taker gets the items of a single putter in their order. */
   readonly isOrdered: boolean;
   make(actor: Actor): { readonly queue: TakingQueue; put(data: string): Promise<void> };
 }
 
-const KINDS: readonly Kind[] = [
+const KINDS: readonly QueueKind[] = [
   {
     name: 'plain',
     isOrdered: true,
@@ -66,7 +62,7 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
-async function putAgainAndAgain(stage: Stage, actor: Actor, kind: Kind, ledger: Ledger): Promise<void> {
+async function putInLoop(stage: Stage, actor: Actor, kind: QueueKind, ledger: Ledger): Promise<void> {
   const { put } = kind.make(actor);
   for (let number = 0; !actor.finishSignal.aborted; number++) {
     await ledger.put(`${actor.name}:${actor.id}:${number}`, put);
@@ -74,7 +70,7 @@ async function putAgainAndAgain(stage: Stage, actor: Actor, kind: Kind, ledger: 
   }
 }
 
-async function takeAgainAndAgain(stage: Stage, actor: Actor, kind: Kind, ledger: Ledger): Promise<void> {
+async function takeInLoop(stage: Stage, actor: Actor, kind: QueueKind, ledger: Ledger): Promise<void> {
   await using queue = kind.make(actor).queue;
   while (!actor.finishSignal.aborted) {
     const timeoutMs = chance(actor.random, 300) ? millis(actor.random, 0, stage.sessionTimeoutMs / 2) : undefined;
@@ -91,7 +87,7 @@ async function takeAgainAndAgain(stage: Stage, actor: Actor, kind: Kind, ledger:
   }
 }
 
-async function takeRest(stage: Stage, actor: Actor, kind: Kind, ledger: Ledger): Promise<void> {
+async function takeRest(stage: Stage, actor: Actor, kind: QueueKind, ledger: Ledger): Promise<void> {
   await using queue = kind.make(actor).queue;
   // By then all delayed items can be taken.
   await actor.pause(500);

@@ -8,16 +8,16 @@ import { discoveryScenario } from './discovery-scenario.js';
 import { doubleBarrierScenario } from './double-barrier-scenario.js';
 import { electionScenarios } from './election-scenarios.js';
 import { groupScenario } from './group-scenario.js';
-import { keepingScenarios } from './keeping-scenarios.js';
 import { lockScenarios } from './lock-scenarios.js';
 import { partitionerScenario } from './partitioner-scenario.js';
+import { persistentNodeScenario } from './persistent-node-scenario.js';
 import { queueScenario } from './queue-scenario.js';
 
 /** The scenarios of all recipes, one or more for each. */
 export const recipeScenarios: readonly Scenario[] = [
   ...lockScenarios,
   ...electionScenarios,
-  ...keepingScenarios,
+  persistentNodeScenario,
   ...decisionScenarios,
   groupScenario,
   discoveryScenario,

@@ -1,4 +1,4 @@
-/** Draws the faults of a scenario's programs from a seed. `RandomFaults` has those of its servers. */
+/** Draws the faults of a scenario's programs from a seed. */
 
 import type { Clock, Random } from '@quorate/ports';
 import { enableSome, repeatedByWeight, type Weighted } from '../faults/random/swarm.js';
@@ -8,13 +8,13 @@ import type { ProgramRunner } from './program-runner.js';
 import type { ScenarioRun } from './scenario-run.js';
 
 /** Draws a fault. `span` draws a duration between two multiples of the session timeout. */
-type Draw = (program: string, span: (low: number, high: number) => number) => ProgramFault;
+type DrawProgramFault = (program: string, span: (low: number, high: number) => number) => ProgramFault;
 
 /**
  * The kinds of faults, and how often each is drawn among those of a seed. The end of a process or a
  * session is rare, because the other processes then wait for the end of that session.
  */
-const KINDS: readonly Weighted<Draw>[] = [
+const KINDS: readonly Weighted<DrawProgramFault>[] = [
   { weight: 5, draw: (program) => ({ type: 'disconnect', program }) },
   { weight: 3, draw: (program, span) => ({ type: 'isolateProgram', program, forMs: span(0, 0.5) }) },
   { weight: 4, draw: (program, span) => ({ type: 'isolateProgram', program, forMs: span(0.5, 2) }) },
@@ -37,7 +37,7 @@ export class RandomProgramFaults {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #run: ScenarioRun;
-  readonly #kinds: readonly Draw[];
+  readonly #kinds: readonly DrawProgramFault[];
   #hasEnded = false;
   #count = 0;
 

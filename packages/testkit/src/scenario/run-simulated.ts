@@ -38,7 +38,7 @@ export interface SimulatedRun {
   /** A hash of all that the servers did and the scenario noted. Equal seeds give equal hashes. */
   readonly traceHash: string;
   readonly virtualMs: number;
-  /** The number of requests that each part has sent. */
+  /** The number of requests that each program has sent. */
   readonly requests: ReadonlyMap<string, number>;
   readonly faults: number;
   readonly sometimes: readonly (readonly [condition: string, count: number])[];

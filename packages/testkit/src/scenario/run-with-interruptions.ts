@@ -23,7 +23,7 @@ export interface InterruptedRun extends SimulatedRun {
 }
 
 /**
- * The default time for which parts run, in virtual milliseconds. It includes the election of the
+ * The default time for which programs run, in virtual milliseconds. It includes the election of the
  * first leader.
  */
 const RUN_MS = 1_500;

@@ -3,7 +3,7 @@
 import { SimWorld } from '../sim-world.js';
 import { RunRecorder } from '../trace/run-recorder.js';
 import { type Knobs } from '../world/knobs.js';
-import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
+import type { SimEnsemble, SimServer } from '../world/sim-ensemble.js';
 import { ZnodeServer } from '../world/znode-server.js';
 import { nextTurn } from './next-turn.js';
 import type { Scenario } from './scenario.js';
@@ -18,7 +18,7 @@ export interface ScenarioSimulatorOptions extends SimulatedServersOptions {
   readonly record: boolean;
   readonly turn?: (() => Promise<void>) | undefined;
   /** Builds other servers than those of znodes. */
-  readonly simulateServers?: (world: SimWorld) => SimEnsemble<Machine>;
+  readonly simulateServers?: (world: SimWorld) => SimEnsemble<SimServer>;
   /** True if any task may settle a promise, and not only a program's. Default: with `transport`. */
   readonly usesPromises?: boolean;
 }
@@ -37,7 +37,7 @@ export const ENDING_MS = 60_000;
 const TASKS_PER_SECOND_MAX = 500_000;
 
 export class ScenarioSimulator extends SimWorld {
-  readonly ensemble: SimEnsemble<Machine>;
+  readonly ensemble: SimEnsemble<SimServer>;
   readonly stage: ScenarioRun;
   readonly #options: ScenarioSimulatorOptions;
   /** True if a program has run since promises last had their turn. */
@@ -64,7 +64,7 @@ export class ScenarioSimulator extends SimWorld {
       },
       beginFault: (fault) => trace.recorder?.beginFault(fault),
       expire: ({ sessionId }) => {
-        const leader = ensemble.leader === undefined ? undefined : ensemble.machine(ensemble.leader);
+        const leader = ensemble.leader === undefined ? undefined : ensemble.server(ensemble.leader);
         return leader instanceof ZnodeServer && leader.server.expireSession(sessionId);
       },
       onTaskRun: () => {

@@ -47,7 +47,7 @@ export function simulateServers(world: SimWorld, { transport, onEffect = () => {
   });
   return new SimEnsemble(world, {
     observer: new EnsembleRecorder(world, checker, onEffect),
-    createMachine: (context) => {
+    createServer: (context) => {
       if (transport === undefined) return new ZnodeServer(context);
       const { sid, process } = context;
       const bytes = new SimByteTransport({ sid, network, process, random });

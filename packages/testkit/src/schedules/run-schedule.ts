@@ -112,8 +112,8 @@ export async function finishRun(world: ScenarioSimulator, schedule: FaultSchedul
 async function awaitRecovery(world: ScenarioSimulator): Promise<void> {
   const { ensemble, clock, stage, verdict } = world;
   const lagging = (): readonly number[] => {
-    const newest = Math.max(...ensemble.sids.map((sid) => ensemble.machine(sid)?.lastZxid ?? 0));
-    return ensemble.sids.filter((sid) => !ensemble.machine(sid)?.status.serving || ensemble.machine(sid)?.lastZxid !== newest);
+    const newest = Math.max(...ensemble.sids.map((sid) => ensemble.server(sid)?.lastZxid ?? 0));
+    return ensemble.sids.filter((sid) => !ensemble.server(sid)?.status.serving || ensemble.server(sid)?.lastZxid !== newest);
   };
   await world.runUntil(() => lagging().length === 0, clock.now() + ENDING_MS);
   if (verdict.isClean && lagging().length > 0)

@@ -1,11 +1,11 @@
-/** Begins and ends the faults of a schedule at their times, and finds their servers and programs. */
+/** Begins and ends the faults of a schedule at their times, and finds their targets. */
 import { assert } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import { injectFault, type LastingFault } from '../faults/inject-fault.js';
 import type { Fault, FaultSchedule, ProgramFault, ServerFault, ServerTarget } from '../faults/schedule.js';
 import type { ProgramRunner } from '../scenario/program-runner.js';
 import type { FaultSource, ScenarioSimulator } from '../scenario/scenario-simulator.js';
-import type { EarlierContent } from '../world/server-disk.js';
+import type { DiskBackup } from '../world/server-disk.js';
 import { bothWays, oneWay, type Route } from '../world/sim-network.js';
 
 export class SchedulePlayer implements FaultSource {
@@ -17,7 +17,7 @@ export class SchedulePlayer implements FaultSource {
   /** The function that ends the outage of each crashed server. */
   readonly #crashed = new Map<Sid, () => void>();
   /** The backups of all disks, by the fault that will restore them. */
-  readonly #backups = new Map<ServerFault, readonly EarlierContent[]>();
+  readonly #backups = new Map<ServerFault, readonly DiskBackup[]>();
   #hasEnded = false;
 
   constructor(schedule: FaultSchedule, world: ScenarioSimulator) {

@@ -118,9 +118,9 @@ export class Availability {
     const { ensemble } = this.#world;
     const { leader, config } = ensemble;
     if (leader === undefined) return false;
-    const epoch = ensemble.machine(leader)?.status.epoch;
+    const epoch = ensemble.server(leader)?.status.epoch;
     return hasQuorum(config, (sid) => {
-      const status = ensemble.machine(sid)?.status;
+      const status = ensemble.server(sid)?.status;
       if (status?.serving !== true || status.epoch !== epoch || ensemble.isPaused(sid)) return false;
       return sid === leader || !(this.#link(leader, sid).isCut || this.#link(sid, leader).isCut);
     });

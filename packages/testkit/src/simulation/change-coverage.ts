@@ -2,8 +2,8 @@
 import { epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Effect, Sid } from '@quorate/zab';
 import { changesQuorums, isEligible, pendingChange } from '../check/config-timeline.js';
+import type { Change, ReferenceHistory } from '../check/reference-history.js';
 import type { Condition, Sometimes } from '../check/sometimes.js';
-import type { Change, Witness } from '../check/witness.js';
 
 const KINDS: readonly (readonly [Condition, (before: Config, after: Config) => boolean])[] = [
   ['voter added', (before, after) => after.voters.some((sid) => !membersOf(before).includes(sid))],
@@ -17,19 +17,19 @@ const KINDS: readonly (readonly [Condition, (before: Config, after: Config) => b
 ];
 
 export class ChangeCoverage {
-  readonly #witness: Witness;
+  readonly #reference: ReferenceHistory;
   readonly #sometimes: Sometimes;
 
-  constructor(witness: Witness, sometimes: Sometimes) {
-    this.#witness = witness;
+  constructor(reference: ReferenceHistory, sometimes: Sometimes) {
+    this.#reference = reference;
     this.#sometimes = sometimes;
   }
 
   onEffect(sid: Sid, effect: Effect): void {
-    if (this.#witness.changes.length === 0) return;
-    const { ordered, leads } = this.#witness.server(sid);
+    if (this.#reference.changes.length === 0) return;
+    const { ordered, leads } = this.#reference.server(sid);
     const lastVersion = ordered.change?.config.version ?? 0;
-    const hasNewConfig = (zxid: Zxid): boolean => (this.#witness.find(zxid)?.change?.config.version ?? 0) > lastVersion;
+    const hasNewConfig = (zxid: Zxid): boolean => (this.#reference.find(zxid)?.change?.config.version ?? 0) > lastVersion;
     if (effect.type === 'setConfigs') this.#onConfig(sid, effect.configs[0] as Config);
     else if (effect.type === 'truncate' && effect.zxid < lastVersion) this.#sometimes.note('change undone');
     else if (effect.type === 'installSnapshot' && hasNewConfig(effect.snapshot.zxid))
@@ -41,16 +41,16 @@ export class ChangeCoverage {
   }
 
   onDown(sid: Sid): void {
-    const change = pendingChange(this.#witness);
+    const change = pendingChange(this.#reference);
     if (change === undefined) return;
-    if (this.#witness.server(sid).leads) this.#sometimes.note('leader crashes during a change');
+    if (this.#reference.server(sid).leads) this.#sometimes.note('leader crashes during a change');
     else if (change.config.voters.includes(sid) && !change.before.voters.includes(sid))
       this.#sometimes.note('new voter crashes during a change');
   }
 
   #onConfig(sid: Sid, { version }: Config): void {
-    const { config, ordered, state } = this.#witness.server(sid);
-    const change = this.#witness.find(version as Zxid)?.change;
+    const { config, ordered, state } = this.#reference.server(sid);
+    const change = this.#reference.find(version as Zxid)?.change;
     if (change === undefined || version <= config.version) return;
     if (!change.isDecided) return this.#onDecided(sid, change);
     if (state !== 'LOOKING' || version <= ordered.zxid) return;
@@ -65,6 +65,7 @@ export class ChangeCoverage {
     if (!changesQuorums(change)) this.#sometimes.note('change that keeps the quorums');
     else if (String(before.voters) === String(config.voters)) this.#sometimes.note('change of weights alone');
     if (!isEligible(config, leader)) this.#sometimes.note('leader removes itself');
-    if (this.#witness.server(leader).flushedCurrentEpoch > epochOf(entry.zxid)) this.#sometimes.note('change finished by the next leader');
+    if (this.#reference.server(leader).flushedCurrentEpoch > epochOf(entry.zxid))
+      this.#sometimes.note('change finished by the next leader');
   }
 }

@@ -4,18 +4,18 @@ import { InvariantError } from '@quorate/protocol';
 import type { Config, Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
 import type { ZabChecker } from '../check/zab-checker.js';
 import { SimWorld } from '../sim-world.js';
+import type { ByteFault } from '../world/byte-faults.js';
 import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import type { PowerLoss } from '../world/server-disk.js';
 import { DiskError } from '../world/server-disk.js';
 import type { EnsembleObserver } from '../world/sim-ensemble.js';
-import type { SpoilFault } from '../world/spoil.js';
 import { ChangeCoverage } from './change-coverage.js';
 
 export class EnsembleRecorder implements EnsembleObserver {
   readonly #world: SimWorld;
   /** Undefined once the store has gone back. The properties of Zab speak of one history. */
   #checker: ZabChecker | undefined;
-  readonly #witness: ZabChecker['witness'];
+  readonly #reference: ZabChecker['reference'];
   readonly #changes: ChangeCoverage;
   readonly #onEffect: (sid: Sid, effect: Effect) => void;
   /** Learners between NEWLEADER and UPTODATE. */
@@ -25,8 +25,8 @@ export class EnsembleRecorder implements EnsembleObserver {
   constructor(world: SimWorld, checker: ZabChecker, onEffect: (sid: Sid, effect: Effect) => void) {
     this.#world = world;
     this.#checker = checker;
-    this.#witness = checker.witness;
-    this.#changes = new ChangeCoverage(checker.witness, world.sometimes);
+    this.#reference = checker.reference;
+    this.#changes = new ChangeCoverage(checker.reference, world.sometimes);
     this.#onEffect = onEffect;
   }
 
@@ -57,7 +57,7 @@ export class EnsembleRecorder implements EnsembleObserver {
       else if (type === 'SNAP') this.#world.sometimes.note('SNAP sent');
     } else if (effect.type === 'status') {
       this.#synchronizing.delete(sid);
-      const view = this.#witness.server(sid);
+      const view = this.#reference.server(sid);
       const { state, serving, epoch } = effect.status;
       if (view.leads && state !== 'LEADING' && view.ordered !== view.delivered)
         this.#world.sometimes.note('leader lost with proposals that were not delivered');
@@ -72,7 +72,7 @@ export class EnsembleRecorder implements EnsembleObserver {
 
   onDown(sid: Sid): void {
     this.#changes.onDown(sid);
-    const view = this.#witness.server(sid);
+    const view = this.#reference.server(sid);
     if (view.leads && view.ordered !== view.delivered) this.#world.sometimes.note('leader lost with proposals that were not delivered');
     this.#synchronizing.delete(sid);
     this.#world.trace.note(sid, sid, () => 'is down');
@@ -96,7 +96,7 @@ export class EnsembleRecorder implements EnsembleObserver {
 
   // Byte channels
 
-  onSpoilt(sid: Sid, fault: SpoilFault): void {
+  onByteFault(sid: Sid, fault: ByteFault): void {
     this.#world.sometimes.note(`bytes ${fault}`);
     this.#world.trace.note(sid, sid, () => `sends or gets bytes ${fault}`);
   }

@@ -13,13 +13,13 @@
 import type { Random } from '@quorate/ports';
 import { formatZxid, membersOf } from '@quorate/protocol/internal';
 import { hasQuorum, type Sid } from '@quorate/zab';
-import { sameBytes, Witness } from '../check/witness.js';
+import { ReferenceHistory, sameBytes } from '../check/reference-history.js';
 import type { Load } from '../load/load.js';
 import { SimWorld } from '../sim-world.js';
 import type { Knobs } from '../world/knobs.js';
 import { chance, millis, shuffled } from '../world/random-streams.js';
-import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
-import type { Pace } from './pace.js';
+import type { SimEnsemble, SimServer } from '../world/sim-ensemble.js';
+import type { TaskRunner } from './task-runner.js';
 
 /**
  * Returns the time limit for each step of the recovery. It allows for discovery, synchronization,
@@ -45,7 +45,7 @@ function failOverBoundMs(knobs: Knobs): number {
  * undefined. Returns undefined if no quorum can vote. In that case it has crashed all servers, so
  * the contents of their disks are final.
  */
-export function chooseCore(ensemble: SimEnsemble<Machine>, random: Random | undefined): readonly Sid[] | undefined {
+export function chooseCore(ensemble: SimEnsemble<SimServer>, random: Random | undefined): readonly Sid[] | undefined {
   const sids = ensemble.inService;
   const isVoter = (sid: Sid): boolean => ensemble.required.some(({ voters }) => voters.includes(sid));
   const count = (): Sid[] => sids.filter((sid) => isVoter(sid) && ensemble.disk(sid).counts);
@@ -64,14 +64,14 @@ export function chooseCore(ensemble: SimEnsemble<Machine>, random: Random | unde
 }
 
 interface LivenessParts {
-  readonly pace: Pace;
+  readonly tasks: TaskRunner;
   readonly load: Load;
-  readonly witness: Witness;
+  readonly reference: ReferenceHistory;
 }
 
 export class Liveness {
   readonly #world: SimWorld;
-  readonly #ensemble: SimEnsemble<Machine>;
+  readonly #ensemble: SimEnsemble<SimServer>;
   readonly #parts: LivenessParts;
   #healthy: readonly Sid[];
 
@@ -91,7 +91,7 @@ export class Liveness {
     if (this.#world.knobs.reconfigures !== true) return this.#healthy;
     const members = membersOf(this.#ensemble.config);
     const knowsMember = (sid: Sid): boolean =>
-      this.#ensemble.machine(sid)?.reconfigurer?.config.voters.some((voter) => members.includes(voter) && this.#healthy.includes(voter)) ===
+      this.#ensemble.server(sid)?.reconfigurer?.config.voters.some((voter) => members.includes(voter) && this.#healthy.includes(voter)) ===
       true;
     return this.#healthy.filter((sid) => members.includes(sid) || knowsMember(sid));
   }
@@ -114,7 +114,7 @@ export class Liveness {
     if (hasQuorum(config, counts)) return;
     this.#world.sometimes.note('stays down, for too many disks are lost');
     for (const sid of this.#core) {
-      const status = this.#ensemble.machine(sid)?.status;
+      const status = this.#ensemble.server(sid)?.status;
       // A server that has missed a change may stand for election among the former voters.
       const mayBeStale = this.#world.knobs.reconfigures === true;
       if (status?.serving === true || (status?.state === 'LEADING' && !mayBeStale))
@@ -165,9 +165,7 @@ export class Liveness {
     const hasMoved = (): boolean => ensemble.required.every((config) => String(config.voters) === String(voters));
     const insist = (): void => {
       if (hasMoved()) return;
-      ensemble
-        .machine(ensemble.leader ?? 0)
-        ?.reconfigurer?.reconfigure({ version: ensemble.config.version, voters, observers: [observer] });
+      ensemble.server(ensemble.leader ?? 0)?.reconfigurer?.reconfigure({ version: ensemble.config.version, voters, observers: [observer] });
       this.#world.clock.setTimer(this.#world.knobs.tickTimeMs, insist);
     };
     insist();
@@ -207,7 +205,7 @@ export class Liveness {
       return this.#fail('not all healthy servers serve under a healthy leader');
     const { leader } = this.#ensemble;
     const core = this.#core;
-    const timesLooked = (sid: Sid): number => this.#parts.witness.server(sid).timesLooked;
+    const timesLooked = (sid: Sid): number => this.#parts.reference.server(sid).timesLooked;
     const before = core.map(timesLooked);
     this.#runFor(3 * syncLimit * tickTimeMs);
     if (!this.#world.verdict.isClean) return;
@@ -235,20 +233,20 @@ export class Liveness {
   #allServe(): boolean {
     const { leader, config } = this.#ensemble;
     if (leader === undefined) return false;
-    const { epoch } = (this.#ensemble.machine(leader) as Machine).status;
+    const { epoch } = (this.#ensemble.server(leader) as SimServer).status;
     return this.#core.every((sid) => {
-      const status = this.#ensemble.machine(sid)?.status;
+      const status = this.#ensemble.server(sid)?.status;
       return status?.serving === true && status.epoch === epoch && status.votes === config.voters.includes(sid);
     });
   }
 
   #sameZxid(): boolean {
-    const [first, ...rest] = this.#core.map((sid) => this.#ensemble.machine(sid)?.lastZxid);
+    const [first, ...rest] = this.#core.map((sid) => this.#ensemble.server(sid)?.lastZxid);
     return this.#allServe() && rest.every((zxid) => zxid === first);
   }
 
   #compareStates(): void {
-    const states = this.#core.map((sid) => this.#ensemble.machine(sid)?.state?.() as Uint8Array);
+    const states = this.#core.map((sid) => this.#ensemble.server(sid)?.state?.() as Uint8Array);
     for (let i = 1; i < states.length; i++) {
       if (sameBytes(states[0] as Uint8Array, states[i] as Uint8Array)) continue;
       const which = `${this.#core[0]} and ${this.#core[i]}`;
@@ -257,7 +255,7 @@ export class Liveness {
   }
 
   #runFor(ms: number, goOn?: () => boolean): void {
-    this.#parts.pace.runUntil(this.#world.clock.now() + ms, goOn);
+    this.#parts.tasks.runUntil(this.#world.clock.now() + ms, goOn);
   }
 
   #runUntil(condition: () => boolean, boundMs: number): boolean {
@@ -268,10 +266,10 @@ export class Liveness {
   /** Fails with a message that ends with the state of each server of the core. */
   #fail(message: string, rule?: number): void {
     const words = this.#core.map((sid) => {
-      const machine = this.#ensemble.machine(sid);
-      if (machine === undefined) return `S${sid} down`;
-      const { state, epoch, serving, votes } = machine.status;
-      return `S${sid} ${state} epoch ${epoch}${serving ? ' serving' : ''}${votes ? '' : ' without a vote'} ${formatZxid(machine.lastZxid)}`;
+      const server = this.#ensemble.server(sid);
+      if (server === undefined) return `S${sid} down`;
+      const { state, epoch, serving, votes } = server.status;
+      return `S${sid} ${state} epoch ${epoch}${serving ? ' serving' : ''}${votes ? '' : ' without a vote'} ${formatZxid(server.lastZxid)}`;
     });
     this.#world.verdict.fail('Liveness', `${message}: ${words.join('; ')}`, rule);
   }

@@ -3,28 +3,28 @@
 import type { Sid, Storage, Transport } from '@quorate/zab';
 import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
+import { isReplaceable, type ProposedTxn } from '../check/reference-history.js';
 import { portableServerState } from '../check/replica-digest-checker.js';
 import { type Violation } from '../check/verdict.js';
-import { type Entry, isReplaceable } from '../check/witness.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
+import { CheckedServer, configInServerTxn } from '../load/checked-server.js';
 import { ClientLoad } from '../load/client-load.js';
 import { ClientWire } from '../load/client-wire.js';
-import { configInLedgerTxn, LedgerMachine } from '../load/ledger.js';
+import { configInLedgerTxn, LedgerServer } from '../load/ledger.js';
 import { LedgerLoad } from '../load/ledger-load.js';
 import type { Load } from '../load/load.js';
-import { configInServerTxn, ServerMachine } from '../load/server-machine.js';
 import { SimWorld } from '../sim-world.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { RunRecorder } from '../trace/run-recorder.js';
 import { configOf, drawKnobs, type Knobs, sidsOf } from '../world/knobs.js';
-import { type Machine, type MachineContext, SimEnsemble } from '../world/sim-ensemble.js';
+import { type ServerContext, SimEnsemble, type SimServer } from '../world/sim-ensemble.js';
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
 import { EnsembleRecorder } from './ensemble-recorder.js';
 import { chooseCore, Liveness } from './liveness.js';
-import { Pace } from './pace.js';
 import { seedAsTest } from './seed-as-test.js';
+import { TaskRunner } from './task-runner.js';
 
 /** The system under test: Zab alone with a ledger as its application, or servers and clients. */
 export type Level = 'zab' | 'server';
@@ -82,19 +82,19 @@ export function simulate(options: SimulationOptions): SimulationResult {
 }
 
 interface SystemUnderTest {
-  readonly ensemble: SimEnsemble<Machine>;
+  readonly ensemble: SimEnsemble<SimServer>;
   readonly load: Load;
 }
 
 class Simulation extends SimWorld {
-  readonly ensemble: SimEnsemble<Machine>;
+  readonly ensemble: SimEnsemble<SimServer>;
   readonly #options: SimulationOptions;
-  readonly #pace = new Pace(this.clock, this.verdict);
+  readonly #tasks = new TaskRunner(this.clock, this.verdict);
   readonly #availability = new Availability(this);
   readonly #checker: ZabChecker;
   readonly #faults: RandomFaults;
   readonly #load: Load;
-  #onCommitted: ((entry: Entry) => void) | undefined;
+  #onCommitted: ((entry: ProposedTxn) => void) | undefined;
 
   constructor(options: SimulationOptions) {
     const { seed, servers, level } = options;
@@ -116,13 +116,13 @@ class Simulation extends SimWorld {
     this.ensemble = ensemble;
     this.#load = load;
     if (options.record) this.trace.recorder = new RunRecorder(this);
-    const { witness } = this.#checker;
+    const { reference } = this.#checker;
     this.#faults = new RandomFaults(this, {
       clients: Array.from({ length: knobs.clients }, (_, i) => ClientWire.hostOf(i + 1)),
       // Once too many disks are lost, their servers would rightly found another ensemble.
       losesOnlyRestorableDisks: (knobs.losesOnlyRestorableDisks ?? knobs.spreads) || knobs.founds === true,
-      isReplaceable: (sid) => isReplaceable(witness, ensemble.config, sid),
-      settledVersion: (sid) => settledVersion(witness, sid),
+      isReplaceable: (sid) => isReplaceable(reference, ensemble.config, sid),
+      settledVersion: (sid) => settledVersion(reference, sid),
       only: options.onlyFaults,
     });
   }
@@ -144,7 +144,7 @@ class Simulation extends SimWorld {
     this.#load.start();
     this.#faults.start();
     this.#availability.start();
-    this.#pace.runUntil(this.knobs.runMs);
+    this.#tasks.runUntil(this.knobs.runMs);
   }
 
   /** Ends the faults and checks that the ensemble recovers. */
@@ -154,7 +154,7 @@ class Simulation extends SimWorld {
     this.#faults.end(core ?? this.ensemble.inService);
     const liveness = new Liveness(
       this,
-      { pace: this.#pace, load: this.#load, witness: this.#checker.witness },
+      { tasks: this.#tasks, load: this.#load, reference: this.#checker.reference },
       core ?? this.ensemble.inService,
     );
     if (core === undefined) liveness.stayDown();
@@ -162,33 +162,33 @@ class Simulation extends SimWorld {
   }
 
   #zabLevel(): SystemUnderTest {
-    const ensemble: SimEnsemble<LedgerMachine> = this.#makeEnsemble(
-      (context) => new LedgerMachine(context, (tag) => load.onSynced(context.sid, tag)),
+    const ensemble: SimEnsemble<LedgerServer> = this.#makeEnsemble(
+      (context) => new LedgerServer(context, (tag) => load.onSynced(context.sid, tag)),
     );
-    const load = new LedgerLoad(this, ensemble, this.#checker.witness);
+    const load = new LedgerLoad(this, ensemble, this.#checker.reference);
     return { ensemble, load };
   }
 
   #serverLevel(): SystemUnderTest {
     const checker = new ClientChecker({
-      witness: this.#checker.witness,
+      reference: this.#checker.reference,
       sometimes: this.sometimes,
       rules: { localSessions: this.knobs.sessions !== 'ensemble', enforcesQuotas: this.knobs.quotas === 'kept' },
       clockOf: (sid) => this.ensemble.clock(sid).now(),
     });
     this.#onCommitted = (entry) => checker.onCommitted(entry);
     const wire = new ClientWire(this, checker);
-    return { ensemble: this.#makeEnsemble((context) => new ServerMachine(context, wire)), load: new ClientLoad(this, wire) };
+    return { ensemble: this.#makeEnsemble((context) => new CheckedServer(context, wire)), load: new ClientLoad(this, wire) };
   }
 
-  #makeEnsemble<M extends Machine>(createMachine: (context: MachineContext) => M): SimEnsemble<M> {
+  #makeEnsemble<M extends SimServer>(createServer: (context: ServerContext) => M): SimEnsemble<M> {
     return new SimEnsemble(this, {
       observer: new EnsembleRecorder(this, this.#checker, (sid, effect) => {
         this.#availability.onEffect(sid, effect);
         this.#faults.onEffect(sid, effect);
       }),
-      createMachine,
-      required: this.knobs.reconfigures === true ? () => requiredConfigs(this.#checker.witness) : undefined,
+      createServer,
+      required: this.knobs.reconfigures === true ? () => requiredConfigs(this.#checker.reference) : undefined,
       wrapStorage: this.#options.wrapStorage,
       wrapTransport: this.#options.wrapTransport,
     });
@@ -200,9 +200,9 @@ class Simulation extends SimWorld {
       violation: this.verdict.violation,
       traceHash: this.trace.hash,
       virtualMs: this.clock.now(),
-      events: this.#pace.events,
+      events: this.#tasks.events,
       inputs: this.trace.inputs,
-      committed: this.#checker.witness.committed.length - 1,
+      committed: this.#checker.reference.committed.length - 1,
       faults: this.#faults.numbers.length,
       struck: this.#faults.numbers,
       clients: this.knobs.clients,

@@ -27,7 +27,7 @@ export function connectionSuite(options: ConnectionSuiteOptions): void {
 }
 
 /** The client's end of a connection. It records every callback. */
-class Caller implements ConnectionHandler {
+class RecordingClient implements ConnectionHandler {
   readonly events: string[] = [];
   readonly messages: ServerMessage[] = [];
   readonly connection: Connection;
@@ -104,8 +104,8 @@ class Caller implements ConnectionHandler {
 }
 
 /** Returns a connection that has a session. */
-async function openSession(world: ConnectionSuiteWorld, trial: Trial): Promise<Caller> {
-  const caller = new Caller(world, trial);
+async function openSession(world: ConnectionSuiteWorld, trial: Trial): Promise<RecordingClient> {
+  const caller = new RecordingClient(world, trial);
   await caller.expect('open');
   caller.requestSession();
   await caller.expect('open', 'connected');
@@ -123,7 +123,7 @@ const clauses: readonly Clause<ConnectionSuiteWorld>[] = [
   {
     name: 'onOpen is called once, after connect has returned',
     async check(world, trial) {
-      const caller = new Caller(world, trial);
+      const caller = new RecordingClient(world, trial);
       trial.equal(caller.events, [], 'the callbacks during connect()');
       await caller.expectOnly('open');
       caller.requestSession();
@@ -134,7 +134,7 @@ const clauses: readonly Clause<ConnectionSuiteWorld>[] = [
   {
     name: 'messages sent before onOpen arrive',
     async check(world, trial) {
-      const caller = new Caller(world, trial);
+      const caller = new RecordingClient(world, trial);
       caller.requestSession();
       caller.create('/early');
       await caller.expect('open', 'connected', 'reply 1');
@@ -227,7 +227,7 @@ const clauses: readonly Clause<ConnectionSuiteWorld>[] = [
   {
     name: 'a connection that is closed before onOpen reports nothing',
     async check(world, trial) {
-      const caller = new Caller(world, trial);
+      const caller = new RecordingClient(world, trial);
       caller.connection.close();
       caller.requestSession();
       await caller.expectOnly();
@@ -251,7 +251,7 @@ const clauses: readonly Clause<ConnectionSuiteWorld>[] = [
       const caller = await openSession(world, trial);
       await world.stop();
       await caller.expect('close');
-      const late = new Caller(world, trial);
+      const late = new RecordingClient(world, trial);
       late.requestSession();
       trial.equal(late.events, [], 'the callbacks during connect() and send()');
       await late.expect('close');

@@ -4,13 +4,13 @@
  */
 import type { Sid } from '@quorate/zab';
 import type { Link } from '../world/link.js';
-import type { Machine, SimEnsemble } from '../world/sim-ensemble.js';
+import type { SimEnsemble, SimServer } from '../world/sim-ensemble.js';
 import type { SimNetwork } from '../world/sim-network.js';
 import { hostOf } from '../world/sim-network.js';
 import type { FaultSpan } from './run-record.js';
 
 export interface InspectedWorld {
-  readonly ensemble: SimEnsemble<Machine>;
+  readonly ensemble: SimEnsemble<SimServer>;
   readonly network: SimNetwork;
 }
 

@@ -11,13 +11,13 @@ import type { RunEvent } from './run-record.js';
 /** Appends an event to the record. Returns its index, or undefined if it was dropped. */
 export type AddEvent = (event: Omit<RunEvent, 'atMs'>) => number | undefined;
 
-type InFlight = { readonly text: string; readonly index: number | undefined }[];
+type UnpairedMessages = { readonly text: string; readonly index: number | undefined }[];
 
 interface ChannelEnd {
   readonly lane: string;
   readonly peer: string;
-  readonly outgoing: InFlight;
-  readonly incoming: InFlight;
+  readonly outgoing: UnpairedMessages;
+  readonly incoming: UnpairedMessages;
 }
 
 export class PeerMessages {

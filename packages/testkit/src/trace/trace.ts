@@ -10,7 +10,7 @@ import { TraceHash } from './trace-hash.js';
 /** The default number of recent events that are kept for a report. */
 const EVENTS_KEPT = 4096;
 
-type Kind = 'input' | 'effect' | 'sent' | 'received' | 'note';
+type EventKind = 'input' | 'effect' | 'sent' | 'received' | 'note';
 
 /** A client's event is stored under the number `CLIENTS_FROM * client + sid`. */
 const CLIENTS_FROM = 256;
@@ -22,7 +22,7 @@ export class Trace {
   readonly #now: () => number;
   readonly #hash = new TraceHash();
   readonly #eventsKept: number;
-  readonly #kinds: Kind[];
+  readonly #kinds: EventKind[];
   readonly #times: Float64Array;
   readonly #sids: Uint16Array;
   readonly #events: unknown[];
@@ -34,7 +34,7 @@ export class Trace {
   constructor(now: () => number, eventsKept = EVENTS_KEPT) {
     this.#now = now;
     this.#eventsKept = eventsKept;
-    this.#kinds = new Array<Kind>(eventsKept).fill('note');
+    this.#kinds = new Array<EventKind>(eventsKept).fill('note');
     this.#times = new Float64Array(eventsKept);
     this.#sids = new Uint16Array(eventsKept);
     this.#events = new Array<unknown>(eventsKept).fill(undefined);
@@ -128,7 +128,7 @@ export class Trace {
     }
   }
 
-  #storeEvent(kind: Kind, sid: Sid, event: unknown): void {
+  #storeEvent(kind: EventKind, sid: Sid, event: unknown): void {
     const slot = this.#count++ % this.#eventsKept;
     this.#kinds[slot] = kind;
     this.#times[slot] = this.#now();

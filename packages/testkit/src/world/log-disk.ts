@@ -12,7 +12,7 @@ import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, lastZxidIn, type Part } from './disk-content.js';
 import { between, chance, pick } from './random-streams.js';
-import type { EarlierContent, PowerLoss, ServerDiskOptions } from './server-disk.js';
+import type { DiskBackup, PowerLoss, ServerDiskOptions } from './server-disk.js';
 import { DiskError, ServerDisk } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
 
@@ -146,7 +146,7 @@ export class LogDisk extends ServerDisk {
     return this.isFull && grows ? 'NO_SPACE' : undefined;
   }
 
-  remember(): EarlierContent {
+  remember(): DiskBackup {
     const disk = this.#disk.afterPowerLoss(this.#disk.unflushed().map(() => 0));
     const { damage, mark } = imageOf(disk);
     return { isRotten: damage !== undefined, isMarked: givesVote(mark), restore: () => this.#replace(disk.copy()) };

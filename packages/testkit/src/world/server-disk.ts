@@ -2,8 +2,8 @@
  * The disk of a simulated server, with its faults. It outlives the server's processes, each of
  * which opens it as a `Storage`.
  *
- * There are two kinds. `LogDisk` has the shipped store. `SimDisk` is a model of the port: it is
- * faster, and it takes liberties that the port allows any store but the shipped one never takes.
+ * There are two kinds. `LogDisk` has the shipped store. `SimDisk` is a model of the port. It is
+ * faster, and also behaves in ways that the port allows but the shipped store does not use.
  */
 
 import { assert } from '@quorate/protocol';
@@ -48,7 +48,7 @@ export interface ServerDiskOptions extends FlushTimes {
 }
 
 /** A backup of a disk. */
-export interface EarlierContent {
+export interface DiskBackup {
   readonly isRotten: boolean;
   readonly isMarked: boolean;
   /** Restores the backup, leaving no sign of the rollback. The server must be down. */
@@ -82,7 +82,7 @@ export abstract class ServerDisk {
   /** Makes a part unreadable; `at` is the position of an entry. The server must be down. */
   abstract rot(part: Part, at: number): void;
   /** Returns a backup of the durable contents. */
-  abstract remember(): EarlierContent;
+  abstract remember(): DiskBackup;
   protected abstract openStore(process: SimProcess): Omit<Storage, 'close'>;
   /** Decides which of the pending orders survive a crash. */
   protected abstract losePower(): Omit<PowerLoss, 'snapshots'>;

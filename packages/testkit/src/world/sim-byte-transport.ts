@@ -3,18 +3,18 @@
  * `framed` builds on them.
  *
  * The bytes of one turn are joined and split at random positions, so a connection can end in the
- * middle of a frame. The channels keep their contract unless `spoil` is set.
+ * middle of a frame. The channels keep their contract unless `faultRate` is set.
  */
 
 import { type Random, randomBelow } from '@quorate/ports';
 import { concatBytes } from '@quorate/protocol/internal';
 import type { FramedOptions } from '@quorate/zab';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, framed, type Sid, type Transport } from '@quorate/zab';
+import { type ByteFault, type ByteFaultRate, drawFault, flipped, splitWrongly } from './byte-faults.js';
 import { between, chance, pick } from './random-streams.js';
 import type { SimNetwork } from './sim-network.js';
 import { hostOf } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
-import { drawFault, flipped, type Spoil, type SpoilFault, splitWrongly } from './spoil.js';
 import type { StreamEnd, StreamHandler } from './stream.js';
 
 export interface SimByteTransportOptions {
@@ -23,16 +23,16 @@ export interface SimByteTransportOptions {
   readonly process: SimProcess;
   readonly random: Random;
   /** The rate of contract violations; none if absent. */
-  readonly spoil?: Spoil;
+  readonly faultRate?: ByteFaultRate;
   /** Called when a channel breaks its contract. */
-  readonly onSpoilt?: (fault: SpoilFault) => void;
+  readonly onByteFault?: (fault: ByteFault) => void;
 }
 
 /** Returns a `Transport` that uses the real codec, frames and handshakes on simulated bytes. */
 export function simFramedTransport(
   options: SimByteTransportOptions & Pick<FramedOptions, 'ensembleId' | 'answerTimeoutMs' | 'onViolation'>,
 ): Transport {
-  const { network, process, spoil, onSpoilt, ...framing } = options;
+  const { network, process, faultRate, onByteFault, ...framing } = options;
   return framed(new SimByteTransport(options), { ...framing, clock: process });
 }
 
@@ -93,7 +93,7 @@ export class SimByteTransport implements ByteTransport {
 
   /** Forwards a stream's events to the handler. A faulty channel may add bytes after the close. */
   #createReceiver(channel: SimByteChannel, handler: ByteChannelHandler): StreamHandler<Uint8Array> {
-    const { spoil, random, process, onSpoilt } = this.#options;
+    const { faultRate, random, process, onByteFault } = this.#options;
     let last: Uint8Array | undefined;
     return {
       onMessage: (bytes) => {
@@ -103,9 +103,9 @@ export class SimByteTransport implements ByteTransport {
       onClose: () => {
         this.#channels.delete(channel);
         handler.onClose();
-        if (last === undefined || spoil === undefined || spoil.permille === 0 || !chance(random, LATE_PERMILLE)) return;
+        if (last === undefined || faultRate === undefined || faultRate.permille === 0 || !chance(random, LATE_PERMILLE)) return;
         const bytes = last;
-        onSpoilt?.('late');
+        onByteFault?.('late');
         process.defer(() => handler.onBytes(bytes));
       },
     };
@@ -153,21 +153,21 @@ class SimByteChannel implements ByteChannel {
   }
 
   #sendChunk(chunk: Uint8Array): void {
-    const { spoil, random } = this.#options;
-    const fault = spoil === undefined ? undefined : drawFault(random, spoil);
+    const { faultRate, random } = this.#options;
+    const fault = faultRate === undefined ? undefined : drawFault(random, faultRate);
     // The silence ends when the faults end.
-    if (this.#isSilenced && spoil?.permille !== 0) return;
+    if (this.#isSilenced && faultRate?.permille !== 0) return;
     this.#isSilenced = false;
     const held = this.#held;
     this.#held = undefined;
     if (fault === undefined) this.end.send(chunk);
-    else this.#spoil(chunk, fault);
+    else this.#sendFaulty(chunk, fault);
     if (held !== undefined) this.end.send(held);
   }
 
-  #spoil(chunk: Uint8Array, fault: SpoilFault): void {
-    const { random, onSpoilt } = this.#options;
-    onSpoilt?.(fault);
+  #sendFaulty(chunk: Uint8Array, fault: ByteFault): void {
+    const { random, onByteFault } = this.#options;
+    onByteFault?.(fault);
     switch (fault) {
       case 'doubled':
         this.end.send(chunk);

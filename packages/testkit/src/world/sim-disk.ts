@@ -10,7 +10,7 @@ import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { DiskContent, type DiskOrder, type Part } from './disk-content.js';
 import { between, chance } from './random-streams.js';
-import type { EarlierContent, PowerLoss, ServerDiskOptions } from './server-disk.js';
+import type { DiskBackup, PowerLoss, ServerDiskOptions } from './server-disk.js';
 import { DiskError, ServerDisk } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
 
@@ -86,7 +86,7 @@ export class SimDisk extends ServerDisk {
     return content.isMarked && (!content.isRotten || content.image(() => 50).damage === undefined);
   }
 
-  remember(): EarlierContent {
+  remember(): DiskBackup {
     const content = this.#content.copy();
     return { isRotten: content.isRotten, isMarked: content.isMarked, restore: () => this.#replace(content.copy()) };
   }

@@ -16,19 +16,19 @@ import {
   type Transport,
   type WireViolation,
 } from '@quorate/zab/internal';
+import type { ByteFault, ByteFaultRate } from './byte-faults.js';
 import { configOf, type Knobs, sidsOf } from './knobs.js';
 import { LogDisk } from './log-disk.js';
 import { between, type RandomStreams } from './random-streams.js';
-import type { DiskObserver, EarlierContent, ServerDisk } from './server-disk.js';
+import type { DiskBackup, DiskObserver, ServerDisk } from './server-disk.js';
 import { simFramedTransport } from './sim-byte-transport.js';
 import { SimDisk } from './sim-disk.js';
 import type { SimNetwork } from './sim-network.js';
 import { HostClock, SimProcess } from './sim-process.js';
 import { SimTransport } from './sim-transport.js';
-import type { Spoil, SpoilFault } from './spoil.js';
 
 /** One incarnation of a server, from its start to its crash: Zab alone or a whole server. */
-export interface Machine {
+export interface SimServer {
   readonly status: Status;
   /** The last txn that the state machine has applied. */
   readonly lastZxid: Zxid;
@@ -42,8 +42,8 @@ export interface Machine {
   handOver(to: Sid | undefined): void;
 }
 
-/** The ports, settings and callbacks of a machine. */
-export interface MachineContext {
+/** The ports, settings and callbacks of a server. */
+export interface ServerContext {
   readonly sid: Sid;
   readonly config: Config;
   readonly process: SimProcess;
@@ -73,7 +73,7 @@ export function replicaOptionsOf({
   onInput,
   onEffect,
   onFailure,
-}: MachineContext) {
+}: ServerContext) {
   const { tickTimeMs, initLimit, syncLimit, snapshotEvery, limits } = knobs;
   const ports = { transport, storage, clock: process };
   const settings = { tickTimeMs, initLimit, syncLimit, limits, ...(snapshotEvery !== undefined && { snapshotEvery }) };
@@ -91,7 +91,7 @@ export interface EnsembleObserver extends DiskObserver {
   /** Called when a server stops because of an error. */
   onFailure(sid: Sid, error: Error): void;
   /** Called when a byte channel breaks its contract. */
-  onSpoilt?(sid: Sid, fault: SpoilFault): void;
+  onByteFault?(sid: Sid, fault: ByteFault): void;
   /** Called when a server detects that a byte channel broke its contract. */
   onViolation?(sid: Sid, violation: WireViolation): void;
 }
@@ -111,49 +111,49 @@ interface Environment {
   readonly network: SimNetwork;
 }
 
-export interface SimEnsembleOptions<M extends Machine> {
+export interface SimEnsembleOptions<S extends SimServer> {
   readonly observer: EnsembleObserver;
-  readonly createMachine: (context: MachineContext) => M;
+  readonly createServer: (context: ServerContext) => S;
   /** Returns the value of `SimEnsemble.required`. Absent if the members are fixed. */
   readonly required?: (() => readonly Config[]) | undefined;
-  /** Wraps a machine's ports, for tests of the checkers. */
+  /** Wraps a server's ports, for tests of the checkers. */
   readonly wrapStorage?: ((storage: Storage, sid: Sid, process: SimProcess) => Storage) | undefined;
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
 }
 
 /** The computer of one server. It outlives the server's processes. */
-interface Host<M> {
+interface Host<S> {
   readonly sid: Sid;
   readonly disk: ServerDisk;
   readonly clock: HostClock;
   process?: SimProcess | undefined;
-  machine?: M | undefined;
+  server?: S | undefined;
   /** The configuration that the server is started with. */
   config: Config;
   isRetired?: boolean;
   onConfig?: (() => void) | undefined;
 }
 
-export class SimEnsemble<M extends Machine> {
+export class SimEnsemble<S extends SimServer> {
   /** Voters, observers and spares. */
   readonly sids: readonly Sid[];
   readonly #initial: readonly Config[];
-  readonly #options: Environment & SimEnsembleOptions<M>;
-  readonly #hosts = new Map<Sid, Host<M>>();
+  readonly #options: Environment & SimEnsembleOptions<S>;
+  readonly #hosts = new Map<Sid, Host<S>>();
   readonly #transports = new Map<Sid, SimTransport>();
-  readonly #spoil: Spoil;
+  readonly #faultRate: ByteFaultRate;
   readonly #transportRandom: Random;
-  readonly #machineRandom: Random;
+  readonly #serverRandom: Random;
   #starts = 0;
 
-  constructor({ knobs, clock, streams, network }: Environment, options: SimEnsembleOptions<M>) {
+  constructor({ knobs, clock, streams, network }: Environment, options: SimEnsembleOptions<S>) {
     this.#options = { knobs, clock, streams, network, ...options };
     const config = configOf(knobs);
     this.#initial = [config];
     this.sids = sidsOf(knobs);
-    this.#spoil = { permille: knobs.spoilPermille };
+    this.#faultRate = { permille: knobs.spoilPermille };
     this.#transportRandom = streams.stream('transport');
-    this.#machineRandom = streams.stream('machines');
+    this.#serverRandom = streams.stream('machines');
     const skew = streams.stream('wall clocks');
     for (const sid of this.sids) {
       const mark = config.voters.includes(sid) ? initialMark(knobs) : undefined;
@@ -206,7 +206,7 @@ export class SimEnsemble<M extends Machine> {
   }
 
   /** Puts back a copy of every disk. All servers must be down. */
-  putBack(copies: readonly EarlierContent[]): void {
+  restoreAll(copies: readonly DiskBackup[]): void {
     this.#options.observer.onGoingBack?.();
     for (const copy of copies) copy.restore();
   }
@@ -220,9 +220,9 @@ export class SimEnsemble<M extends Machine> {
     };
   }
 
-  /** Returns the machine of a server, or undefined if the server is down. */
-  machine(sid: Sid): M | undefined {
-    return this.#hosts.get(sid)?.machine;
+  /** Returns the running server, or undefined if it is down. */
+  server(sid: Sid): S | undefined {
+    return this.#hosts.get(sid)?.server;
   }
 
   process(sid: Sid): SimProcess | undefined {
@@ -230,7 +230,7 @@ export class SimEnsemble<M extends Machine> {
   }
 
   isUp(sid: Sid): boolean {
-    return this.machine(sid) !== undefined;
+    return this.server(sid) !== undefined;
   }
 
   isPaused(sid: Sid): boolean {
@@ -242,7 +242,7 @@ export class SimEnsemble<M extends Machine> {
     let best: Sid | undefined;
     let epoch = -1;
     for (const sid of this.sids) {
-      const status = this.machine(sid)?.status;
+      const status = this.server(sid)?.status;
       if (status === undefined || !status.serving || status.state !== 'LEADING' || status.epoch <= epoch) continue;
       best = sid;
       epoch = status.epoch;
@@ -252,21 +252,21 @@ export class SimEnsemble<M extends Machine> {
 
   start(sid: Sid): void {
     const host = this.#host(sid);
-    if (host.machine !== undefined || host.isRetired === true) return;
-    const { clock, network, observer, knobs, createMachine, wrapStorage, wrapTransport } = this.#options;
+    if (host.server !== undefined || host.isRetired === true) return;
+    const { clock, network, observer, knobs, createServer, wrapStorage, wrapTransport } = this.#options;
     const process = new SimProcess(clock, host.clock);
     const transport = this.#transport(sid, process);
     const storage = host.disk.open(process);
     observer.onStart?.(sid, host.config);
     host.process = process;
-    host.machine = createMachine({
+    host.server = createServer({
       sid,
       config: host.config,
       process,
       network,
       transport: wrapTransport?.(transport, sid) ?? transport,
       storage: wrapStorage?.(storage, sid, process) ?? storage,
-      random: this.#machineRandom,
+      random: this.#serverRandom,
       knobs,
       founding: this.#nextFounding(),
       onInput: (input) => observer.onInput(sid, input),
@@ -277,14 +277,14 @@ export class SimEnsemble<M extends Machine> {
         this.#ended(host);
       },
     });
-    host.machine.start();
+    host.server.start();
   }
 
   /** Stops a server abruptly, between two turns or between two effects of one turn. */
   crash(sid: Sid): void {
     const host = this.#host(sid);
-    if (host.machine === undefined) return;
-    host.machine.stop();
+    if (host.server === undefined) return;
+    host.server.stop();
     this.#ended(host);
   }
 
@@ -299,7 +299,7 @@ export class SimEnsemble<M extends Machine> {
   /** Returns true if a server's disk, clock and channels are healthy, and its disk lets it vote. */
   isSound(sid: Sid): boolean {
     const { disk, clock } = this.#host(sid);
-    const channelsAreLegal = !this.#options.knobs.framed || this.#spoil.permille === 0;
+    const channelsAreLegal = !this.#options.knobs.framed || this.#faultRate.permille === 0;
     return channelsAreLegal && disk.counts && !disk.flushes.isSlow && !disk.isFull && clock.rate === 1;
   }
 
@@ -313,11 +313,11 @@ export class SimEnsemble<M extends Machine> {
 
   /** Makes the byte channels keep their contract from now on. */
   healChannels(): void {
-    this.#spoil.permille = 0;
+    this.#faultRate.permille = 0;
   }
 
-  #host(sid: Sid): Host<M> {
-    return this.#hosts.get(sid) as Host<M>;
+  #host(sid: Sid): Host<S> {
+    return this.#hosts.get(sid) as Host<S>;
   }
 
   #nextFounding(): FoundingOptions | undefined {
@@ -338,19 +338,19 @@ export class SimEnsemble<M extends Machine> {
     const common = { sid, network, process, random: this.#transportRandom };
     if (!knobs.framed) return new SimTransport({ ...common, transports: this.#transports });
     return simFramedTransport({
-      spoil: this.#spoil,
+      faultRate: this.#faultRate,
       ...common,
       ensembleId: ENSEMBLE_NAME,
       answerTimeoutMs: knobs.tickTimeMs * 2,
-      onSpoilt: (fault) => observer.onSpoilt?.(sid, fault),
+      onByteFault: (fault) => observer.onByteFault?.(sid, fault),
       onViolation: (violation) => observer.onViolation?.(sid, violation),
     });
   }
 
-  #ended(host: Host<M>): void {
+  #ended(host: Host<S>): void {
     host.process?.end();
     host.process = undefined;
-    host.machine = undefined;
+    host.server = undefined;
     this.#options.observer.onDown(host.sid);
   }
 }

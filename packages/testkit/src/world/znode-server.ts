@@ -4,21 +4,21 @@ import type { ClientMessage, ServerMessage, Zxid } from '@quorate/protocol/inter
 import type { ServerOptions } from '@quorate/server';
 import { Server } from '@quorate/server';
 import type { Sid, Status } from '@quorate/zab/internal';
-import type { Machine, MachineContext } from './sim-ensemble.js';
+import type { ServerContext, SimServer } from './sim-ensemble.js';
 import { replicaOptionsOf } from './sim-ensemble.js';
 import { hostOf } from './sim-network.js';
 import type { StreamHandler } from './stream.js';
 import { StreamEnd } from './stream.js';
 
-export class ZnodeServer implements Machine {
+export class ZnodeServer implements SimServer {
   readonly server: Server;
-  protected readonly context: MachineContext;
+  protected readonly context: ServerContext;
   /** The server's ends of the open client connections. */
   protected readonly ends = new Set<StreamEnd>();
 
   /** @param callbacks the options that replace or add to those of the context. */
   constructor(
-    context: MachineContext,
+    context: ServerContext,
     callbacks: Pick<ServerOptions, 'onInput' | 'onEffect' | 'onStatus' | 'onReadOnly' | 'onFailure'> = {},
   ) {
     const { knobs } = context;

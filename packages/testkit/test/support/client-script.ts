@@ -22,9 +22,9 @@ import type { Sid } from '@quorate/zab';
 import { ClientChecker } from '../../src/check/client-checker.ts';
 import type { Rules, WireConnection } from '../../src/check/client-history.ts';
 import type { Identity } from '../../src/check/identities.ts';
+import { ReferenceHistory } from '../../src/check/reference-history.ts';
 import { Sometimes } from '../../src/check/sometimes.ts';
 import { Verdict } from '../../src/check/verdict.ts';
-import { Witness } from '../../src/check/witness.ts';
 
 const SESSION = 0x1234n;
 const LEADER = 1;
@@ -32,7 +32,7 @@ const LEADER = 1;
 /** Feeds scripted commits and client messages to the checker, as the simulator would. */
 export class ClientScript {
   readonly verdict = new Verdict();
-  readonly witness = new Witness({ version: 0, voters: [1, 2, 3] }, this.verdict);
+  readonly reference = new ReferenceHistory({ version: 0, voters: [1, 2, 3] }, this.verdict);
   readonly checker: ClientChecker;
   nowMs = 0;
   #counter = 0;
@@ -40,7 +40,7 @@ export class ClientScript {
 
   constructor(rules: Rules = { localSessions: false, enforcesQuotas: false }) {
     this.checker = new ClientChecker({
-      witness: this.witness,
+      reference: this.reference,
       sometimes: new Sometimes(),
       rules,
       clockOf: () => this.nowMs,
@@ -60,10 +60,10 @@ export class ClientScript {
   commit(txn: Txn, cxid = 0, session = SESSION, time = 1000): Zxid {
     const zxid = makeZxid(1, ++this.#counter);
     const header = { clientId: session, cxid, zxid, time, type: txn.type };
-    const prev = this.witness.committed[this.witness.committed.length - 1];
+    const prev = this.reference.committed[this.reference.committed.length - 1];
     if (prev === undefined) throw new Error('G begins with the empty history');
-    const entry = this.witness.propose({ proposer: LEADER, zxid, payload: encodeTxn(header, txn), prev, nowMs: this.nowMs });
-    this.witness.commit(entry);
+    const entry = this.reference.propose({ proposer: LEADER, zxid, payload: encodeTxn(header, txn), prev, nowMs: this.nowMs });
+    this.reference.commit(entry);
     this.checker.onCommitted(entry);
     return zxid;
   }

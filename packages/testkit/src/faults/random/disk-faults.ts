@@ -135,16 +135,16 @@ function rotLog(context: FaultContext, server: Sid): void {
  * so it happens only if a quorum of other servers has everything that is lost. The members must
  * not have changed either, or the server could revive an old configuration.
  */
-export function goBack(context: FaultContext): void {
-  const { random, ensemble, limits } = context;
+export function rollBackDisk(context: FaultContext): void {
+  const { random, ensemble, policy } = context;
   const sid = context.victim();
   const earlier = ensemble.disk(sid).remember();
-  const version = limits.settledVersion?.(sid);
+  const version = policy.settledVersion?.(sid);
   if (earlier.isRotten || version === undefined) return;
   context.later(version === 0 ? millis(random, 500, 8000) : millis(random, 50, 1000), () => {
-    if (!limits.isReplaceable(sid) || !earlier.isMarked || limits.settledVersion?.(sid) !== version) return;
+    if (!policy.isReplaceable(sid) || !earlier.isMarked || policy.settledVersion?.(sid) !== version) return;
     context.crash(sid);
-    if (!limits.isReplaceable(sid)) return context.restart(sid);
+    if (!policy.isReplaceable(sid)) return context.restart(sid);
     context.seen('disk of earlier days');
     context.note(`the disk of S${sid} goes back to an earlier state`);
     context.inject({ type: 'restoreDisk', backup: earlier });

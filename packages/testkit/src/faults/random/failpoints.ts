@@ -8,10 +8,10 @@ import type { Effect, Sid } from '@quorate/zab';
 import { between, chance, millis, pick } from '../../world/random-streams.js';
 
 /** A test for the effect with which a server takes a step of the protocol. */
-export type Step = (effect: Effect) => boolean;
+export type ProtocolStep = (effect: Effect) => boolean;
 
 /** The critical steps, at which a crash must do no harm. */
-const STEPS: readonly Step[] = [
+const STEPS: readonly ProtocolStep[] = [
   (effect) => effect.type === 'append',
   (effect) => effect.type === 'truncate' || effect.type === 'installSnapshot',
   (effect) => effect.type === 'installSnapshot' || effect.type === 'restore',
@@ -36,7 +36,7 @@ export type OnHit = (sid: Sid, between: 'effects' | 'turns') => void;
 interface Failpoint {
   readonly random: Random;
   readonly onHit: OnHit;
-  readonly step: Step;
+  readonly step: ProtocolStep;
   left: number;
 }
 

@@ -17,7 +17,7 @@ import { type InstantFault, injectFault, type LastingFault } from '../inject-fau
 import type { Failpoints } from './failpoints.js';
 
 /** The facts about a run that decide which faults it can take. */
-export interface FaultLimits {
+export interface FaultPolicy {
   /** True if a disk is lost only while a quorum of other servers can restore its contents. */
   readonly losesOnlyRestorableDisks: boolean;
   /** The hosts of clients. */
@@ -31,7 +31,7 @@ export interface FaultLimits {
 /** The ensemble without the methods that only the injector may call. */
 type EnsembleView = Omit<
   SimWorld['ensemble'],
-  'crash' | 'start' | 'heal' | 'healChannels' | 'putBack' | 'retire' | 'recall' | 'reinstall' | 'clock' | 'disk'
+  'crash' | 'start' | 'heal' | 'healChannels' | 'restoreAll' | 'retire' | 'recall' | 'reinstall' | 'clock' | 'disk'
 > & {
   disk(sid: Sid): Pick<ServerDisk, 'entries' | 'hasSnapshot' | 'remember'>;
 };
@@ -46,7 +46,7 @@ interface FaultOrigin {
 }
 
 export class FaultContext {
-  readonly limits: FaultLimits;
+  readonly policy: FaultPolicy;
   readonly network: Pick<SimWorld['network'], 'hasStream'>;
   readonly ensemble: EnsembleView;
   readonly sids: readonly Sid[];
@@ -56,8 +56,8 @@ export class FaultContext {
   readonly #world: SimWorld;
   readonly #number: number;
 
-  constructor(world: SimWorld, limits: FaultLimits, origin: FaultOrigin) {
-    this.limits = limits;
+  constructor(world: SimWorld, policy: FaultPolicy, origin: FaultOrigin) {
+    this.policy = policy;
     this.network = world.network;
     this.ensemble = world.ensemble;
     this.sids = world.ensemble.sids;
@@ -85,7 +85,7 @@ export class FaultContext {
 
   /** Returns true if this disk may be lost, which normally needs a quorum of other intact disks. */
   canLose(sid: Sid): boolean {
-    return !this.limits.losesOnlyRestorableDisks || this.ensemble.canRestore(sid);
+    return !this.policy.losesOnlyRestorableDisks || this.ensemble.canRestore(sid);
   }
 
   inject(fault: InstantFault): void {

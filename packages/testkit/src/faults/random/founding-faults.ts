@@ -4,11 +4,11 @@
  */
 import type { Sid } from '@quorate/zab';
 import { between, chance, millis } from '../../world/random-streams.js';
-import type { Step } from './failpoints.js';
+import type { ProtocolStep } from './failpoints.js';
 import type { FaultContext } from './fault-context.js';
 
 /** The steps from the agreement of the founders to the first txn. */
-const FOUNDING_STEPS: readonly Step[] = [
+const FOUNDING_STEPS: readonly ProtocolStep[] = [
   (effect) => effect.type === 'sendToLearner' && effect.message.type === 'FOUND',
   (effect) => effect.type === 'saveAcceptedEpoch',
   (effect) => effect.type === 'saveMark',

@@ -15,7 +15,7 @@ export function breakForEver(context: FaultContext, server: Sid, core: readonly 
   const state = pick(context.random, STATES);
   context.seen('server broken for ever');
   context.note(`S${server} is ${state} from now on`);
-  for (const client of context.limits.clients) {
+  for (const client of context.policy.clients) {
     context.begin({ type: 'cutLinks', routes: bothWays([client], [server]) });
     context.inject({ type: 'resetLinks', routes: oneWay([client], [server]) });
   }

@@ -106,7 +106,7 @@ export function askToHandOver(context: FaultContext): void {
   const { leader } = ensemble;
   if (leader === undefined) return;
   // The leader must refuse a successor that has no vote.
-  const blank = context.sids.find((sid) => ensemble.machine(sid)?.status.votes === false);
+  const blank = context.sids.find((sid) => ensemble.server(sid)?.status.votes === false);
   const to = chance(random, 500) ? pick(random, context.sids) : chance(random, 500) ? blank : undefined;
   context.note(`S${leader} is asked to hand over to ${to === undefined ? 'any server' : `S${to}`}`);
   context.inject({ type: 'handOver', server: leader, to });

@@ -9,9 +9,9 @@ import type { Random } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
 import { SimWorld } from '../../sim-world.js';
 import { millis, pick, STREAMS } from '../../world/random-streams.js';
-import { failFlush, fillUp, goBack, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
+import { failFlush, fillUp, rollBackDisk, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
 import { Failpoints } from './failpoints.js';
-import type { FaultLimits } from './fault-context.js';
+import type { FaultPolicy } from './fault-context.js';
 import { FaultContext } from './fault-context.js';
 import { disturbFounding } from './founding-faults.js';
 import {
@@ -41,21 +41,21 @@ import {
 import { reconfigure } from './reconfiguration.js';
 import { enableSome, repeatedByWeight, type Weighted } from './swarm.js';
 
-export interface RandomFaultsOptions extends FaultLimits {
+export interface RandomFaultsOptions extends FaultPolicy {
   /** True to spare clocks and disks, so that no session expires early; false if absent. */
   readonly gentle?: boolean | undefined;
   /** The numbers of the faults to inject; all if absent. */
   readonly only?: ReadonlySet<number> | undefined;
 }
 
-type Draw = (context: FaultContext) => void;
+type DrawFault = (context: FaultContext) => void;
 
-interface Kind extends Weighted<Draw> {
+interface FaultKind extends Weighted<DrawFault> {
   /** True if the fault affects clocks or disks, which a gentle run spares. */
   readonly isHarsh?: boolean;
 }
 
-const KINDS: readonly Kind[] = [
+const KINDS: readonly FaultKind[] = [
   { draw: crashOne, weight: 16 },
   { draw: losePower, weight: 6 },
   { draw: crashLoop, weight: 5 },
@@ -80,11 +80,11 @@ const KINDS: readonly Kind[] = [
   { draw: slowDisk, weight: 5, isHarsh: true },
   { draw: wipe, weight: 6, isHarsh: true },
   { draw: rot, weight: 7, isHarsh: true },
-  { draw: goBack, weight: 4, isHarsh: true },
+  { draw: rollBackDisk, weight: 4, isHarsh: true },
 ];
 
 /** The additional faults for seeds that may lose more disks than the ensemble can tolerate. */
-const DISASTERS: readonly Kind[] = [
+const DISASTERS: readonly FaultKind[] = [
   { draw: wipeMany, weight: 15 },
   { draw: rotMany, weight: 30 },
 ];
@@ -100,7 +100,7 @@ export class RandomFaults {
   readonly #options: RandomFaultsOptions;
   readonly #failpoints: Failpoints;
   /** The enabled kinds, each repeated according to its weight. */
-  readonly #kinds: readonly Draw[];
+  readonly #kinds: readonly DrawFault[];
   #over = false;
   #drawn = 0;
   readonly #injected: number[] = [];
@@ -122,14 +122,14 @@ export class RandomFaults {
   start(): void {
     const { streams, knobs } = this.#world;
     if (knobs.founds === true) this.#drawFault(disturbFounding);
-    const anyFault: Draw = (context) => pick(context.random, this.#kinds)(context);
-    const change: Draw = (context) => reconfigure(context, () => anyFault(context));
+    const anyFault: DrawFault = (context) => pick(context.random, this.#kinds)(context);
+    const change: DrawFault = (context) => reconfigure(context, () => anyFault(context));
     this.#repeat(anyFault, knobs.faultEveryMs, streams.stream(STREAMS.serverFaults));
     const random = streams.stream('changes');
     if (knobs.reconfigures === true) this.#repeat(change, pick(random, CHANGE_EVERY_MS), random);
   }
 
-  #repeat(draw: Draw, everyMs: number, random: Random): void {
+  #repeat(draw: DrawFault, everyMs: number, random: Random): void {
     this.#world.clock.setTimer(millis(random, everyMs / 8, (everyMs * 15) / 8), () => {
       if (this.#over) return;
       this.#drawFault(draw);
@@ -142,7 +142,7 @@ export class RandomFaults {
     if (!this.#over) this.#failpoints.onEffect(sid, effect);
   }
 
-  #drawFault(draw: Draw): void {
+  #drawFault(draw: DrawFault): void {
     const number = ++this.#drawn;
     if (this.#options.only?.has(number) === false) return;
     this.#injected.push(number);

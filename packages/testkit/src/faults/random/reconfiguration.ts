@@ -48,10 +48,10 @@ export function reconfigure(context: FaultContext, drawFault: () => void): void 
 /** Asks a server for a change, by default a random one. Returns the change if it is accepted. */
 function ask(context: FaultContext, leader: Sid, wanted?: Config): Config | undefined {
   const { random, ensemble } = context;
-  const machine = ensemble.machine(leader);
-  if (machine?.reconfigurer === undefined || machine.status.state !== 'LEADING' || ensemble.isPaused(leader)) return undefined;
-  const config = wanted ?? drawConfig(random, machine.reconfigurer.config, { sids: ensemble.inService, leader });
-  const code = machine.reconfigurer.reconfigure(config);
+  const server = ensemble.server(leader);
+  if (server?.reconfigurer === undefined || server.status.state !== 'LEADING' || ensemble.isPaused(leader)) return undefined;
+  const config = wanted ?? drawConfig(random, server.reconfigurer.config, { sids: ensemble.inService, leader });
+  const code = server.reconfigurer.reconfigure(config);
   const refusal = REFUSALS.get(code);
   if (refusal !== undefined) context.seen(refusal);
   context.note(`S${leader} ${code === ErrorCode.OK ? 'accepts' : 'refuses'} the change to ${formatConfig(config).replaceAll('\n', ' ')}`);
@@ -70,7 +70,7 @@ function addNewServer(context: FaultContext, leader: Sid): void {
   const insist = (triesLeft: number): void => {
     if (triesLeft === 0 || !ensemble.inService.includes(sid)) return;
     // Until the new server follows, the leader may still count on the old store of that sid.
-    const follows = ensemble.machine(sid)?.status.serving === true;
+    const follows = ensemble.server(sid)?.status.serving === true;
     if (!follows || ask(context, leader, wanted) === undefined) context.later(millis(random, 1, 5), () => insist(triesLeft - 1));
     else if (chance(random, 500)) soon(context, () => bounce(context, [sid]));
   };

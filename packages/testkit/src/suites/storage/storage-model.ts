@@ -3,7 +3,7 @@ import { type Random, randomBelow } from '@quorate/ports';
 import { crc32, epochOf, formatZxid, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import { type Completion, lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 
-interface Entry {
+interface StoredTxn {
   readonly zxid: Zxid;
   readonly payload: Uint8Array;
   /** The result of `printEntry`, once it has been needed. */
@@ -24,7 +24,7 @@ export type Act = (storage: Storage, done: Completion) => void;
 
 export class StorageModel {
   /** The whole history, including the txns that snapshots cover. */
-  #entries: Entry[] = [];
+  #entries: StoredTxn[] = [];
   /** The last txn of the newest snapshot. No truncation goes below it. */
   #snapshot = 0 as Zxid;
   #acceptedEpoch = 0;
@@ -164,16 +164,16 @@ function printState({ acceptedEpoch, currentEpoch, mark, history }: StoreState):
   return `${acceptedEpoch} ${currentEpoch} ${mark}: ${history}`;
 }
 
-function print(entries: readonly Entry[]): string {
+function print(entries: readonly StoredTxn[]): string {
   return entries.map(printEntry).join('');
 }
 
-function printEntry(entry: Entry): string {
+function printEntry(entry: StoredTxn): string {
   entry.text ??= `${formatZxid(entry.zxid)}=${entry.payload.length}:${crc32(entry.payload).toString(16)} `;
   return entry.text;
 }
 
-export function entriesOf(runs: readonly Run[]): Entry[] {
+export function entriesOf(runs: readonly Run[]): StoredTxn[] {
   return runs.flatMap((run) => {
     if (run.payloads.length === 0 || lastZxidOf(run) < run.zxid) throw new Error('the store returned an empty run');
     return run.payloads.map((payload, i) => ({ zxid: (run.zxid + i) as Zxid, payload }));

@@ -4,13 +4,13 @@ import { explainHistory, StorageModel, type StoreState } from './storage-model.j
 
 /** The parts of a store that survive independently of each other. */
 const PARTS = ['acceptedEpoch', 'currentEpoch', 'mark', 'history'] as const;
-type Part = (typeof PARTS)[number];
+type StatePart = (typeof PARTS)[number];
 
 export interface Timeline {
   /** The state before the first call, and after each step that a call may take. */
   readonly states: readonly StoreState[];
   /** For each part, the index of the oldest state that a crash may go back to. */
-  readonly durable: Readonly<Record<Part, number>>;
+  readonly durable: Readonly<Record<StatePart, number>>;
   /** True if all parts must come from the same state. */
   readonly isAtomic: boolean;
 }
@@ -39,7 +39,7 @@ export function judgeRecovery(timeline: Timeline, result: StoredImage | Error): 
   if (result.damage !== undefined) return `recover reported damage: ${result.damage}`;
   const found = StorageModel.stateOf(result);
   const durable = { ...timeline.durable };
-  const locate = (from: number, parts: readonly Part[]): number =>
+  const locate = (from: number, parts: readonly StatePart[]): number =>
     timeline.states.findIndex((state, index) => index >= from && parts.every((part) => state[part] === found[part]));
   for (const part of PARTS) {
     const expected = timeline.states[durable[part]] as StoreState;

@@ -35,7 +35,7 @@ export interface Moment {
   readonly when: string;
 }
 
-interface Outcome extends Moment {
+interface WorkloadOutcome extends Moment {
   /** The first error that the store reported. */
   readonly error: Error | undefined;
   /** The calls that succeeded after that error. */
@@ -54,7 +54,10 @@ const TIMEOUT_MS = 60_000;
 const IDLE_POLLS_MAX = 30;
 
 /** Runs the workload on an empty disk, and closes the store when it is idle. */
-export async function runWorkload({ onDisk, seed, batches = 8, isAtomic = false }: StorageWorkload, observe: Observer): Promise<Outcome> {
+export async function runWorkload(
+  { onDisk, seed, batches = 8, isAtomic = false }: StorageWorkload,
+  observe: Observer,
+): Promise<WorkloadOutcome> {
   const random = new SeededRandom(seed);
   const clock = new VirtualClock();
   const model = new StorageModel();

@@ -5,14 +5,19 @@ import type { Finding } from '../contract-error.js';
 import { RULES } from './rules.js';
 
 /** One direction of a channel. */
-export interface Direction {
+export interface SentMessages {
   /** For example "server 1 → 2, channel 3". */
   readonly route: string;
   readonly sent: readonly Message[];
 }
 
 /** Explains why `received[at]` is not what was sent. `all` has both directions of every channel. */
-export function explainMismatch({ route, sent }: Direction, received: readonly Message[], at: number, all: readonly Direction[]): Finding {
+export function explainMismatch(
+  { route, sent }: SentMessages,
+  received: readonly Message[],
+  at: number,
+  all: readonly SentMessages[],
+): Finding {
   const [arrived, expected] = [received[at], sent[at]];
   const isArrived = (message: Message): boolean => isEqual(message, arrived);
   const name = (index: number): string => nameMessage(sent, index);

@@ -12,7 +12,7 @@ import { RULES } from './rules.js';
 import { type TrafficEvent, TrafficLog } from './traffic-log.js';
 
 /** One server, from the start of its transport to its stop. */
-export interface Server {
+export interface TestedServer {
   readonly sid: Sid;
   readonly transport: Transport;
   isStopped: boolean;
@@ -20,7 +20,7 @@ export interface Server {
 
 /** One end of a channel. */
 export class End {
-  readonly server: Server;
+  readonly server: TestedServer;
   readonly to: Sid;
   readonly sent: Message[] = [];
   readonly received: Message[] = [];
@@ -34,7 +34,7 @@ export class End {
   mayClose = false;
   onMessage: (() => void) | undefined;
 
-  constructor(server: Server, to: Sid) {
+  constructor(server: TestedServer, to: Sid) {
     this.server = server;
     this.to = to;
   }
@@ -53,13 +53,13 @@ export class End {
   }
 }
 
-export interface Link {
+export interface ChannelEnds {
   readonly learner: End;
   readonly leader: End;
 }
 
 interface SentNotification {
-  readonly from: Server;
+  readonly from: TestedServer;
   readonly to: Sid;
   readonly notification: Notification;
   hasArrived: boolean;
@@ -82,7 +82,7 @@ export class Monitor {
   readonly generate: MessageGenerator;
   readonly #trial: Trial;
   readonly #source: TransportSource;
-  readonly #servers: Server[] = [];
+  readonly #servers: TestedServer[] = [];
   readonly #traffic = new TrafficLog(() => this.#trial.now());
   readonly #ends: End[] = [];
   /** The ends that were made by `open`. */
@@ -101,8 +101,8 @@ export class Monitor {
 
   // Calls to the transports
 
-  async start(sid: Sid): Promise<Server> {
-    const server: Server = { sid, transport: await this.#source.transport(sid), isStopped: false };
+  async start(sid: Sid): Promise<TestedServer> {
+    const server: TestedServer = { sid, transport: await this.#source.transport(sid), isStopped: false };
     this.#log({ sid, what: 'start()' });
     server.transport.start({
       onNotification: (from, notification) => this.#onNotification(server, from, notification),
@@ -124,12 +124,12 @@ export class Monitor {
     for (const server of this.#servers) if (!server.isStopped) await this.#untilReady(server);
   }
 
-  async #untilReady({ sid, transport }: Server): Promise<void> {
+  async #untilReady({ sid, transport }: TestedServer): Promise<void> {
     const ready = this.#source.ready?.(sid, transport);
     if (ready !== undefined) await this.#trial.untilSettled(ready, `the world's ready(${sid})`);
   }
 
-  stop(server: Server): void {
+  stop(server: TestedServer): void {
     if (server.isStopped) return;
     server.isStopped = true;
     for (const end of this.#ends) if (end.server === server) end.closedBy ??= 'stop()';
@@ -138,7 +138,7 @@ export class Monitor {
   }
 
   /** Opens a channel and sends a unique first message, by which the other end is recognised. */
-  open(server: Server, to: Sid, type: OpeningType = 'FOLLOWERINFO'): End {
+  open(server: TestedServer, to: Sid, type: OpeningType = 'FOLLOWERINFO'): End {
     let first = this.generate.message(type);
     while (this.#openers.some(({ sent }) => isEqual(sent[0], first))) first = this.generate.message(type);
     const end = new End(server, to);
@@ -168,7 +168,7 @@ export class Monitor {
     this.#call('awaitRoom', () => end.channel?.awaitRoom(callback));
   }
 
-  notify(from: Server, to: Sid): SentNotification {
+  notify(from: TestedServer, to: Sid): SentNotification {
     const sent = { from, to, notification: this.generate.notification(from.sid), hasArrived: false };
     this.#notifications.push(sent);
     this.#log({ sid: from.sid, what: sent.notification, to });
@@ -188,7 +188,7 @@ export class Monitor {
   // Waiting
 
   /** Completes the handshake of a channel that `open` has returned. */
-  async accept(learner: End): Promise<Link> {
+  async accept(learner: End): Promise<ChannelEnds> {
     await this.untilDelivered(learner);
     const leader = learner.peer as End;
     this.send(leader, this.generate.message(learner.sent[0]?.type === 'MEND' ? 'FOUND' : 'LEADERINFO'));
@@ -235,7 +235,7 @@ export class Monitor {
   }
 
   /** Returns true if a callback is allowed now, and reports it otherwise. */
-  #admit({ sid, isStopped }: Server, callback: string, end?: End): boolean {
+  #admit({ sid, isStopped }: TestedServer, callback: string, end?: End): boolean {
     const closedBy = end?.closedBy ?? (isStopped ? 'stop()' : undefined);
     if (closedBy === undefined && this.#method === undefined) return true;
     const event = `server ${sid} got ${callback}${end === undefined ? '' : ` on channel ${end.number}`}`;
@@ -281,7 +281,7 @@ export class Monitor {
     this.#report(RULES.staysOpen, `server ${end.server.sid} got onClose when ${progress}, ${end.route}`);
   }
 
-  #onNotification(server: Server, from: Sid, notification: Notification): void {
+  #onNotification(server: TestedServer, from: Sid, notification: Notification): void {
     const route = `server ${show(from)} → ${server.sid}`;
     const onRoute = this.#notifications.filter((sent) => sent.from.sid === from && sent.to === server.sid);
     const sent = this.#notifications.find((sent) => sent.notification.electionEpoch === notification?.electionEpoch) ?? onRoute.at(-1);

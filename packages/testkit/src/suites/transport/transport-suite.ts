@@ -7,7 +7,7 @@ import { randomBytes } from '../random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions } from '../suite.js';
 import type { ContractWorld, SuiteWorld, Trial } from '../trial.js';
 import { LEADER_TYPES, LEARNER_TYPES, type OpeningType } from './message-generator.js';
-import { type End, type Link, Monitor, type Server, type TransportSource } from './monitor.js';
+import { type ChannelEnds, type End, Monitor, type TestedServer, type TransportSource } from './monitor.js';
 
 /** A network for servers 1, 2 and 3. A server runs only if a test starts it. */
 export interface TransportSuiteWorld extends SuiteWorld, TransportSource {
@@ -61,20 +61,20 @@ const BURSTS_MIN = 4;
 const BUSY_MS = 24;
 
 /** Starts servers 1 and 2, and opens a channel from 1 to 2. */
-async function connectTwo(monitor: Monitor, type?: OpeningType): Promise<Link> {
+async function connectTwo(monitor: Monitor, type?: OpeningType): Promise<ChannelEnds> {
   const one = await monitor.start(1);
   await monitor.start(2);
   return monitor.accept(monitor.open(one, 2, type));
 }
 
 /** Starts three servers, and returns the six routes between them. */
-async function startThree(monitor: Monitor): Promise<[from: Server, to: Sid][]> {
+async function startThree(monitor: Monitor): Promise<[from: TestedServer, to: Sid][]> {
   const servers = [await monitor.start(1), await monitor.start(2), await monitor.start(3)];
-  return servers.flatMap((from) => servers.filter((to) => to !== from).map((to): [Server, Sid] => [from, to.sid]));
+  return servers.flatMap((from) => servers.filter((to) => to !== from).map((to): [TestedServer, Sid] => [from, to.sid]));
 }
 
 /** Sends messages in both directions, and waits for them. */
-function exchange(monitor: Monitor, { learner, leader }: Link, count: number): Promise<void> {
+function exchange(monitor: Monitor, { learner, leader }: ChannelEnds, count: number): Promise<void> {
   for (let i = 0; i < count; i++) for (const end of [learner, leader]) monitor.send(end);
   return monitor.untilDelivered(learner, leader);
 }
@@ -98,7 +98,7 @@ function occupy(clock: Clock): void {
 }
 
 /** Runs `meanwhile` while the medium is broken. The ends of `link` may close from now on. */
-async function duringBreak({ monitor, world }: Fixture, trial: Trial, link: Link, meanwhile: () => void): Promise<void> {
+async function duringBreak({ monitor, world }: Fixture, trial: Trial, link: ChannelEnds, meanwhile: () => void): Promise<void> {
   trial.check(world.mendMedium !== undefined, 'a world with breakMedium needs mendMedium');
   link.learner.mayClose = link.leader.mayClose = true;
   await trial.untilSettled(world.breakMedium?.(), "the world's breakMedium()");
@@ -112,7 +112,7 @@ async function duringBreak({ monitor, world }: Fixture, trial: Trial, link: Link
 }
 
 /** Restarts a server and opens a new channel from 1 to 2, while the old channel still sends. */
-async function reconnect(monitor: Monitor, trial: Trial, stopped: End, survivor: End): Promise<Link> {
+async function reconnect(monitor: Monitor, trial: Trial, stopped: End, survivor: End): Promise<ChannelEnds> {
   const { sid } = stopped.server;
   // The old transport may hold its address for a moment.
   const restarted = await monitor.start(sid).catch(() => trial.settle().then(() => monitor.start(sid)));
@@ -199,7 +199,7 @@ const clauses: readonly Clause<Fixture>[] = [
     kind: 'generated',
     async check({ monitor }, { random }) {
       const opened = shuffled(random, await startThree(monitor)).map(([from, to]) => monitor.open(from, to));
-      const links: Link[] = [];
+      const links: ChannelEnds[] = [];
       for (const end of opened) links.push(await monitor.accept(end));
       for (let step = 0; step < 40; step++) {
         const link = pick(random, links);

@@ -1,14 +1,14 @@
 import { VirtualClock } from '@quorate/ports';
 import { expect, test } from 'vitest';
 import { Verdict } from '../src/check/verdict.js';
-import { Pace } from '../src/simulation/pace.js';
+import { TaskRunner } from '../src/simulation/task-runner.js';
 
 /** Repeats a task for three virtual seconds, and returns the message of the violation, if any. */
 function repeatEvery(ms: number): string | undefined {
   const [clock, verdict] = [new VirtualClock(), new Verdict()];
   const again = (): void => void clock.setTimer(ms, again);
   again();
-  new Pace(clock, verdict).runUntil(3000);
+  new TaskRunner(clock, verdict).runUntil(3000);
   return verdict.violation?.message;
 }
 

@@ -6,11 +6,11 @@ import type { Config, Input } from '@quorate/zab';
 import type { ServerAccount } from '../check/calm-checker.js';
 import { WireConnection } from '../check/client-history.js';
 import { SimWorld } from '../sim-world.js';
-import type { MachineContext } from '../world/sim-ensemble.js';
+import type { ServerContext } from '../world/sim-ensemble.js';
 import type { StreamHandler } from '../world/stream.js';
 import { StreamEnd } from '../world/stream.js';
 import { ZnodeServer } from '../world/znode-server.js';
-import type { Parcel } from './client-wire.js';
+import type { TaggedMessage } from './client-wire.js';
 import { ClientWire, ServerCodec } from './client-wire.js';
 
 /**
@@ -33,13 +33,13 @@ export function configInServerTxn(payload: Uint8Array): Config | undefined {
 /** Returns what each serving server says about itself. */
 export function accountsOf({ ensemble }: SimWorld): ServerAccount[] {
   return ensemble.sids.flatMap((sid) => {
-    const machine = ensemble.machine(sid);
-    if (!(machine instanceof ServerMachine) || !machine.status.serving) return [];
-    return { sid, connections: machine.connections, watchCount: machine.server.watchCount, lastZxid: machine.lastZxid };
+    const checked = ensemble.server(sid);
+    if (!(checked instanceof CheckedServer) || !checked.status.serving) return [];
+    return { sid, connections: checked.connections, watchCount: checked.server.watchCount, lastZxid: checked.lastZxid };
   });
 }
 
-export class ServerMachine extends ZnodeServer {
+export class CheckedServer extends ZnodeServer {
   /** The connections that are open at the server, and have delivered a message to it. */
   readonly connections = new Set<WireConnection>();
   readonly #wire: ClientWire;
@@ -49,7 +49,7 @@ export class ServerMachine extends ZnodeServer {
   /** True from a tick until the timer of the next one is set. */
   #hasTicked = false;
 
-  constructor(context: MachineContext, wire: ClientWire) {
+  constructor(context: ServerContext, wire: ClientWire) {
     const { sid, onInput, onEffect, onFailure } = context;
     super(context, {
       onInput: (input) => {
@@ -81,7 +81,7 @@ export class ServerMachine extends ZnodeServer {
     super.stop();
   }
 
-  protected override serve(end: StreamEnd<Parcel<ServerMessage>>): StreamHandler<Parcel<ClientMessage>> {
+  protected override serve(end: StreamEnd<TaggedMessage<ServerMessage>>): StreamHandler<TaggedMessage<ClientMessage>> {
     const { checker, world, writer } = this.#wire;
     const codec = new ServerCodec();
     let connection: WireConnection | undefined;
@@ -93,14 +93,14 @@ export class ServerMachine extends ZnodeServer {
     };
     const port = this.accept(end, send, () => connection && this.connections.delete(connection));
     return {
-      onMessage: (parcel) => {
+      onMessage: (tagged) => {
         if (connection === undefined) {
-          connection = parcel.connection;
+          connection = tagged.connection;
           connection.serverEnd = end;
           this.connections.add(connection);
         }
         checker.onHeard(connection);
-        const message = parcel.content instanceof Uint8Array ? codec.decode(parcel.content) : parcel.content;
+        const message = tagged.content instanceof Uint8Array ? codec.decode(tagged.content) : tagged.content;
         if (message.kind === 'connect' && message.lastZxidSeen > this.lastZxid)
           world.sometimes.note('client that has seen more than its server');
         port.onMessage(message);

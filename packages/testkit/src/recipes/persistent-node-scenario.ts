@@ -5,7 +5,7 @@ import { PersistentNode } from '@quorate/recipes';
 import type { Scenario, Stage } from '../scenario/scenario.js';
 import { chance, millis } from '../world/random-streams.js';
 
-export const keepingScenarios: readonly Scenario[] = [{ name: 'persistent-node', play: playPersistentNode }];
+export const persistentNodeScenario: Scenario = { name: 'persistent-node', play: playPersistentNode };
 
 const PATH = '/nodes/a';
 

@@ -16,13 +16,13 @@ const EXTREMES = [
 ] as const;
 
 /** The outcome of a step. */
-export interface Effect {
+export interface StepOutcome {
   readonly state: unknown;
   /** The result of a command; absent if it threw. */
   readonly returned?: { readonly value: unknown } | undefined;
   /** The requests of a command to its context. */
   readonly requests?: Image | undefined;
-  /** True if the replica has refused a request, so that the step differs from its rehearsals. */
+  /** True if the replica has refused a request, so that the step differs from its dry runs. */
   readonly isRefused?: boolean | undefined;
 }
 
@@ -34,14 +34,14 @@ export interface Step {
   /** The state before the step, and its definition; absent for `initial`. */
   readonly before?: { readonly machine: Machine; readonly state: unknown } | undefined;
   /** Takes the step on a copy of the state. */
-  rehearse(copy: unknown): Effect;
+  dryRun(copy: unknown): StepOutcome;
 }
 
 /** The runs of a step on copies. Create it before the real run, and then call `judge`. */
-export class Trial {
+export class StepCheck {
   readonly #step: Step;
   readonly #before: Image | undefined;
-  readonly #rehearsals: readonly [Image, Image] | undefined;
+  readonly #dryRuns: readonly [Image, Image] | undefined;
   /** The global clocks and sources of randomness that the step has used. */
   readonly #used = new Set<string>();
   readonly #failure: Violation | undefined;
@@ -50,34 +50,34 @@ export class Trial {
     this.#step = step;
     this.#before = step.before && imageOf(step.before.state, 'state');
     try {
-      this.#rehearsals = [this.#rehearse(EXTREMES[0]), this.#rehearse(EXTREMES[1])];
+      this.#dryRuns = [this.#dryRun(EXTREMES[0]), this.#dryRun(EXTREMES[1])];
     } catch (error) {
       this.#failure = { property: 'UnexpectedException', message: `${step.name} failed on a copy of the state: ${describeError(error)}` };
     }
   }
 
-  /** Returns the first rule that the step breaks. `after` is the image of the effect's state. */
-  judge(effect: Effect, after: Image): Violation | undefined {
-    if (this.#rehearsals === undefined) return this.#failure;
-    const [early, late] = this.#rehearsals;
+  /** Returns the first rule that the step breaks. `after` is the image of the outcome's state. */
+  judge(outcome: StepOutcome, after: Image): Violation | undefined {
+    if (this.#dryRuns === undefined) return this.#failure;
+    const [early, late] = this.#dryRuns;
     return (
       this.#judgeDeterminism(differenceOf(early, late)) ??
-      this.#judgeThrow(effect, after) ??
-      this.#judgeSnapshot(effect, after) ??
-      (effect.isRefused === true
+      this.#judgeThrow(outcome, after) ??
+      this.#judgeSnapshot(outcome, after) ??
+      (outcome.isRefused === true
         ? undefined
-        : this.#judgeCopy(differenceOf(joinImages([imageOfOutcome(effect), imageOfRequests(effect), after]), early)))
+        : this.#judgeCopy(differenceOf(joinImages([imageOfOutcome(outcome), imageOfRequests(outcome), after]), early)))
     );
   }
 
-  #rehearse({ nowMs, firstDraw }: (typeof EXTREMES)[number]): Image {
-    const { before, rehearse } = this.#step;
+  #dryRun({ nowMs, firstDraw }: (typeof EXTREMES)[number]): Image {
+    const { before, dryRun } = this.#step;
     const copy = before && restored(before.machine, before.state);
     const stream = new SeededRandom(nowMs % 2 ** 32);
     let draws = 0;
     const random = (): number => (draws++ === 0 ? firstDraw : stream.uint32() / 2 ** 32);
-    const effect = withFakeGlobals({ nowMs, random, onUse: (code) => this.#used.add(code) }, () => rehearse(copy));
-    return joinImages([imageOfOutcome(effect), imageOfRequests(effect), imageOf(effect.state, 'state')]);
+    const outcome = withFakeGlobals({ nowMs, random, onUse: (code) => this.#used.add(code) }, () => dryRun(copy));
+    return joinImages([imageOfOutcome(outcome), imageOfRequests(outcome), imageOf(outcome.state, 'state')]);
   }
 
   #judgeDeterminism(difference: Difference | undefined): Violation | undefined {
@@ -90,14 +90,14 @@ export class Trial {
     return { property: 'Determinism', message: `${this.#step.name} ran twice alike, but ${path} was ${one} and then ${other}. ${cause}` };
   }
 
-  #judgeThrow({ returned }: Effect, after: Image): Violation | undefined {
+  #judgeThrow({ returned }: StepOutcome, after: Image): Violation | undefined {
     const difference = returned === undefined && this.#before !== undefined ? differenceOf(this.#before, after) : undefined;
     if (difference === undefined) return undefined;
     const change = `it had changed ${difference.path} from ${difference.one} to ${difference.other}`;
     return { property: 'Atomicity', message: `${this.#step.name} threw after ${change}. Nothing is undone: check first, and then change` };
   }
 
-  #judgeSnapshot({ state }: Effect, after: Image): Violation | undefined {
+  #judgeSnapshot({ state }: StepOutcome, after: Image): Violation | undefined {
     const fail = (fault: string): Violation => ({ property: 'Snapshot', message: `after ${this.#step.name}, ${fault}` });
     try {
       const difference = differenceOf(after, imageOf(restored(this.#step.machine, state), 'state'));
@@ -119,12 +119,12 @@ export class Trial {
 }
 
 /** Returns the image of a result. The text of an error does not count, as among replicas. */
-export function imageOfOutcome({ returned }: Pick<Effect, 'returned'>): Image {
+export function imageOfOutcome({ returned }: Pick<StepOutcome, 'returned'>): Image {
   return returned === undefined ? { roots: new Map([['result', 'an error']]), size: 1 } : imageOf(returned.value, 'result');
 }
 
 /** Returns the image of the requests that count. A throw drops them. */
-export function imageOfRequests({ returned, requests }: Effect): Image {
+export function imageOfRequests({ returned, requests }: StepOutcome): Image {
   return (returned && requests) ?? joinImages([]);
 }
 

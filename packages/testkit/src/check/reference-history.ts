@@ -11,10 +11,10 @@ import { type Config, hasQuorum, type ServerState, type Sid } from '@quorate/zab
 import type { Verdict } from './verdict.js';
 
 /** A proposed txn, linked to the history before it. */
-export interface Entry {
+export interface ProposedTxn {
   readonly zxid: Zxid;
   readonly payload: Uint8Array;
-  readonly prev: Entry | undefined;
+  readonly prev: ProposedTxn | undefined;
   /** The number of entries before this one. */
   readonly depth: number;
   readonly proposer: Sid;
@@ -28,11 +28,11 @@ export interface Entry {
   change?: Change | undefined;
 }
 
-type Proposal = Pick<Entry, 'proposer' | 'zxid' | 'payload'> & { readonly prev: Entry; readonly nowMs: number };
+type Proposal = Pick<ProposedTxn, 'proposer' | 'zxid' | 'payload'> & { readonly prev: ProposedTxn; readonly nowMs: number };
 
 /** A proposed configuration. */
 export interface Change {
-  readonly entry: Entry;
+  readonly entry: ProposedTxn;
   readonly config: Config;
   /** The configuration that it replaces. */
   readonly before: Config;
@@ -53,7 +53,7 @@ export interface Establishment {
   readonly epoch: number;
   readonly leader: Sid;
   /** The leader's history at that moment (I_e of the paper). */
-  readonly initial: Entry;
+  readonly initial: ProposedTxn;
   /**
    * The time at which this leader first served after its election, on its own clock. That may have
    * been in an earlier epoch.
@@ -65,13 +65,13 @@ export interface Establishment {
 export class ServerView {
   readonly sid: Sid;
   /** The end of the history that the server has passed to its storage. */
-  ordered: Entry;
+  ordered: ProposedTxn;
   /** The end of the history that is on its disk. */
-  flushed: Entry;
+  flushed: ProposedTxn;
   /** The ends of the flushed histories that the server lost to disk faults. */
-  readonly lost: Entry[] = [];
+  readonly lost: ProposedTxn[] = [];
   /** The end of the flushed history before it was damaged. Set only while the damage lasts. */
-  beforeDamage: Entry | undefined;
+  beforeDamage: ProposedTxn | undefined;
   /** True if the store on disk is marked and undamaged, which a server needs to vote. */
   marked: boolean;
   /** True if the server has a vote without a mark, because all founders have agreed. */
@@ -81,7 +81,7 @@ export class ServerView {
   /** The configurations that the server reported last, which `ConfigChecker` verifies. */
   configs: readonly Config[];
   /** The last txn that was delivered to the application. */
-  delivered: Entry;
+  delivered: ProposedTxn;
   flushedAcceptedEpoch = 0;
   flushedCurrentEpoch = 0;
   serving = false;
@@ -96,7 +96,7 @@ export class ServerView {
   /** The channels to learners that have since lost their store. Nothing sent on them arrives. */
   readonly dead = new Set<number>();
 
-  constructor(sid: Sid, root: Entry, config: Config) {
+  constructor(sid: Sid, root: ProposedTxn, config: Config) {
     this.sid = sid;
     this.marked = config.voters.includes(sid);
     this.configs = [config];
@@ -114,16 +114,16 @@ export class ServerView {
    * Returns true if the entry is on this server's disk, or was on a disk that it has lost. A commit
    * that counts a lost disk is safe, because the server has lost its vote too.
    */
-  hasStored(entry: Entry): boolean {
+  hasStored(entry: ProposedTxn): boolean {
     return holds(this.flushed, entry) || this.lost.some((tip) => holds(tip, entry));
   }
 }
 
-export class Witness {
+export class ReferenceHistory {
   /** The initial configuration. */
   readonly config: Config;
   readonly #verdict: Verdict;
-  readonly root: Entry = {
+  readonly root: ProposedTxn = {
     zxid: 0 as Zxid,
     payload: new Uint8Array(0),
     prev: undefined,
@@ -133,7 +133,7 @@ export class Witness {
     committedIndex: 0,
   };
   /** The committed log. Index 0 is the root, which stands for the empty history. */
-  readonly committed: Entry[] = [this.root];
+  readonly committed: ProposedTxn[] = [this.root];
   readonly established = new Map<number, Establishment>();
   readonly servers = new Map<Sid, ServerView>();
   newestEpoch = 0;
@@ -143,7 +143,7 @@ export class Witness {
   decided: Change | undefined;
   readonly #configIn: Reconfigurable['configIn'] | undefined;
   /** All proposed entries, indexed by epoch and then by counter − 1. */
-  readonly #proposed: Entry[][] = [];
+  readonly #proposed: ProposedTxn[][] = [];
 
   constructor(config: Config, verdict: Verdict, reconfigurable?: Reconfigurable) {
     this.config = config;
@@ -174,13 +174,13 @@ export class Witness {
   }
 
   /** Returns the entry that was proposed with this zxid, or the root for 0. */
-  find(zxid: Zxid): Entry | undefined {
+  find(zxid: Zxid): ProposedTxn | undefined {
     return zxid === 0 ? this.root : this.#proposed[epochOf(zxid)]?.[counterOf(zxid) - 1];
   }
 
-  propose({ proposer, zxid, payload, prev, nowMs }: Proposal): Entry {
+  propose({ proposer, zxid, payload, prev, nowMs }: Proposal): ProposedTxn {
     const depth = prev.depth + 1;
-    const entry: Entry = { zxid, payload, prev, depth, proposer, proposedAtMs: nowMs, committedIndex: -1, change: prev.change };
+    const entry: ProposedTxn = { zxid, payload, prev, depth, proposer, proposedAtMs: nowMs, committedIndex: -1, change: prev.change };
     const config = this.#configIn?.(payload);
     if (config !== undefined) {
       entry.change = { entry, config: { ...config, version: zxid }, before: prev.change?.config ?? this.config, isDecided: false };
@@ -192,28 +192,28 @@ export class Witness {
     return entry;
   }
 
-  commit(entry: Entry): void {
+  commit(entry: ProposedTxn): void {
     entry.committedIndex = this.committed.length;
     this.committed.push(entry);
   }
 }
 
 /** Returns true if the history that ends with `tip` contains `entry`. */
-export function holds(tip: Entry, entry: Entry): boolean {
-  let at: Entry | undefined = tip;
+export function holds(tip: ProposedTxn, entry: ProposedTxn): boolean {
+  let at: ProposedTxn | undefined = tip;
   while (at !== undefined && at.depth > entry.depth) at = at.prev;
   return at === entry;
 }
 
 /** Returns the last entry of a history that is not above `zxid`. */
-export function cutAt(tip: Entry, zxid: Zxid): Entry {
+export function cutAt(tip: ProposedTxn, zxid: Zxid): ProposedTxn {
   let at = tip;
   while (at.zxid > zxid && at.prev !== undefined) at = at.prev;
   return at;
 }
 
 /** Returns the last entry of a history that was committed, in `epochMax` at the latest. */
-export function lastCommittedOf(tip: Entry, epochMax = Number.POSITIVE_INFINITY): Entry {
+export function lastCommittedOf(tip: ProposedTxn, epochMax = Number.POSITIVE_INFINITY): ProposedTxn {
   let at = tip;
   while ((at.committedIndex < 0 || (at.committedIn ?? 0) > epochMax) && at.prev !== undefined) at = at.prev;
   return at;
@@ -228,9 +228,9 @@ export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
  * Returns true if a quorum of other servers has all of this server's txns and promises. The server
  * can then lose its data without harm, even if the loss goes unnoticed.
  */
-export function isReplaceable({ servers, committed }: Witness, config: Config, sid: Sid): boolean {
+export function isReplaceable({ servers, committed }: ReferenceHistory, config: Config, sid: Sid): boolean {
   const { flushed, flushedAcceptedEpoch } = servers.get(sid) as ServerView;
-  const newest = committed[committed.length - 1] as Entry;
+  const newest = committed[committed.length - 1] as ProposedTxn;
   return hasQuorum(config, (other) => {
     const view = servers.get(other) as ServerView;
     if (other === sid || !view.marked || view.flushedCurrentEpoch < flushedAcceptedEpoch) return false;

@@ -6,7 +6,7 @@
 
 import type { Acl } from '@quorate/protocol';
 import { parentOf } from '@quorate/protocol';
-import { type Change, type Trigger, type ZnodeHistory } from './znode-history.js';
+import { type TreeChange, type Trigger, type ZnodeHistory } from './znode-history.js';
 
 /** An event that is due. */
 export interface DueEvent extends Trigger {
@@ -18,7 +18,7 @@ export interface DueEvent extends Trigger {
 /** Returns whether the watcher may read a znode with this ACL, or undefined if that is unknown. */
 export type MayRead = (acl: readonly Acl[]) => boolean | undefined;
 
-export class StandingWatches {
+export class PersistentWatches {
   /** The index in the committed log after which changes are reported, by path. */
   readonly persistent = new Map<string, number>();
   readonly recursive = new Map<string, number>();
@@ -97,7 +97,7 @@ export class StandingWatches {
     return count;
   }
 
-  #eventsOf({ index, type, path, acl, parentAcl }: Change): Omit<DueEvent, 'isSure'>[] {
+  #eventsOf({ index, type, path, acl, parentAcl }: TreeChange): Omit<DueEvent, 'isSure'>[] {
     const events: Omit<DueEvent, 'isSure'>[] = [];
     const addIfWatched = (event: Omit<DueEvent, 'isSure'>): void => {
       if (this.matching(event) > 0) events.push(event);

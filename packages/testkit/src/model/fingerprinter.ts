@@ -6,18 +6,18 @@
 import { Log } from '@quorate/zab';
 
 /** A 64-bit fingerprint as two 32-bit halves. */
-export interface Print {
+export interface Fingerprint {
   readonly low: number;
   readonly high: number;
 }
 
-export class Printer {
+export class Fingerprinter {
   readonly #words = new Map<string, number>();
   #low = 0;
   #high = 0;
 
   /** Returns the fingerprint of a sequence of values. */
-  print(...values: readonly unknown[]): Print {
+  fingerprint(...values: readonly unknown[]): Fingerprint {
     this.#low = 0x9e3779b9;
     this.#high = 0x7f4a7c15;
     for (const value of values) this.#add(value);

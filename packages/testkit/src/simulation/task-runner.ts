@@ -7,7 +7,7 @@ const TASKS_AT_ONE_INSTANT_MAX = 100_000;
 const TASKS_IN_ONE_SECOND_MAX = 1_000_000;
 
 /** Advances the virtual clock, counts its tasks, and detects endless loops and storms. */
-export class Pace {
+export class TaskRunner {
   readonly #clock: VirtualClock;
   readonly #verdict: Verdict;
   #instant = 0;

@@ -6,7 +6,7 @@ import { type Random, randomBelow } from '@quorate/ports';
 import { chance, pick } from './random-streams.js';
 
 /** The current fault rate. All transports share one object, so they can be healed together. */
-export interface Spoil {
+export interface ByteFaultRate {
   /** The share of chunks that get a fault, per thousand. */
   permille: number;
 }
@@ -14,10 +14,10 @@ export interface Spoil {
 const FAULTS = ['lost', 'doubled', 'swapped', 'flipped', 'cross-wired', 'split wrongly', 'silenced'] as const;
 
 /** A fault of one chunk, or `late`: a channel delivers bytes after it has closed. */
-export type SpoilFault = (typeof FAULTS)[number] | 'late';
+export type ByteFault = (typeof FAULTS)[number] | 'late';
 
 /** Returns the fault for the next chunk, or undefined for none. */
-export function drawFault(random: Random, { permille }: Spoil): (typeof FAULTS)[number] | undefined {
+export function drawFault(random: Random, { permille }: ByteFaultRate): (typeof FAULTS)[number] | undefined {
   return chance(random, permille) ? pick(random, FAULTS) : undefined;
 }
 

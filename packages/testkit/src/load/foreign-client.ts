@@ -10,7 +10,7 @@ import { between, chance, millis } from '../world/random-streams.js';
 import { SimProcess } from '../world/sim-process.js';
 import type { ClientEnd, ClientWire } from './client-wire.js';
 
-export class Stranger {
+export class ForeignClient {
   readonly #wire: ClientWire;
   readonly #id: number;
   readonly #random: Random;

@@ -7,8 +7,7 @@ import { Trace } from './trace/trace.js';
 import type { Knobs } from './world/knobs.js';
 import { linkConditionsOf } from './world/knobs.js';
 import { RandomStreams } from './world/random-streams.js';
-import type { SimServer } from './world/sim-ensemble.js';
-import { SimEnsemble } from './world/sim-ensemble.js';
+import type { SimEnsemble, SimServer } from './world/sim-ensemble.js';
 import { SimNetwork } from './world/sim-network.js';
 
 export abstract class SimWorld {

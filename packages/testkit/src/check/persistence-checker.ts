@@ -5,7 +5,7 @@
  */
 
 import { counterOf, epochOf, formatZxid, type Zxid } from '@quorate/protocol';
-import { type Message, type Sid, type Snapshot, type StoredImage } from '@quorate/zab/internal';
+import type { Message, Sid, Snapshot, StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, lastZxidIn } from '../world/disk-content.js';
 import { cutAt, holds, lastCommittedOf, nameTxn, type ProposedTxn, type ReferenceHistory } from './reference-history.js';
 

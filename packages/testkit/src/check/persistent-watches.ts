@@ -6,7 +6,7 @@
 
 import type { Acl } from '@quorate/protocol';
 import { parentOf } from '@quorate/protocol';
-import { type TreeChange, type Trigger, type ZnodeHistory } from './znode-history.js';
+import type { TreeChange, Trigger, ZnodeHistory } from './znode-history.js';
 
 /** An event that is due. */
 export interface DueEvent extends Trigger {

@@ -127,13 +127,8 @@ export class ReadChecker {
     } else if (response.type === OpCode.getEphemerals) {
       const { prefixPath } = request as GetEphemeralsRequest;
       const own = this.#history.znodes.ephemeralsAt(connection.session?.id ?? 0n, index);
-      this.#checkSameItems(
-        sent,
-        index,
-        'ephemerals',
-        response.ephemerals,
-        own.filter((path) => path.startsWith(prefixPath)),
-      );
+      const expected = own.filter((path) => path.startsWith(prefixPath));
+      this.#checkSameItems(sent, index, 'ephemerals', response.ephemerals, expected);
     }
   }
 

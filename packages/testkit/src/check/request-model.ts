@@ -30,7 +30,7 @@ import { aclOf, mayDo } from './acl-model.js';
 import { isEqual } from './difference.js';
 import type { ProvedIds } from './identities.js';
 import { isRefused, limitsPathOf, quotaOver, statsPathOf, type Usage } from './quota-model.js';
-import { type Znode, type ZnodeHistory } from './znode-history.js';
+import type { Znode, ZnodeHistory } from './znode-history.js';
 
 /** The sender of a request, and the state in which the leader handles it. */
 export interface RequestContext {

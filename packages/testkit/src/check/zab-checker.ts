@@ -99,6 +99,8 @@ export class ZabChecker {
         if (input.message.type === 'LEADERINFO')
           this.#persistence.onInvited(sid, this.reference.server(sid).leaders.get(input.channel) as Sid, input.message.epoch);
         return;
+      default:
+        return;
     }
   }
 
@@ -168,6 +170,8 @@ export class ZabChecker {
           this.#primary.onEstablished(sid, effect.status.epoch, { nowMs: this.#clockOf(sid), renewed });
         return;
       }
+      default:
+        return;
     }
   }
 
@@ -192,6 +196,8 @@ export class ZabChecker {
       }
       case 'NEWLEADER':
         return this.#persistence.onNewLeaderSent(sid, this.reference.server(sid).learners.get(channel) as Sid, message.epoch);
+      default:
+        return;
     }
   }
 

@@ -6,7 +6,7 @@
 import type { Random } from '@quorate/ports';
 import { unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import type { Part } from '../world/disk-content.js';
 import type { DiskBackup } from '../world/server-disk.js';
 import type { Route } from '../world/sim-network.js';

@@ -4,14 +4,13 @@ import type { ClientMessage, ServerMessage } from '@quorate/protocol/internal';
 import { decodeTxn, decodeUtf8, encodeServerMessage, JuteReader, OpCode, parseConfig } from '@quorate/protocol/internal';
 import type { Config, Input } from '@quorate/zab';
 import type { ServerAccount } from '../check/calm-checker.js';
-import { WireConnection } from '../check/client-history.js';
-import { SimWorld } from '../sim-world.js';
+import type { WireConnection } from '../check/client-history.js';
+import type { SimWorld } from '../sim-world.js';
 import type { ServerContext } from '../world/sim-ensemble.js';
-import type { StreamHandler } from '../world/stream.js';
-import { StreamEnd } from '../world/stream.js';
+import type { StreamEnd, StreamHandler } from '../world/stream.js';
 import { ZnodeServer } from '../world/znode-server.js';
 import type { TaggedMessage } from './client-wire.js';
-import { ClientWire, ServerCodec } from './client-wire.js';
+import { type ClientWire, ServerCodec } from './client-wire.js';
 
 /**
  * The gap between two firings of the leader's half-tick timer that proves a pause of more than two

@@ -5,7 +5,7 @@ import { ErrorCode, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol
 import type { Sid } from '@quorate/zab';
 import { TICKS_TO_ANSWER, TICKS_TO_EXPIRE, TICKS_TO_SWEEP } from '../check/calm-checker.js';
 import { injectFault } from '../faults/inject-fault.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick, STREAMS } from '../world/random-streams.js';
 import { bothWays, hostOf, oneWay, type Route } from '../world/sim-network.js';
 import { accountsOf } from './checked-server.js';

@@ -18,7 +18,7 @@ import {
 import type { Sid } from '@quorate/zab';
 import type { ClientChecker } from '../check/client-checker.js';
 import type { WireConnection } from '../check/client-history.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import { hostOf } from '../world/sim-network.js';
 import type { SimProcess } from '../world/sim-process.js';
 import type { StreamEnd } from '../world/stream.js';

@@ -4,7 +4,7 @@ import type { Random } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import type { ReferenceHistory } from '../check/reference-history.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import type { SimEnsemble } from '../world/sim-ensemble.js';
 import type { LedgerServer } from './ledger.js';

@@ -6,7 +6,7 @@ import { type AuthRequest, type ErrorName, OpCode, type ReplyMessage, type Reque
 import type { Sid } from '@quorate/zab';
 import { ANN, BOB, type Identity } from '../check/identities.js';
 import type { Verdict } from '../check/verdict.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import { SimProcess } from '../world/sim-process.js';
 import type { ClientEnd, ClientWire } from './client-wire.js';

@@ -3,7 +3,7 @@
 import { MachineMember } from '@quorate/machine';
 import type { Zxid } from '@quorate/protocol';
 import { type Effect, lastZxidOf, type Status } from '@quorate/zab/internal';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import type { Trace } from '../trace/trace.js';
 import { DiskError } from '../world/server-disk.js';
 import { type EnsembleObserver, type ServerContext, SimEnsemble, type SimServer } from '../world/sim-ensemble.js';

@@ -2,7 +2,7 @@
 
 import { SimWorld } from '../sim-world.js';
 import { RunRecorder } from '../trace/run-recorder.js';
-import { type Knobs } from '../world/knobs.js';
+import type { Knobs } from '../world/knobs.js';
 import type { SimEnsemble, SimServer } from '../world/sim-ensemble.js';
 import { ZnodeServer } from '../world/znode-server.js';
 import { nextTurn } from './next-turn.js';

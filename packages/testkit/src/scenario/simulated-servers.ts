@@ -6,7 +6,7 @@ import type { ClientMessage, ServerMessage } from '@quorate/protocol';
 import type { ByteTransport, Effect, Sid, Transport } from '@quorate/zab';
 import { portableServerState } from '../check/replica-digest-checker.js';
 import { ZabChecker } from '../check/zab-checker.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import { EnsembleRecorder } from '../simulation/ensemble-recorder.js';
 import { configOf } from '../world/knobs.js';
 import { SimByteTransport } from '../world/sim-byte-transport.js';

@@ -59,7 +59,7 @@ export class SchedulePlayer implements FaultSource {
     if (server !== undefined) this.#beginAt(server, fault);
   }
 
-  #beginAt(server: Sid, fault: ServerFault & { server: ServerTarget }): void {
+  #beginAt(server: Sid, fault: Extract<ServerFault, { server: ServerTarget }>): void {
     const { ensemble } = this.#world;
     const disk = ensemble.disk(server);
     const restart = (): void => this.#restartAfterFullDisk(server);

@@ -7,7 +7,7 @@
  */
 
 import { type Config, type Effect, hasQuorum, type Sid } from '@quorate/zab';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import type { Link } from '../world/link.js';
 import { hostOf } from '../world/sim-network.js';
 import { outageTicksMax } from './outage-limit.js';

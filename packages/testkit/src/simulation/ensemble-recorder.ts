@@ -3,7 +3,7 @@
 import { InvariantError } from '@quorate/protocol';
 import type { Config, Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
 import type { ZabChecker } from '../check/zab-checker.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import type { ByteFault } from '../world/byte-faults.js';
 import { type DiskOrder, givesVote } from '../world/disk-content.js';
 import type { PowerLoss } from '../world/server-disk.js';

@@ -13,9 +13,9 @@
 import type { Random } from '@quorate/ports';
 import { formatZxid, membersOf } from '@quorate/protocol/internal';
 import { hasQuorum, type Sid } from '@quorate/zab';
-import { ReferenceHistory, sameBytes } from '../check/reference-history.js';
+import { type ReferenceHistory, sameBytes } from '../check/reference-history.js';
 import type { Load } from '../load/load.js';
-import { SimWorld } from '../sim-world.js';
+import type { SimWorld } from '../sim-world.js';
 import type { Knobs } from '../world/knobs.js';
 import { chance, millis, shuffled } from '../world/random-streams.js';
 import type { SimEnsemble, SimServer } from '../world/sim-ensemble.js';

@@ -5,7 +5,7 @@ import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
 import { isReplaceable, type ProposedTxn } from '../check/reference-history.js';
 import { portableServerState } from '../check/replica-digest-checker.js';
-import { type Violation } from '../check/verdict.js';
+import type { Violation } from '../check/verdict.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
 import { CheckedServer, configInServerTxn } from '../load/checked-server.js';

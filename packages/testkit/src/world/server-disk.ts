@@ -11,7 +11,7 @@ import type { Mark, Sid, Snapshot, Storage, StoredImage } from '@quorate/zab/int
 import type { DiskOrder, Part } from './disk-content.js';
 import type { FlushTimes } from './flushes.js';
 import { Flushes } from './flushes.js';
-import { SimProcess } from './sim-process.js';
+import type { SimProcess } from './sim-process.js';
 
 /** The orders and snapshots that were pending at a crash. `torn` is true for a partial write. */
 export interface PowerLoss {

@@ -32,8 +32,7 @@ export interface SimByteTransportOptions {
 export function simFramedTransport(
   options: SimByteTransportOptions & Pick<FramedOptions, 'ensembleId' | 'answerTimeoutMs' | 'onViolation'>,
 ): Transport {
-  const { network, process, faultRate, onByteFault, ...framing } = options;
-  return framed(new SimByteTransport(options), { ...framing, clock: process });
+  return framed(new SimByteTransport(options), { ...options, clock: options.process });
 }
 
 type Stream = StreamEnd<Uint8Array, Uint8Array>;

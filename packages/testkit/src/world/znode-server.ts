@@ -7,8 +7,7 @@ import type { Sid, Status } from '@quorate/zab/internal';
 import type { ServerContext, SimServer } from './sim-ensemble.js';
 import { replicaOptionsOf } from './sim-ensemble.js';
 import { hostOf } from './sim-network.js';
-import type { StreamHandler } from './stream.js';
-import { StreamEnd } from './stream.js';
+import type { StreamEnd, StreamHandler } from './stream.js';
 
 export class ZnodeServer implements SimServer {
   readonly server: Server;

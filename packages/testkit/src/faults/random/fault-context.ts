@@ -9,7 +9,7 @@
 import type { Random } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import type { Condition } from '../../check/sometimes.js';
-import { SimWorld } from '../../sim-world.js';
+import type { SimWorld } from '../../sim-world.js';
 import { chance, millis, pick } from '../../world/random-streams.js';
 import type { ServerDisk } from '../../world/server-disk.js';
 import { bothWays, type Route } from '../../world/sim-network.js';

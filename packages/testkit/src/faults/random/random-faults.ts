@@ -7,7 +7,7 @@
 
 import type { Random } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
-import { SimWorld } from '../../sim-world.js';
+import type { SimWorld } from '../../sim-world.js';
 import { millis, pick, STREAMS } from '../../world/random-streams.js';
 import { failFlush, fillUp, rollBackDisk, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
 import { Failpoints } from './failpoints.js';

@@ -1,7 +1,7 @@
 /** Runs the server of `file:` for a command if no other process does. */
 
 import { pause } from '@quorate/client/internal';
-import { directoryPlace, type GuestHost, hasHost, hostAsGuest } from '@quorate/node/internal';
+import { type CommandHost, directoryPlace, hasHost, hostForCommand } from '@quorate/node/internal';
 import { realClock } from '@quorate/ports';
 import { asOwnerOf } from './as-owner.js';
 import type { Io } from './io.js';
@@ -43,13 +43,13 @@ export async function standIn(directory: string, io: Io): Promise<AsyncDisposabl
   };
 }
 
-async function hostIfFree(directory: string, io: Io): Promise<GuestHost | undefined> {
+async function hostIfFree(directory: string, io: Io): Promise<CommandHost | undefined> {
   if ((await hasHost(directory)) || (await directoryPlace(directory)).kind !== 'file') return undefined;
   const owner = asOwnerOf(directory);
   const leave = (): void => owner[Symbol.dispose]();
-  let guest: GuestHost | undefined;
+  let guest: CommandHost | undefined;
   try {
-    guest = await hostAsGuest(directory, io.stop);
+    guest = await hostForCommand(directory, io.stop);
     return guest && { ...guest, ended: guest.ended.finally(leave) };
   } finally {
     if (guest === undefined) leave();

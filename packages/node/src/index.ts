@@ -23,6 +23,7 @@ export { type RecoveredEnsemble, recoverEnsemble } from './embedded/join/ensembl
 export { type JoinedEnsemble, joinEnsemble } from './embedded/join/join-ensemble.js';
 export type { InstanceAccess, JoinOptions, MemberClientOptions } from './embedded/join/join-options.js';
 export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './embedded/open-ensemble.js';
+export type { Where } from './embedded/places/where.js';
 export { type Examination, examineDataDirectory, type Finding, type Verdict } from './examine-directory.js';
 export type { Logger } from './logging/logger.js';
 export type { ExaminedMachine } from './machines/examine-machine.js';

@@ -3,8 +3,10 @@ import { pathToFileURL } from 'node:url';
 import { listen } from '@quorate/node';
 import { Ensemble } from 'quorate';
 import { expect, test } from 'vitest';
-import { openPlace, type Where } from '../src/embedded/places/open-place.js';
-import { parseWhere } from '../src/embedded/places/where.js';
+import { openPlace } from '../src/embedded/places/open-place.js';
+import { parseWhere, type Where } from '../src/embedded/places/where.js';
+
+const open = async (where: Where) => openPlace(parseWhere(where), {});
 
 test.each<[Where, string]>([
   ['file:./x', resolve('x')],
@@ -38,30 +40,31 @@ test.each<[unknown, RegExp]>([
   [Promise.resolve(), /await it first/],
   [{ jion: {} }, /not { jion }/],
   [{ join: 'zk:2181' }, /the options of joinEnsemble/],
-  [{ join: {}, secret: 'hunter2' }, /secret is not an option beside join/],
-  [{ connect: 'zk', ssl: {} }, /write { connect, tls, auth, sasl, preferLeader }/],
+  [{ join: {}, secret: 'hunter2' }, /secret is not an option of { join }/],
+  [{ connect: 'zk', ssl: {} }, /these are connect, tls, auth, sasl, preferLeader/],
   [{ connect: 'zk', preferLeader: 'no' }, /preferLeader must be/],
   [{ connect: 'zk', auth: 'hunter2' }, /'user:password'/],
   [{ connect: undefined }, /connect must be a connect string/],
 ])('%j is refused', async (where, message) => {
-  const error = await openPlace(where as Where, {}).catch((reason) => reason);
+  const error = await open(where as Where).catch((reason) => reason);
   expect(error).toBeInstanceOf(TypeError);
   expect(error.message).toMatch(message);
   expect(error.message).not.toContain('hunter2');
 });
 
 test('memory is a fresh ensemble, which ends with the place', async () => {
-  const [one, other] = await Promise.all([openPlace('memory', {}), openPlace(' memory ', {})]);
-  const client = await one.connect({});
-  await client.create('/a');
-  expect(await (await other.connect({})).exists('/a')).toBeUndefined();
+  const [one, other] = await Promise.all([open('memory'), open(' memory ')]);
+  const [writer, reader] = [await one.connect({}), await other.connect({})];
+  await writer.create('/a');
+  expect(await reader.exists('/a')).toBeUndefined();
+  await Promise.all([writer.close(), reader.close()]);
   await Promise.all([one.close(), other.close()]);
-  expect(client.state).toBe('CLOSED');
+  await expect(one.ensemble?.connect()).rejects.toMatchObject({ code: 'CLOSED' });
 });
 
 test('a given ensemble gets the options of the session, and outlives the place', async () => {
   await using ensemble = await Ensemble.start({ servers: 1 });
-  const place = await openPlace(ensemble, {});
+  const place = await open(ensemble);
   const client = await place.connect({ sessionTimeoutMs: 1234 });
   await place.close();
   expect(client.sessionTimeoutMs).toBe(1234);
@@ -71,7 +74,7 @@ test('a given ensemble gets the options of the session, and outlives the place',
 test('a session that comes after the abort is closed', async () => {
   await using ensemble = await Ensemble.start({ servers: 1 });
   const late = ensemble.connect();
-  const place = await openPlace({ connect: () => late }, {});
+  const place = await open({ connect: () => late });
   const controller = new AbortController();
   const connecting = place.connect({ signal: controller.signal });
   controller.abort(new Error('enough'));
@@ -87,8 +90,8 @@ test('a missing chroot is created with the credentials', async () => {
   await owner.addAuth('digest', 'shop:secret');
   await owner.create('/apps', '', { acl: [{ perms: 31, id: { scheme: 'auth', id: '' } }] });
   const connect = `${listener.address}/apps/shop/eu`;
-  await expect((await openPlace(connect, {})).connect({})).rejects.toMatchObject({ code: 'NO_AUTH' });
-  await using client = await (await openPlace({ connect, auth: 'shop:secret' }, {})).connect({});
+  await expect((await open(connect)).connect({})).rejects.toMatchObject({ code: 'NO_AUTH' });
+  await using client = await (await open({ connect, auth: 'shop:secret' })).connect({});
   await client.create('/a');
   expect(await owner.exists('/apps/shop/eu/a')).toBeDefined();
 });

@@ -33,3 +33,4 @@ export {
 export { BACKUP_PATH, BACKUP_SILENCE_MS_MAX, BACKUPS_MAX } from './requests/backup-reads.js';
 export { HISTORY_PATH, LEADER_PATH, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
 export { configReader } from './state/config-reader.js';
+export { REST_MS } from './ticker.js';

@@ -1,11 +1,22 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 
 import { hostname } from 'node:os';
-import type { ClientLogger } from '@quorate/client';
-import { EXIT_TIMEOUT_MS, hostLogger, openPlace, parseWhere, safeLogger, type Where } from '@quorate/node/internal';
+import { type ClientLogger, onAbort } from '@quorate/client/internal';
+import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
 import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
-import { type Acl, checkMs, checkOption, checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
-import { onAbort, RecipeError } from '@quorate/recipes/internal';
+import {
+  type Acl,
+  checkByRules,
+  checkMs,
+  checkOption,
+  checkRequiredOptions,
+  checkSignal,
+  checkWhole,
+  joinPath,
+  type OptionRule,
+  pathFault,
+} from '@quorate/protocol/internal';
+import { RecipeError } from '@quorate/recipes/internal';
 import { checkChosenOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import type { AbortOptions } from './coordinator/arguments.js';
@@ -69,16 +80,24 @@ export interface Assembly {
 
 /** Opens a coordinator whose options are checked. */
 export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Settings, 'replacesByName'>): Promise<Assembly> {
-  const { root = ROOT, acl, registry, sessionTimeoutMs, closeTimeoutMs = CLOSE_TIMEOUT_MS, minFencingToken, signal } = options;
-  const { kind } = parseWhere(where);
-  const logger = kind === 'file' || kind === 'join' ? hostLogger(safeLogger(options.logger)) : safeLogger(options.logger);
+  const {
+    root = ROOT,
+    acl,
+    registry,
+    sessionTimeoutMs,
+    closeTimeoutMs = CLOSE_TIMEOUT_MS,
+    exitTimeoutMs,
+    minFencingToken,
+    signal,
+  } = options;
+  const parsed = parseWhere(where);
+  const logger = placeLogger(parsed, options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
   let opened: Coordinator | undefined;
   const tasks = new Tasks();
-  const { exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS } = options;
   const abortUser = (): void => tasks.abort(new RecipeError('DISPOSED', 'the process exits'));
-  const exit = timeoutMs === 0 ? undefined : { timeoutMs, abortUser };
-  const place = await openPlace(where, { logger, signal, exit, minFencingToken, closeUser: async () => opened?.close() });
+  const closeUser = async (): Promise<void> => opened?.close();
+  const place = await openPlace(parsed, { logger, signal, exitTimeoutMs, minFencingToken, closeUser, abortUser });
   let sessions: Sessions | undefined;
   try {
     sessions = await Sessions.open(place, { sessionTimeoutMs, logger, signal });
@@ -125,36 +144,24 @@ function afterFlush(): Promise<void> {
   return new Promise((resolve) => nextTick(resolve));
 }
 
+const OPTION_RULES = {
+  root: (name, path) => checkOption(typeof path === 'string' && pathFault(path) === undefined, name, "a path like '/shop'", path),
+  acl: (name, acl) => checkOption(Array.isArray(acl) && acl.length > 0, name, 'a list like CREATOR_ALL_ACL', acl),
+  logger: hasMethods(['info', 'warn', 'error'], 'an object with info, warn and error, like pino or console'),
+  registry: hasMethods(['registerMetric', 'getSingleMetric'], 'a Registry of prom-client'),
+  sessionTimeoutMs: (name, ms) => checkWhole(name, ms, 1, 2 ** 31 - 1),
+  closeTimeoutMs: checkMs,
+  exitTimeoutMs: (name, ms) => checkWhole(name, ms, 0, 2 ** 31 - 1),
+  minFencingToken: (_, token) => checkChosenOption('minFencingToken', token),
+  signal: (_, signal) => checkSignal(signal),
+} satisfies Record<keyof CoordinatorOptions, OptionRule>;
+
 export function checkCoordinatorOptions(caller: string, options: CoordinatorOptions): void {
-  checkOptions(caller, options, [
-    'root',
-    'acl',
-    'logger',
-    'registry',
-    'sessionTimeoutMs',
-    'closeTimeoutMs',
-    'exitTimeoutMs',
-    'minFencingToken',
-    'signal',
-  ]);
-  const { root, acl, logger, registry, sessionTimeoutMs } = options;
-  checkOption(root === undefined || isPath(root), 'root', "a path like '/shop'", root);
-  checkOption(acl === undefined || (Array.isArray(acl) && acl.length > 0), 'acl', 'a list like CREATOR_ALL_ACL', acl);
-  const hasMethods = (value: unknown, ...names: string[]): boolean =>
-    value === undefined || names.every((name) => typeof Object(value)[name] === 'function');
-  checkOption(hasMethods(logger, 'info', 'warn', 'error'), 'logger', 'an object with info, warn and error, like pino or console', logger);
-  checkOption(hasMethods(registry, 'registerMetric', 'getSingleMetric'), 'registry', 'a Registry of prom-client', registry);
-  if (sessionTimeoutMs !== undefined) checkWhole('sessionTimeoutMs', sessionTimeoutMs, 1, 2 ** 31 - 1);
-  if (options.closeTimeoutMs !== undefined) checkMs('closeTimeoutMs', options.closeTimeoutMs);
-  if (options.minFencingToken !== undefined) checkChosenOption('minFencingToken', options.minFencingToken);
-  if (options.exitTimeoutMs !== undefined) checkWhole('exitTimeoutMs', options.exitTimeoutMs, 0, 2 ** 31 - 1);
+  checkRequiredOptions(caller, options, Object.keys(OPTION_RULES));
+  checkByRules(caller, options, OPTION_RULES);
 }
 
-function isPath(path: string): boolean {
-  try {
-    validatePath(path);
-    return true;
-  } catch {
-    return false;
-  }
+function hasMethods(methods: readonly string[], rule: string): OptionRule {
+  const has = (value: unknown): boolean => methods.every((method) => typeof Object(value)[method] === 'function');
+  return (name, value) => checkOption(has(value), name, rule, value);
 }

@@ -4,8 +4,8 @@
  */
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { onAbort, unlessAborted } from '@quorate/client/internal';
 import { parseWhere, type Where } from '@quorate/node/internal';
-import { unlessAborted } from '@quorate/recipes/internal';
 import type { Coordinator } from './coordinator/coordinator.js';
 import { type Assembly, assemble, type CoordinatorOptions, checkCoordinatorOptions, ROOT } from './open-coordinator.js';
 
@@ -105,14 +105,13 @@ class Share implements Sharing {
   /** Keeps the coordinator until its end, because tasks may still ask for it during `close`. */
   #onOpen(coordinator: Coordinator): void {
     this.#isOpen = true;
-    const { ended } = coordinator.inspection;
     const end = (): void => {
       this.#end();
       // One that has stopped for good still has its place, and nobody else will close it.
       void coordinator.close();
     };
-    if (this.#isForgotten || ended.aborted) end();
-    else ended.addEventListener('abort', end);
+    if (this.#isForgotten) end();
+    else onAbort(coordinator.inspection.ended, end);
   }
 
   #end(): void {

@@ -1,63 +1,67 @@
-/** Opens an ensemble by a string, so that one program works in process and over the network. */
-import { type CallOptions, type Client, type ClientOptions, type Connector, isFinal, parseConnectString } from '@quorate/client/internal';
-import { clientMechanism, connectBy, type TcpConnectorOptions, tcpConnector } from '@quorate/connect/internal';
-import { isZooKeeperError } from '@quorate/protocol';
-import { Ensemble, EnsembleError, type EnsembleOptions, SERVERS_MAX } from 'quorate';
+/** Opens an ensemble by a setting, so that one program works in process and over the network. */
+import { type CallOptions, type Client, type ClientOptions, type Connector, onEnd, parseConnectString } from '@quorate/client/internal';
+import type { TcpConnectorOptions } from '@quorate/connect';
+import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
+import type { Logger } from '../logging/logger.js';
+import { ignoringErrors } from '../store/ignoring-errors.js';
+import { placeLogger } from './places/host-logger.js';
+import { openPlace } from './places/open-place.js';
+import type { Place } from './places/place.js';
+import { type ParsedWhere, parseWhere, type Where } from './places/where.js';
 
-/** The options of `openEnsemble`. */
+/** The options of `openEnsemble`. A place ignores those that it has no use for. */
 export interface OpenEnsembleOptions extends TcpConnectorOptions, CallOptions {
-  /** The options of an in-process ensemble. Its size comes from the string. */
+  /** The options of the ensemble of `memory`. Its size comes from the string. */
   readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
+  /** The logger of the server of `file:` or `join`. By default, warnings go to the console. */
+  readonly logger?: Logger | undefined;
 }
 
 /**
- * Opens the ensemble that a string names. `memory:3` starts three servers in this process, whose
- * data is lost on close. Anything else is a connect string. Both forms may end in a chroot, which
- * the first client creates if it is missing.
+ * Opens the servers at any place that `openCoordinator` takes. `memory:3` starts three servers in
+ * this process, whose data is lost on close. That form and a connect string may end in a chroot,
+ * which a client creates if it is missing.
  *
  * There is no global state: opening `memory:3` twice gives two independent ensembles.
  *
- * @throws TypeError if the string is invalid; any error of `Ensemble.start`.
+ * @throws TypeError if the place is invalid; any error of starting its server.
  *
  * @example
  * await using place = await openEnsemble(process.env.QUORATE ?? 'memory:3/app');
  * const client = await place.connect();
  */
-export async function openEnsemble(at: string, options: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
-  const memory = typeof at === 'string' && /^memory\b(?<rest>.*)$/.exec(at);
-  if (!memory) return new OpenedEnsemble(tcpConnector(at, options), undefined);
-  const { servers, chroot } = parseMemory(at, memory.groups?.rest ?? '');
-  const signal = options.signal === undefined ? {} : { signal: options.signal };
-  // Like `tls`, a login is left out if the ensemble in this process has no use for it.
-  const sasl = options.sasl && options.ensemble?.sasl?.mechanism && clientMechanism(options.sasl);
-  const ensemble = await Ensemble.start({ ...options.ensemble, ...signal, servers });
-  return new OpenedEnsemble({ ...ensemble.connector(), chroot, sasl }, ensemble);
+export async function openEnsemble(where: Where, { logger, ...options }: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
+  const parsed = parse(where);
+  return new OpenedEnsemble(await openPlace(parsed, { ...options, logger: placeLogger(parsed, logger) }));
 }
 
-function parseMemory(at: string, rest: string): { servers: number; chroot: string | undefined } {
-  const match = /^:(?<servers>\d+)(?<chroot>\/.*)?$/.exec(rest);
-  const servers = Number(match?.groups?.servers);
-  if (!(servers >= 1 && servers <= SERVERS_MAX))
-    throw new TypeError(`${JSON.stringify(at)} must be memory:N, or memory:N/app, with N from 1 to ${SERVERS_MAX}`);
-  // Reuse the chroot validation of connect strings.
-  return { servers, chroot: parseConnectString(`memory${match?.groups?.chroot ?? ''}`).chroot };
+/** Unlike a coordinator, this takes `file:2181` for a host, and does not prefer the leader. */
+function parse(where: Where): ParsedWhere {
+  const isHosts = typeof where === 'string' && !/^(?:memory\b|\.)/.test(where) && ignoringErrors(() => parseConnectString(where));
+  const parsed = parseWhere(isHosts ? { connect: where } : where);
+  if (parsed.kind !== 'servers') return parsed;
+  return { kind: 'servers', servers: { ...parsed.servers, preferLeader: parsed.servers.preferLeader ?? false } };
 }
 
 /** An open ensemble and the clients created through it. */
 export class OpenedEnsemble implements AsyncDisposable {
-  /** A connector for creating clients yourself. `close` does not close those. */
-  readonly connector: Connector;
-  /** The in-process ensemble; undefined for a connect string. */
+  /** The ensemble of `memory`, or the one that was given; undefined for any other place. */
   readonly ensemble: Ensemble | undefined;
+  readonly #place: Place;
   readonly #clients = new Set<Client>();
-  #rootIsThere: boolean;
-  #closed = false;
+  #isClosed = false;
 
   /** @internal */
-  constructor(connector: Connector, ensemble: Ensemble | undefined) {
-    this.connector = connector;
-    this.ensemble = ensemble;
-    this.#rootIsThere = connector.chroot === undefined;
+  constructor(place: Place) {
+    this.#place = place;
+    this.ensemble = place.ensemble;
+  }
+
+  /** A connector for creating clients yourself. They get no `auth`, and `close` ignores them. */
+  get connector(): Connector {
+    const { connector } = this.#place;
+    if (connector === undefined) throw new TypeError('this place has no connector: call connect() instead');
+    return connector;
   }
 
   /**
@@ -66,43 +70,26 @@ export class OpenedEnsemble implements AsyncDisposable {
    * @throws EnsembleError CLOSED; any error of `Client.connect`, or of creating the chroot.
    */
   async connect(options: Omit<ClientOptions, 'connector'> & CallOptions = {}): Promise<Client> {
-    if (this.#closed) throw closedError();
-    if (!this.#rootIsThere) await this.#makeRoot(options);
-    const client = await connectBy(this.connector, { connectTimeoutMs: Number.POSITIVE_INFINITY, ...options });
-    if (this.#closed) {
+    if (this.#isClosed) throw closedError();
+    const client = await this.#place.connect({ connectTimeoutMs: Number.POSITIVE_INFINITY, ...options });
+    if (this.#isClosed) {
       await client.close();
       throw closedError();
     }
     this.#clients.add(client);
-    client.onState((state) => {
-      if (isFinal(state)) this.#clients.delete(client);
-    });
+    onEnd(client, () => this.#clients.delete(client));
     return client;
   }
 
-  /** Closes the clients, and then the ensemble if it runs in this process. */
+  /** Closes the clients, and then any server that `openEnsemble` has started. */
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#isClosed = true;
     await Promise.all([...this.#clients].map((client) => client.close()));
-    await this.ensemble?.close();
+    await this.#place.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
-  }
-
-  async #makeRoot({ signal }: CallOptions): Promise<void> {
-    const { chroot = '/', ...connector } = this.connector;
-    await using client = await connectBy(connector, { connectTimeoutMs: Number.POSITIVE_INFINITY, signal });
-    for (let end = chroot.indexOf('/', 1); ; end = chroot.indexOf('/', end + 1)) {
-      const path = end === -1 ? chroot : chroot.slice(0, end);
-      if ((await client.exists(path, { signal })) === undefined)
-        await client.create(path, '', { signal }).catch((error) => {
-          if (!isZooKeeperError(error, 'NODE_EXISTS')) throw error;
-        });
-      if (end === -1) break;
-    }
-    this.#rootIsThere = true;
   }
 }
 

@@ -5,6 +5,7 @@
 import { type Stats, statSync } from 'node:fs';
 import type { DiskError } from '@quorate/ports';
 import { tampered } from './disk-errors.js';
+import { ignoringErrors } from './ignoring-errors.js';
 import type { LockedDirectory } from './locked-directory.js';
 import type { WrittenFiles } from './written-files.js';
 
@@ -52,7 +53,7 @@ export class DirectoryGuard {
 
   #mayHaveChanged(): boolean {
     const nowMs = performance.now();
-    const [before, found] = [this.#seen, statOf(this.#directory.path)];
+    const [before, found] = [this.#seen, ignoringErrors(() => statSync(this.#directory.path))];
     if (found === undefined || found.ctimeMs !== before?.ctimeMs || found.ino !== before.ino) {
       this.#seen = found;
       this.#distinctFromMs = performance.now() + GRAIN_MS[(found?.ctimeMs ?? 0) % 1_000 === 0 ? 'coarse' : 'fine'];
@@ -66,12 +67,4 @@ export class DirectoryGuard {
 
 function changeOf(path: string | undefined): DiskError | undefined {
   return path === undefined ? undefined : tampered(`${path} was removed or overwritten`);
-}
-
-function statOf(path: string): Stats | undefined {
-  try {
-    return statSync(path);
-  } catch {
-    return undefined;
-  }
 }

@@ -5,15 +5,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { tlsFiles } from '@quorate/connect';
-import { SocketDirectory, showLifeSign } from '@quorate/node/internal';
+import { openEnsemble, openPlace, parseWhere, SocketDirectory, type Where } from '@quorate/node/internal';
 import { VirtualClock } from '@quorate/ports';
-import { CreateMode } from 'quorate';
+import { Client, CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority, type Issued } from '../../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { HostView, SILENT_MS } from '../../../node/src/embedded/host/host-monitor.js';
-import { patienceMs } from '../../../node/src/embedded/host/standby.js';
-import { openPlace, type Where } from '../../../node/src/embedded/places/open-place.js';
+import { HostMonitor, SILENT_MS } from '../../../node/src/embedded/host/host-monitor.js';
+import { openLivenessSocket } from '../../../node/src/embedded/host/liveness-socket.js';
+import { takeoverDelayMs } from '../../../node/src/embedded/host/standby.js';
 
 // From its sources, each thread would load for more than a second.
 vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
@@ -40,7 +40,7 @@ async function open(where: Where) {
   };
   process.on('worker', onWorker);
   const logger = { info() {}, warn() {}, error: (_: object, message: string) => void errors.push(message) };
-  const place = await openPlace(where, { logger }).finally(() => process.off('worker', onWorker));
+  const place = await openPlace(parseWhere(where), { logger }).finally(() => process.off('worker', onWorker));
   onTestFinished(() => place.close());
   return { place, errors, thread };
 }
@@ -65,6 +65,29 @@ test('a session survives the death of the hosting thread, and the close of the n
 
   const options = { name: 'shop', dataDir: directory, listen: '127.0.0.1:1', members: ['127.0.0.1:1'], founders: 1 };
   await expect(open({ join: options })).rejects.toThrow(/uses this directory for file:/);
+});
+
+test('openEnsemble shares the directory of file: with a coordinator, and finds its data again', async () => {
+  const where = `file:${newDirectory()}`;
+  const first = await openEnsemble(where);
+  await (await first.connect(SESSION)).create('/colour', 'blue');
+  await first.close();
+  const { place } = await open(where);
+  await using second = await openEnsemble(where);
+  await (await place.connect(SESSION)).create('/colour/shade');
+  await using client = await Client.connect({ ...SESSION, connector: second.connector });
+  expect((await client.getChildren('/colour')).children).toEqual(['shade']);
+});
+
+test.each(['logger', 'log'])('openEnsemble takes { join }, whose member writes to join.%s', async (name) => {
+  const listen = `127.0.0.1:${(await freePorts(1))[0]}`;
+  const lines: string[] = [];
+  const write = (_: object, message: string): void => void lines.push(message);
+  const options = { name: 'shop', dataDir: newDirectory(), listen, members: [listen], founders: 1, handleSigterm: false };
+  await using place = await openEnsemble({ join: { ...options, [name]: { info: write, warn: write, error: write } } });
+  const client = await place.connect({ chroot: '/app' });
+  await client.create('/');
+  expect([client.chroot, lines]).toEqual(['/app', expect.arrayContaining(['this process runs the server'])]);
 });
 
 test('a place that is closing opens no session, although another process serves', async () => {
@@ -177,11 +200,11 @@ test('beside a host of 0.3.0, a guest keeps a thread, which can end its session 
   expect((await open(`file:${directory}`)).thread).toBeDefined();
 });
 
-test('a guest that cannot show its life starts a thread, which can end its session at an exit', async () => {
+test('a guest that cannot open its liveness socket starts a thread, which can end its session at an exit', async () => {
   const where = `file:${newDirectory()}`;
   await open(where);
   const { place } = await open(where);
-  vi.mocked(showLifeSign).mockRejectedValueOnce(new Error('the disk is full'));
+  vi.mocked(openLivenessSocket).mockRejectedValueOnce(new Error('the disk is full'));
   const started = once(process, 'worker');
   await place.connect(SESSION);
   expect(await started).toHaveLength(1);
@@ -197,21 +220,21 @@ test('a later guest takes over if those before it do not', async () => {
 });
 
 test('each wave of guests is twice as large as the last', () => {
-  expect([0, 1, 2, 3, 4, 7, 8].map(patienceMs)).toEqual([0, 500, 1_000, 1_000, 1_500, 1_500, 2_000]);
+  expect([0, 1, 2, 3, 4, 7, 8].map(takeoverDelayMs)).toEqual([0, 500, 1_000, 1_000, 1_500, 1_500, 2_000]);
 });
 
 test('a silent host is a problem until it reports again', () => {
   const clock = new VirtualClock();
   const problems: (string | undefined)[] = [];
-  const view = new HostView({ purpose: 'file:', clock, onStatus: ({ problem }) => problems.push(problem), onSilence() {} });
+  const view = new HostMonitor({ purpose: 'file:', clock, onStatus: ({ problem }) => problems.push(problem), onSilence() {} });
   const report = JSON.stringify({ pid: 7, purpose: 'file:', isServing: true });
-  view.hear(report);
+  view.receive(report);
   clock.advance(SILENT_MS - 1);
-  view.hear(report);
+  view.receive(report);
   clock.advance(SILENT_MS - 1);
   expect(problems).toEqual([undefined, undefined]);
   clock.advance(10 * SILENT_MS);
-  view.hear(report);
+  view.receive(report);
   expect(problems.slice(2)).toEqual([expect.stringMatching(/process 7 .* does not answer/), undefined]);
-  expect(() => view.hear('HTTP/1.1 400')).toThrow(/another program/);
+  expect(() => view.receive('HTTP/1.1 400')).toThrow(/another program/);
 });

@@ -30,7 +30,7 @@ test('a member serves metrics and WebSocket by the installed packages, while the
   const [peers, metrics, webSocket] = (await freePorts(3)) as [number, number, number];
   const [listen, server] = [`127.0.0.1:${peers}`, { metrics: { port: metrics }, webSocket: { port: webSocket } }];
   const place = await openPlace(
-    { join: { name: 'shop', dataDir, listen, members: [listen], founders: 1, handleSigterm: false, server } },
+    { kind: 'join', options: { name: 'shop', dataDir, listen, members: [listen], founders: 1, handleSigterm: false, server } },
     { logger: { info() {}, warn() {}, error() {} } },
   );
   onTestFinished(() => place.close());

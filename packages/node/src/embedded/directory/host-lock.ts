@@ -1,5 +1,5 @@
 /**
- * The lock for which the processes of a machine race. A service that starts while a command holds
+ * The lock for which the processes of a computer race. A service that starts while a command holds
  * it stands by, as it does for any host (docs/decisions/one-server-for-a-machine.md).
  */
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The folder in which the processes of a machine meet. Only their user can enter it. */
+/** The folder in which the processes of a computer meet. Only their user can enter it. */
 import { chmodSync, closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ignoreInGit } from '../../store/git-ignore.js';

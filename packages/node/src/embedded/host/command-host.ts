@@ -10,7 +10,7 @@ import { type HostLock, takeHostLock } from '../directory/host-lock.js';
 import { hostFile } from './file-host.js';
 import { screeningPlainUsers } from './plain-users.js';
 
-export interface GuestHost {
+export interface CommandHost {
   /** Resolves when the directory is free again, with the error if the server has failed. */
   readonly ended: Promise<Error | undefined>;
   stop(): void;
@@ -21,18 +21,18 @@ export interface GuestHost {
  *
  * @throws any error of `hostFile`.
  */
-export async function hostAsGuest(directory: string, signal: AbortSignal): Promise<GuestHost | undefined> {
+export async function hostForCommand(directory: string, signal: AbortSignal): Promise<CommandHost | undefined> {
   const lock = await takeHostLock(directory);
   if (lock === undefined) return undefined;
   return new Promise((resolve, reject) => {
-    const ended: GuestHost['ended'] = serve(directory, lock, signal, (stop) => resolve({ ended, stop })).catch((error: Error) => {
+    const ended: CommandHost['ended'] = serve(directory, lock, signal, (stop) => resolve({ ended, stop })).catch((error: Error) => {
       reject(error);
       return error;
     });
   });
 }
 
-async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): GuestHost['ended'] {
+async function serve(directory: string, lock: HostLock, signal: AbortSignal, onOpen: (stop: () => void) => void): CommandHost['ended'] {
   await using held = lock;
   const { clients, reports, guest } = held.sockets;
   const server = await hostFile(directory, silent, signal);
@@ -42,7 +42,7 @@ async function serve(directory: string, lock: HostLock, signal: AbortSignal, onO
   await using _reporter = await listen(guest, (socket) => socket.end(`${JSON.stringify({ isServing: true })}\n`, () => socket.destroy()));
   let end!: (error?: Error) => void;
   const ended = new Promise<Error | undefined>((resolve) => (end = resolve));
-  await using _door = await listen(reports, (socket) => {
+  await using _standbys = await listen(reports, (socket) => {
     socket.destroy();
     end();
   });

@@ -3,6 +3,7 @@ import type { Server } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
 import { startFileServer } from './file-server.js';
 import type { HostedServer } from './hosted-server.js';
+import { screening } from './screening.js';
 import { SessionReaper } from './session-reaper.js';
 
 /**
@@ -23,8 +24,8 @@ export async function hostFile(directory: string, log: Logger, signal: AbortSign
     const reaper = new SessionReaper(core, directory, log);
     await reaper.answered();
     return {
+      ...screening(core, ({ sessionId }) => reaper.admit(sessionId)),
       ended: server.ended,
-      accept: (link) => reaper.accept(link),
       admitPlainUser() {
         // This server is the leader, and sees the change before the client's first request.
         hasPlainUsers = true;

@@ -1,5 +1,5 @@
 /**
- * One process's part in running the server of a machine.
+ * One process's part in running the server of a computer.
  *
  * The process that holds the lock of the socket directory is the host. The others stand by on a
  * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
@@ -7,13 +7,15 @@
  */
 import { createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { onAbort } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
+import { REST_MS } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
 import { listenOwned, type OwnSocket } from '../../net/own-socket.js';
 import { listenUnix } from '../../server/clients/listen-unix.js';
 import type { LockedDirectory } from '../../store/locked-directory.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
-import { afterFailure, FILE_PURPOSE, HostView, REPORT_MS, type Report, STARTING, type Status } from './host-monitor.js';
+import { afterFailure, FILE_PURPOSE, HostMonitor, type HostReport, type HostStatus, STARTING } from './host-monitor.js';
 import { followHost } from './host-reports.js';
 import type { HostedServer } from './hosted-server.js';
 import { screeningPlainUsers } from './plain-users.js';
@@ -23,26 +25,26 @@ const RACE_PAUSE_MS_MAX = 10;
 const RESTART_PAUSE_MS = 1_000;
 
 /** The time between two reports of a host that has a problem, and between two races against it. */
-const TROUBLE_MS = 100;
+const PROBLEM_INTERVAL_MS = 100;
 
 /** The time for which a closing host serves on, so that the others can take what it has held. */
 const LINGER_MS = 100;
 
-export interface CandidateOptions {
+export interface HostCandidateOptions {
   readonly directory: string;
-  readonly purpose: Report['purpose'];
+  readonly purpose: HostReport['purpose'];
   readonly log: Logger;
   start(signal: AbortSignal): Promise<HostedServer>;
   /** Adds to the status of this process's server what the server itself knows. */
-  explain(status: Status): Status;
-  onStatus(status: Status & Pick<Report, 'rank'>): void;
+  explain(status: HostStatus): HostStatus;
+  onStatus(status: HostStatus & Pick<HostReport, 'rank'>): void;
   onFailure(error: Error): void;
 }
 
-export class Candidate {
-  readonly #options: CandidateOptions;
+export class HostCandidate {
+  readonly #options: HostCandidateOptions;
   readonly #closing = new AbortController();
-  readonly #view: HostView;
+  readonly #monitor: HostMonitor;
   #hosted: HostedServer | undefined;
   /** Sends a report, while this process is the host. */
   #report: (() => void) | undefined;
@@ -50,9 +52,9 @@ export class Candidate {
   /** The last failure, until a server serves again. */
   #failure: string | undefined;
 
-  constructor(options: CandidateOptions) {
+  constructor(options: HostCandidateOptions) {
     this.#options = options;
-    this.#view = new HostView({
+    this.#monitor = new HostMonitor({
       purpose: options.purpose,
       clock: realClock,
       onStatus: (status) => this.#publish(status),
@@ -69,14 +71,14 @@ export class Candidate {
         await this.#takeTurn(sockets).finally(() => sockets.close());
       } catch (error) {
         if (signal.aborted) break;
-        this.#view.forget();
+        this.#monitor.forget();
         this.#failure = `the server in ${this.#options.directory} has failed: ${(error as Error).message}`;
         this.#options.onFailure(error as Error);
         this.#publish({ isServing: false, problem: undefined });
         await sleep(RESTART_PAUSE_MS, undefined, { signal }).catch(() => {});
       }
     }
-    this.#view.forget();
+    this.#monitor.forget();
   }
 
   /** Reports at once, because `explain` has news. */
@@ -96,7 +98,7 @@ export class Candidate {
   async #takeTurn(sockets: SocketDirectory): Promise<void> {
     const lock = await sockets.lock();
     if (lock === undefined) return this.#standBy(sockets);
-    this.#view.forget();
+    this.#monitor.forget();
     try {
       await this.#host(sockets, lock);
     } finally {
@@ -105,10 +107,10 @@ export class Candidate {
   }
 
   async #standBy({ reports }: SocketDirectory): Promise<void> {
-    const last = await followHost(reports, this.#view, this.#closing.signal);
+    const last = await followHost(reports, this.#monitor, this.#closing.signal);
     if (last !== undefined) this.#publish({ isServing: false, problem: STARTING });
     // The holder of the lock is starting or ending, or it was stopped just then.
-    else await sleep(this.#view.isSilent ? TROUBLE_MS : Math.random() * RACE_PAUSE_MS_MAX);
+    else await sleep(this.#monitor.isSilent ? PROBLEM_INTERVAL_MS : Math.random() * RACE_PAUSE_MS_MAX);
   }
 
   async #host(sockets: SocketDirectory, lock: LockedDirectory): Promise<void> {
@@ -128,12 +130,12 @@ export class Candidate {
     };
     const report = (): void => {
       const status = this.#options.explain({ isServing: end !== undefined, problem: end === undefined ? STARTING : undefined });
-      // A resting server wakes at the same multiples of the time.
-      const calmMs = REPORT_MS - ((performance.now() + TROUBLE_MS) % REPORT_MS) + TROUBLE_MS;
+      // Without news, the host reports when a resting server wakes. A guest of 0.3.0 waits 2 s.
+      const calmMs = REST_MS - ((performance.now() + PROBLEM_INTERVAL_MS) % REST_MS) + PROBLEM_INTERVAL_MS;
       clearTimeout(timer);
-      timer = setTimeout(report, status.problem === undefined ? calmMs : TROUBLE_MS);
+      timer = setTimeout(report, status.problem === undefined ? calmMs : PROBLEM_INTERVAL_MS);
       for (const [index, socket] of [...others].entries()) {
-        const line: Report = { ...status, pid: process.pid, purpose, rank: rankOf(socket, index) };
+        const line: HostReport = { ...status, pid: process.pid, purpose, rank: rankOf(socket, index) };
         // A stopped process reads nothing, and needs only the newest report when it continues.
         if (socket.writableLength === 0) socket.write(`${JSON.stringify(line)}\n`);
       }
@@ -149,8 +151,7 @@ export class Candidate {
       this.refresh();
     });
     this.#report = report;
-    const onClosing = (): void => end?.();
-    signal.addEventListener('abort', onClosing);
+    const stopListening = onAbort(signal, () => end?.());
     try {
       reports = await listenOwned(reporter, sockets.reports);
       report();
@@ -172,7 +173,7 @@ export class Candidate {
       // A member may take a while to leave, and serves the other processes until then.
       await hosted.close();
     } finally {
-      signal.removeEventListener('abort', onClosing);
+      stopListening();
       clearTimeout(timer);
       this.#report = undefined;
       await listener?.[Symbol.asyncDispose]();
@@ -183,7 +184,7 @@ export class Candidate {
     }
   }
 
-  #publish(status: Status & Pick<Report, 'rank'>): void {
+  #publish(status: HostStatus & Pick<HostReport, 'rank'>): void {
     if (status.isServing) this.#failure = undefined;
     this.#options.onStatus(afterFailure(status, this.#failure));
   }

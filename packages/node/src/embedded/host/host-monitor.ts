@@ -1,10 +1,8 @@
-/** The view that a guest has of the host, from its reports. */
+/** What a guest knows of the host, from its reports. */
 
 import type { Clock, Timer } from '@quorate/ports';
 import type { ServerReport } from '@quorate/server/internal';
-
-/** The time between two reports of a host that has no news. A guest of 0.3.0 waits 2 s for one. */
-export const REPORT_MS = 1_000;
+import { ignoringErrors } from '../../store/ignoring-errors.js';
 
 /** The time without a report after which the host counts as stopped. */
 export const SILENT_MS = 2_400;
@@ -12,7 +10,7 @@ export const SILENT_MS = 2_400;
 /** The last part of that time. It has a timer of its own, so that a paused guest reads first. */
 const LAST_LOOK_MS = 100;
 
-export interface Status {
+export interface HostStatus {
   /** True if clients can connect. */
   readonly isServing: boolean;
   readonly problem: string | undefined;
@@ -23,14 +21,14 @@ export interface Status {
 export const STARTING = 'the server is starting';
 
 /** Adds the last failure to the status of the server that was started after it. */
-export function afterFailure(status: Status, failure: string | undefined): Status {
+export function afterFailure(status: HostStatus, failure: string | undefined): HostStatus {
   if (failure === undefined) return status;
   const { problem = STARTING } = status;
   return { ...status, problem: problem === STARTING ? failure : `${failure}. It was started again: ${problem}` };
 }
 
 /** One line of JSON from the host. Other releases read it too, so fields may only be added. */
-export interface Report extends Status {
+export interface HostReport extends HostStatus {
   readonly pid: number;
   /** The kind of server. A process that would run another kind must not share the directory. */
   readonly purpose: string;
@@ -44,21 +42,21 @@ export interface Report extends Status {
 /** The purpose of `file:`. */
 export const FILE_PURPOSE = 'file:';
 
-export interface HostViewOptions {
+export interface HostMonitorOptions {
   readonly purpose: string;
   readonly clock: Clock;
   /** Receives each report, and the status of a host that has fallen silent. */
-  onStatus(status: Status & Pick<Report, 'rank'>): void;
+  onStatus(status: HostStatus & Pick<HostReport, 'rank'>): void;
   onSilence(problem: string): void;
 }
 
-export class HostView {
-  readonly #options: HostViewOptions;
-  #report: Report | undefined;
+export class HostMonitor {
+  readonly #options: HostMonitorOptions;
+  #report: HostReport | undefined;
   #timer: Timer | undefined;
   #isSilent = false;
 
-  constructor(options: HostViewOptions) {
+  constructor(options: HostMonitorOptions) {
     this.#options = options;
   }
 
@@ -66,7 +64,7 @@ export class HostView {
     return this.#isSilent;
   }
 
-  /** Begins to wait for a report, unless this view is waiting already. */
+  /** Begins to wait for a report, unless this monitor is waiting already. */
   expect(): void {
     const { clock } = this.#options;
     this.#timer ??= clock.setTimer(SILENT_MS - LAST_LOOK_MS, () => {
@@ -75,9 +73,9 @@ export class HostView {
   }
 
   /** @throws TypeError if the line is no report, or the host runs something else. */
-  hear(line: string): Report {
+  receive(line: string): HostReport {
     const { purpose, onStatus } = this.#options;
-    const report = parse(line);
+    const report = ignoringErrors<HostReport>(() => JSON.parse(line));
     if (typeof report?.purpose !== 'string') throw new TypeError('another program uses this directory: choose another one');
     if (report.purpose !== purpose)
       throw new TypeError(`process ${report.pid} uses this directory for ${report.purpose}: choose another one for ${purpose}`);
@@ -102,13 +100,5 @@ export class HostView {
     this.#isSilent = true;
     this.#options.onSilence(problem);
     this.#options.onStatus({ isServing: false, problem });
-  }
-}
-
-function parse(line: string): Report | undefined {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
   }
 }

@@ -1,24 +1,24 @@
 /** A guest's connection to the host. It ends however the host ends. */
 import { connect } from 'node:net';
-import type { HostView, Report } from './host-monitor.js';
+import { onAbort } from '@quorate/client/internal';
+import type { HostMonitor, HostReport } from './host-monitor.js';
 
 /** The limit on the length of a report. */
 const LINE_LENGTH_MAX = 2 ** 24;
 
 /**
- * Shows the host's reports to a view, until the connection ends or the signal aborts.
+ * Shows the host's reports to a monitor, until the connection ends or the signal aborts.
  *
  * @returns the last report; undefined if none has come.
- * @throws any error of `HostView.hear`.
+ * @throws any error of `HostMonitor.receive`.
  */
-export async function followHost(path: string, view: HostView, signal: AbortSignal): Promise<Report | undefined> {
+export async function followHost(path: string, monitor: HostMonitor, signal: AbortSignal): Promise<HostReport | undefined> {
   if (signal.aborted) return undefined;
   const socket = connect({ path }).setEncoding('utf8');
-  const leave = (): void => void socket.destroy();
-  let last: Report | undefined;
+  const stopListening = onAbort(signal, () => socket.destroy());
+  let last: HostReport | undefined;
   let rest = '';
-  signal.addEventListener('abort', leave);
-  view.expect();
+  monitor.expect();
   try {
     await new Promise<void>((resolve, reject) => {
       socket.on('error', () => {}).on('close', () => resolve());
@@ -26,7 +26,7 @@ export async function followHost(path: string, view: HostView, signal: AbortSign
         const lines = (rest + text).split('\n');
         rest = rest.length > LINE_LENGTH_MAX ? '' : (lines.pop() as string);
         try {
-          for (const line of lines) last = view.hear(line);
+          for (const line of lines) last = monitor.receive(line);
         } catch (error) {
           reject(error);
         }
@@ -34,8 +34,8 @@ export async function followHost(path: string, view: HostView, signal: AbortSign
     });
     return last;
   } finally {
-    signal.removeEventListener('abort', leave);
-    leave();
-    if (last !== undefined) view.forget();
+    stopListening();
+    socket.destroy();
+    if (last !== undefined) monitor.forget();
   }
 }

@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline';
 import type { Outlook } from '@quorate/server/internal';
 import { SocketDirectory } from '../directory/socket-directory.js';
 import { isBoolean, isString, optional, parsed, recordOf } from '../join/core/shape.js';
+import type { HostStatus } from './host-monitor.js';
 
 /** The time between two questions. */
 const ASK_EVERY_MS = 1_000;
@@ -11,10 +12,8 @@ const ASK_EVERY_MS = 1_000;
 /** The time after which a host counts as stopped. It reports to each new connection at once. */
 const SILENT_MS = 2_000;
 
-/** The fields of a host's report (packages/node/src/embedded/host/host-monitor.ts) that matter. */
-const REPORT = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})) };
-
-type HostReport = Pick<Outlook, 'problem' | 'report'> & { readonly isServing: boolean };
+/** The fields of a host's report that matter here. */
+const STATUS = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})) };
 
 export interface FollowedOutlook extends Disposable {
   current(): Outlook;
@@ -60,13 +59,13 @@ export async function hostOutlook(directory: string, service: string | undefined
 }
 
 /** Returns undefined if nobody listens. */
-function firstReport(path: string): Promise<HostReport | undefined> {
+function firstReport(path: string): Promise<HostStatus | undefined> {
   const socket = connect({ path, timeout: SILENT_MS });
   const problem = 'the process that runs the server does not answer: if it is stopped, continue it or end it';
-  return new Promise<HostReport | undefined>((resolve) => {
+  return new Promise<HostStatus | undefined>((resolve) => {
     socket.on('error', () => {}).on('close', () => resolve(undefined));
-    socket.on('timeout', () => resolve({ isServing: false, problem, report: undefined }));
+    socket.on('timeout', () => resolve({ isServing: false, problem }));
     const lines = createInterface({ input: socket }).on('error', () => {});
-    lines.once('line', (line) => resolve(parsed<HostReport>(line, REPORT)));
+    lines.once('line', (line) => resolve(parsed<HostStatus>(line, STATUS)));
   }).finally(() => socket.destroy());
 }

@@ -8,16 +8,16 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { connect, createServer, type Socket } from 'node:net';
 import type { ProbeEnd } from '@quorate/server/internal';
 import { listenOwned } from '../../net/own-socket.js';
+import { ignoringErrors } from '../../store/ignoring-errors.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
 import { isCount, isString, parsed } from '../join/core/shape.js';
-import { attempt } from './attempt.js';
 
 const FORMAT = 1;
 
 /** The name of a socket or of its note. The first group is the name of the socket. */
 const NAME = /^(s[0-9a-z]{11})(?:\.json)?$/;
 
-interface Note {
+interface SocketNote {
   readonly format: typeof FORMAT;
   readonly pid: number;
   /** The device and the inode of the socket. */
@@ -32,7 +32,7 @@ const NOTE = { format: (value: unknown) => value === FORMAT, pid: isCount, file:
  *
  * @throws any error of the file system.
  */
-export async function showLifeSign(directory: string, session: bigint): Promise<() => void> {
+export async function openLivenessSocket(directory: string, session: bigint): Promise<() => void> {
   const sockets = new SocketDirectory(directory);
   const path = sockets.pathOf(nameOf(session));
   const probes = new Set<Socket>();
@@ -51,7 +51,7 @@ export async function showLifeSign(directory: string, session: bigint): Promise<
     sockets.close();
   };
   try {
-    writeFileSync(`${path}.json`, JSON.stringify({ format: FORMAT, pid: process.pid, file: fileAt(path) } satisfies Note));
+    writeFileSync(`${path}.json`, JSON.stringify({ format: FORMAT, pid: process.pid, file: fileAt(path) } satisfies SocketNote));
   } catch (error) {
     withdraw();
     throw error;
@@ -60,8 +60,8 @@ export async function showLifeSign(directory: string, session: bigint): Promise<
 }
 
 /** One connection to the socket of a session. It lasts as long as the holder lets it. */
-export class Probe {
-  /** The holder's pid in its own container; undefined if it shows no sign, as in 0.3.0. */
+export class LivenessProbe {
+  /** The holder's pid in its own container; undefined if it has no socket, as in 0.3.0. */
   readonly pid: number | undefined;
   readonly ended: Promise<ProbeEnd>;
   /** Resolves when the connection stands, or after `ended`. */
@@ -70,7 +70,7 @@ export class Probe {
 
   constructor(sockets: SocketDirectory, session: bigint) {
     const path = sockets.pathOf(nameOf(session));
-    const note = attempt(() => parsed<Note>(readFileSync(`${path}.json`, 'utf8'), NOTE));
+    const note = ignoringErrors(() => parsed<SocketNote>(readFileSync(`${path}.json`, 'utf8'), NOTE));
     if (note === undefined) {
       this.answered = this.ended = Promise.resolve({ wasRefused: false, isOriginal: false, mayBeBusy: false });
       return;
@@ -84,7 +84,7 @@ export class Probe {
     this.#socket = socket;
     this.ended = new Promise((resolve) => socket.on('close', resolve)).then(() => ({
       wasRefused,
-      isOriginal: attempt(() => fileAt(path)) === note.file,
+      isOriginal: ignoringErrors(() => fileAt(path)) === note.file,
       // If the queue of a socket is full, Linux says EAGAIN, but macOS says ECONNREFUSED.
       mayBeBusy: process.platform !== 'linux' && exists(note.pid),
     }));
@@ -96,10 +96,10 @@ export class Probe {
   }
 }
 
-/** Removes the signs of all sessions but these. A holder that is killed leaves its sign behind. */
-export function removeLifeSigns(sockets: SocketDirectory, open: Iterable<bigint>): void {
+/** Removes the sockets of all sessions but these. A holder that is killed leaves its own behind. */
+export function removeLivenessSockets(sockets: SocketDirectory, open: Iterable<bigint>): void {
   const kept = new Set(Array.from(open, nameOf));
-  for (const name of attempt(() => readdirSync(sockets.pathOf('.'))) ?? []) {
+  for (const name of ignoringErrors(() => readdirSync(sockets.pathOf('.'))) ?? []) {
     const socket = NAME.exec(name)?.[1];
     if (socket !== undefined && !kept.has(socket)) removeQuietly(sockets.pathOf(name));
   }
@@ -124,5 +124,5 @@ function exists(pid: number): boolean {
 }
 
 function removeQuietly(path: string): void {
-  attempt(() => rmSync(path, { force: true }));
+  ignoringErrors(() => rmSync(path, { force: true }));
 }

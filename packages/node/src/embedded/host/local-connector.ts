@@ -1,4 +1,4 @@
-/** Connects to the server of this machine, whichever process runs it. */
+/** Connects to the server of this computer, whichever process runs it. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { unixConnector } from '@quorate/connect/internal';
 import { realClock, type Timer } from '@quorate/ports';
@@ -15,11 +15,11 @@ const BLIND_DIAL_EVERY = 20;
 
 /** @param outlook returns what this process knows of the server, if it follows its reports. */
 export function localConnector(directory: string, outlook?: () => Outlook, options?: SocketOptions): Connector {
-  return { servers: 1, connect: (_index, handler) => new PatientConnection(directory, handler, options, outlook), outlook };
+  return { servers: 1, connect: (_index, handler) => new RedialingConnection(directory, handler, options, outlook), outlook };
 }
 
 /** A connection that waits briefly for a server that is starting. */
-class PatientConnection implements Connection {
+class RedialingConnection implements Connection {
   readonly #directory: string;
   readonly #options: SocketOptions | undefined;
   readonly #outlook: (() => Outlook) | undefined;

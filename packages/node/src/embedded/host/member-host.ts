@@ -4,7 +4,7 @@ import type { Logger } from '../../logging/logger.js';
 import type { EnsembleMember } from '../join/ensemble-member.js';
 import { joinWatched } from '../join/join-ensemble.js';
 import type { JoinOptions } from '../join/join-options.js';
-import type { Status } from './host-monitor.js';
+import type { HostStatus } from './host-monitor.js';
 import type { HostedServer } from './hosted-server.js';
 
 /** The member of a thread, from its start to its end. It is known long before it is ready. */
@@ -26,7 +26,7 @@ export class MemberWatch {
     });
   };
 
-  explain(status: Status): Status {
+  explain(status: HostStatus): HostStatus {
     const { problem = status.problem, report } = this.#member?.outlook ?? {};
     return { ...status, problem, report };
   }

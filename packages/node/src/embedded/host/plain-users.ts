@@ -1,9 +1,10 @@
 /**
- * Finds the processes of 0.3.0 among the clients of a machine's server. They take zxids for fencing
+ * Finds the processes of 0.3.0 among the clients of a computer's server. They take zxids for fencing
  * tokens, so everybody must do so before they are served (docs/decisions/fencing-tokens.md).
  */
 import type { ClientMessage } from '@quorate/protocol';
 import type { Acceptor } from '../../server/clients/listen.js';
+import { screening } from './screening.js';
 
 /** The `protocolVersion` of a later release's handshake. Servers ignore that field. */
 const READS_TOKEN_SPANS = 1;
@@ -20,19 +21,5 @@ export function asSpanReader(message: ClientMessage): ClientMessage {
 
 /** Returns an acceptor that closes an unmarked client until the host admits it. It dials again. */
 export function screeningPlainUsers(host: PlainUserHost): Acceptor {
-  return {
-    accept(link) {
-      const port = host.accept(link);
-      let isRefused = false;
-      return {
-        receive(message) {
-          isRefused ||= message.kind === 'connect' && message.protocolVersion < READS_TOKEN_SPANS && !host.admitPlainUser();
-          if (isRefused) link.close();
-          else port.receive(message);
-        },
-        heard: () => port.heard(),
-        closed: () => port.closed(),
-      };
-    },
-  };
+  return screening(host, ({ protocolVersion }) => protocolVersion >= READS_TOKEN_SPANS || host.admitPlainUser());
 }

@@ -1,12 +1,11 @@
 /** Performs a `RollCall` on the server of `file:`, which ends the sessions of dead processes. */
 import { uptime } from 'node:os';
 import { formatSessionId } from '@quorate/protocol';
-import type { ClientLink, Server } from '@quorate/server';
+import type { Server } from '@quorate/server';
 import { type MachineTime, RollCall, type SilenceRecord } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
-import type { Acceptor } from '../../server/clients/listen.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
-import { Probe, removeLifeSigns } from './liveness-socket.js';
+import { LivenessProbe, removeLivenessSockets } from './liveness-socket.js';
 import { readSilences, storeSilences } from './silent-sessions.js';
 
 /** The time between two looks at the sessions, until they are settled. */
@@ -17,12 +16,12 @@ const TIDY_MS = 5_000;
 
 const SILENCE_FILE = 'silent.json';
 
-export class SessionReaper implements Acceptor, Disposable {
+export class SessionReaper implements Disposable {
   readonly #server: Server;
   readonly #log: Logger;
   readonly #sockets: SocketDirectory;
   readonly #rollCall: RollCall;
-  readonly #probes = new Map<bigint, Probe>();
+  readonly #probes = new Map<bigint, LivenessProbe>();
   readonly #tidying: NodeJS.Timeout;
   #nextLook: NodeJS.Timeout | undefined;
   /** The machine's uptime is costly to read, so the monotonic clock continues it. */
@@ -51,20 +50,6 @@ export class SessionReaper implements Acceptor, Disposable {
     await Promise.all([...this.#probes.values()].map(({ answered }) => answered));
   }
 
-  accept(link: ClientLink): ReturnType<Acceptor['accept']> {
-    const port = this.#server.accept(link);
-    let isRefused = false;
-    return {
-      receive: (message) => {
-        isRefused ||= message.kind === 'connect' && !this.#admit(message.sessionId);
-        if (isRefused) link.close();
-        else port.receive(message);
-      },
-      heard: () => port.heard(),
-      closed: () => port.closed(),
-    };
-  }
-
   [Symbol.dispose](): void {
     if (this.#isDisposed) return;
     this.#isDisposed = true;
@@ -87,7 +72,7 @@ export class SessionReaper implements Acceptor, Disposable {
   }
 
   /** Returns true if the server may answer a handshake. */
-  #admit(session: bigint): boolean {
+  admit(session: bigint): boolean {
     if (this.#isDisposed) return false;
     this.#rollCall.heard(session);
     this.#perform();
@@ -112,7 +97,7 @@ export class SessionReaper implements Acceptor, Disposable {
   }
 
   #probe(session: bigint): void {
-    const probe = new Probe(this.#sockets, session);
+    const probe = new LivenessProbe(this.#sockets, session);
     this.#probes.set(session, probe);
     void probe.ended.then((end) => {
       if (this.#isDisposed) return;
@@ -133,6 +118,6 @@ export class SessionReaper implements Acceptor, Disposable {
 
   #tidy(): void {
     // A server that has stopped may not know all sessions.
-    if (this.#server.status.serving) removeLifeSigns(this.#sockets, new Map(this.#server.sessions).keys());
+    if (this.#server.status.serving) removeLivenessSockets(this.#sockets, new Map(this.#server.sessions).keys());
   }
 }

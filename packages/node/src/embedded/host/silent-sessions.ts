@@ -1,12 +1,12 @@
 /** The file in which a host of `file:` tells the next one which sessions it has not heard. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { SilenceRecord } from '@quorate/server/internal';
+import { ignoringErrors } from '../../store/ignoring-errors.js';
 import { isCount, listOf, parsed, recordOf } from '../join/core/shape.js';
-import { attempt } from './attempt.js';
 
 const FORMAT = 1;
 
-interface Stored extends Omit<SilenceRecord, 'silences'> {
+interface StoredSilences extends Omit<SilenceRecord, 'silences'> {
   readonly format: typeof FORMAT;
   readonly silences: readonly { readonly session: string; readonly silentMs: number }[];
 }
@@ -21,7 +21,7 @@ const STORED = {
 
 /** Returns undefined if the file is missing or unusable. Every silence then begins anew. */
 export function readSilences(path: string): SilenceRecord | undefined {
-  const stored = attempt(() => parsed<Stored>(readFileSync(path, 'utf8'), STORED));
+  const stored = ignoringErrors(() => parsed<StoredSilences>(readFileSync(path, 'utf8'), STORED));
   return stored && { ...stored, silences: stored.silences.map(({ session, silentMs }) => [BigInt(session), silentMs]) };
 }
 
@@ -34,5 +34,6 @@ export function readSilences(path: string): SilenceRecord | undefined {
 export function storeSilences(path: string, record: SilenceRecord): void {
   rmSync(path, { force: true });
   const silences = record.silences.map(([session, silentMs]) => ({ session: String(session), silentMs }));
-  if (silences.length > 0) attempt(() => writeFileSync(path, JSON.stringify({ format: FORMAT, ...record, silences } satisfies Stored)));
+  if (silences.length > 0)
+    ignoringErrors(() => writeFileSync(path, JSON.stringify({ format: FORMAT, ...record, silences } satisfies StoredSilences)));
 }

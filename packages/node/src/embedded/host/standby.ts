@@ -3,10 +3,11 @@
  * says when a thread is needed. It never touches the lock, because the service may block it.
  */
 
+import { forwardAbort, pause } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
-import { FILE_PURPOSE, HostView, type HostViewOptions, STARTING } from './host-monitor.js';
+import { FILE_PURPOSE, HostMonitor, type HostMonitorOptions, STARTING } from './host-monitor.js';
 import { followHost } from './host-reports.js';
 
 /** The time in which a thread takes the lock, even on a busy machine. */
@@ -19,46 +20,45 @@ const LOOK_MS = 50;
  * Returns how long a guest leaves the take-over to those before it. Threads that start together
  * slow each other down, but any guest may be blocked or dead. So each wave is twice the last.
  */
-export function patienceMs(rank: number): number {
+export function takeoverDelayMs(rank: number): number {
   return Math.ceil(Math.log2(rank + 1)) * HEAD_START_MS;
 }
 
 /** Resolves when this process must start its thread, or the signal aborts. Never rejects. */
-export async function lookOut(
+export async function standBy(
   directory: string,
-  { onStatus, onSilence }: Pick<HostViewOptions, 'onStatus' | 'onSilence'>,
+  { onStatus, onSilence }: Pick<HostMonitorOptions, 'onStatus' | 'onSilence'>,
   signal: AbortSignal,
 ): Promise<void> {
   const over = new AbortController();
-  const end = (): void => over.abort();
-  const view = new HostView({
+  const monitor = new HostMonitor({
     purpose: FILE_PURPOSE,
     clock: realClock,
     onSilence,
     onStatus(status) {
-      if (status.rank === undefined && !view.isSilent) end();
+      if (status.rank === undefined && !monitor.isSilent) over.abort();
       else onStatus(status);
     },
   });
-  signal.addEventListener('abort', end);
+  const stopListening = forwardAbort(over, signal);
   try {
     let untilMs = 0;
     while (!over.signal.aborted) {
       const sockets = new SocketDirectory(directory);
       if (untilMs === 0) ignoreInGit(directory);
-      const last = await followHost(sockets.reports, view, over.signal).finally(() => sockets.close());
+      const last = await followHost(sockets.reports, monitor, over.signal).finally(() => sockets.close());
       if (over.signal.aborted) return;
       if (last !== undefined) {
-        untilMs = realClock.now() + patienceMs(last.rank ?? 0);
+        untilMs = realClock.now() + takeoverDelayMs(last.rank ?? 0);
         onStatus({ isServing: false, problem: STARTING });
       }
       if (!(realClock.now() < untilMs)) return;
-      await new Promise<void>((resolve) => realClock.setTimer(LOOK_MS, resolve));
+      await pause(realClock, LOOK_MS, over);
     }
   } catch {
-    // The thread meets the same error, and reports it.
+    // Unless this is the abort, the thread meets the same error, and reports it.
   } finally {
-    signal.removeEventListener('abort', end);
-    view.forget();
+    stopListening();
+    monitor.forget();
   }
 }

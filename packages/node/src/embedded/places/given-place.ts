@@ -1,14 +1,20 @@
 /** An ensemble, or another source of sessions, that the caller has started and will close. */
-import { type Client, CONNECT_TIMEOUT_MS } from '@quorate/client/internal';
+import { type Client, CONNECT_TIMEOUT_MS, clientUnlessAborted } from '@quorate/client/internal';
 import type { Ensemble } from 'quorate';
 import type { Place } from './place.js';
 import type { SessionSource } from './where.js';
 
 export function givenPlace(source: SessionSource): Place {
+  const close = async (): Promise<void> => {};
+  if (!isEnsemble(source)) return { connect: ({ signal }) => connectPlainly(source, signal), close };
   return {
-    connect: (options) =>
-      isEnsemble(source) ? source.connect({ ...options, connectTimeoutMs: CONNECT_TIMEOUT_MS }) : connectPlainly(source, options.signal),
-    close: async () => {},
+    ensemble: source,
+    // An ensemble no longer rests once it has given out a connector.
+    get connector() {
+      return source.connector();
+    },
+    connect: (options) => source.connect({ connectTimeoutMs: CONNECT_TIMEOUT_MS, ...options }),
+    close,
   };
 }
 
@@ -18,18 +24,9 @@ function isEnsemble(source: SessionSource): source is Ensemble {
 }
 
 /** Calls `connect` without options. A client that comes after the abort is closed. */
-function connectPlainly(source: SessionSource, signal: AbortSignal | undefined): Promise<Client> {
-  return new Promise((resolve, reject) => {
-    signal?.throwIfAborted();
-    const connecting = Promise.resolve(source.connect());
-    const abort = (): void => reject(signal?.reason);
-    signal?.addEventListener('abort', abort);
-    connecting
-      .finally(() => signal?.removeEventListener('abort', abort))
-      .then((client) => {
-        if (typeof client?.onState !== 'function') throw new TypeError('where.connect() must return a Client of Quorate');
-        return signal?.aborted === true ? client.close() : resolve(client);
-      })
-      .catch(reject);
-  });
+async function connectPlainly(source: SessionSource, signal: AbortSignal | undefined): Promise<Client> {
+  signal?.throwIfAborted();
+  const client = await clientUnlessAborted(Promise.resolve(source.connect()), signal);
+  if (typeof client?.onState !== 'function') throw new TypeError('where.connect() must return a Client of Quorate');
+  return client;
 }

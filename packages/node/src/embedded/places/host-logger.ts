@@ -1,5 +1,7 @@
 /** The log of `file:` and `join`, in which the server is a part of the service. */
 import type { ClientLogger } from '@quorate/client';
+import { safeLogger } from '../../logging/safe-logger.js';
+import { isLocal, type ParsedWhere } from './where.js';
 
 interface Fields {
   readonly state?: unknown;
@@ -19,7 +21,12 @@ const SENTENCES = new Map<string, (fields: Fields) => string>([
 /** The beginnings of the lines that lack only their subject. */
 const ACTIVITY = /^(?:joining|founding|changing|handing over) /;
 
-export function hostLogger(logger: ClientLogger): ClientLogger {
+/** Returns the logger for a place and its user. It never throws. */
+export function placeLogger(where: ParsedWhere, logger: ClientLogger | undefined): ClientLogger {
+  return isLocal(where) ? hostLogger(safeLogger(logger)) : safeLogger(logger);
+}
+
+function hostLogger(logger: ClientLogger): ClientLogger {
   return {
     info(fields, message) {
       logger.info(fields, SENTENCES.get(message)?.(fields) ?? (ACTIVITY.test(message) ? `this instance is ${message}` : message));

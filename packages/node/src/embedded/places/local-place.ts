@@ -1,20 +1,30 @@
-/** `file:` and `join`: a server that the processes of one machine share. */
+/** `file:` and `join`: a server that the processes of one computer share. */
 import { resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { Client, type ClientLogger, CONNECT_TIMEOUT_MS, isFinal } from '@quorate/client/internal';
+import {
+  Client,
+  type ClientLogger,
+  CONNECT_TIMEOUT_MS,
+  type Connector,
+  closeWithin,
+  onEnd,
+  unlessAborted,
+  withSignals,
+} from '@quorate/client/internal';
 import { ZooKeeperError } from '@quorate/protocol';
 import { safeLogger } from '../../logging/safe-logger.js';
 import { Volume } from '../../store/volume.js';
-import { showLifeSign } from '../host/liveness-socket.js';
+import { openLivenessSocket } from '../host/liveness-socket.js';
 import { localConnector } from '../host/local-connector.js';
 import type { JoinOptions } from '../join/join-options.js';
 import { onSignals } from '../join/signals.js';
-import { type ExitOptions, leaveOnExit } from '../threads/exit-listener.js';
+import { EXIT_TIMEOUT_MS, leaveOnExit } from '../threads/exit-listener.js';
 import { newStage } from '../threads/exit-stage.js';
+import type { ToThread } from '../threads/messages.js';
 import type { SplitJoin } from '../threads/portable-join.js';
 import { ServerThread } from '../threads/server-thread.js';
 import { diskWatch } from './disk-watch.js';
-import type { Place, SessionOptions } from './place.js';
+import type { Place, PlaceOptions, SessionOptions } from './place.js';
 
 /** No network can delay a ping, so the timeout only has to outlast pauses of the service. */
 const FILE_SESSION_TIMEOUT_MS = 5_000;
@@ -23,29 +33,23 @@ const FILE_SESSION_TIMEOUT_MS = 5_000;
 const RENEWAL_CHECK_MS = 1_000;
 
 /** The longest wait for the end of the sessions if a signal ends the process. */
-const GOODBYE_MS = 2_000;
+const SESSION_CLOSE_MS_MAX = 2_000;
 
-interface OpenOptions {
-  readonly logger?: ClientLogger | undefined;
-  readonly signal?: AbortSignal | undefined;
-  readonly closeUser?: (() => Promise<void>) | undefined;
-  readonly exit?: ExitOptions | undefined;
-  readonly minFencingToken?: number | undefined;
+export function openFile(directory: string, options: PlaceOptions): Promise<Place> {
+  return new LocalPlace(directory, options, undefined).open([options.signal]);
 }
 
-export function openFile(directory: string, { signal, ...rest }: OpenOptions): Promise<Place> {
-  return new MachinePlace(directory, rest, undefined).open([signal]);
+export async function openJoin(join: JoinOptions, options: PlaceOptions): Promise<Place> {
+  const split = await (await import('../threads/portable-join.js')).splitJoin(join);
+  const logger = join.log ?? join.logger ?? options.logger;
+  const place = new LocalPlace(resolve(join.dataDir), { ...options, logger }, { ...split, options: join });
+  if (join.handleSigterm !== false) place.handleSignals(options.closeUser);
+  return place.open([options.signal, join.signal]);
 }
 
-export async function openJoin(options: JoinOptions, { logger, signal, closeUser, ...rest }: OpenOptions): Promise<Place> {
-  const split = await (await import('../threads/portable-join.js')).splitJoin(options);
-  const place = new MachinePlace(resolve(options.dataDir), { ...rest, logger: options.log ?? logger }, { ...split, options });
-  if (options.handleSigterm !== false) place.handleSignals(closeUser);
-  return place.open([signal, options.signal]);
-}
-
-class MachinePlace implements Place {
+class LocalPlace implements Place {
   readonly hasTokenSpans = true;
+  readonly connector: Connector;
   readonly #directory: string;
   readonly #join: JoinOptions | undefined;
   readonly #thread: ServerThread;
@@ -57,10 +61,11 @@ class MachinePlace implements Place {
 
   constructor(
     directory: string,
-    { logger, exit, minFencingToken }: OpenOptions,
+    { logger, exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS, abortUser, minFencingToken }: PlaceOptions,
     join: (SplitJoin & { readonly options: JoinOptions }) | undefined,
   ) {
     const [stage, log] = [newStage(), safeLogger(logger)];
+    this.connector = localConnector(directory, () => this.#thread.outlook);
     this.#directory = directory;
     this.#join = join?.options;
     this.#suspect = diskWatch(directory, new Volume(directory));
@@ -76,10 +81,11 @@ class MachinePlace implements Place {
     if (!isMainThread && process.platform !== 'linux') this.#thread.keep();
     for (const [index, current] of join?.renewals.entries() ?? []) this.#forwardRenewals(index, current);
     const sessions = () => [...this.#clients].map(({ session }) => session);
-    this.#ignoreExit = exit && leaveOnExit({ ...exit, stage, log, sessions, tell: (message) => this.#thread.tell(message.type, message) });
+    const tell = (message: ToThread): void => this.#thread.tell(message.type, message);
+    this.#ignoreExit = timeoutMs === 0 ? undefined : leaveOnExit({ timeoutMs, abortUser, stage, log, sessions, tell });
   }
 
-  handleSignals(closeUser: OpenOptions['closeUser']): void {
+  handleSignals(closeUser: PlaceOptions['closeUser']): void {
     const retire = async (): Promise<void> => this.#thread.tell('retire', { type: 'retire' });
     const close = async (): Promise<void> => {
       await closeUser?.();
@@ -89,17 +95,12 @@ class MachinePlace implements Place {
   }
 
   async open(signals: readonly (AbortSignal | undefined)[]): Promise<Place> {
-    const abort = (): void => void this.close();
-    for (const signal of signals) signal?.addEventListener('abort', abort);
-    if (signals.some((signal) => signal?.aborted)) abort();
     try {
-      await this.#thread.opened;
+      await withSignals(signals, (signal) => unlessAborted(this.#thread.opened, { signal }));
       return this;
     } catch (error) {
       await this.close();
-      throw signals.find((signal) => signal?.aborted)?.reason ?? error;
-    } finally {
-      for (const signal of signals) signal?.removeEventListener('abort', abort);
+      throw error;
     }
   }
 
@@ -111,46 +112,39 @@ class MachinePlace implements Place {
     return this.#suspect();
   }
 
-  async connect({ sessionTimeoutMs, logger, signal }: SessionOptions): Promise<Client> {
+  async connect(options: SessionOptions): Promise<Client> {
     const defaults = this.#join === undefined ? { sessionTimeoutMs: FILE_SESSION_TIMEOUT_MS } : this.#join.client;
     const client = await Client.connect({
       connectTimeoutMs: CONNECT_TIMEOUT_MS,
       ...defaults,
-      sessionTimeoutMs: sessionTimeoutMs ?? defaults?.sessionTimeoutMs,
-      logger: this.#join?.client?.logger ?? logger,
-      connector: localConnector(this.#directory, () => this.#thread.outlook),
-      signal,
+      ...options,
+      sessionTimeoutMs: options.sessionTimeoutMs ?? defaults?.sessionTimeoutMs,
+      logger: this.#join?.client?.logger ?? options.logger,
+      connector: this.connector,
     });
-    if (this.#join === undefined) await this.#showLife(client, logger);
+    if (this.#join === undefined) await this.#showLiveness(client, options.logger);
     // After a signal, the process would exit with this session open, and with all that it holds.
     if (this.#isClosing) {
-      await client.close({ signal: AbortSignal.timeout(GOODBYE_MS) }).catch(() => {});
+      await closeWithin(client, SESSION_CLOSE_MS_MAX);
       throw new ZooKeeperError('CONNECTION_LOSS', 'this instance is stopping');
     }
     this.#clients.add(client);
-    client.onState((state) => {
-      if (isFinal(state)) this.#clients.delete(client);
-    });
+    onEnd(client, () => this.#clients.delete(client));
     return client;
   }
 
   async close(): Promise<void> {
     this.#isClosing = true;
-    if (this.#clients.size > 0) {
-      const signal = AbortSignal.timeout(GOODBYE_MS);
-      await Promise.allSettled([...this.#clients].map((client) => client.close({ signal })));
-    }
+    if (this.#clients.size > 0) await Promise.all([...this.#clients].map((client) => closeWithin(client, SESSION_CLOSE_MS_MAX)));
     await this.#thread.close();
     this.#ignoreExit?.();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
   }
 
   /** Lets the host end a session as soon as this thread is gone. */
-  async #showLife(client: Client, logger: ClientLogger | undefined): Promise<void> {
+  async #showLiveness(client: Client, logger: ClientLogger | undefined): Promise<void> {
     try {
-      const withdraw = await showLifeSign(this.#directory, client.sessionId);
-      if (isFinal(client.state)) withdraw();
-      else client.onState((state) => isFinal(state) && withdraw());
+      onEnd(client, await openLivenessSocket(this.#directory, client.sessionId));
     } catch (err) {
       const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
       logger?.warn({ err, directory: this.#directory }, message);

@@ -1,12 +1,24 @@
-/** The port through which a coordinator reaches its ensemble. `src/places` has the adapters. */
-import type { Client, ClientLogger } from '@quorate/client';
+/** The interface through which a coordinator, or `openEnsemble`, reaches its servers. */
+import type { CallOptions, Client, ClientLogger, ClientOptions, Connector } from '@quorate/client';
+import type { TcpConnectorOptions } from '@quorate/connect';
+import type { Ensemble, EnsembleOptions } from 'quorate';
 
-export interface SessionOptions {
-  /** The session timeout to ask for. If absent, the place chooses one that suits it. */
-  readonly sessionTimeoutMs?: number | undefined;
+/** The options of a client. The place chooses timeouts that suit it, unless they are given. */
+export type SessionOptions = Omit<ClientOptions, 'connector'> & CallOptions;
+
+/** Each kind of place ignores the options that it has no use for. */
+export interface PlaceOptions extends TcpConnectorOptions {
   readonly logger?: ClientLogger | undefined;
-  /** A signal that ends the attempt to connect. */
+  /** A signal that ends the opening. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
+  readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
+  readonly minFencingToken?: number | undefined;
+  /** The longest time for which the server's thread delays an exit. 0 lets the thread just die. */
+  readonly exitTimeoutMs?: number | undefined;
+  /** Closes the user of the place. It is called first if SIGTERM or SIGINT closes the place. */
+  readonly closeUser?: (() => Promise<void>) | undefined;
+  /** Aborts the signals of all that the sessions hold, because the process exits. */
+  readonly abortUser?: (() => void) | undefined;
 }
 
 export interface Place {
@@ -16,6 +28,10 @@ export interface Place {
    * @throws ZooKeeperError CONNECTION_LOSS if no server has answered in time. The caller may retry.
    */
   connect(options: SessionOptions): Promise<Client>;
+  /** Undefined if the place only hands out clients. */
+  readonly connector?: Connector | undefined;
+  /** The servers, if they run in this thread. */
+  readonly ensemble?: Ensemble | undefined;
   /** The reason why a readiness probe must fail although a session may exist; else undefined. */
   readonly problem?: string | undefined;
   /** True if its servers record spans, by which fencing tokens lie below zxids. */

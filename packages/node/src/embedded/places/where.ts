@@ -1,7 +1,7 @@
-/** The ways to say where the servers of a coordinator run. */
+/** The ways to say where the servers run, for `openCoordinator` and `openEnsemble`. */
 import type { Client } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
-import { checkBoolean } from '@quorate/protocol/internal';
+import { checkBoolean, checkNames } from '@quorate/protocol/internal';
 import type { JoinOptions } from '../join/join-options.js';
 import { directoryOf } from './file-url.js';
 
@@ -27,7 +27,7 @@ export interface SessionSource {
 /**
  * The place where the servers run.
  *
- * - `'memory'`: in this process, for tests.
+ * - `'memory'`: in this process, for tests. `'memory:3/app'` has three servers and a chroot.
  * - `'file:DIRECTORY'`, or such a URL: in one of the processes that name the directory.
  * - `{ join }`: in the instances of the service, with the options of `joinEnsemble`.
  * - A connect string, or `{ connect, tls, auth, sasl }`: on separate servers.
@@ -54,13 +54,18 @@ export function parseWhere(where: Where): ParsedWhere {
   if ('then' in where) throw wrong('a promise: await it first');
   if ('connect' in where && typeof where.connect === 'function') return { kind: 'source', source: where as SessionSource };
   if ('join' in where) {
-    checkKeys(where, ['join']);
+    checkNames('{ join }', where, ['join']);
     if (typeof where.join !== 'object' || where.join === null)
       throw new TypeError('join must be the options of joinEnsemble, like { name, dataDir, listen, members, secret }');
     return { kind: 'join', options: where.join };
   }
   if ('connect' in where) return { kind: 'servers', servers: checkServers(where as SecuredServers) };
   throw wrong(`{ ${Object.keys(where).join(', ')} }`);
+}
+
+/** Returns true for the places whose server runs in a worker thread of the service. */
+export function isLocal({ kind }: ParsedWhere): boolean {
+  return kind === 'file' || kind === 'join';
 }
 
 function parseText(text: string): ParsedWhere {
@@ -77,7 +82,7 @@ function parseText(text: string): ParsedWhere {
 }
 
 function checkServers(servers: SecuredServers): SecuredServers {
-  checkKeys(servers, ['connect', 'tls', 'auth', 'sasl', 'preferLeader']);
+  checkNames('{ connect }', servers, ['connect', 'tls', 'auth', 'sasl', 'preferLeader']);
   const { connect, auth, preferLeader } = servers;
   if (typeof connect !== 'string') throw new TypeError("connect must be a connect string like 'zk1:2181,zk2:2181/app'");
   const hosts = connect.trim();
@@ -87,11 +92,6 @@ function checkServers(servers: SecuredServers): SecuredServers {
   if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError("auth must be 'user:password'");
   if (preferLeader !== undefined) checkBoolean('preferLeader', preferLeader);
   return { ...servers, connect: hosts };
-}
-
-function checkKeys(object: object, known: readonly string[]): void {
-  const unknown = Object.keys(object).find((key) => !known.includes(key));
-  if (unknown !== undefined) throw new TypeError(`${unknown} is not an option beside ${known[0]}: write { ${known.join(', ')} }`);
 }
 
 function wrong(given: string): TypeError {

@@ -16,7 +16,7 @@ export const EXIT_TIMEOUT_MS = 8_000;
 
 /**
  * The part of that time for which the holds wait for the hand-over, and again for a server. A
- * member may be waiting for an heir, or have no leader.
+ * member may be waiting for another instance to take its vote, or have no leader.
  */
 export const STEP_SHARE = 1 / 4;
 
@@ -37,14 +37,11 @@ interface SharedListener {
   readonly [DEPARTURES]: { add(departure: Departure): () => void };
 }
 
-export interface ExitOptions {
+interface ExitingPlace {
   /** The longest time for which the exit is delayed. */
   readonly timeoutMs: number;
   /** Aborts the signals of all that the sessions hold. */
-  abortUser(): void;
-}
-
-interface Leaver extends ExitOptions {
+  readonly abortUser: (() => void) | undefined;
   readonly stage: Int32Array;
   readonly log: ClientLogger;
   sessions(): readonly SessionIdentity[];
@@ -52,12 +49,12 @@ interface Leaver extends ExitOptions {
 }
 
 /** Makes an exit wait for a place. Returns a function that undoes this. */
-export function leaveOnExit(leaver: Leaver): () => void {
+export function leaveOnExit(place: ExitingPlace): () => void {
   const shared = process.listeners('exit').find((each) => DEPARTURES in each) as SharedListener | undefined;
-  return (shared ?? listen())[DEPARTURES].add(departureOf(leaver));
+  return (shared ?? listen())[DEPARTURES].add(departureOf(place));
 }
 
-function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: Leaver): Departure {
+function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: ExitingPlace): Departure {
   const stepMs = Math.ceil(timeoutMs * STEP_SHARE);
   let beganMs = 0;
   return {
@@ -67,7 +64,7 @@ function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: Leave
     },
     awaitRetired: () => void awaitStage(stage, Stage.RETIRED, beganMs + stepMs),
     leave(freesHolds) {
-      if (freesHolds) abortUser();
+      if (freesHolds) abortUser?.();
       tell({ type: 'exit', sessions: freesHolds ? sessions() : [], withinMs: stepMs });
     },
     awaitLeft() {

@@ -1,13 +1,13 @@
 /** The thread's part in an exit without `close`. `exit-listener.ts` gives the orders. */
 import { Client, type SessionIdentity } from '@quorate/client';
-import type { Candidate } from '../host/host-candidate.js';
+import type { HostCandidate } from '../host/host-candidate.js';
 import { localConnector } from '../host/local-connector.js';
 import { Stage, setStage } from './exit-stage.js';
 import type { ThreadData, ToThread } from './messages.js';
 
 /** Runs a candidate to its end, and keeps the stage up to date for an exit. */
 export async function runUntilExit(
-  candidate: Candidate,
+  candidate: HostCandidate,
   { directory, stage }: ThreadData,
   listen: (listener: (message: ToThread) => void) => void,
 ): Promise<void> {

@@ -59,13 +59,13 @@ class Lender {
   }
 }
 
-interface Call {
+interface LibraryCall {
   readonly id: number;
   readonly method: keyof Lender;
   readonly args: readonly unknown[];
 }
 
-type Answer = { readonly id: number } & ({ readonly result: unknown } | { readonly error: unknown });
+type LibraryAnswer = { readonly id: number } & ({ readonly result: unknown } | { readonly error: unknown });
 
 type Caller = <M extends keyof Lender>(
   method: M,
@@ -76,14 +76,14 @@ type Caller = <M extends keyof Lender>(
 /** Answers the borrower at the other port, until that port closes. */
 export function lendLibraries(port: MessagePort): void {
   const lender = new Lender();
-  const answer = async ({ id, method, args }: Call): Promise<void> => {
+  const answer = async ({ id, method, args }: LibraryCall): Promise<void> => {
     try {
-      port.postMessage({ id, result: await Reflect.apply(lender[method], lender, args) } satisfies Answer);
+      port.postMessage({ id, result: await Reflect.apply(lender[method], lender, args) } satisfies LibraryAnswer);
     } catch (error) {
-      port.postMessage({ id, error } satisfies Answer);
+      port.postMessage({ id, error } satisfies LibraryAnswer);
     }
   };
-  onMessage<Call>(port, (call) => void answer(call));
+  onMessage<LibraryCall>(port, (call) => void answer(call));
 }
 
 /** Returns the libraries of the thread that calls `lendLibraries` with the other port. */
@@ -102,16 +102,16 @@ export function borrowLibraries(port: MessagePort): ServerLibraries {
 }
 
 function caller(port: MessagePort): Caller {
-  const waiting = new Map<number, (answer: Answer) => void>();
+  const waiting = new Map<number, (answer: LibraryAnswer) => void>();
   let lastId = 0;
-  onMessage<Answer>(port, (answer) => {
+  onMessage<LibraryAnswer>(port, (answer) => {
     waiting.get(answer.id)?.(answer);
     waiting.delete(answer.id);
   });
   return (method, args, ports = []) =>
     new Promise((resolve, reject) => {
       waiting.set(++lastId, (answer) => ('error' in answer ? reject(answer.error) : resolve(answer.result as never)));
-      port.postMessage({ id: lastId, method, args } satisfies Call, [...ports]);
+      port.postMessage({ id: lastId, method, args } satisfies LibraryCall, [...ports]);
     });
 }
 

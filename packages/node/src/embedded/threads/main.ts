@@ -3,7 +3,7 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
 import type { Logger } from '../../logging/logger.js';
 import { hostFile } from '../host/file-host.js';
-import { Candidate, type CandidateOptions } from '../host/host-candidate.js';
+import { HostCandidate, type HostCandidateOptions } from '../host/host-candidate.js';
 import { FILE_PURPOSE } from '../host/host-monitor.js';
 import { hostMember, MemberWatch } from '../host/member-host.js';
 import type { JoinOptions } from '../join/join-options.js';
@@ -31,7 +31,7 @@ const libraries = threadLibraries(installedAt, (lender) =>
   port.postMessage({ type: 'borrow', port: lender } satisfies FromThread, [lender]),
 );
 const watch = new MemberWatch(() => candidate.refresh());
-const candidate: Candidate = new Candidate({
+const candidate: HostCandidate = new HostCandidate({
   directory,
   purpose: options === undefined ? FILE_PURPOSE : `the member of "${options.name}" at ${options.listen}`,
   log,
@@ -50,7 +50,7 @@ listen(({ type }) => {
 void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
 
 /** Returns a function that posts a status if it is news. A report alone is news only at times. */
-function statusPoster(): CandidateOptions['onStatus'] {
+function statusPoster(): HostCandidateOptions['onStatus'] {
   let last: ThreadStatus | undefined;
   let postedAtMs = 0;
   return ({ isServing, problem, report, rank }) => {

@@ -2,7 +2,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { ClientLogger, SessionIdentity } from '@quorate/client';
 import type { TlsIdentity } from '@quorate/connect';
-import type { Status } from '../host/host-monitor.js';
+import type { HostStatus } from '../host/host-monitor.js';
 import type { JoinOptions } from '../join/join-options.js';
 
 /** The data with which a thread starts. */
@@ -37,7 +37,7 @@ export type ToThread =
   /** `index` refers to `PortableJoin.renewable`. */
   | { readonly type: 'renewed'; readonly index: number; readonly identity: TlsIdentity };
 
-export interface ThreadStatus extends Status {
+export interface ThreadStatus extends HostStatus {
   /** True if the thread stands by for a host whose guests need no thread. */
   readonly isSpare: boolean;
 }

@@ -1,5 +1,6 @@
 /** Splits the options of `joinEnsemble` into data for the server's thread, and what stays here. */
 import type { TlsIdentity } from '@quorate/connect';
+import { checkSignal } from '@quorate/protocol/internal';
 import { joinEnsemble } from '../join/join-ensemble.js';
 import type { JoinOptions } from '../join/join-options.js';
 import type { PortableJoin } from './messages.js';
@@ -13,7 +14,7 @@ export interface SplitJoin {
 /** @throws TypeError if an option is invalid, or is a function that the server would call. */
 export async function splitJoin(given: JoinOptions): Promise<SplitJoin> {
   const { signal, resolve } = given;
-  if (signal !== undefined && !(signal instanceof AbortSignal)) throw new TypeError('signal must be an AbortSignal');
+  checkSignal(signal);
   // With an aborted signal, `joinEnsemble` only validates.
   const aborted = AbortSignal.abort();
   await joinEnsemble({ ...given, signal: aborted }).catch((error) => {
@@ -33,6 +34,7 @@ export async function splitJoin(given: JoinOptions): Promise<SplitJoin> {
     }
     return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, copy(field, [...path, key])]));
   };
-  const options = copy({ ...given, log: undefined, client: undefined, signal: undefined, resolve: undefined }, []) as JoinOptions;
+  const staying = { logger: undefined, log: undefined, client: undefined, signal: undefined, resolve: undefined };
+  const options = copy({ ...given, ...staying }, []) as JoinOptions;
   return { portable: { options, renewable, hasResolver: resolve !== undefined && typeof given.members === 'string' }, renewals };
 }

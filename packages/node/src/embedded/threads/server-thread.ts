@@ -6,8 +6,8 @@ import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
-import { STARTING, type Status } from '../host/host-monitor.js';
-import { lookOut } from '../host/standby.js';
+import { type HostStatus, STARTING } from '../host/host-monitor.js';
+import { standBy } from '../host/standby.js';
 import { Stage, setStage } from './exit-stage.js';
 import { lendLibraries } from './lent-libraries.js';
 import type { FromThread, ThreadData, ToThread } from './messages.js';
@@ -37,19 +37,19 @@ export class ServerThread {
   /** Resolves when a server first serves. Rejects if one fails before that. */
   readonly opened: Promise<void>;
   readonly #options: ServerThreadOptions;
-  #status: Status = { isServing: false, problem: STARTING };
+  #status: HostStatus = { isServing: false, problem: STARTING };
   #opening: { resolve(): void; reject(error: Error): void } | undefined;
   #code: string | undefined;
   #worker: Worker | undefined;
   #timer: Timer | undefined;
-  #lookout: AbortController | undefined;
+  #standby: AbortController | undefined;
   /** True if the thread must exist even while another process is the host. */
   #isKept: boolean;
   /** True if the thread was told to end, because it is not needed. */
-  #isDismissed = false;
+  #isStoppingThread = false;
   #closed: Promise<void> | undefined;
   /** The last message of each kind that a restarted thread must get again. */
-  readonly #standing = new Map<string, ToThread>();
+  readonly #replayed = new Map<string, ToThread>();
 
   constructor(options: ServerThreadOptions) {
     this.#options = options;
@@ -71,21 +71,21 @@ export class ServerThread {
 
   /** Sends a message that holds until the next one with the same key. */
   tell(key: string, message: ToThread): void {
-    this.#standing.set(key, message);
+    this.#replayed.set(key, message);
     this.#worker?.postMessage(message);
   }
 
   /** Keeps the thread from now on, because only it can end the sessions at an exit. */
   keep(): void {
     this.#isKept = true;
-    this.#lookout?.abort();
+    this.#standby?.abort();
   }
 
   /** Resolves when the thread has ended. */
   close(): Promise<void> {
     this.#closed ??= new Promise((resolve) => {
       this.#timer?.cancel();
-      this.#lookout?.abort();
+      this.#standby?.abort();
       this.#opening?.reject(new Error('this instance is stopping'));
       if (this.#worker === undefined) return resolve();
       this.#worker.once('exit', () => resolve());
@@ -98,10 +98,10 @@ export class ServerThread {
   async #run(): Promise<void> {
     const { directory, log } = this.#options;
     if (!this.#isKept) {
-      this.#lookout = new AbortController();
+      this.#standby = new AbortController();
       this.#timer = realClock.setTimer(PRELOAD_AFTER_MS, () => void this.#loadCode().catch(() => {}));
       const onSilence = (problem: string): void => log.error({ directory }, problem);
-      await lookOut(directory, { onStatus: (status) => this.#onStatus(status), onSilence }, this.#lookout.signal);
+      await standBy(directory, { onStatus: (status) => this.#onStatus(status), onSilence }, this.#standby.signal);
       this.#timer.cancel();
     }
     if (this.#closed !== undefined) return;
@@ -137,7 +137,7 @@ export class ServerThread {
       cause = error;
     });
     worker.on('exit', (exitCode) => this.#onExit(cause ?? new Error(`it has exited with code ${exitCode}`)));
-    for (const message of this.#standing.values()) worker.postMessage(message);
+    for (const message of this.#replayed.values()) worker.postMessage(message);
     this.#worker = worker;
   }
 
@@ -145,9 +145,9 @@ export class ServerThread {
     const { log, directory, resolve } = this.#options;
     switch (message.type) {
       case 'status':
-        if (this.#isDismissed) return;
+        if (this.#isStoppingThread) return;
         if (message.isSpare && !this.#isKept) {
-          this.#isDismissed = true;
+          this.#isStoppingThread = true;
           worker.postMessage({ type: 'close' } satisfies ToThread);
         }
         return this.#onStatus(message);
@@ -171,7 +171,7 @@ export class ServerThread {
     }
   }
 
-  #onStatus(status: Status): void {
+  #onStatus(status: HostStatus): void {
     this.#status = status;
     if (!status.isServing) return;
     this.#opening?.resolve();
@@ -182,8 +182,8 @@ export class ServerThread {
     this.#worker = undefined;
     setStage(this.#options.stage, Stage.ABSENT);
     if (this.#closed !== undefined) return;
-    if (this.#isDismissed) {
-      this.#isDismissed = false;
+    if (this.#isStoppingThread) {
+      this.#isStoppingThread = false;
       return void this.#run();
     }
     if (this.#opening !== undefined) return this.#opening.reject(err);

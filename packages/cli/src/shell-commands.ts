@@ -45,46 +45,42 @@ const VERSION = { version: text('v') };
 /** The default number of znodes that `deleteall` deletes in one multi. */
 const BATCH = 1_000;
 
-export const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
-  [
-    'create',
-    {
-      usage: 'create [-s] [-e] [-c] [-t ttl] path [data] [acl]',
-      args: [1, 3],
-      options: { sequential: flag('s'), ephemeral: flag('e'), container: flag('c'), ttl: text('t') },
-      run: create,
-    },
-  ],
-  ['get', { usage: 'get [-s] [-w] [-b|-x] path', args: [1, 1], options: { ...STAT, ...WATCH, ...BASE64, hex: flag('x') }, run: get }],
-  ['set', { usage: 'set [-s] [-b] [-v version] path data', args: [2, 2], options: { ...STAT, ...VERSION, ...BASE64 }, run: set }],
-  ['ls', { usage: 'ls [-s] [-w] [-R] path', args: [1, 1], options: { ...STAT, ...WATCH, recursive: flag('R') }, run: ls }],
-  ['stat', { usage: 'stat [-w] path', args: [1, 1], options: WATCH, run: stat }],
-  ['delete', { usage: 'delete [-v version] path', args: [1, 1], options: VERSION, run: remove }],
-  ['deleteall', { usage: 'deleteall [-b batch size] path', args: [1, 1], options: { batch: text('b') }, run: removeAll }],
-  ['getAcl', { usage: 'getAcl [-s] path', args: [1, 1], options: STAT, run: getAcl }],
-  ['setAcl', { usage: 'setAcl [-s] [-v version] path acl', args: [2, 2], options: { ...STAT, ...VERSION }, run: setAcl }],
-  ['addauth', { usage: 'addauth scheme auth', args: [1, 2], run: addAuth }],
-  ['sync', { usage: 'sync path', args: [1, 1], run: sync }],
-  ['getEphemerals', { usage: 'getEphemerals [path]', args: [0, 1], run: getEphemerals }],
-  ['getAllChildrenNumber', { usage: 'getAllChildrenNumber path', args: [1, 1], run: getAllChildrenNumber }],
-  ['addWatch', { usage: 'addWatch [-m PERSISTENT|PERSISTENT_RECURSIVE] path', args: [1, 1], options: { mode: text('m') }, run: addWatch }],
-  [
-    'removewatches',
-    {
-      usage: 'removewatches [-c|-d|-a] [-l] path',
-      args: [1, 1],
-      options: { children: flag('c'), data: flag('d'), any: flag('a'), local: flag('l') },
-      run: removeWatches,
-    },
-  ],
-  ['setquota', { usage: 'setquota [-n|-N znodes] [-b|-B bytes] path', args: [1, 1], options: QUOTA_NUMBERS, run: setQuota }],
-  ['listquota', { usage: 'listquota path', args: [1, 1], run: listQuota }],
-  ['delquota', { usage: 'delquota [-n|-N|-b|-B] path', args: [1, 1], options: QUOTA_FLAGS, run: deleteQuota }],
-  ['config', { usage: 'config [-c] [-s] [-w]', args: [0, 0], options: { ...STAT, ...WATCH, clients: flag('c') }, run: config }],
-  ['reconfig', { usage: RECONFIG_USAGE, args: [0, 0], options: { ...STAT, ...VERSION, ...RECONFIG_OPTIONS }, run: reconfig }],
-  ['whoami', { usage: 'whoami', args: [0, 0], run: whoAmI }],
-  ['version', { usage: 'version', args: [0, 0], run: version }],
-]);
+const COMMANDS: Readonly<Record<string, Command>> = {
+  create: {
+    usage: 'create [-s] [-e] [-c] [-t ttl] path [data] [acl]',
+    args: [1, 3],
+    options: { sequential: flag('s'), ephemeral: flag('e'), container: flag('c'), ttl: text('t') },
+    run: create,
+  },
+  get: { usage: 'get [-s] [-w] [-b|-x] path', args: [1, 1], options: { ...STAT, ...WATCH, ...BASE64, hex: flag('x') }, run: get },
+  set: { usage: 'set [-s] [-b] [-v version] path data', args: [2, 2], options: { ...STAT, ...VERSION, ...BASE64 }, run: set },
+  ls: { usage: 'ls [-s] [-w] [-R] path', args: [1, 1], options: { ...STAT, ...WATCH, recursive: flag('R') }, run: ls },
+  stat: { usage: 'stat [-w] path', args: [1, 1], options: WATCH, run: stat },
+  delete: { usage: 'delete [-v version] path', args: [1, 1], options: VERSION, run: remove },
+  deleteall: { usage: 'deleteall [-b batch size] path', args: [1, 1], options: { batch: text('b') }, run: removeAll },
+  getAcl: { usage: 'getAcl [-s] path', args: [1, 1], options: STAT, run: getAcl },
+  setAcl: { usage: 'setAcl [-s] [-v version] path acl', args: [2, 2], options: { ...STAT, ...VERSION }, run: setAcl },
+  addauth: { usage: 'addauth scheme auth', args: [1, 2], run: addAuth },
+  sync: { usage: 'sync path', args: [1, 1], run: sync },
+  getEphemerals: { usage: 'getEphemerals [path]', args: [0, 1], run: getEphemerals },
+  getAllChildrenNumber: { usage: 'getAllChildrenNumber path', args: [1, 1], run: getAllChildrenNumber },
+  addWatch: { usage: 'addWatch [-m PERSISTENT|PERSISTENT_RECURSIVE] path', args: [1, 1], options: { mode: text('m') }, run: addWatch },
+  removewatches: {
+    usage: 'removewatches [-c|-d|-a] [-l] path',
+    args: [1, 1],
+    options: { children: flag('c'), data: flag('d'), any: flag('a'), local: flag('l') },
+    run: removeWatches,
+  },
+  setquota: { usage: 'setquota [-n|-N znodes] [-b|-B bytes] path', args: [1, 1], options: QUOTA_NUMBERS, run: setQuota },
+  listquota: { usage: 'listquota path', args: [1, 1], run: listQuota },
+  delquota: { usage: 'delquota [-n|-N|-b|-B] path', args: [1, 1], options: QUOTA_FLAGS, run: deleteQuota },
+  config: { usage: 'config [-c] [-s] [-w]', args: [0, 0], options: { ...STAT, ...WATCH, clients: flag('c') }, run: config },
+  reconfig: { usage: RECONFIG_USAGE, args: [0, 0], options: { ...STAT, ...VERSION, ...RECONFIG_OPTIONS }, run: reconfig },
+  whoami: { usage: 'whoami', args: [0, 0], run: whoAmI },
+  version: { usage: 'version', args: [0, 0], run: version },
+};
+
+export const commands: ReadonlyMap<string, Command> = new Map(Object.entries(COMMANDS));
 
 async function create({ client, values, args: [path = '', data = '', acl] }: Invocation): Promise<Answer> {
   const { ttl } = values;

@@ -9,23 +9,23 @@ import type { Answer, Invocation } from './shell-commands.js';
 
 /** The limits on znodes and data bytes, with their options. Lower-case options set soft limits. */
 const LIMITS = [
-  ['count', 'n', 'count'],
-  ['bytes', 'b', 'bytes'],
-  ['hard-count', 'N', 'countHardLimit'],
-  ['hard-bytes', 'B', 'byteHardLimit'],
+  { option: 'count', short: 'n', name: 'count' },
+  { option: 'bytes', short: 'b', name: 'bytes' },
+  { option: 'hard-count', short: 'N', name: 'countHardLimit' },
+  { option: 'hard-bytes', short: 'B', name: 'byteHardLimit' },
 ] as const;
 
 /** The value that means "no limit". */
 const NONE = -1n;
 
-const optionsOf = <T extends string>(type: T) => Object.fromEntries(LIMITS.map(([option, short]) => [option, { type, short }]));
+const optionsOf = <T extends string>(type: T) => Object.fromEntries(LIMITS.map(({ option, short }) => [option, { type, short }]));
 
 /** The options of `setquota` take a number; those of `delquota` are flags. */
 export const QUOTA_NUMBERS = optionsOf('string' as const);
 export const QUOTA_FLAGS = optionsOf('boolean' as const);
 
 export async function setQuota({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
-  const wanted = LIMITS.flatMap(([option, short, name]) => {
+  const wanted = LIMITS.flatMap(({ option, short, name }) => {
     const value = values[option];
     return typeof value === 'string' ? [[name, limitOf(short, value)] as const] : [];
   });
@@ -55,11 +55,11 @@ export async function deleteQuota({ client, values, args: [path = ''] }: Invocat
   checkPath(path);
   const before = await limitsAt(client, path);
   if (before === undefined) throw new UsageError(`quota for ${path} does not exist.`);
-  const gone = LIMITS.filter(([option]) => values[option] === true);
+  const gone = LIMITS.filter(({ option }) => values[option] === true);
   if (gone.length === 0) await removeQuota(client, path);
   else {
     const limits = new Map(before.numbers);
-    for (const [, , name] of gone) limits.set(name, NONE);
+    for (const { name } of gone) limits.set(name, NONE);
     await client.setData(limitsPathOf(path), formatQuotaNumbers(limits), { version: before.version });
   }
   return { text: '', json: { path } };

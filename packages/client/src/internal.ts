@@ -11,7 +11,7 @@ export { explainAbort, LoginError, messagesOf } from './connection/failure-reaso
 export { ServerMessageReader } from './connection/server-message-reader.js';
 export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';
 export { nextChange, readIfExists } from './high-level/follow.js';
-export { checkSchema, describeIssue, describeIssues, validate } from './high-level/standard-schema.js';
+export { checkSchema, describeIssues, validate } from './high-level/standard-schema.js';
 export { withUnknownFields, withUnknownInItems } from './high-level/unknown-fields.js';
 export * from './index.js';
 export { checkedController } from './lease/checked-signal.js';

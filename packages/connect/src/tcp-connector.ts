@@ -26,8 +26,7 @@ import { HostResolver } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
 import { clientMechanism, type SaslLogin } from './sasl/client-login.js';
 import { SocketConnection } from './socket-connection.js';
-import type { RenewableTls } from './tls-files.js';
-import { type TlsProtocols, tlsOptionsOf } from './tls-options.js';
+import { type ConnectorTls, tlsOptionsOf } from './tls-options.js';
 
 export interface TcpConnectorOptions {
   /**
@@ -39,23 +38,6 @@ export interface TcpConnectorOptions {
   readonly tls?: ConnectorTls | undefined;
   /** The login by Kerberos or DIGEST-MD5 on each connection. By default there is none. */
   readonly sasl?: SaslLogin | undefined;
-}
-
-/**
- * The client's identity and trusted authorities, as PEM; `tlsFiles` reads them from files. A
- * server's certificate must name the host in the connect string, or in the configuration if the
- * client follows the ensemble to that server.
- */
-export interface ConnectorTls extends RenewableTls, TlsProtocols {
-  /**
-   * The authorities that sign server certificates. Defaults to those the platform trusts. An empty
-   * text is an error.
-   */
-  readonly ca?: string | Uint8Array | undefined;
-  /** The client's key and certificate. By default it presents none. */
-  readonly key?: string | Uint8Array | undefined;
-  readonly cert?: string | Uint8Array | undefined;
-  readonly passphrase?: string | undefined;
 }
 
 /** The prefix of a connect string whose servers come from DNS SRV records. */

@@ -16,8 +16,18 @@ export interface TlsProtocols {
   readonly ciphers?: string | undefined;
 }
 
-interface TlsSettings extends RenewableTls, TlsProtocols {
+/**
+ * The client's identity and trusted authorities, as PEM; `tlsFiles` reads them from files. A
+ * server's certificate must name the host in the connect string, or in the configuration if the
+ * client follows the ensemble to that server.
+ */
+export interface ConnectorTls extends RenewableTls, TlsProtocols {
+  /**
+   * The authorities that sign server certificates. Defaults to those the platform trusts. An empty
+   * text is an error.
+   */
   readonly ca?: string | Uint8Array | undefined;
+  /** The client's key and certificate. By default it presents none. */
   readonly key?: string | Uint8Array | undefined;
   readonly cert?: string | Uint8Array | undefined;
   readonly passphrase?: string | undefined;
@@ -38,7 +48,7 @@ const VERSIONS = ['TLSv1.2', 'TLSv1.3'];
  *
  * @throws TypeError if the settings cannot be used now.
  */
-export function tlsOptionsOf(tls: TlsSettings): () => TlsOptions {
+export function tlsOptionsOf(tls: ConnectorTls): () => TlsOptions {
   let used = identityIn(tls);
   let options = firstOptions(tls, used);
   if (tls.current === undefined) return () => options;
@@ -59,7 +69,7 @@ export function tlsOptionsOf(tls: TlsSettings): () => TlsOptions {
   };
 }
 
-function identityIn(tls: TlsSettings): TlsIdentity {
+function identityIn(tls: ConnectorTls): TlsIdentity {
   const { key, cert, ca } = { ...tls, ...tls.current?.() };
   return { key: textOf(key) || undefined, cert: textOf(cert) || undefined, ca: textOf(ca) };
 }
@@ -68,7 +78,7 @@ function textOf(pem: string | Uint8Array | undefined): string | undefined {
   return typeof pem === 'object' ? Buffer.from(pem).toString() : pem;
 }
 
-function firstOptions(tls: TlsSettings, identity: TlsIdentity): TlsOptions {
+function firstOptions(tls: ConnectorTls, identity: TlsIdentity): TlsOptions {
   const { minVersion = 'TLSv1.2', maxVersion = 'TLSv1.3' } = tls;
   if (!VERSIONS.includes(minVersion) || !VERSIONS.includes(maxVersion) || minVersion > maxVersion)
     throw new TypeError(`tls.minVersion and tls.maxVersion must be TLSv1.2 or TLSv1.3, in this order, not ${minVersion} and ${maxVersion}`);
@@ -80,7 +90,7 @@ function firstOptions(tls: TlsSettings, identity: TlsIdentity): TlsOptions {
   }
 }
 
-function optionsOf({ passphrase, minVersion = 'TLSv1.2', maxVersion, ciphers }: TlsSettings, { key, cert, ca }: TlsIdentity): TlsOptions {
+function optionsOf({ passphrase, minVersion = 'TLSv1.2', maxVersion, ciphers }: ConnectorTls, { key, cert, ca }: TlsIdentity): TlsOptions {
   const options = {
     key,
     cert,

@@ -12,7 +12,6 @@ import { readMulti, writeMultiEnd, writeMultiHeader } from './multi-header.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import type {
-  AddWatchRequest,
   AuthRequest,
   CloseSessionRequest,
   CreateRequest,
@@ -21,15 +20,13 @@ import type {
   MultiOp,
   MultiReadOp,
   PingRequest,
-  ReadRequest,
   ReconfigRequest,
   Request,
   SetWatches2Request,
   SetWatchesRequest,
-  WatcherRequest,
   WhoAmIRequest,
 } from './requests.js';
-import { pathCodecOf, setAclCodec, setDataCodec, versionCodecOf } from './shared-codecs.js';
+import { setAclCodec, setDataCodec } from './shared-codecs.js';
 
 /**
  * Decodes a request body. Its buffers are views of `bytes`.
@@ -46,41 +43,33 @@ export function readRequest(reader: JuteReader, opcode: number): Request {
   const type = opcode as Request['type'];
   switch (type) {
     case OpCode.create:
-      return createCodec.read(reader);
     case OpCode.create2:
-      return create2Codec.read(reader);
     case OpCode.createContainer:
-      return createContainerCodec.read(reader);
+      return readCreate(reader, type);
     case OpCode.createTTL:
-      return createTtlCodec.read(reader);
+      return { ...readCreate(reader, OpCode.create), type, ttl: readTtl(reader) };
     case OpCode.delete:
-      return deleteCodec.read(reader);
+    case OpCode.check:
+      return { type, path: reader.string(), version: reader.int() };
     case OpCode.exists:
-      return existsCodec.read(reader);
     case OpCode.getData:
-      return getDataCodec.read(reader);
     case OpCode.getChildren:
-      return getChildrenCodec.read(reader);
     case OpCode.getChildren2:
-      return getChildren2Codec.read(reader);
+      return { type, path: reader.string(), watch: reader.bool() };
     case OpCode.setData:
       return setDataCodec.read(reader);
-    case OpCode.getACL:
-      return getAclCodec.read(reader);
     case OpCode.setACL:
       return setAclCodec.read(reader);
+    case OpCode.getACL:
     case OpCode.sync:
-      return syncCodec.read(reader);
-    case OpCode.check:
-      return checkCodec.read(reader);
+    case OpCode.getAllChildrenNumber:
+      return { type, path: reader.string() };
     case OpCode.multi:
       return { type, ops: readMulti(reader, readMultiOp) };
     case OpCode.multiRead:
       return { type, ops: readMulti(reader, readMultiReadOp) };
     case OpCode.getEphemerals:
       return { type, prefixPath: reader.string() };
-    case OpCode.getAllChildrenNumber:
-      return getAllChildrenNumberCodec.read(reader);
     case OpCode.getChildrenPage:
       return getChildrenPageCodec.read(reader);
     case OpCode.whoAmI:
@@ -94,11 +83,10 @@ export function readRequest(reader: JuteReader, opcode: number): Request {
     case OpCode.setWatches2:
       return setWatches2Codec.read(reader);
     case OpCode.addWatch:
-      return addWatchCodec.read(reader);
+      return { type, path: reader.string(), mode: reader.int() };
     case OpCode.checkWatches:
-      return checkWatchesCodec.read(reader);
     case OpCode.removeWatches:
-      return removeWatchesCodec.read(reader);
+      return { type, path: reader.string(), watcherType: reader.int() };
     case OpCode.reconfig:
       return reconfigCodec.read(reader);
     case OpCode.ping:
@@ -116,33 +104,33 @@ export function writeRequest(writer: JuteWriter, request: Request): void {
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createContainer:
-      return createCodec.write(writer, request);
+      return writeCreate(writer, request);
     case OpCode.createTTL:
-      return createTtlCodec.write(writer, request);
+      writeCreate(writer, request);
+      return writer.longNumber(request.ttl);
     case OpCode.delete:
-      return deleteCodec.write(writer, request);
+    case OpCode.check:
+      writer.string(request.path);
+      return writer.int(request.version);
     case OpCode.exists:
     case OpCode.getData:
     case OpCode.getChildren:
     case OpCode.getChildren2:
-      return existsCodec.write(writer, request);
+      writer.string(request.path);
+      return writer.bool(request.watch);
     case OpCode.setData:
       return setDataCodec.write(writer, request);
-    case OpCode.getACL:
-      return getAclCodec.write(writer, request);
     case OpCode.setACL:
       return setAclCodec.write(writer, request);
+    case OpCode.getACL:
     case OpCode.sync:
-      return syncCodec.write(writer, request);
-    case OpCode.check:
-      return checkCodec.write(writer, request);
+    case OpCode.getAllChildrenNumber:
+      return writer.string(request.path);
     case OpCode.multi:
     case OpCode.multiRead:
       return writeMulti(writer, request.ops);
     case OpCode.getEphemerals:
       return writer.string(request.prefixPath);
-    case OpCode.getAllChildrenNumber:
-      return getAllChildrenNumberCodec.write(writer, request);
     case OpCode.getChildrenPage:
       return getChildrenPageCodec.write(writer, request);
     case OpCode.auth:
@@ -154,10 +142,12 @@ export function writeRequest(writer: JuteWriter, request: Request): void {
     case OpCode.setWatches2:
       return setWatches2Codec.write(writer, request);
     case OpCode.addWatch:
-      return addWatchCodec.write(writer, request);
+      writer.string(request.path);
+      return writer.int(request.mode);
     case OpCode.checkWatches:
     case OpCode.removeWatches:
-      return checkWatchesCodec.write(writer, request);
+      writer.string(request.path);
+      return writer.int(request.watcherType);
     case OpCode.reconfig:
       return reconfigCodec.write(writer, request);
     case OpCode.whoAmI:
@@ -171,64 +161,24 @@ export function writeRequest(writer: JuteWriter, request: Request): void {
 
 const PING: PingRequest = Object.freeze({ type: OpCode.ping });
 const CLOSE_SESSION: CloseSessionRequest = Object.freeze({ type: OpCode.closeSession });
-
 const WHO_AM_I: WhoAmIRequest = Object.freeze({ type: OpCode.whoAmI });
 
-const createCodec = createCodecOf(OpCode.create);
-const deleteCodec = versionCodecOf(OpCode.delete);
-const checkCodec = versionCodecOf(OpCode.check);
-const getAclCodec = pathCodecOf(OpCode.getACL);
-const syncCodec = pathCodecOf(OpCode.sync);
-const getAllChildrenNumberCodec = pathCodecOf(OpCode.getAllChildrenNumber);
-const create2Codec = createCodecOf(OpCode.create2);
-const createContainerCodec = createCodecOf(OpCode.createContainer);
-const existsCodec = readCodecOf(OpCode.exists);
-const getDataCodec = readCodecOf(OpCode.getData);
-const getChildrenCodec = readCodecOf(OpCode.getChildren);
-const getChildren2Codec = readCodecOf(OpCode.getChildren2);
-const checkWatchesCodec = watcherCodecOf(OpCode.checkWatches);
-const removeWatchesCodec = watcherCodecOf(OpCode.removeWatches);
-
-function createCodecOf(type: CreateRequest['type']): Codec<CreateRequest> {
-  return {
-    read(reader) {
-      return { type, path: reader.string(), data: reader.buffer(), acl: readAclList(reader), flags: reader.int() };
-    },
-    write(writer, request) {
-      writer.string(request.path);
-      writer.buffer(request.data);
-      writeAclList(writer, request.acl);
-      writer.int(request.flags);
-    },
-  };
+/** Reads the record `CreateRequest`, with which `CreateTTLRequest` begins too. */
+function readCreate(reader: JuteReader, type: CreateRequest['type']): CreateRequest {
+  return { type, path: reader.string(), data: reader.buffer(), acl: readAclList(reader), flags: reader.int() };
 }
 
-/** Record `CreateTTLRequest`. */
-const createTtlCodec: Codec<CreateTtlRequest> = {
-  read: (reader) => ({ ...createCodec.read(reader), type: OpCode.createTTL, ttl: readTtl(reader) }),
-  write(writer, request) {
-    createCodec.write(writer, { ...request, type: OpCode.create });
-    writer.longNumber(request.ttl);
-  },
-};
+function writeCreate(writer: JuteWriter, request: CreateRequest | CreateTtlRequest): void {
+  writer.string(request.path);
+  writer.buffer(request.data);
+  writeAclList(writer, request.acl);
+  writer.int(request.flags);
+}
 
 /** Reads a TTL and clamps it to a safe integer. A clamped value is still far out of range. */
 function readTtl(reader: JuteReader): number {
   const ttl = Number(reader.long());
   return Math.min(Math.max(ttl, Number.MIN_SAFE_INTEGER), Number.MAX_SAFE_INTEGER);
-}
-
-/** Returns the codec that exists, getData, getChildren and getChildren2 have in common. */
-function readCodecOf(type: ReadRequest['type']): Codec<ReadRequest> {
-  return {
-    read(reader) {
-      return { type, path: reader.string(), watch: reader.bool() };
-    },
-    write(writer, request) {
-      writer.string(request.path);
-      writer.bool(request.watch);
-    },
-  };
 }
 
 /** Writes a `MultiOperationRecord`. It has either writes or reads. */
@@ -324,29 +274,6 @@ const setWatches2Codec: Codec<SetWatches2Request> = {
     writer.strings(request.persistentRecursiveWatches);
   },
 };
-
-const addWatchCodec: Codec<AddWatchRequest> = {
-  read(reader) {
-    return { type: OpCode.addWatch, path: reader.string(), mode: reader.int() };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-    writer.int(request.mode);
-  },
-};
-
-/** Records `CheckWatchesRequest` and `RemoveWatchesRequest`: the same bytes. */
-function watcherCodecOf(type: WatcherRequest['type']): Codec<WatcherRequest> {
-  return {
-    read(reader) {
-      return { type, path: reader.string(), watcherType: reader.int() };
-    },
-    write(writer, request) {
-      writer.string(request.path);
-      writer.int(request.watcherType);
-    },
-  };
-}
 
 const reconfigCodec: Codec<ReconfigRequest> = {
   read(reader) {

@@ -14,8 +14,6 @@ import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import type { Request } from './requests.js';
 import type {
-  AddWatchResponse,
-  Create2Response,
   GetAclResponse,
   GetChildren2Response,
   GetChildrenPageResponse,
@@ -24,7 +22,6 @@ import type {
   ReadResult,
   Response,
 } from './responses.js';
-import { pathCodecOf } from './shared-codecs.js';
 import { statCodec } from './stat.js';
 
 /** Reads the reply body for a request of this type. Returns undefined if it has none. */
@@ -33,7 +30,8 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
   const type = opcode as Request['type'] | Response['type'];
   switch (type) {
     case OpCode.create:
-      return createCodec.read(reader);
+    case OpCode.sync:
+      return { type, path: reader.string() };
     case OpCode.create2:
     case OpCode.createContainer:
     case OpCode.createTTL:
@@ -52,8 +50,6 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
       return { type, children: reader.strings() };
     case OpCode.getChildren2:
       return getChildren2Codec.read(reader);
-    case OpCode.sync:
-      return syncCodec.read(reader);
     case OpCode.multi:
       return { type, results: readMulti(reader, readOpResult) };
     case OpCode.multiRead:
@@ -67,7 +63,9 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
     case OpCode.whoAmI:
       return { type, clientInfo: reader.vector(idCodec.read, CLIENT_INFO_BYTES_MIN) };
     case OpCode.addWatch:
-      return addWatchCodec.read(reader);
+      // The body's err is ignored, because the header carries any error too.
+      reader.int();
+      return { type };
     case OpCode.sasl:
       return { type, token: reader.buffer() };
     case OpCode.delete:
@@ -89,11 +87,13 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
 export function writeResponse(writer: JuteWriter, response: Response): void {
   switch (response.type) {
     case OpCode.create:
-      return createCodec.write(writer, response);
+    case OpCode.sync:
+      return writer.string(response.path);
     case OpCode.create2:
     case OpCode.createContainer:
     case OpCode.createTTL:
-      return writeCreate2(writer, response);
+      writer.string(response.path);
+      return statCodec.write(writer, response.stat);
     case OpCode.exists:
     case OpCode.setData:
     case OpCode.setACL:
@@ -108,8 +108,6 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
       return writer.strings(response.children);
     case OpCode.getChildren2:
       return getChildren2Codec.write(writer, response);
-    case OpCode.sync:
-      return syncCodec.write(writer, response);
     case OpCode.multi:
     case OpCode.multiRead:
       for (const result of response.results) writeResult(writer, result);
@@ -123,21 +121,12 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
     case OpCode.whoAmI:
       return writer.vector(response.clientInfo, idCodec.write);
     case OpCode.addWatch:
-      return addWatchCodec.write(writer, response);
+      return writer.int(ErrorCode.OK);
     case OpCode.sasl:
       return writer.buffer(response.token);
     default:
       return unreachable(response);
   }
-}
-
-const createCodec = pathCodecOf(OpCode.create);
-const syncCodec = pathCodecOf(OpCode.sync);
-
-/** Record `Create2Response`, which answers createContainer and createTTL too. */
-function writeCreate2(writer: JuteWriter, response: Create2Response): void {
-  writer.string(response.path);
-  statCodec.write(writer, response.stat);
 }
 
 const getDataCodec: Codec<GetDataResponse> = {
@@ -170,21 +159,10 @@ const getChildren2Codec: Codec<GetChildren2Response> = {
   },
 };
 
-/** The body's err is ignored, because the header carries any error too. */
-const addWatchCodec: Codec<AddWatchResponse> = {
-  read(reader) {
-    reader.int();
-    return { type: OpCode.addWatch };
-  },
-  write(writer) {
-    writer.int(ErrorCode.OK);
-  },
-};
-
 function readOpResult(reader: JuteReader, type: number): OpResult {
   switch (type) {
     case OpCode.create:
-      return createCodec.read(reader);
+      return { type, path: reader.string() };
     case OpCode.create2:
       return { type, path: reader.string(), stat: statCodec.read(reader) };
     case OpCode.delete:

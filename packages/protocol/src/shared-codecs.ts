@@ -1,26 +1,8 @@
-/** Codecs of the records that several requests, responses and txns have in common. */
+/** Codecs of the records that requests and txns have in common. */
 import { readAclList, writeAclList } from './acl.js';
 import type { Codec } from './codec.js';
 import { OpCode } from './opcode.js';
 import type { SetAclRequest, SetDataRequest } from './requests.js';
-
-export function pathCodecOf<Type extends number>(type: Type): Codec<{ readonly type: Type; readonly path: string }> {
-  return {
-    read: (reader) => ({ type, path: reader.string() }),
-    write: (writer, { path }) => writer.string(path),
-  };
-}
-
-/** Returns the codec of `DeleteRequest`, `CheckVersionRequest` and `CheckVersionTxn`. */
-export function versionCodecOf<Type extends number>(type: Type): Codec<{ type: Type; path: string; version: number }> {
-  return {
-    read: (reader) => ({ type, path: reader.string(), version: reader.int() }),
-    write(writer, record) {
-      writer.string(record.path);
-      writer.int(record.version);
-    },
-  };
-}
 
 export const setDataCodec: Codec<SetDataRequest> = {
   read: (reader) => ({ type: OpCode.setData, path: reader.string(), data: reader.buffer(), version: reader.int() }),

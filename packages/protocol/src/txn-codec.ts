@@ -11,7 +11,7 @@ import { JuteReader } from './jute-reader.js';
 import { JuteWriter } from './jute-writer.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
-import { setAclCodec, setDataCodec, versionCodecOf } from './shared-codecs.js';
+import { setAclCodec, setDataCodec } from './shared-codecs.js';
 import type { CloseSessionTxn, CreateContainerTxn, CreateTtlTxn, CreateTxn, SetDataTxn, Txn, TxnDigest, TxnHeader } from './txns.js';
 
 /**
@@ -106,7 +106,7 @@ function readMultiPart(reader: JuteReader, type: number): Txn | undefined {
     case OpCode.setData:
       return setDataCodec.read(reader);
     case OpCode.check:
-      return checkCodec.read(reader);
+      return { type, path: reader.string(), version: reader.int() };
     case OpCode.error:
       return { type, err: reader.int() };
     default:
@@ -135,7 +135,8 @@ function writeTxn(writer: JuteWriter, txn: Txn): void {
     case OpCode.closeSession:
       return closeSessionCodec.write(writer, txn);
     case OpCode.check:
-      return checkCodec.write(writer, txn);
+      writer.string(txn.path);
+      return writer.int(txn.version);
     case OpCode.error:
       return writer.int(txn.err);
     case OpCode.multi:
@@ -174,7 +175,6 @@ const digestCodec: Codec<TxnDigest> = {
 };
 
 const createCodec = createCodecOf(OpCode.create);
-const checkCodec = versionCodecOf(OpCode.check);
 const create2Codec = createCodecOf(OpCode.create2);
 
 function createCodecOf(type: CreateTxn['type']): Codec<CreateTxn> {

@@ -19,6 +19,7 @@ import {
   type Request,
   type SetAclRequest,
   type SetDataRequest,
+  UTF8_BYTES_PER_UNIT_MAX,
   type WatcherRequest,
   WatcherType,
   ZooKeeperError,
@@ -41,9 +42,6 @@ const ANY_VERSION = -1;
 
 /** The number of children in a page of `childrenPages`. */
 const PAGE_CHILDREN_MAX = 1000;
-
-/** The number of bytes that a UTF-16 code unit takes at most in UTF-8. */
-const BYTES_PER_UNIT_MAX = 3;
 
 export function createRequest(path: string, data: Data | undefined, options: CreateOptions | undefined): CreateRequest | CreateTtlRequest {
   const { mode = CreateMode.PERSISTENT, acl = OPEN_ACL_UNSAFE, ttlMs } = options ?? {};
@@ -212,11 +210,11 @@ export function requestBytesAtMost(request: Request): number {
  * of one string.
  */
 function fixedBytes(text: string): number {
-  return 64 + text.length * BYTES_PER_UNIT_MAX;
+  return 64 + text.length * UTF8_BYTES_PER_UNIT_MAX;
 }
 
 function aclBytesAtMost(acl: readonly Acl[]): number {
   let bytes = 4;
-  for (const { id } of acl) bytes += 12 + (id.scheme.length + id.id.length) * BYTES_PER_UNIT_MAX;
+  for (const { id } of acl) bytes += 12 + (id.scheme.length + id.id.length) * UTF8_BYTES_PER_UNIT_MAX;
   return bytes;
 }

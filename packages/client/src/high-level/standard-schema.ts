@@ -58,7 +58,7 @@ function resultOf<T>(subject: string, answer: SchemaResult<T>): SchemaResult<T> 
   throw new TypeError(`the schema of ${subject} must answer { value } or { issues }, not ${String(answer)}`);
 }
 
-export function describeIssue({ message, path }: SchemaIssue): string {
+function describeIssue({ message, path }: SchemaIssue): string {
   const at = (path ?? []).map((step) => String(typeof step === 'object' ? step.key : step)).join('.');
   return at === '' ? message : `${at}: ${message}`;
 }

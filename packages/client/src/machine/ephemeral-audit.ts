@@ -50,11 +50,11 @@ export interface EphemeralAuditOptions {
  * - `RUNNING`: the ephemerals are being read.
  * - `TRACKING`: the client knows every ephemeral, and each reply keeps it so.
  */
-type Stage = 'OFF' | 'DUE' | 'RUNNING' | 'TRACKING';
+type Phase = 'OFF' | 'DUE' | 'RUNNING' | 'TRACKING';
 
 export class EphemeralAudit {
   readonly #options: EphemeralAuditOptions;
-  #stage: Stage = 'OFF';
+  #phase: Phase = 'OFF';
   #known = new Set<string>();
   #knownUpTo: Zxid = NO_ZXID;
   /** True once the client has been asked to create an ephemeral. */
@@ -70,17 +70,17 @@ export class EphemeralAudit {
 
   /** True while calls must wait, because the session may have to end. */
   get isRunning(): boolean {
-    return this.#stage === 'RUNNING';
+    return this.#phase === 'RUNNING';
   }
 
   /** Notes a connection to a server that takes writes. */
   onConnected(isNewSession: boolean): void {
-    this.#stage = isNewSession ? 'TRACKING' : 'DUE';
+    this.#phase = isNewSession ? 'TRACKING' : 'DUE';
     this.#startIfDue();
   }
 
   onDisconnected(): void {
-    this.#stage = 'OFF';
+    this.#phase = 'OFF';
   }
 
   onSubmitted(request: Request): void {
@@ -104,7 +104,7 @@ export class EphemeralAudit {
 
   #onPerformed(request: Request, result: Response | OpResult | undefined, zxid: Zxid): void {
     if (request.type === OpCode.delete) this.#onDeleted(request.path);
-    if (!createsEphemeral(request) || this.#stage !== 'TRACKING') return;
+    if (!createsEphemeral(request) || this.#phase !== 'TRACKING') return;
     if (result === undefined || !('path' in result) || this.#known.size >= KNOWN_MAX) return this.#giveUp();
     this.#known.add(result.path);
     this.#knownUpTo = zxid;
@@ -117,8 +117,8 @@ export class EphemeralAudit {
   }
 
   #startIfDue(): void {
-    if (this.#stage !== 'DUE' || !this.#hasDeleted || !this.#isPossible) return;
-    this.#stage = 'RUNNING';
+    if (this.#phase !== 'DUE' || !this.#hasDeleted || !this.#isPossible) return;
+    this.#phase = 'RUNNING';
     // After the sync, no create of an earlier connection is still to come.
     this.#ask({ type: OpCode.sync, path: '/' }, (sync) => {
       if (sync.err !== ErrorCode.OK) this.#giveUp();
@@ -135,7 +135,7 @@ export class EphemeralAudit {
       if (unknown.size > 0) return;
       this.#known = new Set(ephemerals);
       this.#knownUpTo = zxid;
-      this.#stage = 'TRACKING';
+      this.#phase = 'TRACKING';
       this.#options.onPassed();
     };
     for (const path of unknown)
@@ -154,7 +154,7 @@ export class EphemeralAudit {
   /** Forgets everything, so that the next audit takes no znode for one that has come back. */
   #giveUp(): void {
     const wasRunning = this.isRunning;
-    this.#stage = 'OFF';
+    this.#phase = 'OFF';
     this.#known.clear();
     this.#knownUpTo = NO_ZXID;
     if (wasRunning) this.#options.onPassed();

@@ -24,15 +24,15 @@ export const CATCH_UP_NODES_MAX = 100_000;
  * A znode as the watch last reported it. A zxid is undefined if the event had none, as before
  * ZooKeeper 3.9.
  */
-interface Known {
+interface ReportedNode {
   czxid: Zxid | undefined;
   mzxid: Zxid | undefined;
   pzxid: Zxid | undefined;
-  readonly children: Map<string, Known>;
+  readonly children: Map<string, ReportedNode>;
 }
 
 /** The children of a znode and its Stat; undefined if there is no znode. */
-type Level = { readonly children: readonly string[]; readonly stat: Stat } | undefined;
+type Listing = { readonly children: readonly string[]; readonly stat: Stat } | undefined;
 
 export class CatchUp {
   readonly #dispatch: Dispatch;
@@ -42,7 +42,7 @@ export class CatchUp {
    * The znodes that the watch has reported, as a tree. The znode at the path of the watch has the
    * name ''.
    */
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, ReportedNode>();
   #size = 0;
   /** Every event up to this zxid was delivered before the connection was lost. */
   #toldUpTo: Zxid = NO_ZXID;
@@ -84,7 +84,7 @@ export class CatchUp {
   }
 
   #remember({ type, path, zxid: at }: WatchEvent): void {
-    const { siblings, name } = this.#placeOf(path);
+    const { siblings, name } = this.#locate(path);
     const zxid = at > 0 ? at : undefined;
     const known = siblings?.get(name);
     if (type === 'NODE_CREATED' && known === undefined) this.#add(siblings, name, { czxid: zxid, mzxid: zxid, pzxid: zxid });
@@ -107,7 +107,7 @@ export class CatchUp {
         // Parents are compared before their children.
         const due = [this.#path];
         for (const path of due) {
-          const call = new LevelCall(path, (level) => this.#compareOne(path, level, missedAt, tell));
+          const call = new ListingCall(path, (listing) => this.#compareOne(path, listing, missedAt, tell));
           const names = await this.#dispatch.submit(call, { retry: WHILE_IT_LIVES, signal });
           if (this.#recursive) for (const name of names) due.push(joinPath(path, name));
         }
@@ -121,39 +121,39 @@ export class CatchUp {
    * Compares one znode with what is remembered of it, and reports the differences. Returns the
    * names of its children.
    */
-  #compareOne(path: string, level: Level, missedAt: Zxid, tell: Watcher): readonly string[] {
-    const { siblings, name } = this.#placeOf(path);
+  #compareOne(path: string, listing: Listing, missedAt: Zxid, tell: Watcher): readonly string[] {
+    const { siblings, name } = this.#locate(path);
     const note = (type: NodeEventType, at: string, zxid: Zxid): void => tell({ type, path: at, zxid });
-    const tellRemoved = (from: Map<string, Known> | undefined, child: string, at: string, zxid: Zxid): void => {
+    const tellRemoved = (from: Map<string, ReportedNode> | undefined, child: string, at: string, zxid: Zxid): void => {
       for (const gone of this.#remove(from, child, at)) note('NODE_DELETED', gone, zxid);
     };
-    if (level === undefined) {
+    if (listing === undefined) {
       tellRemoved(siblings, name, path, missedAt);
       return [];
     }
-    const { czxid, mzxid, pzxid } = level.stat;
+    const { czxid, mzxid, pzxid } = listing.stat;
     let known = siblings?.get(name);
-    if (known !== undefined && this.#isUntold(czxid, known.czxid)) {
+    if (known !== undefined && this.#isUnreported(czxid, known.czxid)) {
       tellRemoved(siblings, name, path, czxid);
       known = undefined;
     }
     if (known === undefined) {
       if (this.#size >= CATCH_UP_NODES_MAX) throw tooMany(this.#path);
-      known = this.#add(siblings, name, level.stat);
+      known = this.#add(siblings, name, listing.stat);
       note('NODE_CREATED', path, czxid);
     } else {
-      if (this.#isUntold(mzxid, known.mzxid)) note('NODE_DATA_CHANGED', path, mzxid);
-      if (!this.#recursive && this.#isUntold(pzxid, known.pzxid)) note('NODE_CHILDREN_CHANGED', path, pzxid);
+      if (this.#isUnreported(mzxid, known.mzxid)) note('NODE_DATA_CHANGED', path, mzxid);
+      if (!this.#recursive && this.#isUnreported(pzxid, known.pzxid)) note('NODE_CHILDREN_CHANGED', path, pzxid);
       Object.assign(known, { czxid, mzxid, pzxid });
     }
-    const there = new Set(level.children);
+    const there = new Set(listing.children);
     for (const child of known?.children.keys() ?? [])
       if (!there.has(child)) tellRemoved(known?.children, child, joinPath(path, child), missedAt);
-    return level.children;
+    return listing.children;
   }
 
   /** Returns true if the watch has not reported a zxid. Servers may go back to a lower one. */
-  #isUntold(zxid: Zxid, told: Zxid | undefined): boolean {
+  #isUnreported(zxid: Zxid, told: Zxid | undefined): boolean {
     return told === undefined ? zxid > this.#toldUpTo : zxid !== told;
   }
 
@@ -161,16 +161,20 @@ export class CatchUp {
    * Returns the place of a znode in the remembered tree. `siblings` is undefined if its parent is
    * not remembered.
    */
-  #placeOf(path: string): { siblings: Map<string, Known> | undefined; name: string } {
+  #locate(path: string): { siblings: Map<string, ReportedNode> | undefined; name: string } {
     const below = path.slice(this.#path === '/' ? 0 : this.#path.length);
     const names = below === '/' ? [''] : below.split('/');
     const name = names.pop() ?? '';
-    let siblings: Map<string, Known> | undefined = this.#known;
+    let siblings: Map<string, ReportedNode> | undefined = this.#known;
     for (const parent of names) siblings = siblings?.get(parent)?.children;
     return { siblings, name };
   }
 
-  #add(siblings: Map<string, Known> | undefined, name: string, { czxid, mzxid, pzxid }: Omit<Known, 'children'>): Known | undefined {
+  #add(
+    siblings: Map<string, ReportedNode> | undefined,
+    name: string,
+    { czxid, mzxid, pzxid }: Omit<ReportedNode, 'children'>,
+  ): ReportedNode | undefined {
     // A znode that is not remembered here is reported again by the next comparison.
     if (siblings === undefined || this.#size >= CATCH_UP_NODES_MAX) return undefined;
     const known = { czxid, mzxid, pzxid, children: new Map() };
@@ -182,7 +186,7 @@ export class CatchUp {
   /**
    * Forgets a znode and everything below it. Returns their paths, children before their parents.
    */
-  #remove(siblings: Map<string, Known> | undefined, name: string, path: string): string[] {
+  #remove(siblings: Map<string, ReportedNode> | undefined, name: string, path: string): string[] {
     const known = siblings?.get(name);
     if (known === undefined) return [];
     siblings?.delete(name);
@@ -203,10 +207,10 @@ function tooMany(path: string): RangeError {
  * Lists the children of a znode. `onAnswer` is called while the answer is handled, before any event
  * that comes after it.
  */
-class LevelCall extends PromiseCall<readonly string[]> {
-  readonly #onAnswer: (level: Level) => readonly string[];
+class ListingCall extends PromiseCall<readonly string[]> {
+  readonly #onAnswer: (listing: Listing) => readonly string[];
 
-  constructor(path: string, onAnswer: (level: Level) => readonly string[]) {
+  constructor(path: string, onAnswer: (listing: Listing) => readonly string[]) {
     super({ type: OpCode.getChildren2, path, watch: false }, undefined, (body) => onAnswer(children(body)));
     this.#onAnswer = onAnswer;
   }

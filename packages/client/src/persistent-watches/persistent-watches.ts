@@ -30,7 +30,7 @@ import type { CatchUp } from './catch-up.js';
 import { PersistentWatch } from './persistent-watch.js';
 
 /** The watch that the server has, or is asked to set, for all watches of one path and mode. */
-interface Need {
+interface ServerWatch {
   /** The number of watches of this client that are set or being set. */
   count: number;
   /** True once a server has answered that it has set the watch. */
@@ -41,7 +41,7 @@ interface Need {
 export class PersistentWatches {
   readonly #dispatch: Dispatch;
   readonly #machine: ClientMachine;
-  readonly #needs: Record<AddWatchMode, Map<string, Need>> = { 0: new Map(), 1: new Map() };
+  readonly #serverWatches: Record<AddWatchMode, Map<string, ServerWatch>> = { 0: new Map(), 1: new Map() };
   /** The watches that are set, with the watcher that each has registered. */
   readonly #live = new Map<PersistentWatch, Watcher>();
 
@@ -108,13 +108,13 @@ export class PersistentWatches {
       if (event.type === 'PERSISTENT_WATCH_REMOVED' || this.#live.has(watch))
         callListener(this.#dispatch.clock, (one: WatchEvent) => watch.tell(one), event);
     };
-    const needs = this.#needs[mode];
-    const need = needs.get(path) ?? { count: 0, set: false };
-    need.count++;
-    needs.set(path, need);
+    const serverWatches = this.#serverWatches[mode];
+    const serverWatch = serverWatches.get(path) ?? { count: 0, set: false };
+    serverWatch.count++;
+    serverWatches.set(path, serverWatch);
     return new AddWatchCall(request, watch, watcher, {
       onSet: (wanted) => {
-        need.set = true;
+        serverWatch.set = true;
         if (wanted) this.#live.set(watch, watcher);
         else void this.#release(path, mode);
       },
@@ -138,9 +138,9 @@ export class PersistentWatches {
    */
   #onRemoved(watch: PersistentWatch): boolean {
     if (!this.#live.delete(watch)) return false;
-    const needs = this.#needs[modeOf(watch)];
-    const need = needs.get(watch.path);
-    if (need !== undefined && --need.count === 0) needs.delete(watch.path);
+    const serverWatches = this.#serverWatches[modeOf(watch)];
+    const serverWatch = serverWatches.get(watch.path);
+    if (serverWatch !== undefined && --serverWatch.count === 0) serverWatches.delete(watch.path);
     return true;
   }
 
@@ -149,13 +149,13 @@ export class PersistentWatches {
    * the watch on the server.
    */
   async #release(path: string, mode: AddWatchMode): Promise<void> {
-    const needs = this.#needs[mode];
-    const need = needs.get(path);
-    if (need === undefined || --need.count > 0) return;
-    needs.delete(path);
+    const serverWatches = this.#serverWatches[mode];
+    const serverWatch = serverWatches.get(path);
+    if (serverWatch === undefined || --serverWatch.count > 0) return;
+    serverWatches.delete(path);
     // If no server is connected, the watch is gone with its connection. The client does not set it
     // again.
-    if (!need.set || !isConnected(this.#machine.state)) return;
+    if (!serverWatch.set || !isConnected(this.#machine.state)) return;
     const watcherType = mode === AddWatchMode.persistent ? WatcherType.persistent : WatcherType.persistentRecursive;
     const call = new ReleaseCall({ type: OpCode.removeWatches, path, watcherType });
     this.#machine.submit(call);

@@ -8,7 +8,7 @@
  * one-shot watches get the events that they have missed before the persistent ones are armed.
  */
 import { OpCode, type SetWatches2Request, type SetWatchesRequest, type Zxid } from '@quorate/protocol';
-import type { WatchRegistry } from './watch-registry.js';
+import { type WatchKind, type WatchRegistry } from './watch-registry.js';
 
 /**
  * The length of the longest body of such a request, in bytes, as in ZooKeeper. A single path that
@@ -30,7 +30,7 @@ export function rearm(registry: WatchRegistry, relativeZxid: Zxid, pathPrefixByt
   const batches: Batch[] = [];
   let batch: Batch | undefined;
   let bytes = 0;
-  const take = (paths: Iterable<string>, kind: keyof Batch): void => {
+  for (const [kind, paths] of registry.paths) {
     for (const path of paths) {
       const pathBytes = 4 + pathPrefixBytes + utf8LengthMax(path);
       if (batch === undefined || bytes + pathBytes > SET_WATCHES_BYTES_MAX) {
@@ -41,22 +41,11 @@ export function rearm(registry: WatchRegistry, relativeZxid: Zxid, pathPrefixByt
       batch[kind].push(path);
       bytes += pathBytes;
     }
-  };
-  take(registry.dataPaths, 'dataWatches');
-  take(registry.existPaths, 'existWatches');
-  take(registry.childPaths, 'childWatches');
-  take(registry.persistentPaths, 'persistentWatches');
-  take(registry.recursivePaths, 'persistentRecursiveWatches');
+  }
   return batches.map((one) => requestOf(one, relativeZxid));
 }
 
-interface Batch {
-  readonly dataWatches: string[];
-  readonly existWatches: string[];
-  readonly childWatches: string[];
-  readonly persistentWatches: string[];
-  readonly persistentRecursiveWatches: string[];
-}
+type Batch = Record<WatchKind, string[]>;
 
 function requestOf(batch: Batch, relativeZxid: Zxid): SetWatchesRequest | SetWatches2Request {
   const { dataWatches, existWatches, childWatches, persistentWatches, persistentRecursiveWatches } = batch;

@@ -10,6 +10,8 @@
  * A persistent watch is *armed* while the connected server has it. An event that comes before that
  * on a new connection belongs to one-shot watches, and does not come in the order of the changes.
  */
+
+import { type SetWatches2Request } from '@quorate/protocol';
 import {
   AddWatchMode,
   ErrorCode,
@@ -38,6 +40,9 @@ interface PersistentEntry {
 
 type PersistentTable = Map<string, PersistentEntry>;
 
+/** A kind of watch, by its field in the request setWatches2. */
+export type WatchKind = Exclude<keyof SetWatches2Request, 'type' | 'relativeZxid'>;
+
 /** An event, and the watchers that must get it. */
 export interface Notification {
   readonly watchers: Iterable<Watcher>;
@@ -51,25 +56,15 @@ export class WatchRegistry {
   readonly #persistent: PersistentTable = new Map();
   readonly #recursive: PersistentTable = new Map();
 
-  /** The paths with a data watch, in the order of registration. The other getters are alike. */
-  get dataPaths(): Iterable<string> {
-    return this.#data.keys();
-  }
-
-  get existPaths(): Iterable<string> {
-    return this.#exist.keys();
-  }
-
-  get childPaths(): Iterable<string> {
-    return this.#child.keys();
-  }
-
-  get persistentPaths(): Iterable<string> {
-    return this.#persistent.keys();
-  }
-
-  get recursivePaths(): Iterable<string> {
-    return this.#recursive.keys();
+  /** The watched paths of each kind, in the order of registration. Persistent kinds come last. */
+  get paths(): ReadonlyMap<WatchKind, Iterable<string>> {
+    return new Map<WatchKind, Iterable<string>>([
+      ['dataWatches', this.#data.keys()],
+      ['existWatches', this.#exist.keys()],
+      ['childWatches', this.#child.keys()],
+      ['persistentWatches', this.#persistent.keys()],
+      ['persistentRecursiveWatches', this.#recursive.keys()],
+    ]);
   }
 
   /**

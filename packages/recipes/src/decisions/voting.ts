@@ -85,20 +85,20 @@ export class Voting {
 
 const majority: BallotRule = {
   decide(votes, voters) {
-    const [first, count] = mostOf(votes);
-    if (count * 2 > voters) return { choice: first };
+    const { choice, count } = mostOf(votes);
+    if (count * 2 > voters) return { choice };
     // No decision yet while the leading choice can still reach more than half.
     return (count + voters - votes.length) * 2 > voters ? undefined : {};
   },
   decideAtDeadline(votes) {
-    const [first, count] = mostOf(votes);
-    return count * 2 > votes.length ? { choice: first } : {};
+    const { choice, count } = mostOf(votes);
+    return count * 2 > votes.length ? { choice } : {};
   },
 };
 
 /** Returns the choice with the most votes, and their number. */
-function mostOf(votes: readonly string[]): [choice: string, count: number] {
+function mostOf(votes: readonly string[]): { readonly choice: string; readonly count: number } {
   const counts = new Map<string, number>();
   for (const choice of votes) counts.set(choice, (counts.get(choice) ?? 0) + 1);
-  return [...counts].reduce((best, one) => (one[1] > best[1] ? one : best), ['', 0]);
+  return [...counts].reduce((best, [choice, count]) => (count > best.count ? { choice, count } : best), { choice: '', count: 0 });
 }

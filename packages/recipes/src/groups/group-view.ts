@@ -11,7 +11,7 @@ import {
 } from '@quorate/client/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
 import { quietly } from '../parts/clean-up.js';
-import { boundController } from '../parts/deadline.js';
+import { deriveSignal } from '../parts/derived-signal.js';
 import { catchUp, persevere } from '../parts/persevere.js';
 import { RecipeError } from '../parts/recipe-error.js';
 import { childrenOf } from '../parts/znodes.js';
@@ -66,7 +66,7 @@ export class GroupView implements AsyncDisposable {
   /** True once `open` has read the group. */
   #isOpen = false;
   #watch: PersistentWatch | undefined;
-  readonly #controller = boundController();
+  readonly #controller = deriveSignal();
   #unsubscribe: () => void = () => {};
 
   private constructor(client: Client, path: string) {

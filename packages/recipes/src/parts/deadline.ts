@@ -1,7 +1,6 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 
 import type { CallOptions, Client } from '@quorate/client/internal';
-import { bindContext } from '@quorate/ports/internal';
 import { checkMs, checkOptions } from '@quorate/protocol/internal';
 import { type FindHolders, inquiryOf, withInquiry } from './timeout-inquiry.js';
 
@@ -37,13 +36,4 @@ export async function beforeDeadline<T>(
   if (timeoutMs === undefined) return task({ signal });
   const wait = { what, clock: client.clock, timeoutMs, signal };
   return withInquiry(wait, inquiryOf(client, findHolders), (limited) => task({ signal: limited }));
-}
-
-/**
- * Returns a controller for a signal that the application gets. The listeners of the signal run in
- * the context of this call, whichever request causes the abort.
- */
-export function boundController(): AbortController {
-  const controller = new AbortController();
-  return { signal: controller.signal, abort: bindContext((reason?: unknown) => controller.abort(reason)) };
 }

@@ -1,7 +1,7 @@
 /** The options of an ensemble, their defaults, and their validation. */
 import type { Clock, Random } from '@quorate/ports';
-import { checkFunction, checkOption, checkWhole, SID_MAX } from '@quorate/protocol/internal';
-import { type ChosenOptions, checkChosenOption, type Sid, type Storage, type Transport } from '@quorate/server/internal';
+import { checkByRules, checkFunction, checkObject, checkWhole, type OptionRule, SID_MAX } from '@quorate/protocol/internal';
+import { CHOSEN_OPTION_RULES, type ChosenOptions, type Sid, type Storage, type Transport } from '@quorate/server/internal';
 
 /** The greatest number of servers: one for each sid. */
 export const SERVERS_MAX = SID_MAX;
@@ -75,24 +75,21 @@ export interface EnsembleOptions extends ChosenOptions {
   readonly onFailure?: ((sid: Sid, error: Error) => void) | undefined;
 }
 
-const wholeNumbers: ReadonlyMap<string, readonly [min: number, max: number]> = new Map([
-  ['servers', [1, SERVERS_MAX]],
-  ['observers', [0, SERVERS_MAX - 1]],
-]);
-
-const functions: ReadonlySet<string> = new Set(['transport', 'storage', 'onFailure']);
-const objects: ReadonlySet<string> = new Set(['clock', 'random', 'signal']);
+const RULES: Readonly<Record<keyof EnsembleOptions | 'signal', OptionRule>> = {
+  servers: (name, value) => checkWhole(name, value, 1, SERVERS_MAX),
+  observers: (name, value) => checkWhole(name, value, 0, SERVERS_MAX - 1),
+  transport: checkFunction,
+  storage: checkFunction,
+  onFailure: checkFunction,
+  clock: checkObject,
+  random: checkObject,
+  signal: checkObject,
+  ...CHOSEN_OPTION_RULES,
+};
 
 /** @throws TypeError for an invalid or unknown option, with its name and its rule. */
 export function checkEnsembleOptions(options: EnsembleOptions): void {
-  for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || checkChosenOption(name, value)) continue;
-    const range = wholeNumbers.get(name);
-    if (range !== undefined) checkWhole(name, value, ...range);
-    else if (functions.has(name)) checkFunction(name, value);
-    else if (objects.has(name)) checkOption(typeof value === 'object' && value !== null, name, 'an object', value);
-    else throw new TypeError(`${name} is not an option of an ensemble`);
-  }
+  checkByRules('an ensemble', options, RULES);
   const { servers = SERVERS, observers = 0 } = options;
   if (servers + observers > SERVERS_MAX)
     throw new TypeError(`servers and observers together must be ${SERVERS_MAX} at most, not ${servers + observers}`);

@@ -1,5 +1,5 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
-import { type CallOptions, Client, type Connector, isFinal } from '@quorate/client/internal';
+import { type CallOptions, Client, type Connector, onEnd } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { checkOption, type EnsembleConfig } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
@@ -131,9 +131,7 @@ export class Ensemble {
       throw closedError();
     }
     this.#clients.add(client);
-    client.onState((state) => {
-      if (isFinal(state)) this.#clients.delete(client);
-    });
+    onEnd(client, () => this.#clients.delete(client));
     return client;
   }
 

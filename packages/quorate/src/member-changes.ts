@@ -1,5 +1,5 @@
 /** The configurations that `add`, `remove` and `reconfigure` ask for. */
-import { checkOption, type EnsembleConfig, formatConfig } from '@quorate/protocol/internal';
+import { checkNames, checkObject, checkOption, type EnsembleConfig, formatConfig } from '@quorate/protocol/internal';
 import { type Config, checkConfig, type Sid } from '@quorate/server/internal';
 import { EnsembleError } from './ensemble-error.js';
 
@@ -27,7 +27,8 @@ export function withoutMember({ voters, observers = [], groups }: Config, sid: S
  * @throws TypeError if they have a wrong shape.
  */
 export function ownMembers(members: EnsembleMembers): EnsembleMembers {
-  checkKeys('members', members, ['voters', 'observers', 'groups', 'version']);
+  checkObject('members', members);
+  checkNames('members', members, ['voters', 'observers', 'groups', 'version']);
   const { voters, observers = [], groups } = members;
   for (const [name, sids] of Object.entries({ voters, observers })) checkOption(Array.isArray(sids), name, 'an array of sids', sids);
   const hasWeights = groups === undefined || (Array.isArray(groups) && groups.every((group) => group?.weights?.size > 0));
@@ -37,13 +38,6 @@ export function ownMembers(members: EnsembleMembers): EnsembleMembers {
     observers: [...observers],
     ...(groups && { groups: groups.map(({ weights }) => ({ weights: new Map(weights) })) }),
   };
-}
-
-/** @throws TypeError unless the value is an object that has only these keys. */
-export function checkKeys(name: string, value: object, keys: readonly string[]): void {
-  checkOption(typeof value === 'object' && value !== null, name, `an object like { ${keys[0]} }`, value);
-  const other = Object.keys(value).find((key) => !keys.includes(key));
-  if (other !== undefined) throw new TypeError(`${name} may have ${keys.join(', ')}, but not ${other}`);
 }
 
 /**

@@ -56,23 +56,12 @@ export class ProcessHold {
   }
 }
 
-/** A clock with the same time, whose timers do not keep the process alive. */
-export class BackgroundClock implements Clock {
-  readonly now: () => number;
-  readonly wallNow: () => number;
-  readonly defer: (task: () => void) => void;
-  readonly #clock: Clock;
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-    this.now = clock.now;
-    this.wallNow = clock.wallNow;
-    this.defer = clock.defer;
-  }
-
-  setTimer(delayMs: number, task: () => void): Timer {
-    const timer = this.#clock.setTimer(delayMs, task);
+/** Returns a clock with the same time, whose timers do not keep the process alive. */
+export function backgroundClock(clock: Clock): Clock {
+  const setTimer = (delayMs: number, task: () => void): Timer => {
+    const timer = clock.setTimer(delayMs, task);
     timer.unref?.();
     return timer;
-  }
+  };
+  return { now: clock.now, wallNow: clock.wallNow, defer: clock.defer, setTimer };
 }

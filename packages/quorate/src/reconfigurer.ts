@@ -8,12 +8,12 @@
  */
 import type { CallOptions } from '@quorate/client';
 import type { Timer } from '@quorate/ports';
-import { checkBoolean, checkWhole, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { checkBoolean, checkOptions, checkWhole, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { type Config, hasSameQuorums, isChangeComplete, type Server, type Sid } from '@quorate/server/internal';
 import type { AddOptions } from './call-options.js';
 import { EnsembleError } from './ensemble-error.js';
 import { SERVERS_MAX, TICK_TIME_MS } from './ensemble-options.js';
-import { checkKeys, type EnsembleMembers, nextConfig, ownMembers, withMember, withoutMember } from './member-changes.js';
+import { type EnsembleMembers, nextConfig, ownMembers, withMember, withoutMember } from './member-changes.js';
 import { type Place, roleOf } from './place.js';
 import type { ServerGroup } from './server-group.js';
 
@@ -47,7 +47,7 @@ export class Reconfigurer {
   }
 
   async add(options: AddOptions): Promise<Sid> {
-    checkKeys('options', options, ['observer', 'sid', ...CALL_OPTIONS]);
+    checkOptions('add', options, ['observer', 'sid', ...CALL_OPTIONS]);
     const { sid: chosen, observer = false, signal } = options;
     if (chosen !== undefined) checkWhole('sid', chosen, 1, SERVERS_MAX);
     checkBoolean('observer', observer);
@@ -63,7 +63,7 @@ export class Reconfigurer {
   }
 
   async remove(sid: Sid, options: CallOptions): Promise<void> {
-    checkKeys('options', options, CALL_OPTIONS);
+    checkOptions('remove', options, CALL_OPTIONS);
     await this.#inTurn(options.signal, () => {
       const place = this.#group.place(sid);
       return this.#change((current) => withoutMember(current, place.sid), options.signal);
@@ -71,7 +71,7 @@ export class Reconfigurer {
   }
 
   async reconfigure(members: EnsembleMembers, options: CallOptions): Promise<Config> {
-    checkKeys('options', options, CALL_OPTIONS);
+    checkOptions('reconfigure', options, CALL_OPTIONS);
     const own = ownMembers(members);
     return this.#inTurn(options.signal, () => this.#change(() => own, options.signal));
   }

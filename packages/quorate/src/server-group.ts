@@ -1,5 +1,5 @@
 /** The servers of an in-process ensemble: starts and stops them, and reports their changes. */
-import { EventStream } from '@quorate/client/internal';
+import { EventStream, waitFor } from '@quorate/client/internal';
 import { type Clock, type Random, realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { membersOf } from '@quorate/protocol/internal';
 import {
@@ -17,7 +17,7 @@ import { closedError, EnsembleError } from './ensemble-error.js';
 import { type EnsembleOptions, INIT_LIMIT, SERVERS, SYNC_LIMIT, sessionTimeoutMaxMs, TICK_TIME_MS } from './ensemble-options.js';
 import { newestLeader } from './newest-leader.js';
 import { DOWN, infoOf, type Place, roleOf, type ServerInfo } from './place.js';
-import { BackgroundClock, ProcessHold } from './process-hold.js';
+import { backgroundClock, ProcessHold } from './process-hold.js';
 import { Rest } from './rest.js';
 
 export class ServerGroup {
@@ -64,7 +64,7 @@ export class ServerGroup {
     const timeoutsMs = (options.maxSessionTimeoutMs ?? sessionTimeoutMaxMs(tickTimeMs)) + (initLimit + syncLimit) * tickTimeMs;
     this.rest = Rest.of(options, timeoutsMs, () => this.places);
     if (options.clock === undefined && options.transport === undefined && options.storage === undefined) {
-      this.serverClock = new TickClock(new BackgroundClock(this.clock));
+      this.serverClock = new TickClock(backgroundClock(this.clock));
       this.hold = new ProcessHold({
         clock: this.clock,
         graceMs: SYNC_LIMIT * tickTimeMs,
@@ -119,23 +119,16 @@ export class ServerGroup {
 
   /** Resolves once the condition holds. */
   until(condition: () => boolean, signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve, reject) => {
-      signal?.throwIfAborted();
+    return waitFor(signal, (resolve, reject) => {
       const check = (): void => {
-        if (this.#failure !== undefined) settle(() => reject(this.#failure));
-        else if (this.isClosed) settle(() => reject(closedError()));
-        else if (condition()) settle(resolve);
-      };
-      const abort = (): void => settle(() => reject(signal?.reason));
-      const settle = (end: () => void): void => {
-        this.#watchers.delete(check);
-        signal?.removeEventListener('abort', abort);
-        end();
+        if (this.#failure !== undefined) reject(this.#failure);
+        else if (this.isClosed) reject(closedError());
+        else if (condition()) resolve();
       };
       this.#watchers.add(check);
       this.hold?.noteUse();
-      signal?.addEventListener('abort', abort);
       check();
+      return () => this.#watchers.delete(check);
     });
   }
 

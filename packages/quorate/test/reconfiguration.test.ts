@@ -99,8 +99,8 @@ test('a refused or empty change leaves the ensemble static', async () => {
   await refusal(ensemble.remove(9)).toMatchObject({ code: 'UNKNOWN_SERVER' });
   await refusal(ensemble.add({ sid: 2 })).toMatchObject({ code: 'BAD_CONFIG' });
   await refusal(ensemble.reconfigure({ voters: [] })).toMatchObject({ code: 'BAD_CONFIG' });
-  await refusal(ensemble.add(4 as never)).toThrow('options must be an object');
-  await refusal(ensemble.reconfigure({ servers: 5 } as never)).toThrow('but not servers');
+  await refusal(ensemble.add(4 as never)).toThrow('the options of add must be an object');
+  await refusal(ensemble.reconfigure({ servers: 5 } as never)).toThrow('servers is not an option of members');
   await refusal(ensemble.reconfigure({ voters: [2], groups: [[2]] } as never)).toThrow('groups must be an array like');
   expect(await until(ensemble.reconfigure(ensemble.config))).toEqual({ version: 0, voters: [1, 2, 3], observers: [] });
 });

@@ -39,9 +39,9 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HANDSHAKES,
-        find: '    if (!passwordMatches(connect.sessionId, connect.passwd)) return port.refuse();\n    this.#bySession.get(connect.sessionId)?.port.close();\n    host.closeHere(connect.sessionId);\n',
+        find: '    if (!passwordMatches(connect.sessionId, connect.passwd)) return port.refuse();\n    this.#bySession.get(connect.sessionId)?.port.close();\n    clients.disconnect(connect.sessionId);\n',
         replace:
-          '    this.#bySession.get(connect.sessionId)?.port.close();\n    host.closeHere(connect.sessionId);\n    if (!passwordMatches(connect.sessionId, connect.passwd)) return port.refuse();\n',
+          '    this.#bySession.get(connect.sessionId)?.port.close();\n    clients.disconnect(connect.sessionId);\n    if (!passwordMatches(connect.sessionId, connect.passwd)) return port.refuse();\n',
       },
     ],
     expects: 'Undisturbed',
@@ -51,7 +51,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     title: 'a server keeps the old connection when a session reconnects to it',
     origin: 'class ZooKeeperServer.reopenSession',
     level: 'server',
-    edits: [{ file: HANDSHAKES, find: '    host.closeHere(connect.sessionId);\n', replace: '' }],
+    edits: [{ file: HANDSHAKES, find: '    clients.disconnect(connect.sessionId);\n', replace: '' }],
   },
   {
     id: 'move-without-txn',

@@ -118,8 +118,9 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HANDSHAKES,
-        find: '    this.#options.host.createSession(session, timeOut);\n',
-        replace: '    this.#options.host.createSession(session, timeOut);\n    this.#finish(this.#bySession.get(session) as Attempt);\n',
+        find: '    leader.forward({ session, cxid: NO_CXID, authIds: [], request: { type: OpCode.createSession, timeOut } });\n',
+        replace:
+          '    leader.forward({ session, cxid: NO_CXID, authIds: [], request: { type: OpCode.createSession, timeOut } });\n    this.#finish(this.#bySession.get(session) as Attempt);\n',
       },
     ],
     expects: 'SessionLifetime',
@@ -146,12 +147,12 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HANDSHAKES,
-        find: '    this.#options.host.sync(() => this.#onSynced(attempt));\n',
+        find: '    this.#options.syncs.add(() => this.#onSynced(attempt));\n',
         replace: `    if (lives) {
       attempt.stage = 'APPLYING';
       this.#applying++;
       this.#finishIfApplied(attempt);
-    } else this.#options.host.sync(() => this.#onSynced(attempt));
+    } else this.#options.syncs.add(() => this.#onSynced(attempt));
 `,
       },
     ],

@@ -21,15 +21,11 @@ import {
 } from '@quorate/protocol/internal';
 import { DataTree, type DataTreeOptions } from '@quorate/tree/internal';
 import type { Application, Config, QuickRestart, Run, Sid, Status } from '@quorate/zab';
-import type { Broadcast } from './broadcast.js';
 import { ClientFront, type ClientFrontOptions } from './connections/client-front.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ClientLink } from './connections/port-host.js';
-import type { TokenKeeper } from './fencing/token-keeper.js';
 import { LeaderLink } from './leader/leader-link.js';
-import { Leadership, NO_CXID } from './leader/leadership.js';
-import type { QuotaPolicy } from './leader/quota.js';
-import type { ReconfigPolicy } from './leader/reconfig.js';
+import { Leadership, type LeadershipOptions, NO_CXID } from './leader/leadership.js';
 import { decodeForwardedRequest } from './messages/forwarded-request.js';
 import { readPayload } from './messages/payload.js';
 import { decodeSessionMessage, decodeTouches, encodeTouches } from './messages/session-messages.js';
@@ -39,23 +35,16 @@ import { Syncs } from './requests/syncs.js';
 import { Database } from './state/database.js';
 import { WatchEvents } from './state/watch-events.js';
 
-export interface MemberOptions extends Omit<ClientFrontOptions, 'host' | 'leader' | 'syncs' | 'watches' | 'counts'> {
+export interface MemberOptions
+  extends Omit<ClientFrontOptions, 'host' | 'leader' | 'syncs' | 'watches' | 'counts'>,
+    Omit<LeadershipOptions, 'epoch' | 'database' | 'counts' | 'saslAcls' | 'tell'> {
   readonly sid: Sid;
-  readonly broadcast: Broadcast;
-  readonly containerCheckIntervalMs: number;
-  readonly containersPerMinuteMax: number;
   readonly tree: DataTreeOptions;
-  readonly quotas: QuotaPolicy;
-  readonly containerNeverUsedMaxMs: number;
-  readonly reconfig?: ReconfigPolicy | undefined;
-  readonly tokens?: TokenKeeper | undefined;
-  readonly hasVolatileTxns?: boolean | undefined;
   readonly onConfig?: ((config: Config) => void) | undefined;
   readonly onStatus: (status: Status) => void;
   readonly onSessionEnd?: ((end: SessionEnd) => void) | undefined;
   /** Called on a serving server when it applies the expiry of a session. */
   readonly onExpired?: ((session: bigint, ephemerals: number) => void) | undefined;
-  readonly scheduleHandOver?: (() => boolean) | undefined;
   readonly onPassedOver?: ((zxid: Zxid, error: Error) => void) | undefined;
 }
 
@@ -67,19 +56,19 @@ export class Member implements Application, QuickRestart {
   #database: Database;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   readonly #leader: LeaderLink;
-  readonly #watches: WatchEvents;
+  readonly watches: WatchEvents;
   readonly #syncs: Syncs;
-  readonly #front: ClientFront;
+  readonly front: ClientFront;
 
   constructor(options: MemberOptions) {
     this.#options = options;
     const { sid, broadcast, tree } = options;
     this.#database = new Database(new DataTree(tree));
-    this.#watches = new WatchEvents(this.#database.tree, this.counts);
-    this.#leader = new LeaderLink({ sid, broadcast, onMessage: (message) => this.#front.onMessage(message) });
+    this.watches = new WatchEvents(this.#database.tree, this.counts);
+    this.#leader = new LeaderLink({ sid, broadcast, onMessage: (message) => this.front.onMessage(message) });
     this.#syncs = new Syncs(broadcast, options.clock);
-    const parts = { host: this, leader: this.#leader, syncs: this.#syncs, watches: this.#watches, counts: this.counts };
-    this.#front = new ClientFront({ ...options, ...parts });
+    const parts = { host: this, leader: this.#leader, syncs: this.#syncs, watches: this.watches, counts: this.counts };
+    this.front = new ClientFront({ ...options, ...parts });
   }
 
   get status(): Status {
@@ -88,14 +77,6 @@ export class Member implements Application, QuickRestart {
 
   get database(): Database {
     return this.#database;
-  }
-
-  get front(): ClientFront {
-    return this.#front;
-  }
-
-  get watches(): WatchEvents {
-    return this.#watches;
   }
 
   /** Defined while this server serves as the leader, and during its pauses. */
@@ -109,7 +90,7 @@ export class Member implements Application, QuickRestart {
   }
 
   accept(link: ClientLink): ClientPort {
-    return this.#front.accept(link);
+    return this.front.accept(link);
   }
 
   /** Returns true if a power loss may take a run that this server has proposed. */
@@ -125,21 +106,21 @@ export class Member implements Application, QuickRestart {
   /** Runs the periodic work of the leader and the front. */
   tick(): void {
     // The leader needs no heartbeat to hear its own clients.
-    this.#leadership?.touch(this.#front.takeTouched());
+    this.#leadership?.touch(this.front.takeTouched());
     this.#leadership?.tick();
-    this.#front.tick();
+    this.front.tick();
   }
 
   /** Prepares to leave out the ticks before `untilMs`. Returns the time at which one is needed. */
   rest(untilMs: number): number {
-    const leadership = this.#status.serving && this.#front.isQuiet ? this.#leadership : undefined;
+    const leadership = this.#status.serving && this.front.isQuiet ? this.#leadership : undefined;
     return leadership?.rest(untilMs) ?? Number.NEGATIVE_INFINITY;
   }
 
   /** Stops leading and closes every connection. */
   stop(): void {
     this.#leader.leadership = undefined;
-    this.#front.stop();
+    this.front.stop();
   }
 
   // Application: callbacks from Zab
@@ -147,11 +128,11 @@ export class Member implements Application, QuickRestart {
   deliver(run: Run): void {
     const { config, tree } = this.#database;
     const { added, removed } = tree.ttlCounts;
-    this.#front.during(() => {
+    this.front.during(() => {
       for (let i = 0; i < run.payloads.length; i++) this.#deliverOne((run.zxid + i) as Zxid, run.payloads[i] as Uint8Array);
       this.counts.ttlZnodesCreated += tree.ttlCounts.added - added;
       this.counts.ttlZnodesDeleted += tree.ttlCounts.removed - removed;
-      this.#front.onRunApplied();
+      this.front.onRunApplied();
     });
     this.#reportConfig(config);
   }
@@ -180,20 +161,20 @@ export class Member implements Application, QuickRestart {
   *restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid): Steps<void> {
     const database = yield* Database.load({ pieces, zxid }, this.#options.tree, true);
     const { config } = this.#database;
-    this.#front.during(() => {
+    this.front.during(() => {
       this.#database = database;
       if (this.#options.reconfig?.enabled === true) this.#database.config ??= Database.configOf({ pieces, zxid }, true);
-      this.#watches.reset(this.#database.tree);
-      this.#front.onRestored();
+      this.watches.reset(this.#database.tree);
+      this.front.onRestored();
     });
     this.#reportConfig(config);
   }
 
   onStatus(status: Status): void {
     const before = this.#status;
-    this.#front.during(() => {
+    this.front.during(() => {
       this.#status = status;
-      this.#front.onStatus(status);
+      this.front.onStatus(status);
       if (!status.serving) this.#pause(status);
       else if (!before.serving) this.#serve(status);
       // Otherwise its leader has begun another epoch, and this server has served all along.
@@ -203,16 +184,16 @@ export class Member implements Application, QuickRestart {
 
   onRequest(from: Sid, payload: Uint8Array): void {
     const forwarded = readPayload(payload, decodeForwardedRequest);
-    if (forwarded !== undefined) this.#front.during(() => this.#leadership?.take(from, forwarded));
+    if (forwarded !== undefined) this.front.during(() => this.#leadership?.take(from, forwarded));
   }
 
   onRevalidate(from: Sid, payload: Uint8Array): void {
     const message = readPayload(payload, decodeSessionMessage);
-    if (message !== undefined) this.#front.during(() => this.#leader.onMessage(from, message));
+    if (message !== undefined) this.front.during(() => this.#leader.onMessage(from, message));
   }
 
   heartbeat(): Uint8Array {
-    return encodeTouches(this.#front.takeTouched());
+    return encodeTouches(this.front.takeTouched());
   }
 
   onHeartbeat(_from: Sid, payload: Uint8Array): void {
@@ -221,7 +202,7 @@ export class Member implements Application, QuickRestart {
   }
 
   onSynced(tag: number): void {
-    this.#front.during(() => this.#syncs.end(tag));
+    this.front.during(() => this.#syncs.end(tag));
   }
 
   #deliverOne(zxid: Zxid, payload: Uint8Array): void {
@@ -232,7 +213,7 @@ export class Member implements Application, QuickRestart {
       // Apache servers skip a txn that they cannot apply. This server does too, and requests the
       // leader's snapshot. A client may be waiting for this txn, so all clients must reconnect.
       this.#database.passOver(zxid);
-      this.#front.onRestored();
+      this.front.onRestored();
       this.#options.onPassedOver?.(zxid, error);
       this.#options.broadcast.renew();
     }
@@ -244,11 +225,11 @@ export class Member implements Application, QuickRestart {
     assert(header.zxid === zxid, 'a txn has the zxid under which it is delivered');
     if (txn.type === OpCode.multi) this.extraChanges += Math.max(0, txn.txns.length - 1);
     else if (txn.type === OpCode.closeSession) this.extraChanges += txn.paths?.length ?? 0;
-    this.#watches.begin(zxid, txn);
-    const result = this.#database.apply(header, txn, this.#watches.onChange, fromApache);
+    this.watches.begin(zxid, txn);
+    const result = this.#database.apply(header, txn, this.watches.onChange, fromApache);
     this.#database.checkDigest(digest, fromApache);
     this.#leadership?.onApplied(header, txn);
-    this.#front.onApplied(header, txn, result);
+    this.front.onApplied(header, txn, result);
     if (txn.type === OpCode.closeSession) this.#onSessionEnd(header, txn.paths ?? []);
   }
 
@@ -271,9 +252,9 @@ export class Member implements Application, QuickRestart {
       if (status.state === 'LEADING') this.#leader.leadership = this.#newLeadership(status.epoch);
       this.#leader.leadership?.beginEpoch();
       if (this.#recordsConfig) this.#leader.leadership?.recordConfig();
-      this.#front.onTermBegun();
+      this.front.onTermBegun();
     }
-    this.#front.runAll();
+    this.front.runAll();
   }
 
   /**
@@ -286,24 +267,13 @@ export class Member implements Application, QuickRestart {
   }
 
   #newLeadership(epoch: number): Leadership {
-    const { broadcast, clock, tickTimeMs, containerCheckIntervalMs, containersPerMinuteMax, containerNeverUsedMaxMs, quotas, sasl } =
-      this.#options;
+    const { sasl } = this.#options;
     return new Leadership({
+      ...this.#options,
       epoch,
-      broadcast,
       database: this.#database,
       counts: this.counts,
-      clock,
-      tickTimeMs,
-      containerCheckIntervalMs,
-      containersPerMinuteMax,
-      containerNeverUsedMaxMs,
-      quotas,
       saslAcls: sasl !== undefined && sasl.inAcls !== false,
-      reconfig: this.#options.reconfig,
-      tokens: this.#options.tokens,
-      hasVolatileTxns: this.#options.hasVolatileTxns,
-      scheduleHandOver: this.#options.scheduleHandOver,
       tell: (to, message) => this.#leader.tell(to, message),
     });
   }

@@ -27,10 +27,9 @@ import type { AdminPolicy } from '../access/admin-rank.js';
 import { Admission, type AdmissionOptions } from '../access/admission.js';
 import type { LeaderLink } from '../leader/leader-link.js';
 import { mayCreateEphemeral } from '../leader/prepare.js';
-import type { AuthIds } from '../messages/auth-ids.js';
 import { isWrite, type LocalOrigin } from '../messages/forwarded-request.js';
 import type { PendingRequest } from '../messages/pending-request.js';
-import type { OwnerStamp, SessionMessage } from '../messages/session-messages.js';
+import type { SessionMessage } from '../messages/session-messages.js';
 import { errorOf, type WriteOutcome } from '../monitoring/audit.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { type ConnectionInfo, Traffic } from '../monitoring/traffic.js';
@@ -47,7 +46,7 @@ import { ClientPort } from './client-port.js';
 import { Clients } from './clients.js';
 import type { ConnectedSession } from './connected-session.js';
 import { ConnectionGate, type ConnectionThrottle } from './connection-throttle.js';
-import { type HandshakeHost, Handshakes } from './handshakes.js';
+import { Handshakes } from './handshakes.js';
 import { LeaderWait } from './leader-wait.js';
 import { Load, type RequestThrottle } from './load.js';
 import { LocalSessions } from './local-sessions.js';
@@ -96,11 +95,6 @@ export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
   readonly onFailure: (error: Error) => void;
 }
 
-const NO_IDS: AuthIds = [];
-const NO_CXID = 0;
-/** The owner stamp of a session that cannot move. */
-const NO_STAMP = 0;
-
 export class ClientFront {
   readonly #options: ClientFrontOptions;
   readonly #clients: Clients;
@@ -112,7 +106,7 @@ export class ClientFront {
   readonly load: Load;
   readonly traffic = new Traffic();
   /** The connection throttle, if one is configured. */
-  readonly #gate: ConnectionGate | undefined;
+  readonly gate: ConnectionGate | undefined;
   readonly #leaderWait: LeaderWait;
   readonly #portHost: PortHost;
   /** True if this server has been without a leader since it last served. */
@@ -121,36 +115,23 @@ export class ClientFront {
 
   constructor(options: ClientFrontOptions) {
     this.#options = options;
-    const { ids, clock, tickTimeMs, isAlone, hearsQuorum, localSessions, readOnlyMode, minSessionTimeoutMs, maxSessionTimeoutMs } = options;
+    const { host, clock, tickTimeMs, isAlone, hearsQuorum, connectionThrottle } = options;
     this.#clients = new Clients(clock, options.onActivity);
     this.#admission = new Admission(options, clock);
     this.#backups = new BackupReads(clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
     this.load = new Load(options.requestThrottle);
     this.#portHost = this.#makePortHost();
-    const { connectionThrottle } = options;
-    if (connectionThrottle !== undefined) this.#gate = new ConnectionGate(connectionThrottle, clock);
+    if (connectionThrottle !== undefined) this.gate = new ConnectionGate(connectionThrottle, clock);
     this.#localSessions = new LocalSessions({ tickTimeMs, nowMs: clock.now() });
-    this.#handshakes = new Handshakes({
-      host: this.#handshakeHost(),
-      ids,
-      clock,
-      isAlone,
-      localSessions,
-      minSessionTimeoutMs,
-      maxSessionTimeoutMs,
-    });
+    this.#handshakes = new Handshakes({ ...options, clients: this.#clients, locals: this.#localSessions });
     this.#readOnly = new ReadOnlyMode({
-      host: {
-        database: () => this.#options.host.database,
-        negotiate: (timeOut) => this.#handshakes.negotiate(timeOut),
-        newSessionId: () => this.#handshakes.newLocalId(),
-        closeHere: (session) => this.#closeConnection(session),
-        open: (port, session, timeOut) => this.#clients.open(port, { id: session, timeOut, standing: 'READ_ONLY', stamp: NO_STAMP }),
-      },
+      host,
+      handshakes: this.#handshakes,
+      clients: this.#clients,
       clock,
       tickTimeMs,
-      enabled: readOnlyMode,
+      enabled: options.readOnlyMode,
       onBegun: () => this.#beginReadOnly(),
     });
   }
@@ -188,11 +169,6 @@ export class ClientFront {
     return this.#readOnly.isOn;
   }
 
-  /** The connection throttle, if one is configured. */
-  get gate(): ConnectionGate | undefined {
-    return this.#gate;
-  }
-
   accept(link: ClientLink): ClientPort {
     const port = new ClientPort(this.#portHost, link);
     if (this.#stopped) port.close();
@@ -203,7 +179,7 @@ export class ClientFront {
   /** Expires a local session. Returns false if this server has no such local session. */
   expireLocal(session: bigint): boolean {
     if (!this.#localSessions.end(session)) return false;
-    this.#closeConnection(session);
+    this.#clients.disconnect(session);
     return true;
   }
 
@@ -218,7 +194,7 @@ export class ClientFront {
     const { clock, counts } = this.#options;
     for (const session of this.#localSessions.expired(clock.now())) {
       counts.sessionsExpired++;
-      this.#closeConnection(session);
+      this.#clients.disconnect(session);
     }
     counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
     this.#admission.logins.tick();
@@ -268,7 +244,7 @@ export class ClientFront {
       if ((this.#leaderLost && session.forwarded.length > 0) || this.#hasEnded(session)) session.port.close();
     }
     this.#leaderLost = false;
-    leader.hold(this.#clients.sessions.filter(({ standing }) => standing === 'ENSEMBLE'));
+    leader.hold(this.#clients.sessions.filter(({ scope }) => scope === 'ENSEMBLE'));
     this.#revertUpgrades();
     for (const session of this.#clients.sessions) for (const pending of session.forwarded) this.#forward(session, pending);
     syncs.repeatRequests();
@@ -343,7 +319,7 @@ export class ClientFront {
     if (!this.#localSessions.onUpgraded(session)) return;
     const connected = this.#clients.session(session);
     if (connected === undefined) return;
-    connected.standing = 'ENSEMBLE';
+    connected.scope = 'ENSEMBLE';
     connected.stamp = stamp;
   }
 
@@ -357,14 +333,14 @@ export class ClientFront {
   }
 
   /** Returns true if a global session is no longer in the replicated state. */
-  #hasEnded({ id, standing }: ConnectedSession): boolean {
-    return standing === 'ENSEMBLE' && !this.#options.host.database.sessions.has(id);
+  #hasEnded({ id, scope }: ConnectedSession): boolean {
+    return scope === 'ENSEMBLE' && !this.#options.host.database.sessions.has(id);
   }
 
   /** Reverts upgrades that were not committed. Forwarding the request again restarts them. */
   #revertUpgrades(): void {
     this.#localSessions.revertUpgrades(this.#options.clock.now());
-    for (const session of this.#clients.sessions) if (session.standing === 'UPGRADING') session.standing = 'LOCAL';
+    for (const session of this.#clients.sessions) if (session.scope === 'UPGRADING') session.scope = 'LOCAL';
   }
 
   #forward(session: ConnectedSession, pending: PendingRequest): void {
@@ -376,11 +352,11 @@ export class ClientFront {
 
   /** Describes a local session for the leader, and starts its upgrade if the request needs one. */
   #originOf(session: ConnectedSession, request: Request): LocalOrigin | undefined {
-    if (session.standing !== 'LOCAL') return undefined;
+    if (session.scope !== 'LOCAL') return undefined;
     const { id, timeOut } = session;
     const upgrading = this.#options.localSessionsUpgrading && mayCreateEphemeral(request);
     if (upgrading) {
-      session.standing = 'UPGRADING';
+      session.scope = 'UPGRADING';
       this.#localSessions.beginUpgrade(id, timeOut);
     }
     return { timeOut, upgrading };
@@ -406,27 +382,16 @@ export class ClientFront {
     this.#options.onReadOnly();
   }
 
-  #openSession(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp): void {
-    const isLocal = this.#localSessions.has(session);
-    if (isLocal) this.#localSessions.open(session, timeOut, this.#options.clock.now());
-    this.#clients.open(port, { id: session, timeOut, standing: isLocal ? 'LOCAL' : 'ENSEMBLE', stamp });
-  }
-
-  /** Closes the session's connection to this server, if it has one. */
-  #closeConnection(session: bigint): void {
-    this.#clients.session(session)?.port.close();
-  }
-
   #touch(session: ConnectedSession): void {
-    const { id, standing } = session;
-    if (standing === 'ENSEMBLE' || standing === 'UPGRADING') return this.#clients.touch(session);
+    const { id, scope } = session;
+    if (scope === 'ENSEMBLE' || scope === 'UPGRADING') return this.#clients.touch(session);
     this.#localSessions.touch(id, this.#options.clock.now());
-    if (standing === 'READ_ONLY') this.#readOnly.touch(id);
+    if (scope === 'READ_ONLY') this.#readOnly.touch(id);
   }
 
   /** Ends a session that only this server knows. Returns false for any other session. */
-  #endSession({ id, standing }: ConnectedSession): boolean {
-    if (standing === 'ENSEMBLE' || standing === 'UPGRADING') return false;
+  #endSession({ id, scope }: ConnectedSession): boolean {
+    if (scope === 'ENSEMBLE' || scope === 'UPGRADING') return false;
     const began = this.#readOnly.end(id);
     return this.#localSessions.end(id) || began;
   }
@@ -444,8 +409,6 @@ export class ClientFront {
   #handshakeTimeoutMs(port: ClientPort): number {
     return this.#handshakes.timeOutOf(port) ?? this.#options.maxSessionTimeoutMs;
   }
-
-  // Callbacks for ports and handshakes
 
   /** Returns an object without getters, because V8 keeps a literal with getters in a slow form. */
   #makePortHost(): PortHost {
@@ -486,7 +449,7 @@ export class ClientFront {
       admits: ({ sessionId }) => {
         const { counts, localSessions } = this.#options;
         const begins = localSessions ? 'local' : 'new';
-        const admitted = this.#gate?.admits(sessionId === 0n ? begins : 'renewed') ?? true;
+        const admitted = this.gate?.admits(sessionId === 0n ? begins : 'renewed') ?? true;
         counts.connectionRequests++;
         if (sessionId !== 0n) counts.connectionRevalidations++;
         if (!admitted) counts.connectionsRejected++;
@@ -498,24 +461,6 @@ export class ClientFront {
       endSession: (session) => this.#endSession(session),
       onPortClosed: (port) => this.#onPortClosed(port),
       fail: (error) => this.#options.onFailure(error),
-    };
-  }
-
-  #handshakeHost(): HandshakeHost {
-    const front = this;
-    return {
-      get database() {
-        return front.#options.host.database;
-      },
-      get localSessions() {
-        return front.#localSessions;
-      },
-      createSession: (session, timeOut) =>
-        this.#options.leader.forward({ session, cxid: NO_CXID, authIds: NO_IDS, request: { type: OpCode.createSession, timeOut } }),
-      renew: (session, timeOut) => this.#options.leader.renew(session, timeOut),
-      sync: (done) => this.#options.syncs.add(done),
-      closeHere: (session) => this.#closeConnection(session),
-      open: (port, session, timeOut, stamp) => this.#openSession(port, session, timeOut, stamp),
     };
   }
 }

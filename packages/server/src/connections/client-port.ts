@@ -168,9 +168,9 @@ export class ClientPort implements Connection {
     assert(this.#phase === 'joining', 'a client joins once');
     this.#phase = 'open';
     this.#session = session;
-    const { id, timeOut, standing } = session;
+    const { id, timeOut, scope } = session;
     this.#traffic.sent();
-    this.#link.send(connectResponse({ timeOut, sessionId: id, passwd: sessionPassword(id), readOnly: standing === 'READ_ONLY' }));
+    this.#link.send(connectResponse({ timeOut, sessionId: id, passwd: sessionPassword(id), readOnly: scope === 'READ_ONLY' }));
     if (this.#held.length > 0) this.#host.later(this);
   }
 
@@ -272,7 +272,7 @@ export class ClientPort implements Connection {
 
   #processRequest(xid: number, request: Request): void {
     this.#host.counts.requested(request.type);
-    if (this.#openSession.standing !== 'ENSEMBLE' && this.#answerWithoutLeader(xid, request)) return;
+    if (this.#openSession.scope !== 'ENSEMBLE' && this.#answerWithoutLeader(xid, request)) return;
     if (isWrite(request)) {
       if (!canBeForwarded(request)) return this.#enqueue(this.#pendingError(xid, ErrorCode.BAD_ARGUMENTS));
       const pending = this.#pendingRequest(xid, request, true);
@@ -312,7 +312,7 @@ export class ClientPort implements Connection {
       this.#replyAndClose(xid, ErrorCode.OK);
       return true;
     }
-    if (session.standing !== 'READ_ONLY' || !needsEnsemble(request)) return false;
+    if (session.scope !== 'READ_ONLY' || !needsEnsemble(request)) return false;
     if (ends) this.#replyAndClose(xid, ErrorCode.NOT_READ_ONLY);
     else this.#enqueue(this.#pendingError(xid, ErrorCode.NOT_READ_ONLY));
     return true;

@@ -6,11 +6,9 @@
  */
 import type { Clock } from '@quorate/ports';
 import { assert } from '@quorate/protocol';
+import { Fifo } from '../fifo.js';
 import type { ClientPort } from './client-port.js';
-import { ConnectedSession, type ConnectedSessionOptions } from './connected-session.js';
-
-/** The session that a handshake grants. */
-export type SessionOpening = Omit<ConnectedSessionOptions, 'port'>;
+import type { ConnectedSession } from './connected-session.js';
 
 export class Clients {
   readonly #clock: Clock;
@@ -66,10 +64,9 @@ export class Clients {
   }
 
   /** Attaches a session to a port, which then processes its buffered messages. */
-  open(port: ClientPort, opening: SessionOpening): void {
-    const { id } = opening;
+  open(port: ClientPort, { id, timeOut, scope, stamp }: Pick<ConnectedSession, 'id' | 'timeOut' | 'scope' | 'stamp'>): void {
     assert(!this.#sessions.has(id), 'a session has one connection at a server');
-    const session = new ConnectedSession({ ...opening, port });
+    const session: ConnectedSession = { id, timeOut, port, scope, stamp, forwarded: new Fifo(), touched: scope === 'ENSEMBLE' };
     this.#sessions.set(id, session);
     this.#joining.delete(port);
     if (session.touched) this.#touched.push(session);
@@ -86,18 +83,23 @@ export class Clients {
     if (session !== undefined && this.#sessions.get(session.id) === session) this.#sessions.delete(session.id);
   }
 
+  /** Closes the session's connection to this server, if it has one. */
+  disconnect(id: bigint): void {
+    this.#sessions.get(id)?.port.close();
+  }
+
   /** Ends every connection that has begun its handshake. */
   closeBegun(): void {
-    for (const port of [...this.#ports]) if (!port.isFresh) port.close();
+    for (const port of this.ports) if (!port.isFresh) port.close();
   }
 
   /** Closes every connection whose client has sent a message, even one that is still buffered. */
   closeSpoken(): void {
-    for (const port of [...this.#ports]) if (!port.isFresh || port.firstHeld !== undefined) port.close();
+    for (const port of this.ports) if (!port.isFresh || port.firstHeld !== undefined) port.close();
   }
 
   closeAll(): void {
-    for (const port of [...this.#ports]) port.close();
+    for (const port of this.ports) port.close();
   }
 
   touch(session: ConnectedSession): void {

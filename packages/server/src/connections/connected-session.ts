@@ -1,4 +1,4 @@
-import { Fifo } from '../fifo.js';
+import type { Fifo } from '../fifo.js';
 import type { Connection, PendingRequest } from '../messages/pending-request.js';
 import type { OwnerStamp } from '../messages/session-messages.js';
 
@@ -10,23 +10,15 @@ import type { OwnerStamp } from '../messages/session-messages.js';
  * - `UPGRADING`: a local session that the leader has been asked to make global.
  * - `READ_ONLY`: connected in read-only mode. This server cannot tell if the ensemble knows it.
  */
-export type Standing = 'ENSEMBLE' | 'LOCAL' | 'UPGRADING' | 'READ_ONLY';
-
-export interface ConnectedSessionOptions {
-  readonly id: bigint;
-  readonly timeOut: number;
-  readonly port: Connection;
-  readonly standing: Standing;
-  readonly stamp: OwnerStamp;
-}
+type SessionScope = 'ENSEMBLE' | 'LOCAL' | 'UPGRADING' | 'READ_ONLY';
 
 /** A session on this server, from the handshake reply until the connection closes. */
-export class ConnectedSession {
+export interface ConnectedSession {
   readonly id: bigint;
   /** The timeout negotiated on this connection, in milliseconds. */
   readonly timeOut: number;
   readonly port: Connection;
-  standing: Standing;
+  scope: SessionScope;
   /** The stamp of the session's arrival at this server. Only global sessions use it. */
   stamp: OwnerStamp;
   /**
@@ -34,16 +26,7 @@ export class ConnectedSession {
    * session's next txn must match the first write. If it does not, it came through another server,
    * and the client has abandoned this connection.
    */
-  readonly forwarded = new Fifo<PendingRequest>();
+  readonly forwarded: Fifo<PendingRequest>;
   /** True if the client has been active since the last report to the leader. */
   touched: boolean;
-
-  constructor({ id, timeOut, port, standing, stamp }: ConnectedSessionOptions) {
-    this.id = id;
-    this.timeOut = timeOut;
-    this.port = port;
-    this.standing = standing;
-    this.stamp = stamp;
-    this.touched = standing === 'ENSEMBLE';
-  }
 }

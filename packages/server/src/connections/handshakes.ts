@@ -14,32 +14,24 @@
  * the leader, because its earlier connections may have writes in flight.
  */
 import type { Clock } from '@quorate/ports';
-import { type ConnectRequest, NO_ZXID, type Zxid } from '@quorate/protocol';
+import { type ConnectRequest, NO_ZXID, OpCode, type Zxid } from '@quorate/protocol';
 import { passwordMatches, type SessionIds } from '@quorate/session/internal';
-import type { OwnerStamp, SessionMessage } from '../messages/session-messages.js';
+import type { LeaderLink } from '../leader/leader-link.js';
+import { NO_CXID } from '../leader/leadership.js';
+import { NO_STAMP, type OwnerStamp, type SessionMessage } from '../messages/session-messages.js';
+import type { Syncs } from '../requests/syncs.js';
 import type { Database } from '../state/database.js';
 import type { ClientPort } from './client-port.js';
+import type { Clients } from './clients.js';
 import type { LocalSessions } from './local-sessions.js';
 
-/** The services that handshakes need from their server. */
-export interface HandshakeHost {
-  readonly database: Database;
-  /** Forwards a createSession to the leader. */
-  createSession(session: bigint, timeOut: number): void;
-  /** The sessions that this server alone knows. */
-  readonly localSessions: LocalSessions;
-  /** Asks the leader to move the session to this server. */
-  renew(session: bigint, timeOut: number): void;
-  /** Starts a sync. `done` is not called if the leader changes first. */
-  sync(done: () => void): void;
-  /** Closes the session's connection to this server, if it has one. */
-  closeHere(session: bigint): void;
-  /** Attaches the session to the port. */
-  open(port: ClientPort, session: bigint, timeOut: number, stamp: OwnerStamp): void;
-}
-
 export interface HandshakeOptions {
-  readonly host: HandshakeHost;
+  readonly host: { readonly database: Database };
+  readonly leader: LeaderLink;
+  readonly syncs: Syncs;
+  readonly clients: Clients;
+  /** The sessions that this server alone knows. */
+  readonly locals: LocalSessions;
   readonly ids: SessionIds;
   readonly clock: Clock;
   /** Returns true for the only server of an ensemble. */
@@ -74,9 +66,6 @@ interface Attempt {
   zxid: Zxid;
 }
 
-/** The owner stamp of a session that cannot move. */
-const NO_STAMP = 0;
-
 export class Handshakes {
   readonly #options: HandshakeOptions;
   readonly #bySession = new Map<bigint, Attempt>();
@@ -107,7 +96,7 @@ export class Handshakes {
   }
 
   begin(port: ClientPort, connect: ConnectRequest): void {
-    const { host } = this.#options;
+    const { host, clients, leader } = this.#options;
     // The client has seen a newer state than this server has, and must not go back in time.
     if (connect.lastZxidSeen > host.database.lastZxid) return this.#isOver(connect.sessionId) ? port.refuse() : port.close();
     const timeOut = this.negotiate(connect.timeOut);
@@ -118,9 +107,9 @@ export class Handshakes {
     // A wrong password must not disturb the session.
     if (!passwordMatches(connect.sessionId, connect.passwd)) return port.refuse();
     this.#bySession.get(connect.sessionId)?.port.close();
-    host.closeHere(connect.sessionId);
+    clients.disconnect(connect.sessionId);
     this.#add({ port, connect, timeOut, session: connect.sessionId, stage: 'ASKING' });
-    host.renew(connect.sessionId, timeOut);
+    leader.renew(connect.sessionId, timeOut);
   }
 
   /** Handles a reply from the leader. */
@@ -170,7 +159,7 @@ export class Handshakes {
     const { session } = attempt;
     // The sync of an abandoned attempt began too early to confirm a later one.
     if (this.#bySession.get(session) !== attempt || attempt.stage !== 'CONFIRMING') return;
-    if (attempt.lives || this.#options.host.localSessions.has(session)) {
+    if (attempt.lives || this.#options.locals.has(session)) {
       attempt.stage = 'APPLYING';
       this.#applying++;
       this.#finishIfApplied(attempt);
@@ -180,7 +169,7 @@ export class Handshakes {
     if (!this.#isAlive(session)) return attempt.port.refuse();
     // The session was created under a newer leader than the one that replied. Ask again.
     attempt.stage = 'ASKING';
-    this.#options.host.renew(session, attempt.timeOut);
+    this.#options.leader.renew(session, attempt.timeOut);
   }
 
   /** Abandons the handshake of a closed port. */
@@ -204,15 +193,22 @@ export class Handshakes {
   }
 
   #create(port: ClientPort, connect: ConnectRequest, timeOut: number): void {
-    if (this.#options.localSessions) {
+    const { localSessions, locals, clock, ids, leader } = this.#options;
+    if (localSessions) {
       const id = this.newLocalId();
-      this.#options.host.localSessions.open(id, timeOut, this.#options.clock.now());
-      this.#options.host.open(port, id, timeOut, NO_STAMP);
-      return;
+      locals.open(id, timeOut, clock.now());
+      return this.#open(port, id, timeOut, NO_STAMP);
     }
-    const session = this.#options.ids.next();
+    const session = ids.next();
     this.#add({ port, connect, timeOut, session, stage: 'CREATING' });
-    this.#options.host.createSession(session, timeOut);
+    leader.forward({ session, cxid: NO_CXID, authIds: [], request: { type: OpCode.createSession, timeOut } });
+  }
+
+  #open(port: ClientPort, id: bigint, timeOut: number, stamp: OwnerStamp): void {
+    const { locals, clock, clients } = this.#options;
+    const isLocal = locals.has(id);
+    if (isLocal) locals.open(id, timeOut, clock.now());
+    clients.open(port, { id, timeOut, scope: isLocal ? 'LOCAL' : 'ENSEMBLE', stamp });
   }
 
   /**
@@ -224,8 +220,7 @@ export class Handshakes {
   }
 
   #isAlive(session: bigint): boolean {
-    const { database, localSessions } = this.#options.host;
-    return database.sessions.has(session) || localSessions.has(session);
+    return this.#options.host.database.sessions.has(session) || this.#options.locals.has(session);
   }
 
   #onRenewed(attempt: Attempt, { lives, stamp, zxid }: SessionMessage & { readonly type: 'renewed' }): void {
@@ -233,7 +228,7 @@ export class Handshakes {
     attempt.lives = lives;
     attempt.stamp = stamp;
     attempt.zxid = zxid;
-    this.#options.host.sync(() => this.#onSynced(attempt));
+    this.#options.syncs.add(() => this.#onSynced(attempt));
   }
 
   #finishIfApplied(attempt: Attempt): void {
@@ -246,11 +241,11 @@ export class Handshakes {
 
   #finish(attempt: Attempt): void {
     this.#remove(attempt);
-    this.#options.host.open(attempt.port, attempt.session, attempt.timeOut, attempt.stamp);
+    this.#open(attempt.port, attempt.session, attempt.timeOut, attempt.stamp);
   }
 
   #add(begun: Pick<Attempt, 'port' | 'connect' | 'timeOut' | 'session' | 'stage'>): void {
-    const attempt: Attempt = { ...begun, overtaken: false, lives: true, stamp: 0, zxid: NO_ZXID };
+    const attempt: Attempt = { ...begun, overtaken: false, lives: true, stamp: NO_STAMP, zxid: NO_ZXID };
     this.#bySession.set(attempt.session, attempt);
     this.#byPort.set(attempt.port, attempt);
   }

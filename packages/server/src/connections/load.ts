@@ -99,17 +99,9 @@ export class Load {
   }
 }
 
-/** Returns false for requests that maintain or end a session, or that a client cannot retry. */
+/** The requests that maintain or end a session, or that a client cannot retry. */
+const EXEMPT: readonly number[] = [OpCode.ping, OpCode.auth, OpCode.sasl, OpCode.setWatches, OpCode.setWatches2, OpCode.closeSession];
+
 export function mayBeThrottled({ type }: Request): boolean {
-  switch (type) {
-    case OpCode.ping:
-    case OpCode.auth:
-    case OpCode.sasl:
-    case OpCode.setWatches:
-    case OpCode.setWatches2:
-    case OpCode.closeSession:
-      return false;
-    default:
-      return true;
-  }
+  return !EXEMPT.includes(type);
 }

@@ -14,8 +14,11 @@ import type { Clock, Timer } from '@quorate/ports';
 import type { ConnectRequest } from '@quorate/protocol';
 import { passwordMatches } from '@quorate/session/internal';
 import type { ServerState } from '@quorate/zab';
+import { NO_STAMP } from '../messages/session-messages.js';
 import type { Database } from '../state/database.js';
 import type { ClientPort } from './client-port.js';
+import type { Clients } from './clients.js';
+import type { Handshakes } from './handshakes.js';
 import { LocalSessions } from './local-sessions.js';
 
 /** ZooKeeper's shortest wait for a leader before read-only mode begins (`QuorumPeer.run`). */
@@ -29,19 +32,10 @@ function readOnlyAfterMs(tickTimeMs: number): number {
   return Math.min(2 * tickTimeMs, Math.max(GRACE_MS, tickTimeMs));
 }
 
-/** The services that read-only mode needs from its server. */
-export interface ReadOnlyHost {
-  /** Clamps a requested session timeout to the allowed range. */
-  negotiate(timeOut: number): number;
-  database(): Database;
-  newSessionId(): bigint;
-  /** Closes the session's connection to this server, if it has one. */
-  closeHere(session: bigint): void;
-  open(port: ClientPort, session: bigint, timeOut: number): void;
-}
-
 export interface ReadOnlyModeOptions {
-  readonly host: ReadOnlyHost;
+  readonly host: { readonly database: Database };
+  readonly handshakes: Handshakes;
+  readonly clients: Clients;
   readonly clock: Clock;
   readonly tickTimeMs: number;
   readonly enabled: boolean;
@@ -88,8 +82,8 @@ export class ReadOnlyMode {
 
   /** Closes the connections of expired sessions. */
   tick(): void {
-    const { clock, host } = this.#options;
-    for (const id of this.#sessions?.expired(clock.now()) ?? []) host.closeHere(id);
+    const { clock, clients } = this.#options;
+    for (const id of this.#sessions?.expired(clock.now()) ?? []) clients.disconnect(id);
   }
 
   #begin(): void {
@@ -100,15 +94,15 @@ export class ReadOnlyMode {
 
   /** Handles a handshake in read-only mode. */
   join(port: ClientPort, { readOnly, lastZxidSeen, sessionId, passwd, timeOut }: ConnectRequest): void {
-    const { host, clock } = this.#options;
-    if (!readOnly || lastZxidSeen > host.database().lastZxid) return port.close();
+    const { host, handshakes, clients, clock } = this.#options;
+    if (!readOnly || lastZxidSeen > host.database.lastZxid) return port.close();
     if (sessionId !== 0n && !passwordMatches(sessionId, passwd)) return port.refuse();
-    const session = sessionId === 0n ? host.newSessionId() : sessionId;
+    const session = sessionId === 0n ? handshakes.newLocalId() : sessionId;
     if (sessionId === 0n) this.#own.add(session);
-    host.closeHere(session);
-    const negotiated = host.negotiate(timeOut);
+    clients.disconnect(session);
+    const negotiated = handshakes.negotiate(timeOut);
     this.#sessions?.open(session, negotiated, clock.now());
-    host.open(port, session, negotiated);
+    clients.open(port, { id: session, timeOut: negotiated, scope: 'READ_ONLY', stamp: NO_STAMP });
   }
 
   touch(session: bigint): void {

@@ -13,6 +13,9 @@ import { JuteReader, JuteWriter, ProtocolError, unreachable, type Zxid } from '@
  */
 export type OwnerStamp = number;
 
+/** The owner stamp of a session that cannot move. */
+export const NO_STAMP = 0;
+
 /** A session that a server holds. */
 export interface HeldSession {
   readonly id: bigint;

@@ -610,7 +610,7 @@ describe('misuse', () => {
     [{ containerCheckIntervalMs: 0 }, /containerCheckIntervalMs must be a whole number from 1/],
     [{ containersPerMinuteMax: 0.5 }, /containersPerMinuteMax must be a whole number from 1/],
     [{ requestThrottle: { requestsMax: 0 } }, /requestThrottle.requestsMax must be a number above 0, not 0/],
-    [{ requestThrottle: { requests: 5 } as never }, /requests is not an option of requestThrottle: it has bytesMax, requestsMax/],
+    [{ requestThrottle: { requests: 5 } as never }, /requests is not an option of requestThrottle: these are bytesMax, requestsMax/],
     [{ connectionThrottle: { tokensMax: 5 } as never }, /connectionThrottle must be an object with tokensMax and tokensPerSecond/],
     [{ enforceQuota: 'yes' as never }, /enforceQuota must be true or false/],
     [{ superDigest: 'me' }, /^superDigest must be a string that starts with super:$/],

@@ -2,7 +2,7 @@
  * The answers of the JSON API (docs/reference/dashboard-api.md). Scripts read them, so fields may
  * only be added. A field that ends in `AtMs` is a time since the Unix epoch.
  */
-import { type TaskCounts, type TaskState } from '@quorate/recipes/internal';
+import type { TaskCounts, TaskState } from '@quorate/recipes/internal';
 import type { DiskSpace, JournalEvent, Sample } from '@quorate/server/internal';
 
 export interface Health {

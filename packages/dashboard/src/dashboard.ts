@@ -1,5 +1,4 @@
 /** The dashboard of a coordinator or a client (docs/operating/dashboard.md). */
-
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { type Blueprint, type Client, type ClientLogger, onAbort, onEnd } from '@quorate/client/internal';

@@ -21,7 +21,7 @@ import { checkChosenOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import type { AbortOptions } from './coordinator/arguments.js';
 import type { Context } from './coordinator/context.js';
-import { Coordinator, type Settings } from './coordinator/coordinator.js';
+import { Coordinator } from './coordinator/coordinator.js';
 import { FencingTokens, warnIfUnused } from './coordinator/fencing-tokens.js';
 import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
@@ -79,7 +79,7 @@ export interface Assembly {
 }
 
 /** Opens a coordinator whose options are checked. */
-export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Settings, 'replacesByName'>): Promise<Assembly> {
+export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Context, 'replacesByName'>): Promise<Assembly> {
   const {
     root = ROOT,
     acl,
@@ -116,6 +116,8 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       root,
       acl,
       instance: { host: hostname(), pid: process.pid },
+      closeTimeoutMs,
+      replacesByName: manner.replacesByName,
       logger,
       telemetry,
       scopes: new TaskScopes(),
@@ -125,7 +127,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       untilSent: clock === realClock ? afterFlush : () => undefined,
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
-    const coordinator = new Coordinator(context, place, locks, { ...manner, closeTimeoutMs });
+    const coordinator = new Coordinator(context, place, locks);
     const { successSeconds, terms, queues, limiters } = telemetry;
     const gauged = (): Gauged => ({ ...locks.counts, isReady: coordinator.health.isReady, successSeconds, terms, queues, limiters });
     if (metricsModule) metrics = new metricsModule.Metrics(registry as Registry, gauged);

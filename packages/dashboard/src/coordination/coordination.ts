@@ -1,5 +1,4 @@
 /** Reads the locks, elections, jobs, values, queues, limiters and machines that were found. */
-
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
 import { isHash, PAUSED, speltName, storedName } from '@quorate/recipes/internal';

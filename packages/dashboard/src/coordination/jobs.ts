@@ -1,5 +1,4 @@
 /** Reads the record and the history of a coordinator's job (docs/reference/data-formats.md). */
-
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf, type Stat } from '@quorate/protocol';
 import {

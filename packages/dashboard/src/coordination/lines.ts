@@ -1,5 +1,4 @@
 /** Reads who holds a lock or leads an election, and who waits. */
-
 import { formatSessionId, joinPath } from '@quorate/protocol';
 import { countHolders } from '@quorate/recipes/internal';
 import type { Contender, Line } from '../answers.js';

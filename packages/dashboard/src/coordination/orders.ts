@@ -2,7 +2,7 @@
 
 import { type Client, unless, type WatchOptions } from '@quorate/client/internal';
 import { type Acl, baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
-import { fieldsOf, PAUSED, persevere, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
+import { fieldsOf, ORDER_STAGES, PAUSED, persevere, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
 import { ApiError } from '../api-error.js';
 import { within } from '../own-session.js';
 import { isMasked } from '../tree/znodes.js';
@@ -14,9 +14,6 @@ const ANSWER_MS_MAX = 10_000;
 
 /** The time for taking an order back. */
 const WITHDRAW_MS_MAX = 2_000;
-
-/** The version of an order's znode once it holds the answer. */
-const ANSWERED = 2;
 
 export type QueueOrder =
   | { readonly command: 'pause' | 'resume' }
@@ -41,7 +38,8 @@ export async function orderQueue(client: Client, queue: string, order: QueueOrde
     isSent = true;
     if ((await unless('NO_NODE', client.multi([{ op: 'check', path: joinPath(queue, 'reporter') }, create], { signal }))) === undefined)
       throw new ApiError('CONFLICT', 'no instance has this queue open, so nothing can be changed: start one that opens it');
-    const findAnswer = (watching: WatchOptions) => client.getData(path, watching).then((found) => found.stat.version >= ANSWERED && found);
+    const findAnswer = (watching: WatchOptions) =>
+      client.getData(path, watching).then((found) => found.stat.version >= ORDER_STAGES.answered && found);
     const { data } = await untilFound(client, path, findAnswer, { signal });
     return fieldsOf(String(data));
   })
@@ -58,7 +56,7 @@ export async function orderQueue(client: Client, queue: string, order: QueueOrde
 /** Returns the error for an order without an answer. It says whether that has any effect. */
 async function withdraw(client: Client, path: string): Promise<ApiError> {
   try {
-    await within(client, WITHDRAW_MS_MAX, (signal) => client.delete(path, { version: 0, signal }));
+    await within(client, WITHDRAW_MS_MAX, (signal) => client.delete(path, { version: ORDER_STAGES.waiting, signal }));
     return new ApiError('UNAVAILABLE', 'no instance has taken the order, so nothing was changed: try again, or look for one that hangs');
   } catch (error) {
     const fact = isZooKeeperError(error, 'BAD_VERSION')

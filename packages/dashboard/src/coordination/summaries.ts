@@ -2,7 +2,6 @@
  * Reads the queues and limiters of a coordinator from their summaries, which one of its instances
  * writes (docs/reference/data-formats.md).
  */
-
 import { formatSessionId, joinPath } from '@quorate/protocol';
 import { type Fields, fieldsOf, SUMMARY_FORMAT, TASK_STATES } from '@quorate/recipes/internal';
 import type { Limit, Limiter, Summarized, Task, TaskQueue, TaskQueueDetail, TaskState } from '../answers.js';

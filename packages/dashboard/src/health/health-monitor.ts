@@ -1,5 +1,4 @@
 /** Asks the servers while somebody looks, and remembers what they have said. */
-
 import { endsWithin, pause } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
 import { Journal, SAMPLE_MS, type ServerReport } from '@quorate/server/internal';

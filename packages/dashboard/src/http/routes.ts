@@ -1,5 +1,4 @@
 /** The routes of the JSON API (docs/reference/dashboard-api.md). */
-
 import { pathFault } from '@quorate/protocol';
 import { type Fields, KEY_LENGTH_MAX, ORDER_TASKS_MAX } from '@quorate/recipes/internal';
 import type { Coordination, Health } from '../answers.js';

@@ -2,7 +2,6 @@
  * Lists a directory in pages. A short one is sorted by name. A long one comes in the server's
  * order, which in Quorate is that of creation.
  */
-
 import { type Client, inBatches } from '@quorate/client/internal';
 import { joinPath, NO_ZXID, type Stat, type Zxid } from '@quorate/protocol';
 import type { Children } from '../answers.js';

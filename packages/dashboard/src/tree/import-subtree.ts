@@ -2,7 +2,6 @@
  * Writes an exported subtree. It checks the whole file and compares it with the tree before it
  * writes anything. It deletes nothing, so it can be repeated after a failure.
  */
-
 import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import type { Imported } from '../answers.js';

@@ -1,5 +1,4 @@
 /** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
-
 import type { Client, VersionOptions } from '@quorate/client/internal';
 import { type Acl, formatSessionId, formatZxid, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';

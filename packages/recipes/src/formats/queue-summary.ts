@@ -3,6 +3,9 @@
 /** The format of summaries, of orders, and of the answers to orders. */
 export const SUMMARY_FORMAT = 1;
 
+/** The stages of an order, which are the versions of its znode. */
+export const ORDER_STAGES = { waiting: 0, taken: 1, answered: 2 } as const;
+
 /** The number of tasks that one order changes. */
 export const ORDER_TASKS_MAX = 1_000;
 

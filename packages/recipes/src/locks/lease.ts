@@ -1,5 +1,4 @@
 /** A lock that is held for a limited time. */
-
 import { type Client, checkedController } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { checkMs } from '@quorate/protocol/internal';

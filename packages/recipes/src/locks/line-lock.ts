@@ -1,5 +1,4 @@
 /** The common part of all locks: a client waits in line until no earlier member blocks it. */
-
 import type { CallOptions, Client, Data } from '@quorate/client';
 import { obstacleOf } from '../formats/lock-entries.js';
 import { ownData } from '../parts/arguments.js';

@@ -1,5 +1,5 @@
 /** A semaphore: a limited number of permits. */
-import { type CallOptions, type Client, type Data, type WatchOptions } from '@quorate/client';
+import type { CallOptions, Client, Data, WatchOptions } from '@quorate/client';
 import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';

@@ -1,5 +1,4 @@
 /** Checks of the arguments that only a coordinator takes. Each throws a TypeError. */
-
 import { checkMs, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
 import { KEY_LENGTH_MAX } from '@quorate/recipes/internal';
 

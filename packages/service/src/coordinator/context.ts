@@ -1,5 +1,4 @@
 /** The things that all parts of one coordinator use. */
-
 import type { ClientLogger } from '@quorate/client';
 import type { MetricsRegistry } from '@quorate/machine';
 import type { Acl } from '@quorate/protocol';
@@ -77,6 +76,9 @@ export interface Context {
   readonly root: string;
   readonly acl: readonly Acl[] | undefined;
   readonly instance: InstanceId;
+  readonly closeTimeoutMs: number;
+  /** True if a job, a leader, a worker or a machine replaces an earlier one of its name. */
+  readonly replacesByName: boolean;
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
   readonly telemetry: Telemetry;

@@ -1,5 +1,4 @@
 /** The one object through which a service coordinates with its other instances. */
-
 import { type Client, checkSchema, endsWithin, type StandardSchema, unlessAborted } from '@quorate/client/internal';
 import type { Machine, MachineReplica } from '@quorate/machine';
 import type { Place } from '@quorate/node/internal';
@@ -48,18 +47,11 @@ export interface CloseOptions {
 /** The answer to a readiness probe. */
 export type Health = { readonly isReady: true; readonly reason?: undefined } | { readonly isReady: false; readonly reason: string };
 
-export interface Settings {
-  readonly closeTimeoutMs: number;
-  /** True if a job, a leader or a machine takes the place of an earlier one of its name. */
-  readonly replacesByName: boolean;
-}
-
 /** Jobs, queues, limits, locks, leaders and values among the instances of a service. */
 export class Coordinator implements AsyncDisposable {
   readonly locks: LockManager;
   readonly #context: Context;
   readonly #place: Place;
-  readonly #settings: Settings;
   readonly #locks: LockTable;
   readonly #machines: Machines;
   readonly #jobs: Jobs;
@@ -76,13 +68,12 @@ export class Coordinator implements AsyncDisposable {
   #closed: Promise<void> | undefined;
 
   /** @internal */
-  constructor(context: Context, place: Place, locks: LockTable, settings: Settings) {
+  constructor(context: Context, place: Place, locks: LockTable) {
     this.#context = context;
     this.#place = place;
-    this.#settings = settings;
     this.#locks = locks;
     this.#leaderLocks = new LockTable(context, joinPath(context.root, 'leaders'));
-    this.#machines = new Machines(context, { replace: settings.replacesByName });
+    this.#machines = new Machines(context);
     this.#jobs = new Jobs(context);
     const isolated = isolation();
     this.#queues = new Registry('queues', (name) => new OpenQueue(context, name, isolated));
@@ -138,7 +129,7 @@ export class Coordinator implements AsyncDisposable {
     checkFunction('the task of a job', task);
     const rules = jobRulesOf(schedule as JobSchedule, options, this.#context.scheduleOf);
     this.#checkOpen();
-    return this.#jobs.add(name, rules, task, { replace: this.#settings.replacesByName });
+    return this.#jobs.add(name, rules, task);
   }
 
   /**
@@ -157,7 +148,7 @@ export class Coordinator implements AsyncDisposable {
     const former = this.#candidates.newest.get(name);
     const candidate = new LeaderCandidate(this.#context, this.#leaderLocks, name, task);
     this.#candidates.add(name, candidate);
-    if (this.#settings.replacesByName) former?.retire();
+    if (this.#context.replacesByName) former?.retire();
     return candidate;
   }
 
@@ -208,7 +199,7 @@ export class Coordinator implements AsyncDisposable {
     options.signal?.throwIfAborted();
     const queue = this.#queues.get(name);
     await unlessAborted(queue.group.replica.opened(), options).catch(this.#context.sessions.explain);
-    return queueOf(this.#context, queue, settings, { ...this.#settings, checkOpen: () => this.#checkOpen() });
+    return queueOf(this.#context, queue, settings, () => this.#checkOpen());
   }
 
   /**
@@ -261,9 +252,7 @@ export class Coordinator implements AsyncDisposable {
       const advice = 'make several recipes in one task, stop those that are unused, or give a name to one that is reloaded';
       throw new RecipeError('FULL', `forEachSession has ${LOOPS_MAX} tasks: ${advice}`);
     }
-    const former = newest.get(key)?.withdraw();
-    const { closeTimeoutMs } = this.#settings;
-    const loop = new RunningLoop(this.#context, { name, live: task, former, closing: this.closing, closeTimeoutMs });
+    const loop = new RunningLoop(this.#context, { name, live: task, former: newest.get(key)?.withdraw(), closing: this.closing });
     this.#sessionLoops.add(key, loop);
     return loop;
   }
@@ -273,7 +262,7 @@ export class Coordinator implements AsyncDisposable {
    * running after the timeout are aborted. Then it gives up everything that this instance holds.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    const timeoutMs = timeoutOf('close', options) ?? this.#settings.closeTimeoutMs;
+    const timeoutMs = timeoutOf('close', options) ?? this.#context.closeTimeoutMs;
     this.#closed ??= Promise.resolve().then(() => this.#close(timeoutMs));
     return this.#closed;
   }

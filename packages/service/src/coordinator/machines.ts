@@ -1,5 +1,4 @@
 /** The replicas of a coordinator. They go on from one of its sessions to the next. */
-
 import { unlessAborted, withSignals } from '@quorate/client/internal';
 import {
   MACHINE_OPTIONS,
@@ -29,12 +28,9 @@ export class Machines {
   /** The reasons why replicas have stopped, by name, until their machine is opened again. */
   readonly #failures = new Map<string, string>();
   readonly #closing = new AbortController();
-  readonly #replaces: boolean;
 
-  /** @param replace if true, there is one replica for each name, with the latest version given. */
-  constructor(context: Context, { replace }: { readonly replace: boolean }) {
+  constructor(context: Context) {
     this.#context = context;
-    this.#replaces = replace;
   }
 
   /** The reason why a replica has stopped; undefined if none has. */
@@ -54,7 +50,8 @@ export class Machines {
     signal?.throwIfAborted();
     this.#closing.signal.throwIfAborted();
     this.#context.sessions.ended.throwIfAborted();
-    const namesake = this.#replaces ? [...this.#replicas.keys()].findLast(({ name }) => name === machine.name) : undefined;
+    // With `replacesByName`, there is one replica for each name, with the latest version given.
+    const namesake = this.#context.replacesByName ? [...this.#replicas.keys()].findLast(({ name }) => name === machine.name) : undefined;
     const found = this.#replicas.get(namesake ?? machine);
     const opened = found === undefined || isLater(machine, namesake ?? machine) ? this.#start(machine, limits, found) : found;
     const replica = await withSignals([signal, this.#closing.signal], (either) => unlessAborted(opened, { signal: either }));

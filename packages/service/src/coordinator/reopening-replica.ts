@@ -1,5 +1,4 @@
 /** The replica of a machine of the coordinator's own. If it fails, another takes its place. */
-
 import { pause } from '@quorate/client/internal';
 import {
   type ArgumentsOf,

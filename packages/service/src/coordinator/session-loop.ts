@@ -4,7 +4,6 @@
  * The sessions are its own. So whatever its recipes hold can be given up by ending the session, and
  * nothing that it does to its client harms the locks and jobs of the coordinator.
  */
-
 import {
   type Client,
   closeWithin,
@@ -68,8 +67,6 @@ interface LoopOptions<T> {
   readonly former: Promise<void> | undefined;
   /** The signal of a coordinator that closes. */
   readonly closing: AbortSignal;
-  /** The time that the task gets to end after its signal has aborted. */
-  readonly closeTimeoutMs: number;
 }
 
 /** A session, and what the task has returned for it. */
@@ -200,11 +197,10 @@ export class RunningLoop<T> implements SessionLoop<T> {
 
   /** Waits for a task whose signal has aborted. A coordinator that closes has its own limit. */
   async #awaitTask(done: Promise<void>): Promise<void> {
-    const { sessions } = this.#context;
-    const { closing, closeTimeoutMs } = this.#options;
+    const { sessions, closeTimeoutMs } = this.#context;
     const isOver = unlessAborted(done, { signal: sessions.ended }).catch(() => {});
     if (await endsWithin(sessions.clock, closeTimeoutMs, isOver)) return;
-    if (closing.aborted) return isOver;
+    if (this.#options.closing.aborted) return isOver;
     const fact = `still runs ${closeTimeoutMs} ms after its signal has aborted, and is left behind`;
     this.#log('warn', `${fact}: pass the signal to what it awaits`);
   }

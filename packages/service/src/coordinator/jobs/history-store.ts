@@ -5,7 +5,6 @@
  * any child of it for a run. Only the instance that has taken a step reads and writes the history,
  * afterwards. The others step in if that instance has died, or runs that release.
  */
-
 import { type Client, isTransient, unless } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError, type JobRecord, type Success, successOf } from '@quorate/recipes/internal';

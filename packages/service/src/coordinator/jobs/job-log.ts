@@ -1,5 +1,4 @@
 /** The lines that a job logs about its record. */
-
 import type { JobRecord, RunRecord, SkipRecord } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import type { Context } from '../context.js';

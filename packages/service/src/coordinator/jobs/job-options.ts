@@ -1,8 +1,7 @@
 /** The schedule and the options of a job, as the application gives them. */
-
 import { checkBoolean, checkOption, checkOptions } from '@quorate/protocol/internal';
 import { plainScheduleOf } from '../../cron/plain-schedules.js';
-import { type ScheduleOf } from '../context.js';
+import type { ScheduleOf } from '../context.js';
 import { RETRY_OPTIONS, type RetryOptions, retryRulesOf } from '../runs/retries.js';
 import type { NamedRules } from './job-planner.js';
 

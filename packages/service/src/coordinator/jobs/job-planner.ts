@@ -6,7 +6,6 @@
  * removes that. A doubt that stands shows that no such instance is left, and the doubter prevails.
  * So instances never take turns at overwriting each other, and none waits for one that is gone.
  */
-
 import { assert } from '@quorate/protocol/internal';
 import { type Doubt, type JobRecord, LATE_MS_MAX, type RunRecord, type SkipRecord } from '@quorate/recipes/internal';
 import { parsePlainSchedule } from '../../cron/plain-schedules.js';

@@ -13,7 +13,6 @@
  *
  * A leader with a timer would lose or repeat the time that falls into a change of leaders.
  */
-
 import { type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import {

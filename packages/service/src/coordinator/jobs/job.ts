@@ -2,11 +2,11 @@
  * One instance's part in a job. It takes a step if the record or an order has changed, a time has
  * come, or a run here has ended. `JobPlanner` decides what the step does.
  */
+
 import type { Client } from '@quorate/client';
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol/internal';
 import { type JobRecord, RecipeError, type RunRecord, untilLeaseIsGood } from '@quorate/recipes/internal';
-import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { inTurn } from '../turns.js';
 import { type JobHandle, SharedJob } from './job-handle.js';
@@ -14,8 +14,8 @@ import { logIfGivenUp, logIfOvertaken, logNotice } from './job-log.js';
 import { type Decision, JobPlanner, type NamedRules, type Notice, type ObservedRecord } from './job-planner.js';
 import { type JobRun, Run } from './job-run.js';
 import type { Claim, StoredJob } from './job-store.js';
-import type { Stepper, StepQueue } from './step-queue.js';
-import type { WallTimers } from './wall-timers.js';
+import type { Jobs } from './jobs.js';
+import type { Stepper } from './step-queue.js';
 
 /** The pause after a step has failed, in milliseconds. */
 const RETRY_MS = 30_000;
@@ -27,19 +27,6 @@ export interface Job extends JobHandle {
    * run calls it, it resolves at once.
    */
   stop(): Promise<void>;
-}
-
-/** The things that the jobs of a coordinator share. */
-export interface JobHost {
-  readonly context: Context;
-  readonly steps: StepQueue;
-  readonly timers: WallTimers<ScheduledJob>;
-  /** The jobs that are in a step, or have a run here. */
-  readonly active: Set<ScheduledJob>;
-  /** True if no job starts any more. */
-  readonly isClosing: boolean;
-  /** Frees the name of a job that has ended. */
-  forget(name: string, job: ScheduledJob): void;
 }
 
 /** A run here, from its claim until its end is recorded. */
@@ -55,14 +42,14 @@ interface ActiveRun {
 export class ScheduledJob extends SharedJob implements Job, Stepper {
   /** Takes a step, in the asynchronous context in which the job was scheduled. */
   readonly step: (queuedMs: number) => Promise<void>;
-  readonly #host: JobHost;
+  readonly #jobs: Jobs;
   readonly #name: string;
   readonly #rules: NamedRules;
   readonly #work: (run: JobRun) => unknown;
   readonly #planner: JobPlanner;
   readonly #wake = (): void => {
     this.#isUnchanged = false;
-    this.#host.steps.add(this);
+    this.#jobs.steps.add(this);
   };
   /** The record by which the job waits, which need not be read again until its watch fires. */
   #waitingOn: (StoredJob & ObservedRecord) | undefined;
@@ -78,10 +65,10 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   /** The notice of the last wait. */
   #loggedNotice: Notice['type'] | undefined;
 
-  constructor(host: JobHost, name: string, rules: NamedRules, work: (run: JobRun) => unknown, former: Promise<void> | undefined) {
-    const { context } = host;
+  constructor(jobs: Jobs, name: string, rules: NamedRules, work: (run: JobRun) => unknown, former: Promise<void> | undefined) {
+    const { context } = jobs;
     super(context, name, rules.schedule);
-    this.#host = host;
+    this.#jobs = jobs;
     this.#name = name;
     this.#rules = rules;
     this.#work = work;
@@ -126,19 +113,19 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   protected override firstRecord(): JobRecord | undefined {
-    return this.#isScheduled ? this.#planner.firstRecord(this.#host.context.sessions.clock.wallNow()) : undefined;
+    return this.#isScheduled ? this.#planner.firstRecord(this.#jobs.context.sessions.clock.wallNow()) : undefined;
   }
 
   get #isCalledByRun(): boolean {
-    return this.#host.context.scopes.isWithin(this.#current?.run);
+    return this.#jobs.context.scopes.isWithin(this.#current?.run);
   }
 
   get #isScheduled(): boolean {
-    return this.#stopped === undefined && !this.#host.isClosing;
+    return this.#stopped === undefined && !this.#jobs.isClosing;
   }
 
   async #step(queuedMs: number): Promise<void> {
-    const { context, active, timers } = this.#host;
+    const { context, active, timers } = this.#jobs;
     const { sessions, logger } = context;
     const current = this.#current;
     if (current === undefined ? !this.#isScheduled || this.#former !== undefined : !current.needsRecording) return;
@@ -167,7 +154,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
       return this.#wake();
     }
     const record = await this.historyStore.observe(client, stored, signal);
-    const outage = this.#host.context.sessions.lastOutage;
+    const outage = this.#jobs.context.sessions.lastOutage;
     const decision = await inTurn(clock, () =>
       this.#planner.decide({ ...stored, record }, { nowMs: clock.wallNow(), monotonicMs: clock.now(), queuedMs, outage }),
     );
@@ -205,7 +192,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   /** Claims a time, and starts its run, unless another instance was first. */
   async #claim(client: Client, before: StoredJob, decision: Extract<Decision, { type: 'claim' }>): Promise<void> {
-    const { context } = this.#host;
+    const { context } = this.#jobs;
     const { sessions, tokens, tasks, instance } = context;
     const record: RunRecord = { ...decision.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
     const claim = await this.store.claim(client, { ...decision.record, run: record }, before);
@@ -224,7 +211,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     assert(this.#current === undefined, 'an instance has one run of a job at a time');
     this.#current = current;
     if (this.#stopped !== undefined) run.stop(this.#stopped.reason);
-    if (this.#host.isClosing) this.#excuse(current);
+    if (this.#jobs.isClosing) this.#excuse(current);
     void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#requestRecording(current));
   }
 
@@ -241,7 +228,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   /** Records the run here as it stands. If it has ended, the job is free for the next. */
   async #record(current: ActiveRun): Promise<void> {
-    const { context } = this.#host;
+    const { context } = this.#jobs;
     const { claim, before } = current;
     const { record: run } = current.run;
     current.needsRecording = false;
@@ -261,33 +248,33 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   /** Adds a step to the history, and the one before, whose writer may have died too early. */
   async #appendToHistory(before: StoredJob, written: JobRecord): Promise<void> {
     this.#unappended = { before, written };
-    if (!this.#host.steps.isCrowded) await this.#catchUpHistory();
+    if (!this.#jobs.steps.isCrowded) await this.#catchUpHistory();
   }
 
   async #catchUpHistory(): Promise<void> {
     if (this.#unappended === undefined) return;
     const { before, written } = this.#unappended;
     this.#unappended = undefined;
-    await this.#host.context.sessions.run((client, ended) =>
+    await this.#jobs.context.sessions.run((client, ended) =>
       this.historyStore.append(client, before.stat, [before.record, written], ended),
     );
   }
 
   #waitUntil(ms: number): void {
-    if (this.#isScheduled) this.#host.timers.set(this, ms);
+    if (this.#isScheduled) this.#jobs.timers.set(this, ms);
   }
 
   #log(notice: Notice | undefined): void {
-    if (notice !== undefined) logNotice(this.#host.context, this.#name, this.#rules, notice);
+    if (notice !== undefined) logNotice(this.#jobs.context, this.#name, this.#rules, notice);
   }
 
   /** Ends a stopped job once it is idle. */
   #endIfStopped(): void {
-    const { context, active, timers, isClosing } = this.#host;
+    const { context, active, timers, isClosing } = this.#jobs;
     if (this.#stopped === undefined || active.has(this) || this.#former !== undefined) return;
     timers.delete(this);
     if (!isClosing) this.store.unwatch(context.sessions.client, this.#wake);
-    this.#host.forget(this.#name, this);
+    this.#jobs.forget(this.#name, this);
     this.#stopped.end();
   }
 }

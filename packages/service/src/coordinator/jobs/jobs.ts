@@ -1,12 +1,11 @@
 /** The jobs that one instance schedules. A job that waits has no timer, promise or call. */
-
 import { onAbort } from '@quorate/client/internal';
 import { assert } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { inTurns } from '../turns.js';
-import { type Job, type JobHost, ScheduledJob } from './job.js';
+import { type Job, ScheduledJob } from './job.js';
 import type { NamedRules } from './job-planner.js';
 import type { JobRun } from './job-run.js';
 import { StepQueue } from './step-queue.js';
@@ -15,11 +14,13 @@ import { WallTimers } from './wall-timers.js';
 /** The number of jobs that one coordinator schedules. */
 export const JOBS_MAX = 100_000;
 
-export class Jobs implements JobHost {
+export class Jobs {
   readonly context: Context;
   readonly steps: StepQueue;
   readonly timers: WallTimers<ScheduledJob>;
+  /** The jobs that are in a step, or have a run here. */
   readonly active = new Set<ScheduledJob>();
+  /** True if no job starts any more. */
   isClosing = false;
   readonly #byName = new Map<string, ScheduledJob>();
 
@@ -39,14 +40,15 @@ export class Jobs implements JobHost {
   }
 
   /**
-   * @param replace if true, a job of that name is stopped. The new one begins when that has ended.
+   * With `replacesByName`, a job of that name is stopped. The new one begins when that has ended.
+   *
    * @throws TypeError if the name is taken.
    * @throws RecipeError FULL
    */
-  add(name: string, rules: NamedRules, task: (run: JobRun) => unknown, { replace = false } = {}): Job {
+  add(name: string, rules: NamedRules, task: (run: JobRun) => unknown): Job {
     assert(!this.isClosing, 'a closed coordinator gets no job');
     const former = this.#byName.get(name);
-    if (former?.isStopped === false && !replace)
+    if (former?.isStopped === false && !this.context.replacesByName)
       throw new TypeError(`the job ${quoted(name)} is scheduled already: choose another name, or await its stop()`);
     if (former === undefined && this.#byName.size >= JOBS_MAX)
       throw new RecipeError('FULL', `${JOBS_MAX} jobs are scheduled: stop some, or let one job do the work of ${quoted(name)} and others`);
@@ -55,6 +57,7 @@ export class Jobs implements JobHost {
     return job;
   }
 
+  /** Frees the name of a job that has ended. */
   forget(name: string, job: ScheduledJob): void {
     if (this.#byName.get(name) === job) this.#byName.delete(name);
   }

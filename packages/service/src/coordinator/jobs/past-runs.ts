@@ -1,5 +1,4 @@
 /** The past of a job, as the application sees it. */
-
 import type { InstanceId, JobOutcome, RunRecord, SkipReason, SkipRecord } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import type { JobHistory } from './job-history.js';

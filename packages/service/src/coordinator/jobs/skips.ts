@@ -1,5 +1,4 @@
 /** Decides why scheduled times did not run, from what one instance has seen. */
-
 import type { RunRecord, SkipReason, SkipRecord } from '@quorate/recipes/internal';
 import type { Outage } from '../outages.js';
 import { clipped } from '../runs/failure.js';

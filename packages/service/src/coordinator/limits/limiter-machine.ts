@@ -47,9 +47,7 @@ export interface Bucket extends Chain<number> {
   readonly refills: Map<number, number>;
 }
 
-export interface AskArguments {
-  readonly member: string;
-  readonly ticket: number;
+export interface AskArguments extends TicketArguments {
   readonly key: string | null;
   readonly bounds: Bounds;
   readonly ifAvailable: boolean;

@@ -1,5 +1,4 @@
 /** The summary of a limiter for the dashboard. */
-
 import { listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from '../summaries/summary.js';
 import { take } from '../take.js';
 import type { Bounds } from './limit.js';

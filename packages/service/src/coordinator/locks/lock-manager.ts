@@ -1,5 +1,4 @@
 /** Locks among all instances, in the shape of the Web Locks API of the W3C. */
-
 import { unlessAborted } from '@quorate/client/internal';
 import { checkBoolean, checkFunction, checkMs, checkOption, checkOptions, formatSessionId } from '@quorate/protocol/internal';
 import { type LockMode, withInquiry } from '@quorate/recipes/internal';

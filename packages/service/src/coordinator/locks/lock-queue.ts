@@ -12,7 +12,6 @@
  * session, and each makes its own writes. Here requests outlive sessions, and share their writes.
  * Both formats of znodes are released, so a lock of one kind does not exclude one of the other.
  */
-
 import { backOff, type Client, isTransient } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { assert, joinPath } from '@quorate/protocol';

@@ -1,5 +1,4 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
-
 import { onAbort } from '@quorate/client/internal';
 import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';

@@ -2,7 +2,6 @@
  * This instance as a member of a machine, during one session and with one replica. What the state
  * gives to a member stays with it for as long as its ephemeral znode exists.
  */
-
 import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/internal';
 import type { ArgumentsOf, ResultOf } from '@quorate/machine';
 import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';

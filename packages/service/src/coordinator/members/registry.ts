@@ -48,8 +48,10 @@ export class Registry<Open extends Registered> {
     if (this.#closed !== undefined) throw this.#closed;
     const found = this.#byName.get(name);
     if (found !== undefined) return found;
-    const advice = `instead of opening ${quoted(name)}, use one for many with the option key`;
-    if (this.#byName.size >= OPEN_MAX) throw new RecipeError('FULL', `${OPEN_MAX} ${this.#kind} are open: ${advice}`);
+    if (this.#byName.size >= OPEN_MAX) {
+      const advice = `instead of opening ${quoted(name)}, use one for many with the option key`;
+      throw new RecipeError('FULL', `${OPEN_MAX} ${this.#kind} are open: ${advice}`);
+    }
     const made = this.#make(name);
     this.#byName.set(name, made);
     made.group.replica.opened().catch(() => this.#byName.delete(name));

@@ -1,5 +1,4 @@
 /** A queue as this instance has it open: one replica, which all its producers and workers share. */
-
 import type { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { MemberGroup } from '../members/member-group.js';
@@ -45,9 +44,8 @@ export class OpenQueue implements Registered {
     context.telemetry.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
   }
 
-  /** @param replace if true, the earlier workers are stopped. */
-  work(config: WorkerConfig, { replace }: { readonly replace: boolean }): Worker {
-    if (replace) for (const former of this.#workers) void former.stop();
+  work(config: WorkerConfig): Worker {
+    if (this.#context.replacesByName) for (const former of this.#workers) void former.stop();
     const worker = new Worker(this.#context, this, config);
     this.#workers.add(worker);
     return worker;

@@ -1,5 +1,4 @@
 /** The summary of a queue for the dashboard, and the orders that a queue takes. */
-
 import { checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal';
 import { ORDER_TASKS_MAX } from '@quorate/recipes/internal';
 import { existing } from '../members/chain.js';

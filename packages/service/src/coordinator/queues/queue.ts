@@ -1,5 +1,4 @@
 /** The calls of a queue. Each object has its own schema and options. */
-
 import { type StandardSchema, unlessAborted } from '@quorate/client/internal';
 import { checkFunction, checkMs, checkOneOf, checkOptions, checkString, checkWhole } from '@quorate/protocol/internal';
 import { KEY_LENGTH_MAX, TASK_STATES, type TaskCounts, type TaskState } from '@quorate/recipes/internal';
@@ -63,14 +62,6 @@ export interface Queue<T, Input = T> {
 
 export type QueueSettings = ProducerSettings & Pick<WorkerConfig, 'bounds' | 'failedMax'>;
 
-/** The things that a queue needs from its coordinator. */
-export interface QueueHost {
-  readonly closeTimeoutMs: number;
-  readonly replacesByName: boolean;
-  /** @throws RecipeError DISPOSED once the coordinator is closing. */
-  checkOpen(): void;
-}
-
 /** @throws TypeError if an option is invalid. */
 export function queueSettingsOf(schema: StandardSchema, options: QueueOptions): QueueSettings {
   checkOptions('queue', options, ['limit', 'tasksMax', 'bytesMax', 'failedMax', 'idLifetimeMs', 'signal']);
@@ -82,7 +73,8 @@ export function queueSettingsOf(schema: StandardSchema, options: QueueOptions): 
   return { schema, tasksMax, bytesMax, failedMax, idLifetimeMs, bounds: limit === undefined ? UNBOUNDED : boundsOf('limit', limit) };
 }
 
-export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: QueueSettings, host: QueueHost): Queue<T, Input> {
+/** @param checkOpen throws RecipeError DISPOSED once the coordinator is closing. */
+export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: QueueSettings, checkOpen: () => void): Queue<T, Input> {
   const { sessions, telemetry } = context;
   const { replica } = queue.group;
   const producer = new Producer(context, queue, settings);
@@ -113,9 +105,8 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
       const { concurrency = 1 } = options;
       checkWhole('concurrency', concurrency, 1, CONCURRENCY_MAX);
       const rules = retryRulesOf(options, { attempts: ATTEMPTS });
-      host.checkOpen();
-      const config = { ...settings, work: work as WorkerConfig['work'], concurrency, rules, closeTimeoutMs: host.closeTimeoutMs };
-      return queue.work(config, { replace: host.replacesByName });
+      checkOpen();
+      return queue.work({ ...settings, work: work as WorkerConfig['work'], concurrency, rules });
     },
     cancel: change('cancel'),
     retry: change('retry'),

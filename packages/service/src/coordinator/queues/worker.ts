@@ -1,5 +1,4 @@
 /** A worker of a queue. It is a new member in each session. */
-
 import { endsWithin, type StandardSchema, untilAborted } from '@quorate/client/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import { timeoutOf } from '../arguments.js';
@@ -54,7 +53,6 @@ export interface WorkerConfig {
   readonly rules: RetryRules;
   readonly bounds: Bounds;
   readonly failedMax: number;
-  readonly closeTimeoutMs: number;
 }
 
 export class Worker implements QueueWorker {
@@ -77,7 +75,7 @@ export class Worker implements QueueWorker {
   }
 
   async stop(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    const timeoutMs = timeoutOf('stop', options) ?? this.#config.closeTimeoutMs;
+    const timeoutMs = timeoutOf('stop', options) ?? this.#context.closeTimeoutMs;
     this.#stopped ??= this.#stop(timeoutMs);
     return this.#stopped;
   }

@@ -1,7 +1,6 @@
 /** Turns whatever a task has thrown into text of a bounded size. It never throws itself. */
-
 import { encodeUtf8 } from '@quorate/protocol/internal';
-import { type Failure } from '@quorate/recipes/internal';
+import type { Failure } from '@quorate/recipes/internal';
 
 /** The limits in bytes of JSON. Every instance reads them again and again with the record. */
 const ERROR_BYTES_MAX = 1_000;

@@ -1,14 +1,11 @@
-/**
- * Carries out the orders of the dashboard (docs/reference/data-formats.md). The version of an
- * order's znode is its stage: 0 while it waits, 1 once it is taken, and 2 with the answer.
- */
+/** Carries out the orders of the dashboard (docs/reference/data-formats.md). */
 
 import { type CallOptions, type Client, type ClientLogger, unless, type WatchOptions } from '@quorate/client/internal';
 import { joinPath, type Stat } from '@quorate/protocol';
-import { type Fields, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
+import { type Fields, ORDER_STAGES, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
 import type { OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
-import type { SummaryWriter } from './summary.js';
+import type { WriteSummary } from './summary.js';
 
 /** Carries out an order, and returns the number of tasks that it has changed. */
 export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Fields) => Promise<number>;
@@ -21,7 +18,7 @@ interface OrderTaker {
   readonly path: string;
   /** The znode of this reporter. */
   readonly znode: Stat;
-  readonly writer: SummaryWriter;
+  readonly writeSummary: WriteSummary;
   execute(order: Fields): Promise<number>;
 }
 
@@ -32,6 +29,7 @@ export async function serveOrders(taker: OrderTaker, folder: string, options: Ca
     const findNew = (watching: WatchOptions): Promise<string[] | false> =>
       client.getChildren(folder, watching).then(({ children }) => children.some((name) => !seen.has(name)) && children);
     const children = await untilFound(client, folder, findNew, options);
+    // Its sender may have withdrawn an order or stopped waiting, or it is none of this instance's.
     for (const name of children.filter((child) => !seen.has(child)))
       await unless('NO_NODE', unless('BAD_VERSION', unless('NO_AUTH', takeOrder(taker, joinPath(folder, name), options))));
     seen = new Set(children);
@@ -39,13 +37,13 @@ export async function serveOrders(taker: OrderTaker, folder: string, options: Ca
 }
 
 async function takeOrder(taker: OrderTaker, path: string, options: CallOptions): Promise<void> {
-  const { client, znode, writer } = taker;
+  const { client, znode, writeSummary } = taker;
   const { data, stat } = await client.getData(path, options);
   // An order that has outlasted a reporter may be days old.
-  if (stat.version !== 0 || stat.czxid < znode.czxid) return;
-  await client.setData(path, data, { ...options, version: 0 });
+  if (stat.version !== ORDER_STAGES.waiting || stat.czxid < znode.czxid) return;
+  await client.setData(path, data, { ...options, version: ORDER_STAGES.waiting });
   const answer = await carryOut(taker, String(data)).catch((error) => ({ error: textOf(error) }));
-  await writer.write(options);
+  await writeSummary(options);
   await client.setData(path, JSON.stringify({ format: SUMMARY_FORMAT, ...answer }), options);
 }
 

@@ -4,14 +4,15 @@
  * Of the instances that have the machine open, the owner of the ephemeral `reporter` writes the
  * summary and carries out orders. The summary decides nothing, and an idle machine writes none.
  */
-import { type CallOptions, type Client, firstOf, pause, unless, waitFor, withSignals } from '@quorate/client/internal';
+
+import { type CallOptions, type Client, firstOf, pause, unless, type WatchOptions, waitFor, withSignals } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
-import { untilFound } from '@quorate/recipes/internal';
+import { type Fields, untilFound } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import { type ExecuteOrder, serveOrders } from './orders.js';
-import { type Summary, SummaryWriter } from './summary.js';
+import { type Summary, summaryWriter, type WriteSummary } from './summary.js';
 
 /** The time from a change until the summary has it. */
 const REPORT_MS = 1_000;
@@ -67,22 +68,17 @@ export class Reporter<State, C> {
     const { path, execute } = this.#spec;
     const znode = await this.#createOrRead(client, options);
     if (znode === undefined) return;
-    const untilGone = (bounds: CallOptions): Promise<unknown> =>
-      untilFound(
-        client,
-        this.#znodePath,
-        async (watching) => (await client.exists(this.#znodePath, watching))?.czxid !== znode.czxid,
-        bounds,
-      );
+    const isGone = async (watching: WatchOptions): Promise<boolean> =>
+      (await client.exists(this.#znodePath, watching))?.czxid !== znode.czxid;
+    const untilGone = (bounds: CallOptions): Promise<unknown> => untilFound(client, this.#znodePath, isGone, bounds);
     if (znode.ephemeralOwner !== client.sessionId) return void (await untilGone(options));
-    const writer = this.#writerOf(client, opened);
-    const loops = [untilGone, (bounds: CallOptions) => this.#report(writer, opened, bounds)];
+    const writeSummary = this.#writerOf(client, opened);
+    const loops = [untilGone, (bounds: CallOptions) => this.#report(writeSummary, opened, bounds)];
     if (execute !== undefined) {
       const folder = joinPath(path, 'orders');
+      const taker = { client, logger, path, znode, writeSummary, execute: (order: Fields) => execute(opened, order) };
       await unless('NODE_EXISTS', client.create(folder, '', { ...options, acl }));
-      loops.push((bounds) =>
-        serveOrders({ client, logger, path, znode, writer, execute: (order) => execute(opened, order) }, folder, bounds),
-      );
+      loops.push((bounds) => serveOrders(taker, folder, bounds));
     }
     await firstOf(options, loops);
   }
@@ -95,10 +91,10 @@ export class Reporter<State, C> {
   }
 
   /** Listens only for the first change after each summary, so a busy machine pays for no other. */
-  async #report(writer: SummaryWriter, opened: OpenReplica<State, C>, options: CallOptions): Promise<never> {
+  async #report(writeSummary: WriteSummary, opened: OpenReplica<State, C>, options: CallOptions): Promise<never> {
     for (;;) {
       const changed = waitFor<void>(options.signal, (resolve) => opened.onChange(resolve));
-      await Promise.all([changed, writer.write(options).then(() => (this.#refusal = undefined))]);
+      await Promise.all([changed, writeSummary(options).then(() => (this.#refusal = undefined))]);
       await pause(this.#context.sessions.clock, REPORT_MS, options);
     }
   }
@@ -107,13 +103,13 @@ export class Reporter<State, C> {
   async #resign(client: Client, opened: OpenReplica<State, C>, options: CallOptions): Promise<void> {
     const znode = await (opened.ended.aborted ? client.exists(this.#znodePath, options) : this.#createOrRead(client, options));
     if (znode?.ephemeralOwner !== client.sessionId) return;
-    if (!opened.ended.aborted) await this.#writerOf(client, opened).write(options);
+    if (!opened.ended.aborted) await this.#writerOf(client, opened)(options);
     await client.delete(this.#znodePath, options);
   }
 
-  #writerOf(client: Client, opened: OpenReplica<State, C>): SummaryWriter {
+  #writerOf(client: Client, opened: OpenReplica<State, C>): WriteSummary {
     const { path, summarize } = this.#spec;
-    return new SummaryWriter(client, { path, acl: this.#context.acl }, () => summarize(opened.state));
+    return summaryWriter(client, joinPath(path, 'summary'), this.#context.acl, () => summarize(opened.state));
   }
 
   #warn(err: unknown): void {

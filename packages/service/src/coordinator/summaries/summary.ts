@@ -1,5 +1,4 @@
 /** The summary of a machine in its znodes, and the limits that keep it small. */
-
 import { type CallOptions, type Client, unless } from '@quorate/client/internal';
 import { type Acl, joinPath } from '@quorate/protocol';
 import { SUMMARY_FORMAT } from '@quorate/recipes/internal';
@@ -33,42 +32,33 @@ export function listOf<Item>(items: Iterable<Item>, viewOf: (item: Item) => obje
   return views;
 }
 
-export class SummaryWriter {
-  readonly #client: Client;
-  readonly #path: string;
-  readonly #acl: readonly Acl[] | undefined;
-  readonly #summarize: () => Summary;
-  /** The texts that it has written, by path. */
-  readonly #written = new Map<string, string>();
-  #last: Promise<void> = Promise.resolve();
+/** Writes the present summary, after the writes before it. Once one has failed, all fail. */
+export type WriteSummary = (options: CallOptions) => Promise<void>;
 
-  constructor(client: Client, { path, acl }: { path: string; acl: readonly Acl[] | undefined }, summarize: () => Summary) {
-    this.#client = client;
-    this.#path = joinPath(path, 'summary');
-    this.#acl = acl;
-    this.#summarize = summarize;
+/** @param path the path of the znode `summary`. */
+export function summaryWriter(client: Client, path: string, acl: readonly Acl[] | undefined, summarize: () => Summary): WriteSummary {
+  /** The texts that were written, by path. */
+  const written = new Map<string, string>();
+  let last = Promise.resolve();
+
+  async function write(options: CallOptions): Promise<void> {
+    options.signal?.throwIfAborted();
+    const { fields, children = {} } = summarize();
+    // The server answers in order, so a missing parent is created before its children.
+    const parent = put(path, fields, options);
+    await Promise.all([parent, ...Object.entries(children).map(([name, part]) => put(joinPath(path, name), part, options))]);
   }
 
-  /** Writes the present state, after the writes before it. Once one has failed, all fail. */
-  write(options: CallOptions): Promise<void> {
-    this.#last = this.#last.then(async () => {
-      options.signal?.throwIfAborted();
-      const { fields, children = {} } = this.#summarize();
-      const parts = Object.entries(children).map(([name, part]) => [joinPath(this.#path, name), part] as const);
-      // The server answers in order, so a missing parent is created before its children.
-      await Promise.all([[this.#path, fields] as const, ...parts].map(([path, part]) => this.#put(path, part, options)));
-    });
-    return this.#last;
-  }
-
-  async #put(path: string, fields: object, options: CallOptions): Promise<void> {
+  async function put(znode: string, fields: object, options: CallOptions): Promise<void> {
     const text = JSON.stringify({ format: SUMMARY_FORMAT, ...fields });
-    if (this.#written.get(path) === text) return;
-    if ((await unless('NO_NODE', this.#client.setData(path, text, options))) === undefined) {
+    if (written.get(znode) === text) return;
+    if ((await unless('NO_NODE', client.setData(znode, text, options))) === undefined) {
       // Somebody may have deleted the others too.
-      this.#written.clear();
-      await unless('NODE_EXISTS', this.#client.create(path, text, { ...options, acl: this.#acl }));
+      written.clear();
+      await unless('NODE_EXISTS', client.create(znode, text, { ...options, acl }));
     }
-    this.#written.set(path, text);
+    written.set(znode, text);
   }
+
+  return (options) => (last = last.then(() => write(options)));
 }

@@ -2,7 +2,6 @@
  * The state of a queue. It is stored as it is (docs/reference/data-formats.md), so any change of
  * these types needs a new version of the machine.
  */
-
 import type { ActingContext } from '@quorate/machine';
 import type { Failure, InstanceId, TaskState } from '@quorate/recipes/internal';
 import { type Bounds, UNBOUNDED } from '../../limits/limit.js';

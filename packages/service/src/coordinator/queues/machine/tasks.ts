@@ -1,5 +1,4 @@
 /** The way of a task into a queue and out of it, and the ids by which it is known. */
-
 import { TASK_STATES, type TaskState } from '@quorate/recipes/internal';
 import { take } from '../../take.js';
 import { freeKey } from './lines.js';

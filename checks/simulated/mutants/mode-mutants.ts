@@ -47,7 +47,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HANDSHAKES,
-        find: 'if (attempt.lives || this.#options.host.localSessions.has(session)) {',
+        find: 'if (attempt.lives || this.#options.locals.has(session)) {',
         replace: 'if (attempt.lives || this.#options.localSessions) {',
       },
       {
@@ -90,7 +90,7 @@ export const MODE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: READ_ONLY_MODE,
-        find: 'if (!readOnly || lastZxidSeen > host.database().lastZxid) return port.close();',
+        find: 'if (!readOnly || lastZxidSeen > host.database.lastZxid) return port.close();',
         replace: 'void lastZxidSeen;\n    if (!readOnly) return port.close();',
       },
     ],

@@ -261,9 +261,9 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: MEMBER,
-        find: 'this.#watches.begin(zxid, txn);\n    const result = this.#database.apply(header,',
+        find: 'this.watches.begin(zxid, txn);\n    const result = this.#database.apply(header,',
         replace:
-          'this.#watches.begin(zxid, txn);\n    const result = this.#database.apply({ ...header, time: this.#options.clock.wallNow() },',
+          'this.watches.begin(zxid, txn);\n    const result = this.#database.apply({ ...header, time: this.#options.clock.wallNow() },',
       },
     ],
     expects: 'Invariant',
@@ -308,8 +308,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: MEMBER,
-        find: 'this.#watches.reset(this.#database.tree);\n      this.#front.onRestored();\n',
-        replace: 'this.#watches.reset(this.#database.tree);\n',
+        find: 'this.watches.reset(this.#database.tree);\n      this.front.onRestored();\n',
+        replace: 'this.watches.reset(this.#database.tree);\n',
       },
     ],
     test: { file: 'packages/server/test/ensemble.test.ts', name: 'close the links of a server that has to take a snapshot' },
@@ -511,12 +511,12 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: MEMBER,
-        find: '    const result = this.#database.apply(header, txn, this.#watches.onChange, fromApache);\n    this.#database.checkDigest(digest, fromApache);\n    this.#leadership?.onApplied(header, txn);\n    this.#front.onApplied(header, txn, result);\n',
+        find: '    const result = this.#database.apply(header, txn, this.watches.onChange, fromApache);\n    this.#database.checkDigest(digest, fromApache);\n    this.#leadership?.onApplied(header, txn);\n    this.front.onApplied(header, txn, result);\n',
         replace: `    const changes: (() => void)[] = [];
-    const result = this.#database.apply(header, txn, (change, path) => changes.push(() => this.#watches.onChange(change, path)));
+    const result = this.#database.apply(header, txn, (change, path) => changes.push(() => this.watches.onChange(change, path)));
     this.#database.checkDigest(digest);
     this.#leadership?.onApplied(header, txn);
-    this.#front.onApplied(header, txn, result);
+    this.front.onApplied(header, txn, result);
     for (const change of changes) change();\n`,
       },
     ],

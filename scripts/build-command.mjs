@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { banner } from './banner.mjs';
 import { sources } from './declarations.mjs';
+import { directImports } from './direct-imports.mjs';
 
 /**
  * Bundles the `quorate` command with the code of all packages that it uses, so that it starts
@@ -21,6 +22,8 @@ export async function buildCommand(outdir, settings) {
     bundle: true,
     banner,
     loader: { '.cjs': 'copy' },
+    // Through the index of `node`, the bundle would get chunks for the places of `openEnsemble`.
+    plugins: [directImports],
     splitting: true,
     metafile: true,
     alias: sources,

@@ -6,12 +6,11 @@ export const PROSE = [
   'packages/node/test/zoo-cfg-page.test.ts',
 ];
 
-/** Tests that reload or mock a module, or fill or measure the heap. Each file has a process. */
+/** Tests that reload or mock a module, or measure the heap. Each file has its own process. */
 export const ISOLATED = [
   'checks/repository/commands/coordinators.test.ts',
   'packages/ports/test/real-clock.test.ts',
   'packages/node/test/{blocking-flush,slow-addresses,start-memory,volume}.test.ts',
-  'packages/service/test/limiters.test.ts',
   'packages/service/test/places/{dead-holders,development,exit,fencing,file,flushes,libraries}.test.ts',
   'packages/tree/test/memory.test.ts',
 ];

@@ -1,6 +1,7 @@
 import { openMachine } from '@quorate/machine';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { limiterMachine } from '../src/coordinator/limits/limiter-machine.js';
+import { type PermitCall, Permits } from '../src/coordinator/limits/permits.js';
 import { Registry } from '../src/coordinator/members/registry.js';
 import type { Limit } from '../src/index.js';
 import { World } from './support/world.js';
@@ -127,7 +128,12 @@ test.each([
 test('beyond 100,000 calls, or 1,000 limiters, run rejects at once', async () => {
   const { world, one, here } = await start({ atOnce: 1 });
   const ignore = (): void => {};
-  for (let call = 0; call < 100_000; call++) here.run(ignore).catch(ignore);
+  const ask = vi.spyOn(Permits.prototype, 'ask');
+  here.run(ignore).catch(ignore);
+  const [permits, call] = [ask.mock.contexts[0] as Permits, { ...(ask.mock.lastCall?.[0] as PermitCall), onFailure: ignore }];
+  ask.mockRestore();
+  // The other calls are copies of the first, because their promises would take seconds.
+  for (let count = 1; count < 100_000; count++) permits.ask(call);
   await expect(here.run(ignore)).rejects.toMatchObject({ code: 'FULL', message: expect.stringContaining('await some, or use a queue') });
   await world.settled(one.coordinator.close({ timeoutMs: 0 }));
   const replica = { problem: undefined, opened: async () => {}, close: async () => {} };
@@ -136,4 +142,4 @@ test('beyond 100,000 calls, or 1,000 limiters, run rejects at once', async () =>
   for (let name = 0; name < 1_000; name++) registry.get(String(name));
   expect(() => registry.get('further')).toThrow('use one for many with the option key');
   expect(registry.get('0')).toBe(registry.all[0]);
-}, 120_000);
+});

@@ -32,6 +32,13 @@ const house = [
   { selector: 'ExportNamedDeclaration > VariableDeclaration[kind!="const"]', message: 'A module has no mutable state.' },
 ];
 
+const abortListeners = [
+  {
+    selector: 'CallExpression[callee.property.name="addEventListener"][arguments.0.value="abort"]',
+    message: 'Use onAbort, waitFor or forwardAbort of @quorate/client/internal, which remove their listeners.',
+  },
+];
+
 const staticImports = [{ selector: 'ImportExpression', message: 'Import statically, so that the import table sees it.' }];
 
 /**
@@ -102,6 +109,7 @@ function importsOf(folder, { kind, imports, libraries = [] }, relative = String.
       'no-restricted-syntax': [
         'error',
         ...house,
+        ...abortListeners,
         ...(kind === 'node' ? ownImportsOnDemand : staticImports),
         ...(kind === 'core' ? coreSyntax : []),
       ],
@@ -151,7 +159,9 @@ export default defineConfig(
   },
   ...Object.entries(packages).flatMap(([folder, rules]) => [importsOf(folder, rules), ...importsOfCore(folder, rules)]),
   // A platform folder wraps the platform's queue of promises too.
-  { files: platformFolders, rules: { 'no-restricted-syntax': ['error', ...house, ...staticImports] } },
+  { files: platformFolders, rules: { 'no-restricted-syntax': ['error', ...house, ...abortListeners, ...staticImports] } },
+  // The one file that listens to signals.
+  { files: ['packages/client/src/waiting/aborts.ts'], rules: { 'no-restricted-syntax': ['error', ...house, ...staticImports] } },
   // The determinism rule.
   {
     files: [...sources('core', 'web'), ...deterministicFolders],

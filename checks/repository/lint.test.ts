@@ -70,6 +70,7 @@ const everywhere = [
   ['@typescript-eslint/consistent-type-imports', "import { X } from './x.js'; export const f = (x: X): X => x;"],
   ['@typescript-eslint/ban-ts-comment', '// @ts-expect-error\nexport const x = 1;'],
   ['no-warning-comments', 'export const x = 1; // oxlint-disable-line'],
+  ['no-restricted-syntax', "export const f = (signal?: AbortSignal): void => signal?.addEventListener('abort', () => {});"],
   ['eqeqeq', 'export const f = (x: number): boolean => x == 1;'],
 ] as const;
 
@@ -103,7 +104,7 @@ describe('ESLint', () => {
   });
 
   test('comments: allows the name of an existing file, and a long line with a trailing comment', async () => {
-    const code = `// ARCHITECTURE.md says why, as does deadline.ts.\nexport const x = '${'x'.repeat(100)}'; // Returns.`;
+    const code = `// ARCHITECTURE.md says why, as does line.ts.\nexport const x = '${'x'.repeat(100)}'; // Returns.`;
     expect(await broken('packages/recipes/src/locks/hold.ts', code)).toEqual([]);
   });
 

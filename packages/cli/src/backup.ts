@@ -1,5 +1,6 @@
 /** `quorate backup`: saves all data of any place in one file. */
 import { parseArgs } from 'node:util';
+import { withDeadline } from '@quorate/client/internal';
 import {
   backupEnsemble,
   checkBackupPath,
@@ -76,13 +77,14 @@ async function hasCaughtUp(directory: string, io: Io): Promise<boolean> {
   await using reached = await toHost(directory);
   const client = await openSession(reached, io, { connectTimeoutMs: SYNC_MS_MAX }).catch(() => undefined);
   if (client === undefined) return false;
-  const synced = client.sync('/', { signal: AbortSignal.timeout(SYNC_MS_MAX) });
-  return synced
-    .then(
-      () => true,
-      () => false,
-    )
-    .finally(() => closeSession(client));
+  try {
+    await withDeadline({ clock: client.clock, ms: SYNC_MS_MAX }, (signal) => client.sync('/', { signal }));
+    return true;
+  } catch {
+    return false;
+  } finally {
+    await closeSession(client);
+  }
 }
 
 async function fromServers(reached: Reached, file: string, io: Io): Promise<string> {

@@ -1,6 +1,5 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { backOffMs, firstOf, onAbort, unlessAborted, withSignals } from '@quorate/client/internal';
 export * from './formats/fields.js';
 export * from './formats/job-record.js';
 export * from './formats/lock-entries.js';

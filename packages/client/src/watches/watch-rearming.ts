@@ -8,7 +8,7 @@
  * one-shot watches get the events that they have missed before the persistent ones are armed.
  */
 import { OpCode, type SetWatches2Request, type SetWatchesRequest, type Zxid } from '@quorate/protocol';
-import { type WatchKind, type WatchRegistry } from './watch-registry.js';
+import type { WatchKind, WatchRegistry } from './watch-registry.js';
 
 /**
  * The length of the longest body of such a request, in bytes, as in ZooKeeper. A single path that

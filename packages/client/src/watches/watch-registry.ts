@@ -11,7 +11,7 @@
  * on a new connection belongs to one-shot watches, and does not come in the order of the changes.
  */
 
-import { type SetWatches2Request } from '@quorate/protocol';
+import type { SetWatches2Request } from '@quorate/protocol';
 import {
   AddWatchMode,
   ErrorCode,

@@ -211,7 +211,7 @@ export class Ballot {
   async #changeTally(next: (tally: Tally) => Tally | undefined, options: CallOptions | undefined): Promise<void> {
     for (;;) {
       const { tally, version } = await this.read(options);
-      // The version identifies the tally only on this connection (one-connection.ts).
+      // The version identifies the tally only on this connection (see `onOneConnection`).
       const connection = this.#client.connectionSignal;
       const changed = next(tally);
       try {

@@ -1,5 +1,5 @@
 /** A group whose members know each other, and see when one of them has failed. */
-import { type CallOptions, type Client, type Created, type Data } from '@quorate/client';
+import type { CallOptions, Client, Created, Data } from '@quorate/client';
 import { CreateMode, checkOptions, joinPath, validatePath } from '@quorate/protocol/internal';
 import { ephemeralHold, Hold, untilLeaseIsGood } from '../locks/hold.js';
 import { checkComponent, ownData } from '../parts/arguments.js';

@@ -2,7 +2,7 @@
 import { type CallOptions, type Client, type Data, firstOf, type Operation } from '@quorate/client/internal';
 import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol/internal';
 import { untilLeaseIsGood } from '../locks/hold.js';
-import { type WaitOptions } from '../parts/deadline.js';
+import type { WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { persevere } from '../parts/persevere.js';
 import { untilChildrenChange } from '../parts/znode-waits.js';
@@ -10,7 +10,7 @@ import { type Children, childrenOf, statOf } from '../parts/znodes.js';
 import { Backlog, type Item, type Listing, type QueueOptions } from './backlog.js';
 import { Delivery } from './delivery.js';
 import { Shortlist } from './shortlist.js';
-import { type Source } from './waiting-line.js';
+import type { Source } from './waiting-line.js';
 
 /**
  * A queue with acknowledgement: each item is delivered at least once.

@@ -1,6 +1,6 @@
 /** The common part of the queues whose items are removed when they are taken. */
 import type { CallOptions, Client } from '@quorate/client';
-import { type WaitOptions } from '../parts/deadline.js';
+import type { WaitOptions } from '../parts/deadline.js';
 import { Backlog, type QueueOptions } from './backlog.js';
 import { Taking, type TakingRule } from './taking.js';
 

@@ -141,7 +141,7 @@ export class Cell {
 
   /**
    * Writes a change over a content. Returns false if the cell has another content. On a later
-   * connection the version does not tell that, so the content is read again (one-connection.ts).
+   * connection the version does not tell that, so the content is read again (`onOneConnection`).
    */
   async #write({ data, alongside = [] }: Change, content: Reading, options: CallOptions | undefined): Promise<boolean> {
     const { version } = content;

@@ -28,7 +28,7 @@ export const LONG = [
   'packages/protocol/test/totality.test.ts',
   'packages/quorate/test/{busy-process,process-end,subtree-cache}.test.ts',
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',
-  'packages/server/test/{sizes,weather}.test.ts',
+  'packages/server/test/{sizes,random-faults}.test.ts',
   'packages/service/test/{dashboard,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
   'packages/session/test/session-tracker.test.ts',
   'packages/testkit/test/{*-suite,*under-faults,model,simulation,sim-byte-transport}.test.ts',

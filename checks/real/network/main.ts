@@ -22,7 +22,7 @@ import { tryMutants } from '../../harness/try-servers.ts';
 import { MUTANTS } from './mutants.ts';
 import { NamespaceNetwork, NoNamespaces } from './namespaces.ts';
 import { RelayNetwork } from './relays.ts';
-import { runWeather, type WeatherOptions, type WeatherResult } from './rounds.ts';
+import { type RoundsOptions, type RoundsResult, runRounds } from './rounds.ts';
 
 const SERVERS = 5;
 const TICK_TIME_MS = 200;
@@ -40,15 +40,15 @@ const SETTINGS: readonly string[] = [
   'snapCount=5000',
 ];
 
-type Plan = Pick<WeatherOptions, 'rounds' | 'seed' | 'onRound'>;
+type Plan = Pick<RoundsOptions, 'rounds' | 'seed' | 'onRound'>;
 
-async function overRelays(program: string, plan: Plan): Promise<WeatherResult> {
+async function overRelays(program: string, plan: Plan): Promise<RoundsResult> {
   return inTemporaryFolder(async (folder) => {
     const network = new RelayNetwork(new SeededRandom(plan.seed));
     const seen: RelayNetwork['before'] = (sid, address, by) => network.before(sid, address, by);
     const servers = await foundEnsemble({ program, folder, servers: SERVERS, settings: SETTINGS, seen });
     try {
-      return await runWeather({ ...plan, servers, network, settleMsMax: SETTLE_MS_MAX });
+      return await runRounds({ ...plan, servers, network, settleMsMax: SETTLE_MS_MAX });
     } finally {
       await Promise.all(servers.map((server) => server.kill()));
       await network.close();
@@ -56,7 +56,7 @@ async function overRelays(program: string, plan: Plan): Promise<WeatherResult> {
   });
 }
 
-async function inNamespaces(program: string, plan: Plan): Promise<WeatherResult> {
+async function inNamespaces(program: string, plan: Plan): Promise<RoundsResult> {
   const sids = Array.from({ length: SERVERS }, (_, i) => i + 1);
   const network = new NamespaceNetwork(sids);
   console.log(network.description);
@@ -70,7 +70,7 @@ async function inNamespaces(program: string, plan: Plan): Promise<WeatherResult>
         tls: (sid) => authority.issue(network.hostOf(sid)),
       });
       try {
-        return await runWeather({ ...plan, servers, network, settleMsMax: SETTLE_MS_MAX });
+        return await runRounds({ ...plan, servers, network, settleMsMax: SETTLE_MS_MAX });
       } finally {
         await Promise.all(servers.map((server) => server.kill()));
       }
@@ -80,7 +80,7 @@ async function inNamespaces(program: string, plan: Plan): Promise<WeatherResult>
   }
 }
 
-function report({ rounds, acknowledged, unknown, wins, digestsAgreed, settledMs, epochs, faults, hash }: WeatherResult): boolean {
+function report({ rounds, acknowledged, unknown, wins, digestsAgreed, settledMs, epochs, faults, hash }: RoundsResult): boolean {
   const times = settledMs.toSorted((a, b) => a - b);
   const at = (share: number): string => `${Math.round(times[Math.floor(share * (times.length - 1))] ?? 0)}`;
   console.log(`${rounds} rounds, ${epochs} epochs, ${acknowledged} writes acknowledged, ${unknown} unknown, ${wins} contests won`);
@@ -102,9 +102,9 @@ await command(async () => {
   const plan: Plan = {
     rounds: whole('rounds', values.rounds, 1),
     seed: whole('seed', values.seed, 0),
-    onRound: ({ storm, lastsMs, withoutMs, settledMs }) => {
+    onRound: ({ name, lastsMs, withoutMs, settledMs }) => {
       const rest = withoutMs === undefined ? '' : `the majority recovered after ${Math.round(withoutMs)} ms, `;
-      console.log(`${storm} for ${lastsMs} ms or more: ${rest}all servers recovered ${Math.round(settledMs)} ms after its end`);
+      console.log(`${name} for ${lastsMs} ms or more: ${rest}all servers recovered ${Math.round(settledMs)} ms after its end`);
     },
   };
   return inTemporaryFolder(async (folder) => {

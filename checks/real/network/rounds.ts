@@ -11,8 +11,8 @@ import { Reader } from '../crash/read-back.ts';
 import { ensure, hashOf, readBack } from '../crash/rounds.ts';
 import { Contest } from './contest.ts';
 import { Digests } from './digests.ts';
+import { faultOf } from './faults.ts';
 import type { Network } from './network.ts';
-import { stormOf } from './weather.ts';
 
 const WRITERS = 3;
 const CONTESTANTS = 3;
@@ -22,7 +22,7 @@ const CALM_MS = 300;
 const POLL_MS = 50;
 const PATIENCE_MS = 60_000;
 
-export interface WeatherOptions {
+export interface RoundsOptions {
   readonly servers: readonly ServerProcess[];
   readonly network: Network;
   readonly rounds: number;
@@ -30,11 +30,11 @@ export interface WeatherOptions {
   /** The time within which connected servers must form one ensemble. */
   readonly settleMsMax: number;
   /** Called after each successful round. */
-  readonly onRound?: ((round: WeatherRound) => void) | undefined;
+  readonly onRound?: ((round: FaultRound) => void) | undefined;
 }
 
-export interface WeatherRound {
-  readonly storm: string;
+export interface FaultRound {
+  readonly name: string;
   readonly lastsMs: number;
   /** The time until the unaffected servers formed an ensemble, if the fault requires that. */
   readonly withoutMs: number | undefined;
@@ -42,7 +42,7 @@ export interface WeatherRound {
   readonly settledMs: number;
 }
 
-export interface WeatherResult {
+export interface RoundsResult {
   readonly rounds: number;
   readonly acknowledged: number;
   readonly unknown: number;
@@ -57,7 +57,7 @@ export interface WeatherResult {
 }
 
 /** Starts the servers and runs rounds until the first fault. Leaves the servers running. */
-export async function runWeather(options: WeatherOptions): Promise<WeatherResult> {
+export async function runRounds(options: RoundsOptions): Promise<RoundsResult> {
   const { servers, network, rounds, seed, settleMsMax, onRound } = options;
   const random = new SeededRandom(seed);
   await Promise.all(servers.map((server) => server.start(START_MS_MAX)));
@@ -79,9 +79,9 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
     load.turnTo(folder);
     if (done === 0) load.run();
     await sleep(CALM_MS);
-    const storm = stormOf(random, { round: done, sids: servers.map(({ sid }) => sid), leader: ensemble.leader });
-    await storm.rage(network);
-    const rest = servers.filter(({ sid }) => storm.rest.includes(sid));
+    const injected = faultOf(random, { round: done, sids: servers.map(({ sid }) => sid), leader: ensemble.leader });
+    await injected.inject(network);
+    const rest = servers.filter(({ sid }) => injected.rest.includes(sid));
     const [without, haveStopped] = await Promise.all([
       rest.length === 0 ? undefined : timed(settled(rest, settleMsMax)),
       rest.length === 0 ||
@@ -89,7 +89,7 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
           servers.filter((server) => !rest.includes(server)),
           settleMsMax,
         ),
-      sleep(storm.lastsMs),
+      sleep(injected.lastsMs),
     ]);
     await network.heal();
     const healed = await timed(settled(servers, settleMsMax));
@@ -98,11 +98,11 @@ export async function runWeather(options: WeatherOptions): Promise<WeatherResult
     else if (!haveStopped) faults = ['an isolated server went on serving'];
     else if (ensemble === undefined) faults = ['the servers formed no ensemble after the fault ended'];
     else faults = [...(await readBack(load, readers, 2)), ...faultsOf()];
-    faults = faults.map((fault) => `${storm.name}: ${fault}`);
+    faults = faults.map((fault) => `${injected.name}: ${fault}`);
     if (faults.length > 0) break;
     done++;
     settledMs.push(...(without === undefined ? [] : [without.tookMs]), healed.tookMs);
-    onRound?.({ storm: storm.name, lastsMs: storm.lastsMs, withoutMs: without?.tookMs, settledMs: healed.tookMs });
+    onRound?.({ name: injected.name, lastsMs: injected.lastsMs, withoutMs: without?.tookMs, settledMs: healed.tookMs });
   }
   const { wins } = contest;
   let hash: string | undefined;

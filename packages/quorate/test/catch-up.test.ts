@@ -1,7 +1,7 @@
 /** A client that reads again after each event of a catch-up watch ends with the current state. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { isZooKeeperError, type WatchEvent } from '../src/index.js';
-import { closeAll, line, readAll, setUp, upset } from './weathered-client.js';
+import { closeAll, line, readAll, setUp, upset } from './disturbed-client.js';
 
 afterEach(closeAll);
 

@@ -2,7 +2,7 @@
 import { randomBelow } from '@quorate/ports';
 import { afterEach, describe, expect, test } from 'vitest';
 import { type CacheChange, SubtreeCache } from '../src/index.js';
-import { closeAll, line, randomWrite, readAll, setUp, upset } from './weathered-client.js';
+import { closeAll, line, randomWrite, readAll, setUp, upset } from './disturbed-client.js';
 
 afterEach(closeAll);
 

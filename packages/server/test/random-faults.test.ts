@@ -117,20 +117,20 @@ function storm(seed: number, options: Partial<ServerOptions>): Seen {
           );
       }
     }
-    const weather = below(30);
-    if (weather === 0 && down.size === 0) {
+    const fault = below(30);
+    if (fault === 0 && down.size === 0) {
       const sids = [...ensemble.servers.keys()];
       const sid = sids[below(sids.length)]!;
       ensemble.crash(sid);
       down.add(sid);
-    } else if (weather === 1) {
+    } else if (fault === 1) {
       for (const sid of down) ensemble.start(sid);
       down.clear();
-    } else if (weather === 2) {
+    } else if (fault === 2) {
       const alone = 1 + below(3);
       ensemble.network.heal();
       ensemble.network.partition([[1, 2, 3].filter((sid) => sid !== alone), [alone]]);
-    } else if (weather <= 5) {
+    } else if (fault <= 5) {
       ensemble.network.heal();
     }
     if (below(3) === 0) ensemble.run(below(120));

@@ -7,10 +7,10 @@ import type { Network } from './network.ts';
 const LASTS_MS_MIN = 300;
 const LASTS_MS_MAX = 3_000;
 
-export interface Storm {
+export interface NetworkFault {
   readonly name: string;
   readonly lastsMs: number;
-  rage(network: Network): Promise<void>;
+  inject(network: Network): Promise<void>;
   /** The servers that stay connected and must form an ensemble during the fault. May be empty. */
   readonly rest: readonly Sid[];
 }
@@ -29,50 +29,50 @@ interface Kind {
   readonly name: string;
   /** The number of isolated servers, or undefined if the fault is not a clean partition. */
   readonly apart?: 1 | 2;
-  rage(scene: Scene): Promise<unknown>;
+  inject(scene: Scene): Promise<unknown>;
 }
 
 const KINDS: readonly Kind[] = [
   {
     name: 'connections of NN are cut, one by one',
-    rage: ({ random, network, victim, others }) =>
+    inject: ({ random, network, victim, others }) =>
       Promise.all(others.filter(() => oneIn(random, 2)).map((other) => network.cut(victim, other))),
   },
   {
     name: 'NN is cut off',
     apart: 1,
-    rage: ({ network, victim, others }) => Promise.all(others.map((other) => network.cut(victim, other))),
+    inject: ({ network, victim, others }) => Promise.all(others.map((other) => network.cut(victim, other))),
   },
   {
     name: 'NN is cut off silently',
     apart: 1,
-    rage: ({ network, victim, others }) => silence(network, [victim], others),
+    inject: ({ network, victim, others }) => silence(network, [victim], others),
   },
   {
     name: 'NN cannot send',
     apart: 1,
-    rage: ({ network, victim, others }) => Promise.all(others.map((other) => network.stall(victim, other))),
+    inject: ({ network, victim, others }) => Promise.all(others.map((other) => network.stall(victim, other))),
   },
   {
     name: 'NN cannot receive',
     apart: 1,
-    rage: ({ network, victim, others }) => Promise.all(others.map((other) => network.stall(other, victim))),
+    inject: ({ network, victim, others }) => Promise.all(others.map((other) => network.stall(other, victim))),
   },
   {
     name: 'NN and one more are partitioned from the rest',
     apart: 2,
-    rage: ({ network, victim, second, others }) =>
+    inject: ({ network, victim, second, others }) =>
       silence(
         network,
         [victim, second],
         others.filter((sid) => sid !== second),
       ),
   },
-  { name: 'all traffic is delayed', rage: ({ network, sids }) => Promise.all(sids.map((sid) => network.impair(sid))) },
-  { name: 'traffic from NN is delayed', rage: ({ network, victim }) => network.impair(victim) },
+  { name: 'all traffic is delayed', inject: ({ network, sids }) => Promise.all(sids.map((sid) => network.impair(sid))) },
+  { name: 'traffic from NN is delayed', inject: ({ network, victim }) => network.impair(victim) },
   {
     name: 'some links are stalled',
-    rage: ({ random, network, sids }) =>
+    inject: ({ random, network, sids }) =>
       Promise.all(sids.flatMap((from) => sids.filter((to) => to !== from && oneIn(random, 4)).map((to) => network.stall(from, to)))),
   },
 ];
@@ -82,11 +82,11 @@ function silence(network: Network, some: readonly Sid[], others: readonly Sid[])
 }
 
 /** Cycles through the kinds of fault, and aims at the leader every other time. */
-export function stormOf(
+export function faultOf(
   random: Random,
   { round, sids, leader }: { readonly round: number; readonly sids: readonly Sid[]; readonly leader: Sid },
-): Storm {
-  const { name, apart, rage } = KINDS[round % KINDS.length] as Kind;
+): NetworkFault {
+  const { name, apart, inject } = KINDS[round % KINDS.length] as Kind;
   const isAtLeader = (round + Math.floor(round / KINDS.length)) % 2 === 0;
   const victim = isAtLeader ? leader : (sids[randomBelow(random, sids.length)] as Sid);
   const others = sids.filter((sid) => sid !== victim);
@@ -95,8 +95,8 @@ export function stormOf(
     name: name.replace('NN', victim === leader ? `the leader, ${victim},` : String(victim)),
     lastsMs: LASTS_MS_MIN + randomBelow(random, LASTS_MS_MAX - LASTS_MS_MIN),
     rest: apart === undefined ? [] : others.filter((sid) => apart === 1 || sid !== second),
-    async rage(network) {
-      await rage({ random, network, sids, victim, second, others });
+    async inject(network) {
+      await inject({ random, network, sids, victim, second, others });
     },
   };
 }

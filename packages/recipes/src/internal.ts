@@ -1,9 +1,45 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export * from './formats/fields.js';
-export * from './formats/job-record.js';
-export * from './formats/lock-entries.js';
-export * from './formats/queue-summary.js';
+export { type Failure, type Fields, fieldsOf, type InstanceId, isHash, speltName, storedName } from './formats/fields.js';
+export {
+  type Doubt,
+  decodeRecord,
+  encodeRecord,
+  isRun,
+  isSameAttempt,
+  isSkip,
+  JOB_FORMAT,
+  type JobOutcome,
+  type JobRecord,
+  LATE_MS_MAX,
+  PAUSED,
+  type RunRecord,
+  type SkipReason,
+  type SkipRecord,
+  type Success,
+  successIn,
+  successOf,
+} from './formats/job-record.js';
+export {
+  countHolders,
+  entryPrefix,
+  firstEntry,
+  type LockEntry,
+  type LockMode,
+  lineOf,
+  obstacleOf,
+  parseEntry,
+  SEQUENCE_MAX,
+} from './formats/lock-entries.js';
+export {
+  KEY_LENGTH_MAX,
+  ORDER_STAGES,
+  ORDER_TASKS_MAX,
+  SUMMARY_FORMAT,
+  TASK_STATES,
+  type TaskCounts,
+  type TaskState,
+} from './formats/queue-summary.js';
 export * from './index.js';
 export { untilLeaseIsGood } from './locks/hold.js';
 export { onOneConnection } from './parts/one-connection.js';

@@ -46,10 +46,10 @@ export interface Claim {
   readonly zxid: Zxid;
   readonly record: JobRecord & { readonly run: RunRecord };
   /** The last write of the claimant, if it is known. Nobody else writes while the marker exists. */
-  last: Version | undefined;
+  last: RecordVersion | undefined;
 }
 
-type Version = { readonly stat: Pick<Stat, 'version'>; readonly connection: AbortSignal };
+type RecordVersion = { readonly stat: Pick<Stat, 'version'>; readonly connection: AbortSignal };
 
 export class JobStore {
   readonly path: string;
@@ -95,7 +95,7 @@ export class JobStore {
    *
    * @throws ZooKeeperError CONNECTION_LOSS if the connection of the read has ended.
    */
-  async write(client: Client, record: JobRecord, { stat: { version }, connection }: Version): Promise<boolean> {
+  async write(client: Client, record: JobRecord, { stat: { version }, connection }: RecordVersion): Promise<boolean> {
     const written = client.setData(this.path, encodeRecord(record), { version, signal: connection });
     return (await unless('NO_NODE', unless('BAD_VERSION', written))) !== undefined;
   }
@@ -104,7 +104,7 @@ export class JobStore {
    * Replaces the record that was read, and creates the marker. Returns undefined if that was not
    * done, because another instance was first, the job is paused or the connection has ended.
    */
-  async claim(client: Client, record: Claim['record'], { stat: { version }, connection }: Version): Promise<Claim | undefined> {
+  async claim(client: Client, record: Claim['record'], { stat: { version }, connection }: RecordVersion): Promise<Claim | undefined> {
     const marker = joinPath(this.path, `run-${formatSessionId(client.sessionId)}`);
     const pause = joinPath(this.path, PAUSED);
     // No operation checks that a znode is absent, but its creation does.

@@ -10,7 +10,7 @@ const PAGE = join(import.meta.dirname, '../../../docs/operating/zoo-cfg.md');
 const asCode = (words: readonly string[]): string => words.map((word) => `\`${word}\``).join(', ');
 
 function section(title: string, lead: string, columns: readonly string[], groups: readonly KeyGroup[]): string {
-  const rows = groups.map(({ keys, why, same = [] }) => [asCode(keys.split(' ')), why, asCode(same)].slice(0, columns.length));
+  const rows = groups.map(({ keys, why, same = [] }) => [asCode(keys.split(/\s+/)), why, asCode(same)].slice(0, columns.length));
   const table = [columns, columns.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
   return [`## ${title}`, lead, table.join('\n')].join('\n\n');
 }
@@ -48,7 +48,7 @@ function toldOf(key: string): string {
 }
 
 test('every key is in the table once, and is treated as the table says', () => {
-  const all = Object.values(KEY_TABLE).flatMap((groups) => groups.flatMap(({ keys }) => keys.split(' ')));
+  const all = Object.values(KEY_TABLE).flatMap((groups) => groups.flatMap(({ keys }) => keys.split(/\s+/)));
   expect(all.filter((key, at) => all.indexOf(key) !== at)).toEqual([]);
   for (const key of keysOf([...KEY_TABLE.applied, ...KEY_TABLE.own])) expect(toldOf(key)).not.toContain('not a ZooKeeper key');
   for (const key of keysOf(KEY_TABLE.ignored)) expect(toldOf(key)).toContain(`${key} changes nothing`);

@@ -239,11 +239,11 @@ export class Replay {
     const { lastZxid } = this.#database;
     const { file, snapshot } = this.#from;
     const reached = Math.max(lastTxn(newest.zxid), lastTxn(snapshot.digest?.zxid ?? NO_ZXID)) as Zxid;
-    const teller = newest.zxid > lastZxid ? newest.file : file;
+    const source = newest.zxid > lastZxid ? newest.file : file;
     if (lastZxid < reached)
       throw new ApacheFileError(
         'DAMAGED',
-        { file: teller },
+        { file: source },
         `there was a txn ${formatZxid(reached)}, and the logs end with ${formatZxid(lastZxid)}`,
       );
     if (this.#differs !== undefined && !ignoreDigest) throw this.#differs;

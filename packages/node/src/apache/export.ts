@@ -1,9 +1,11 @@
 /** Exports a Quorate store as an Apache ZooKeeper data directory. */
-import { mkdir, open, stat } from 'node:fs/promises';
+
+import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeDamage } from '@quorate/log';
 import { DiskError } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
+import { sync } from '../store/locked-directory.js';
 import { readStore } from '../store/read-store.js';
 import { refuseMachine } from '../store/refuse-machine.js';
 import { databaseOf, forgetMembers, membersIn } from '../store/stored-database.js';
@@ -66,26 +68,14 @@ export async function exportApache({ dataDir, directory, onProgress = () => {} }
   const onZnodes = (done: number): void => onProgress({ step: 'write', done, total: tree.nodeCount, unit: 'znodes' });
   await writeFlushed(snapshot, apacheSnapshot(database, onZnodes));
   // Write an empty log, so that a later import does not report the logs as missing.
-  await writeFlushed(join(folder, `log.${lastZxid.toString(16)}`), [LOG_FILE_HEADER]);
-  await writeFlushed(join(folder, 'acceptedEpoch'), [new TextEncoder().encode(String(acceptedEpoch))]);
-  await writeFlushed(join(folder, 'currentEpoch'), [new TextEncoder().encode(String(currentEpoch))]);
-  await flushFolder(folder);
-  await flushFolder(directory);
+  await writeFlushed(join(folder, `log.${lastZxid.toString(16)}`), LOG_FILE_HEADER);
+  await writeFlushed(join(folder, 'acceptedEpoch'), String(acceptedEpoch));
+  await writeFlushed(join(folder, 'currentEpoch'), String(currentEpoch));
+  await sync(folder);
+  await sync(directory);
   return { snapshot, lastZxid, acceptedEpoch, currentEpoch, znodes: tree.nodeCount, sessions: sessions.size, voters };
 }
 
-async function writeFlushed(file: string, pieces: Iterable<Uint8Array>): Promise<void> {
-  const handle = await open(file, 'wx');
-  try {
-    for (const piece of pieces) await handle.writeFile(piece);
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
-}
-
-async function flushFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r');
-  await handle.sync();
-  await handle.close();
+function writeFlushed(file: string, data: string | Uint8Array | Iterable<Uint8Array>): Promise<void> {
+  return writeFile(file, data, { flag: 'wx', flush: true });
 }

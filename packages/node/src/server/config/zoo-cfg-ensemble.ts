@@ -4,29 +4,29 @@ import { fileText } from '@quorate/connect/internal';
 import { parseServerLine, SID_MAX } from '@quorate/protocol/internal';
 import type { Group, Sid } from '@quorate/server';
 import type { ServerAddress, ServerConfig } from './server-config.js';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 
 const WEIGHT_MAX = 0x7fff_ffff;
 
 /** The client address in a `server.N` line. */
-export interface ClientPlace {
+export interface ClientLine {
   readonly host?: string | undefined;
   readonly port: number;
-  readonly entry: Entry;
+  readonly entry: Setting;
 }
 
 export interface Ensemble {
   readonly config: Pick<ServerConfig, 'sid' | 'servers' | 'groups'>;
   /** This server's client address; undefined if its line has none. */
-  readonly client?: ClientPlace | undefined;
-  readonly secureClient?: ClientPlace | undefined;
+  readonly client?: ClientLine | undefined;
+  readonly secureClient?: ClientLine | undefined;
   /** True if an error hides which `server.N` line is this server's, and so its client address. */
   readonly isUnknown?: boolean;
 }
 
 interface Member extends ServerAddress {
-  readonly client: ClientPlace | undefined;
-  readonly secureClient: ClientPlace | undefined;
+  readonly client: ClientLine | undefined;
+  readonly secureClient: ClientLine | undefined;
 }
 
 /** @param dataDir the directory of `myid`; undefined if zoo.cfg names none. */
@@ -53,7 +53,7 @@ export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ens
 }
 
 /** @param isAlone true for the only server. Its id may be 0, because HBase numbers from 0. */
-function memberOf(keys: ZooCfgKeys, entry: Entry, isAlone: boolean): Member | undefined {
+function memberOf(keys: ZooCfgKeys, entry: Setting, isAlone: boolean): Member | undefined {
   const digits = numberOf(entry);
   const sid = digits === 0 && isAlone ? 1 : digits;
   if (!(sid >= 1 && sid <= SID_MAX)) {
@@ -78,7 +78,7 @@ function memberOf(keys: ZooCfgKeys, entry: Entry, isAlone: boolean): Member | un
 }
 
 /** Returns the number after the last dot of a key, or NaN if there is none. */
-function numberOf({ key }: Entry): number {
+function numberOf({ key }: Setting): number {
   const digits = key.slice(key.lastIndexOf('.') + 1);
   return /^\d+$/.test(digits) ? Number(digits) : Number.NaN;
 }
@@ -97,7 +97,7 @@ function readMyid(keys: ZooCfgKeys, dataDir: string): Sid | undefined {
   return undefined;
 }
 
-function checkPeerType(keys: ZooCfgKeys, peerType: Entry, { sid, observer = false }: ServerAddress): void {
+function checkPeerType(keys: ZooCfgKeys, peerType: Setting, { sid, observer = false }: ServerAddress): void {
   if ((peerType.value.toLowerCase() === 'observer') === observer) return;
   const says = observer ? 'ends in :observer' : 'does not end in :observer';
   keys.refuse(peerType, `server.${sid} ${says}: peerType must say the same`);

@@ -1,5 +1,5 @@
 /** Consumes the keys of zoo.cfg that are ignored or refused. */
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { KEY_TABLE, type KeyGroup } from './zoo-cfg-table.js';
 
 /** Consumes all fixed keys, adding one note per reason. */
@@ -12,9 +12,9 @@ export function takeFixed(keys: ZooCfgKeys): void {
 }
 
 /** Returns the entries whose value differs from the fixed behaviour. */
-function given(keys: ZooCfgKeys, { keys: names, same = [] }: KeyGroup): readonly Entry[] {
+function given(keys: ZooCfgKeys, { keys: names, same = [] }: KeyGroup): readonly Setting[] {
   return names
-    .split(' ')
+    .split(/\s+/)
     .map((name) => keys.take(name))
     .filter((entry) => entry !== undefined)
     .filter(({ value }) => !same.includes(value.toLowerCase().replaceAll(' ', '')));

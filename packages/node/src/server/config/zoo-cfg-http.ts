@@ -1,7 +1,7 @@
 /** Reads the admin port and the metrics port from zoo.cfg. */
 import type { ClientTls } from '../../net/tls/client-tls.js';
 import type { ServerConfig } from './server-config.js';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { ADMIN_CLOSED, ADMIN_LOCAL } from './zoo-cfg-notes.js';
 import { EVERY_ADDRESS } from './zoo-cfg-ports.js';
 import { type TlsKeys, takeTlsKeys } from './zoo-cfg-tls.js';
@@ -43,16 +43,16 @@ export function takeAdmin(keys: ZooCfgKeys, quorumTls: TlsKeys): Pick<ServerConf
 function adminTls(
   keys: ZooCfgKeys,
   stores: TlsKeys,
-  { forced, unified, clientAuth }: Readonly<Record<'forced' | 'unified' | 'clientAuth', Entry | undefined>>,
+  { forced, unified, clientAuth }: Readonly<Record<'forced' | 'unified' | 'clientAuth', Setting | undefined>>,
 ): ClientTls | undefined {
   const [isForced, isUnified, needsCertificate] = [forced, unified, clientAuth].map((entry) => keys.flagIn(entry) === true);
   if (needsCertificate && !isForced)
-    keys.refuse(clientAuth as Entry, 'needs admin.forceHttps=true: a client could avoid the certificate by plain HTTP');
-  else if (needsCertificate && !stores.hasTrustStore) keys.refuse(clientAuth as Entry, 'needs ssl.quorum.trustStore.location');
+    keys.refuse(clientAuth as Setting, 'needs admin.forceHttps=true: a client could avoid the certificate by plain HTTP');
+  else if (needsCertificate && !stores.hasTrustStore) keys.refuse(clientAuth as Setting, 'needs ssl.quorum.trustStore.location');
   if (!isForced && !isUnified) return undefined;
   if (!stores.hasKeyStore) {
     const needs = 'needs ssl.quorum.keyStore.location, a file with a key and its certificates';
-    if (isForced) keys.refuse(forced as Entry, needs);
+    if (isForced) keys.refuse(forced as Setting, needs);
     else keys.notes.push(`admin.portUnification changes nothing: it ${needs}`);
     return undefined;
   }

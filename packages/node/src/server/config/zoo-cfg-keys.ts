@@ -28,7 +28,7 @@ export class ZooCfgError extends Error {
 export type ReadFile = (path: string) => string | Uint8Array;
 
 /** A line of the configuration. */
-export interface Entry extends Property {
+export interface Setting extends Property {
   readonly file: string;
 }
 
@@ -60,7 +60,7 @@ export class ZooCfgKeys {
   readonly #file: string;
   readonly #read: ReadFile;
   /** The entries not yet consumed, by key without the `zookeeper.` prefix. */
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, Setting>();
   readonly #refusals: Refusal[] = [];
   readonly notes: string[] = [];
 
@@ -101,7 +101,7 @@ export class ZooCfgKeys {
   }
 
   /** Rejects values that Java's syntax reads differently from what the author meant. */
-  #checkValue(entry: Entry): void {
+  #checkValue(entry: Setting): void {
     const { key, value } = entry;
     if (/password$/i.test(key)) return;
     if (/^["'“„‘].*["'”“’]$/.test(value)) this.refuse(entry, `the quotes around ${value} are part of the value: leave them out`);
@@ -113,7 +113,7 @@ export class ZooCfgKeys {
   }
 
   /** Consumes a key and returns its entry. */
-  take(key: string): Entry | undefined {
+  take(key: string): Setting | undefined {
     assert(ALL_KEYS.has(key), 'the table has every key that is read');
     const entry = this.#entries.get(key);
     if (entry !== undefined) this.#consume(key, entry);
@@ -121,7 +121,7 @@ export class ZooCfgKeys {
   }
 
   /** Consumes and returns all entries whose key starts with `prefix`. */
-  takeBeginning(prefix: string): readonly Entry[] {
+  takeBeginning(prefix: string): readonly Setting[] {
     const found = [...this.#entries].filter(([key]) => key.startsWith(prefix));
     for (const [key, entry] of found) this.#consume(key, entry);
     return found.map(([, entry]) => entry);
@@ -131,7 +131,7 @@ export class ZooCfgKeys {
    * Notes a line that may wake up here. ZooKeeper makes a system property of a key that it does not
    * know by adding the prefix, so there a line that has it already does nothing.
    */
-  #consume(name: string, { key, line }: Entry): void {
+  #consume(name: string, { key, line }: Setting): void {
     this.#entries.delete(name);
     if (key !== name && line !== PROPERTIES.line && !INERT_KEYS.has(name))
       this.notes.push(`${key} in line ${line} counts here, but ZooKeeper ignores it: remove the line, or write ${name} if it is meant`);
@@ -142,7 +142,7 @@ export class ZooCfgKeys {
     return entry === undefined ? undefined : this.numberIn(entry, entry.value, min, max);
   }
 
-  numberIn(entry: Entry, text: string, min: number, max: number): number | undefined {
+  numberIn(entry: Setting, text: string, min: number, max: number): number | undefined {
     const number = /^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN;
     if (number >= min && number <= max) return number;
     this.refuse(entry, `${entry.key} must be a whole number from ${min} to ${max}, not ${JSON.stringify(text)}`);
@@ -153,7 +153,13 @@ export class ZooCfgKeys {
     return this.flagIn(this.take(key));
   }
 
-  flagIn(entry: Entry | undefined): boolean | undefined {
+  /** Consumes a flag, and returns its entry if it is true. */
+  takeIfOn(key: string): Setting | undefined {
+    const entry = this.take(key);
+    return this.flagIn(entry) === true ? entry : undefined;
+  }
+
+  flagIn(entry: Setting | undefined): boolean | undefined {
     if (entry === undefined) return undefined;
     const value = entry.value.toLowerCase();
     if (value === 'true' || value === 'false') return value === 'true';
@@ -162,7 +168,7 @@ export class ZooCfgKeys {
   }
 
   /** Reads a file. If that fails, records an error and returns undefined. */
-  bytes(path: string, named?: Entry): Uint8Array | undefined {
+  bytes(path: string, named?: Setting): Uint8Array | undefined {
     try {
       return this.bytesNow(path);
     } catch (error) {
@@ -190,7 +196,7 @@ export class ZooCfgKeys {
   }
 
   /** Records an error for a line. Only the first error of each line is kept. */
-  refuse({ file, line }: Entry, message: string): void {
+  refuse({ file, line }: Setting, message: string): void {
     if (line === PROPERTIES.line) return this.refuseFile(file, message);
     if (this.#refusals.some((refusal) => refusal.file === file && refusal.line === line)) return;
     this.#refusals.push({ file, line, message });
@@ -214,14 +220,9 @@ export class ZooCfgKeys {
       else this.refuse(entry, `${entry.key} is not a ZooKeeper key: it is called ${meant}`);
     }
     const lineOf = ({ line = Number.MAX_SAFE_INTEGER }: Refusal): number => line;
-    const [first, ...others] = this.#refusals
-      .sort((one, other) => lineOf(one) - lineOf(other))
-      .map(({ file, line, message }) => [file, line, message] as const);
-    if (first !== undefined)
-      throw new ZooCfgError(
-        ...first,
-        others.map((other) => new ZooCfgError(...other)),
-      );
+    const [first, ...rest] = this.#refusals.sort((one, other) => lineOf(one) - lineOf(other));
+    const others = rest.map(({ file, line, message }) => new ZooCfgError(file, line, message));
+    if (first !== undefined) throw new ZooCfgError(first.file, first.line, first.message, others);
   }
 }
 

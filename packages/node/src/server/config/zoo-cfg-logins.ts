@@ -8,7 +8,7 @@ import { AUTH_SCHEMES, type AuthScheme, parseAuthToLocal, type SaslServerOptions
 import { SERVER_SECTION } from '../clients/sasl-acceptors.js';
 import type { JavaSettings } from './java-settings.js';
 import type { ServerConfig } from './server-config.js';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 
 const SASL_PROVIDER = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
 const OTHER_PROVIDERS = /\.(?:X509|IP|Digest)AuthenticationProvider$/;
@@ -108,7 +108,7 @@ function takeEnforced(keys: ZooCfgKeys, hasMechanism: boolean): readonly AuthSch
 }
 
 /** Consumes a flag, and returns its entry if it is on. */
-function takeIfTrue(keys: ZooCfgKeys, key: string): Entry | undefined {
+function takeIfTrue(keys: ZooCfgKeys, key: string): Setting | undefined {
   const entry = keys.take(key);
   return entry?.value.toLowerCase() !== 'none' && keys.flagIn(entry) === true ? entry : undefined;
 }

@@ -1,12 +1,12 @@
 /** Reads SASL between the servers: `quorum.auth.*` in zoo.cfg, and two sections of `jaas.conf`. */
 import type { JaasFile } from '@quorate/connect/internal';
 import type { ServerConfig } from './server-config.js';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { ZooCfgKeys } from './zoo-cfg-keys.js';
 
 export function takePeerSasl(keys: ZooCfgKeys, jaas: JaasFile | undefined, { servers }: ServerConfig): Pick<ServerConfig, 'peerSasl'> {
-  const enabled = takeIfOn(keys, 'quorum.auth.enableSasl');
-  const logsIn = takeIfOn(keys, 'quorum.auth.learnerRequireSasl');
-  const required = takeIfOn(keys, 'quorum.auth.serverRequireSasl');
+  const enabled = keys.takeIfOn('quorum.auth.enableSasl');
+  const logsIn = keys.takeIfOn('quorum.auth.learnerRequireSasl');
+  const required = keys.takeIfOn('quorum.auth.serverRequireSasl');
   const serverSection = keys.take('quorum.auth.server.saslLoginContext')?.value ?? 'QuorumServer';
   const learnerSection = keys.take('quorum.auth.learner.saslLoginContext')?.value ?? 'QuorumLearner';
   const servicePrincipal = keys.take('quorum.auth.kerberos.servicePrincipal')?.value;
@@ -32,9 +32,4 @@ export function takePeerSasl(keys: ZooCfgKeys, jaas: JaasFile | undefined, { ser
     keys.refuse(enabled, `needs an option user_NAME="password" in the section "${serverSection}" of ${jaas.path}`);
   if (required === undefined) keys.notes.push('any peer is still admitted, until quorum.auth.serverRequireSasl=true');
   return { peerSasl: accept && { accept, login, required: required !== undefined, servicePrincipal } };
-}
-
-function takeIfOn(keys: ZooCfgKeys, key: string): Entry | undefined {
-  const entry = keys.take(key);
-  return keys.flagIn(entry) === true ? entry : undefined;
 }

@@ -3,8 +3,8 @@
 import type { ListenOptions } from '../clients/listen.js';
 import { isWordName, WORD_NAMES } from '../reports/word-names.js';
 import type { ServerConfig } from './server-config.js';
-import type { ClientPlace, Ensemble } from './zoo-cfg-ensemble.js';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { ClientLine, Ensemble } from './zoo-cfg-ensemble.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeClientTls } from './zoo-cfg-tls.js';
 
 /** ZooKeeper's default bind address. */
@@ -22,13 +22,13 @@ export function takePorts(keys: ZooCfgKeys, ensemble: Ensemble): Ports {
     connectionsPerAddressMax: unlimited(keys.number('maxClientCnxns', -1, ANY_NUMBER)),
     connectionsMax: unlimited(keys.number('maxCnxns', -1, ANY_NUMBER)),
   };
-  const plain = takePlace(keys, 'clientPort', ensemble.client);
-  const secure = takePlace(keys, 'secureClientPort', ensemble.secureClient);
+  const plain = takeAddress(keys, 'clientPort', ensemble.client);
+  const secure = takeAddress(keys, 'secureClientPort', ensemble.secureClient);
   if (plain.entry === undefined && secure.entry === undefined && ensemble.isUnknown !== true)
     keys.refuseFile(undefined, 'clientPort is missing: 2181 is the usual one');
-  const unification = keys.take('client.portUnification');
-  const isUnified = keys.flagIn(unification) === true;
-  const tls = takeClientTls(keys, secure.entry ?? (isUnified ? unification : undefined));
+  const unification = keys.takeIfOn('client.portUnification');
+  const isUnified = unification !== undefined;
+  const tls = takeClientTls(keys, secure.entry ?? unification);
   if (tls !== undefined && secure.entry === undefined && !isUnified && ensemble.isUnknown !== true)
     keys.refuseFile(undefined, 'ssl.* needs secureClientPort or client.portUnification=true: no port would use TLS');
   if (isUnified && plain.entry === undefined) keys.notes.push('client.portUnification changes nothing: it applies to clientPort only');
@@ -41,16 +41,16 @@ export function takePorts(keys: ZooCfgKeys, ensemble: Ensemble): Ports {
   };
 }
 
-interface Place {
+interface PortSetting {
   readonly host: string;
   /** Undefined if no line gives a valid port. */
   readonly port: number | undefined;
   /** The line that gives the port, if there is one. */
-  readonly entry: Entry | undefined;
+  readonly entry: Setting | undefined;
 }
 
 /** Reads a port and its address, from their keys or else from this server's `server.N` line. */
-function takePlace(keys: ZooCfgKeys, key: 'clientPort' | 'secureClientPort', own: ClientPlace | undefined): Place {
+function takeAddress(keys: ZooCfgKeys, key: 'clientPort' | 'secureClientPort', own: ClientLine | undefined): PortSetting {
   const entry = keys.take(key);
   const port = entry === undefined ? own?.port : keys.numberIn(entry, entry.value, 1, 65_535);
   if (entry !== undefined && own !== undefined && port !== undefined && own.port !== port)

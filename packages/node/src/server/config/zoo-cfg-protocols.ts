@@ -1,13 +1,13 @@
 /** Reads the TLS versions and cipher suites from zoo.cfg (`SSLContextAndOptions`). */
 import { getCiphers } from 'node:tls';
 import type { TlsProtocols } from '@quorate/connect';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 
 /** The versions that are spoken here, the oldest first. */
 const VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
 type Version = (typeof VERSIONS)[number];
 
-type ProtocolLines = Readonly<Record<'protocol' | 'enabled' | 'suites', Entry | undefined>>;
+type ProtocolLines = Readonly<Record<'protocol' | 'enabled' | 'suites', Setting | undefined>>;
 
 /** Consumes the keys, and returns a function that checks them. An unused setting is not checked. */
 export function takeProtocols(keys: ZooCfgKeys, prefix: string): () => TlsProtocols {
@@ -35,7 +35,7 @@ function protocolsOf(keys: ZooCfgKeys, { protocol, enabled, suites }: ProtocolLi
 }
 
 /** Returns the versions that `protocol` allows. It names the newest, as in ZooKeeper 3.9. */
-function versionsOf(keys: ZooCfgKeys, protocol: Entry | undefined): readonly Version[] {
+function versionsOf(keys: ZooCfgKeys, protocol: Setting | undefined): readonly Version[] {
   if (protocol === undefined || protocol.value.toUpperCase() === 'TLS') return VERSIONS;
   const version = versionNamed(protocol.value);
   if (version === 'TLSv1.2') return [version];
@@ -46,7 +46,7 @@ function versionsOf(keys: ZooCfgKeys, protocol: Entry | undefined): readonly Ver
 }
 
 /** Translates the items of a list. Notes those that are not available, and refuses if all are. */
-function listed<T>(keys: ZooCfgKeys, entry: Entry, translate: (item: string) => T | undefined, expected: string): readonly T[] {
+function listed<T>(keys: ZooCfgKeys, entry: Setting, translate: (item: string) => T | undefined, expected: string): readonly T[] {
   const items = entry.value.split(',').map((item) => item.trim());
   const found = items.flatMap((item) => translate(item) ?? []);
   const others = items.filter((item) => item !== '' && translate(item) === undefined);

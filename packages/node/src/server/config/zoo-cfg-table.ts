@@ -9,7 +9,7 @@
  */
 
 export interface KeyGroup {
-  /** The keys, separated by spaces. `.N` stands for any suffix. */
+  /** The keys, separated by white space. `.N` stands for any suffix. */
   readonly keys: string;
   /** The effect of the keys, the reason why they have none, or what to do instead. */
   readonly why: string;
@@ -35,10 +35,8 @@ const applied: readonly KeyGroup[] = [
   { keys: 'client.portUnification', why: '`clientPort` accepts TLS too. Its plain clients need no certificate' },
   { keys: 'maxClientCnxns maxCnxns', why: 'the limits on connections to each port' },
   {
-    keys: [
-      'ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type ssl.trustStore.location',
-      'ssl.trustStore.password ssl.trustStore.passwordPath ssl.trustStore.type',
-    ].join(' '),
+    keys: `ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type ssl.trustStore.location
+      ssl.trustStore.password ssl.trustStore.passwordPath ssl.trustStore.type`,
     why: '[PEM, PKCS12 or JKS](#key-stores-and-trust-stores), whatever `type` says',
   },
   { keys: 'ssl.clientAuth', why: '`need` (the default), `want` or `none`' },
@@ -52,10 +50,8 @@ const applied: readonly KeyGroup[] = [
   },
   { keys: 'sslQuorum portUnification', why: 'TLS between the servers, and [the move to it](#moving-servers-to-tls-without-a-stop)' },
   {
-    keys: [
-      'ssl.quorum.keyStore.location ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath ssl.quorum.keyStore.type',
-      'ssl.quorum.trustStore.location ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.quorum.trustStore.type',
-    ].join(' '),
+    keys: `ssl.quorum.keyStore.location ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath ssl.quorum.keyStore.type
+      ssl.quorum.trustStore.location ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.quorum.trustStore.type`,
     why: 'as for clients',
   },
   {
@@ -63,10 +59,8 @@ const applied: readonly KeyGroup[] = [
     why: "a server's certificate must name its host in `server.N`. The first key switches that check off, the second only for servers that connect to this one",
   },
   {
-    keys: [
-      'quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl quorum.auth.kerberos.servicePrincipal',
-      'quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext',
-    ].join(' '),
+    keys: `quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl quorum.auth.kerberos.servicePrincipal
+      quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext`,
     why: '[SASL between the servers](security.md#between-servers)',
   },
   {
@@ -107,12 +101,10 @@ const applied: readonly KeyGroup[] = [
   },
   { keys: 'metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort metricsProvider.httpsPort', why: 'Prometheus' },
   {
-    keys: [
-      'metricsProvider.ssl.keyStore.location metricsProvider.ssl.keyStore.password metricsProvider.ssl.keyStore.passwordPath',
-      'metricsProvider.ssl.keyStore.type metricsProvider.ssl.trustStore.location metricsProvider.ssl.trustStore.password',
-      'metricsProvider.ssl.trustStore.passwordPath metricsProvider.ssl.trustStore.type metricsProvider.ssl.need.client.auth',
-      'metricsProvider.ssl.want.client.auth metricsProvider.ssl.enabledProtocols metricsProvider.ssl.ciphersuites',
-    ].join(' '),
+    keys: `metricsProvider.ssl.keyStore.location metricsProvider.ssl.keyStore.password metricsProvider.ssl.keyStore.passwordPath
+      metricsProvider.ssl.keyStore.type metricsProvider.ssl.trustStore.location metricsProvider.ssl.trustStore.password
+      metricsProvider.ssl.trustStore.passwordPath metricsProvider.ssl.trustStore.type metricsProvider.ssl.need.client.auth
+      metricsProvider.ssl.want.client.auth metricsProvider.ssl.enabledProtocols metricsProvider.ssl.ciphersuites`,
     why: '[HTTPS](monitoring.md#https) on `metricsProvider.httpsPort`',
   },
   {
@@ -125,18 +117,14 @@ const applied: readonly KeyGroup[] = [
     why: 'the removal of containers and TTL znodes',
   },
   {
-    keys: [
-      'globalOutstandingLimit requestThrottleLimit request_throttle_max_requests throttledOpWaitTime throttled_op_wait_time',
-      'largeRequestThreshold largeRequestMaxBytes',
-    ].join(' '),
+    keys: `globalOutstandingLimit requestThrottleLimit request_throttle_max_requests throttledOpWaitTime throttled_op_wait_time
+      largeRequestThreshold largeRequestMaxBytes`,
     why: 'the throttle of requests',
   },
   {
-    keys: [
-      'connectionMaxTokens connectionTokenFillTime connectionTokenFillCount connection_throttle_tokens connection_throttle_fill_time',
-      'connection_throttle_fill_count connection_throttle_global_session_weight connection_throttle_local_session_weight',
-      'connection_throttle_renew_session_weight',
-    ].join(' '),
+    keys: `connectionMaxTokens connectionTokenFillTime connectionTokenFillCount connection_throttle_tokens connection_throttle_fill_time
+      connection_throttle_fill_count connection_throttle_global_session_weight connection_throttle_local_session_weight
+      connection_throttle_renew_session_weight`,
     why: 'the throttle of new sessions',
   },
 ];
@@ -225,30 +213,26 @@ const ignored: readonly KeyGroup[] = [
   },
   { keys: 'observerMasterPort oraclePath', why: 'observers follow the leader, and a majority decides' },
   {
-    keys: [
-      'maxTimeToWaitForEpoch leader.maxTimeToWaitForEpoch connectToLearnerMasterLimit cnxTimeout quorumCnxnTimeoutMs electionPortBindRetry',
-      'observer.reconnectDelayMs observer.election.DelayMs fastleader.minNotificationInterval fastleader.maxNotificationInterval',
-      'tcpKeepAlive clientTcpKeepAlive clientPortListenBacklog',
-    ].join(' '),
+    keys: `maxTimeToWaitForEpoch leader.maxTimeToWaitForEpoch connectToLearnerMasterLimit cnxTimeout quorumCnxnTimeoutMs electionPortBindRetry
+      observer.reconnectDelayMs observer.election.DelayMs fastleader.minNotificationInterval fastleader.maxNotificationInterval
+      tcpKeepAlive clientTcpKeepAlive clientPortListenBacklog`,
     why: 'connection timeouts are fixed, and a server retries forever',
   },
   {
-    keys: [
-      'commitLogCount maxResponseCacheSize maxGetChildrenResponseCacheSize watchManagerName watcherCleanThreadsNum watcherCleanThreshold',
-      'watcherCleanIntervalInSeconds maxInProcessingDeadWatchers bitHashCacheSize flushDelay maxWriteQueuePollTime maxBatchSize',
-      'requestThrottleStallTime request_throttle_stall_time requestThrottleDropStale request_throttle_drop_stale',
-      'requestStaleLatencyCheck request_stale_latency_check requestStaleConnectionCheck request_stale_connection_check',
-      'request_throttler.shutdownTimeout advancedFlowControlEnabled netty.advancedFlowControl.enabled enableEagerACLCheck',
-      'maxConcurrentSnapSyncs leader.maxConcurrentSnapSyncs maxConcurrentDiffSyncs leader.maxConcurrentDiffSyncs',
-      'outstandingHandshake.limit netty.server.outstandingHandshake.limit netty.server.earlyDropSecureConnectionHandshakes',
-      'ssl.handshakeDetectionTimeoutMillis ssl.quorum.handshakeDetectionTimeoutMillis',
-      'learner.closeSocketAsync leader.closeSocketAsync learner.asyncSending forward_learner_requests_to_commit_processor_disabled',
-      'follower.skipLearnerRequestToNextProcessor messageTracker.BufferSize messageTracker.Enabled quorum.cnxn.threads.size',
-      'nio.numSelectorThreads nio.numWorkerThreads commitProcessor.numWorkerThreads commitProcessor.maxReadBatchSize commitProcessor.maxCommitBatchSize',
-      'connectionFreezeTime connection_throttle_freeze_time connectionDropIncrease connection_throttle_drop_increase connectionDropDecrease',
-      'connection_throttle_drop_decrease connectionDecreaseRatio connection_throttle_decrease_ratio connection_throttle_weight_enabled',
-      'closeSessionTxn.enabled fsync.warningthresholdms',
-    ].join(' '),
+    keys: `commitLogCount maxResponseCacheSize maxGetChildrenResponseCacheSize watchManagerName watcherCleanThreadsNum watcherCleanThreshold
+      watcherCleanIntervalInSeconds maxInProcessingDeadWatchers bitHashCacheSize flushDelay maxWriteQueuePollTime maxBatchSize
+      requestThrottleStallTime request_throttle_stall_time requestThrottleDropStale request_throttle_drop_stale
+      requestStaleLatencyCheck request_stale_latency_check requestStaleConnectionCheck request_stale_connection_check
+      request_throttler.shutdownTimeout advancedFlowControlEnabled netty.advancedFlowControl.enabled enableEagerACLCheck
+      maxConcurrentSnapSyncs leader.maxConcurrentSnapSyncs maxConcurrentDiffSyncs leader.maxConcurrentDiffSyncs
+      outstandingHandshake.limit netty.server.outstandingHandshake.limit netty.server.earlyDropSecureConnectionHandshakes
+      ssl.handshakeDetectionTimeoutMillis ssl.quorum.handshakeDetectionTimeoutMillis
+      learner.closeSocketAsync leader.closeSocketAsync learner.asyncSending forward_learner_requests_to_commit_processor_disabled
+      follower.skipLearnerRequestToNextProcessor messageTracker.BufferSize messageTracker.Enabled quorum.cnxn.threads.size
+      nio.numSelectorThreads nio.numWorkerThreads commitProcessor.numWorkerThreads commitProcessor.maxReadBatchSize commitProcessor.maxCommitBatchSize
+      connectionFreezeTime connection_throttle_freeze_time connectionDropIncrease connection_throttle_drop_increase connectionDropDecrease
+      connection_throttle_drop_decrease connectionDecreaseRatio connection_throttle_decrease_ratio connection_throttle_weight_enabled
+      closeSessionTxn.enabled fsync.warningthresholdms`,
     why: 'there are no such threads, queues and caches to tune',
   },
 ];
@@ -281,5 +265,5 @@ const refused: readonly KeyGroup[] = [
 export const KEY_TABLE = { applied, own, ignored, refused };
 
 export function keysOf(groups: readonly KeyGroup[]): ReadonlySet<string> {
-  return new Set(groups.flatMap(({ keys }) => keys.split(' ')));
+  return new Set(groups.flatMap(({ keys }) => keys.split(/\s+/)));
 }

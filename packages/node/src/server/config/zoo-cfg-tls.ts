@@ -4,7 +4,7 @@ import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, type Tls
 import type { PeerTls, QuorumTls } from '../../net/peers/peer-tls.js';
 import type { ClientTls } from '../../net/tls/client-tls.js';
 import { readKeyStore, readTrustStore } from './key-store.js';
-import type { Entry, ZooCfgKeys } from './zoo-cfg-keys.js';
+import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeProtocols } from './zoo-cfg-protocols.js';
 
 const CLIENT_AUTH = new Map<string, ClientTls['clientCertificates']>([
@@ -18,12 +18,12 @@ const CLIENT_AUTH = new Map<string, ClientTls['clientCertificates']>([
  *
  * @param needed the line that opens a port for TLS, if there is one.
  */
-export function takeClientTls(keys: ZooCfgKeys, needed: Entry | undefined): ClientTls | undefined {
+export function takeClientTls(keys: ZooCfgKeys, needed: Setting | undefined): ClientTls | undefined {
   const stores = takeStores(keys, 'ssl');
   const protocols = takeProtocols(keys, 'ssl');
   const auth = keys.take('ssl.clientAuth');
   const clientCertificates = CLIENT_AUTH.get(auth?.value.toLowerCase() || 'need');
-  if (clientCertificates === undefined) keys.refuse(auth as Entry, 'must be need, want or none');
+  if (clientCertificates === undefined) keys.refuse(auth as Setting, 'must be need, want or none');
   const verifyClientAddress = takeClientVerification(keys);
   if (stores.keyStore === undefined && needed !== undefined)
     keys.refuse(needed, 'needs ssl.keyStore.location, a file with a key and its certificates: PEM, PKCS12 or JKS');
@@ -35,26 +35,23 @@ export function takeClientTls(keys: ZooCfgKeys, needed: Entry | undefined): Clie
 function takeClientVerification(keys: ZooCfgKeys): boolean {
   const isAllowed = keys.flag('ssl.hostnameVerification') !== false;
   const isAsked = keys.flag('ssl.clientHostnameVerification') === true;
-  const reverse = keys.take('ssl.allowReverseDnsLookup');
+  const reverse = keys.takeIfOn('ssl.allowReverseDnsLookup');
   if (isAsked && !isAllowed) keys.notes.push('ssl.clientHostnameVerification changes nothing: ssl.hostnameVerification is false');
-  if (keys.flagIn(reverse) === true && isAsked && isAllowed)
-    keys.refuse(
-      reverse as Entry,
-      'addresses are never looked up: leave this out, and list the IP address of each client in its certificate',
-    );
+  if (reverse !== undefined && isAsked && isAllowed)
+    keys.refuse(reverse, 'addresses are never looked up: leave this out, and list the IP address of each client in its certificate');
   return isAsked && isAllowed;
 }
 
 /** Returns the TLS settings for peers, or undefined if they do not use TLS. */
 export function takePeerTls(keys: ZooCfgKeys, stores: TlsKeys): QuorumTls | undefined {
-  const enabled = keys.take('sslQuorum');
-  const dialsTls = keys.flagIn(enabled) === true;
+  const enabled = keys.takeIfOn('sslQuorum');
+  const dialsTls = enabled !== undefined;
   const alsoPlain = keys.flag('portUnification') === true;
   const verification = takePeerVerification(keys);
   if (!dialsTls && !alsoPlain) return undefined;
   if (!stores.hasKeyStore || !stores.hasTrustStore) {
     const needs = 'needs ssl.quorum.keyStore.location and ssl.quorum.trustStore.location';
-    if (dialsTls) keys.refuse(enabled as Entry, needs);
+    if (dialsTls) keys.refuse(enabled, needs);
     else keys.notes.push(`portUnification changes nothing: it ${needs}`);
     return undefined;
   }
@@ -89,7 +86,7 @@ export function takeTlsKeys(keys: ZooCfgKeys, prefix: string): TlsKeys {
 
 /** A file of keys or certificates. */
 interface Store {
-  readonly location: Entry;
+  readonly location: Setting;
   readonly password: string | undefined;
 }
 

@@ -42,7 +42,8 @@ export const TASK_MUTANTS: readonly Mutant[] = [
       {
         file: `${FOLDER}/members/member-group.ts`,
         find: 'untilGoneAtLeader(client, path, either)',
-        replace: 'Promise.race([untilGoneAtLeader(client, path, either), pause(client.clock, 2_000)])',
+        replace:
+          'Promise.race([untilGoneAtLeader(client, path, either), new Promise<void>((resolve) => client.clock.setTimer(2_000, resolve))])',
       },
     ],
   },

@@ -1,7 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { connectBy, readJaas } from '@quorate/connect/internal';
-export type { DiskSpace, Outlook, ServerReport } from '@quorate/server/internal';
+export type { Outlook } from '@quorate/server/internal';
 export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
 export { hasUnimportedData } from './apache/unimported-data.js';
 export { type DirectoryPlace, directoryPlace, hasSocketFolder, interruptedCommand } from './embedded/directory/directory-place.js';

@@ -28,8 +28,8 @@ import { Sessions } from './coordinator/sessions.js';
 import { Tasks } from './coordinator/tasks.js';
 import { Schedules } from './cron/schedules.js';
 import { TaskScopes } from './scopes.js';
-import type { Gauged, Metrics } from './telemetry/metrics.js';
-import { telemetryOf } from './telemetry/telemetry.js';
+import type { PromMetrics } from './telemetry/metrics.js';
+import { Tracing } from './telemetry/tracing.js';
 
 export const ROOT = '/quorate';
 
@@ -80,16 +80,7 @@ export interface Assembly {
 
 /** Opens a coordinator whose options are checked. */
 export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Context, 'replacesByName'>): Promise<Assembly> {
-  const {
-    root = ROOT,
-    acl,
-    registry,
-    sessionTimeoutMs,
-    closeTimeoutMs = CLOSE_TIMEOUT_MS,
-    exitTimeoutMs,
-    minFencingToken,
-    signal,
-  } = options;
+  const { root = ROOT, acl, registry, sessionTimeoutMs, exitTimeoutMs, minFencingToken, signal } = options;
   const parsed = parseWhere(where);
   const logger = placeLogger(parsed, options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
@@ -106,8 +97,9 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       for (const folder of ['locks', 'leaders', 'jobs', 'values']) await client.ensurePath(joinPath(root, folder), { acl, signal: either });
     }, signal);
     const { clock } = sessions;
-    let metrics: Metrics | undefined;
-    const telemetry = telemetryOf(sessions, () => metrics);
+    const state = () => ({ ...locks.counts, isReady: coordinator.health.isReady });
+    const metrics: PromMetrics | undefined = metricsModule && new metricsModule.PromMetrics(registry as Registry, clock, state);
+    const telemetry = new Tracing(sessions, metrics);
     const schedules = new Schedules();
     const context: Context = {
       sessions,
@@ -116,10 +108,11 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       root,
       acl,
       instance: { host: hostname(), pid: process.pid },
-      closeTimeoutMs,
+      closeTimeoutMs: options.closeTimeoutMs ?? CLOSE_TIMEOUT_MS,
       replacesByName: manner.replacesByName,
       logger,
       telemetry,
+      metrics,
       scopes: new TaskScopes(),
       scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
       atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
@@ -128,10 +121,10 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
     const coordinator = new Coordinator(context, place, locks);
-    const { successSeconds, terms, queues, limiters } = telemetry;
-    const gauged = (): Gauged => ({ ...locks.counts, isReady: coordinator.health.isReady, successSeconds, terms, queues, limiters });
-    if (metricsModule) metrics = new metricsModule.Metrics(registry as Registry, gauged);
-    onAbort(sessions.ended, telemetry.close);
+    onAbort(sessions.ended, () => {
+      telemetry.close();
+      metrics?.close();
+    });
     opened = coordinator;
     return { coordinator, showMetricsIn: (further) => metrics?.showIn(further as Registry) };
   } catch (error) {

@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import type { DiskSpace } from '@quorate/server/internal';
+import { ignoringErrors } from './ignoring-errors.js';
 
 /** The greatest `bsize` that is surely the unit of the counts, and not a size for transfers. */
 const PLAIN_BLOCK_BYTES_MAX = 4_096;
@@ -21,11 +22,7 @@ export class Volume {
 
   /** Returns the free and the whole space; undefined if the file system does not tell. */
   space(): DiskSpace | undefined {
-    try {
-      return this.#spaceOf(fs.statfsSync(this.#directory));
-    } catch {
-      return undefined;
-    }
+    return ignoringErrors(() => this.#spaceOf(fs.statfsSync(this.#directory)));
   }
 
   /** Reports the free bytes. If they are unknown, only a write can find out that there are none. */
@@ -43,10 +40,7 @@ export class Volume {
   /** Asks `stat` for `f_frsize`. On the virtiofs of Docker Desktop, `f_bsize` is 256 times that. */
   #askForUnit(): number | undefined {
     if (process.platform !== 'linux') return undefined;
-    try {
-      return Number(execFileSync('stat', ['-f', '-c', '%S', '--', this.#directory], { stdio: 'pipe', timeout: STAT_TIMEOUT_MS }));
-    } catch {
-      return undefined;
-    }
+    const args = ['-f', '-c', '%S', '--', this.#directory];
+    return ignoringErrors(() => Number(execFileSync('stat', args, { stdio: 'pipe', timeout: STAT_TIMEOUT_MS })));
   }
 }

@@ -37,7 +37,7 @@ export interface LimiterFigures {
 /** The end of a wait for a permit. */
 export type WaitOutcome = 'ok' | 'refused' | 'error';
 
-/** The port for traces and metrics. `src/telemetry` has the adapters. */
+/** Traces and times the activities. `src/telemetry` implements this and `Metrics`. */
 export interface Telemetry {
   /** Runs work as an activity, below the activity of the caller. A job or a task is below none. */
   observe<T>(activity: Activity, name: string | undefined, work: () => Promise<T>, task?: ObservedTask): Promise<T>;
@@ -45,6 +45,9 @@ export interface Telemetry {
   traceContext(): string | undefined;
   /** Runs background work, which belongs to no activity of the caller. */
   detached<T>(work: () => T): T;
+}
+
+export interface Metrics {
   skipped(job: string, times: number): void;
   /** Reports the end of a job's last success, in any instance. */
   succeeded(job: string, atMs: number): void;
@@ -55,8 +58,8 @@ export interface Telemetry {
   mishap(queue: string, kind: TaskMishap, tasks?: number): void;
   limiterOpened(limiter: string, read: () => LimiterFigures): void;
   waited(limiter: string, outcome: WaitOutcome, sinceMs: number): void;
-  /** Returns the registry for the metrics of machines, if there is one. */
-  registry(): MetricsRegistry | undefined;
+  /** The registry for the metrics of the coordinator's machines. */
+  readonly forMachines: MetricsRegistry;
 }
 
 /** The port that knows from which task of the application a call comes. */
@@ -82,6 +85,8 @@ export interface Context {
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
   readonly telemetry: Telemetry;
+  /** Undefined if the service has given no registry. */
+  readonly metrics: Metrics | undefined;
   readonly scopes: Scopes;
   /** @throws TypeError if the cron expression or the zone is invalid. */
   readonly scheduleOf: ScheduleOf;

@@ -86,11 +86,11 @@ export class LeaderCandidate implements Leadership {
   }
 
   #campaign(lead: (term: Term) => unknown): Promise<void> {
-    const { sessions, logger, telemetry } = this.#context;
+    const { sessions, logger, metrics } = this.#context;
     const { signal } = this.#stopping;
     const onError = (err: unknown): void =>
       logger.error({ err, leadership: this.#name }, `this instance cannot stand for ${quoted(this.#name)}, and will try again`);
-    telemetry.leading(this.#name, 0);
+    metrics?.leading(this.#name, 0);
     return sessions.repeat({ signal, pauseMs: TERM_INTERVAL_MS, onError }, async () => {
       const grant = (await this.#table.acquire(this.#name, { mode: 'exclusive', ifAvailable: false, signal })) as Grant;
       const nextAtMs = sessions.clock.now() + TERM_INTERVAL_MS;
@@ -100,7 +100,7 @@ export class LeaderCandidate implements Leadership {
   }
 
   async #runTerm({ task, fencingToken, release }: Grant, lead: (term: Term) => unknown): Promise<void> {
-    const { logger, telemetry } = this.#context;
+    const { logger, metrics } = this.#context;
     const name = this.#name;
     const term: Term = {
       fencingToken,
@@ -109,8 +109,8 @@ export class LeaderCandidate implements Leadership {
       },
     };
     this.#task = task;
-    telemetry.leading(name, 1);
-    onAbort(task.signal, () => telemetry.leading(name, -1));
+    metrics?.leading(name, 1);
+    onAbort(task.signal, () => metrics?.leading(name, -1));
     const stopFollowing = onAbort(this.#stopping.signal, task.abort);
     try {
       if (!task.signal.aborted) await this.#context.scopes.run(task, () => lead(term));

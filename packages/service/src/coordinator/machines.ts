@@ -87,8 +87,8 @@ export class Machines {
 }
 
 /** Returns the options that every replica takes from its coordinator. */
-export function replicaOptionsOf({ acl, instance, logger, telemetry }: Context): OpenMachineOptions {
-  return { acl, label: `${instance.host}:${instance.pid}`, logger, registry: telemetry.registry() };
+export function replicaOptionsOf({ acl, instance, logger, metrics }: Context): OpenMachineOptions {
+  return { acl, label: `${instance.host}:${instance.pid}`, logger, registry: metrics?.forMachines };
 }
 
 function isLater(a: Machine, b: Machine): boolean {

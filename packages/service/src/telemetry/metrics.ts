@@ -1,9 +1,11 @@
 /** Metrics in the service's own prom-client registry. Coordinators of one registry add up. */
 import type { MetricsRegistry } from '@quorate/machine';
+import type { Clock } from '@quorate/ports';
 import { Counter, Gauge, Histogram, type Metric, type Registry } from 'prom-client';
 import {
   type Activity,
   type LimiterFigures,
+  type Metrics,
   type QueueFigures,
   TASK_MISHAPS,
   type TaskMishap,
@@ -13,21 +15,11 @@ import {
 /** The upper bounds of the buckets of each duration, in seconds. */
 const BUCKETS = [0.001, 0.005, 0.025, 0.1, 0.5, 2.5, 10, 60, 300, 3_600];
 
-/** The state of one coordinator, which is read at each scrape. */
-export interface Gauged {
-  readonly isReady: boolean;
-  readonly held: number;
-  readonly waiting: number;
-  /** The end of the last success of each job, in seconds since the Unix epoch. */
-  readonly successSeconds: ReadonlyMap<string, number>;
-  /** The number of terms that this instance serves, for each leadership. */
-  readonly terms: ReadonlyMap<string, number>;
-  readonly queues: Readers<QueueFigures>;
-  readonly limiters: Readers<LimiterFigures>;
-}
+/** Returns the state of one coordinator. It is called at each scrape. */
+type StateReader = () => { readonly isReady: boolean; readonly held: number; readonly waiting: number };
 
 /** For each name, a function that returns its figures if they are known. */
-type Readers<Figures> = ReadonlyMap<string, () => Figures | undefined>;
+type Readers<Figures> = Map<string, () => Figures | undefined>;
 
 type GaugeOf<Figures> = readonly [suffix: string, help: string, pick: (figures: Figures) => number];
 
@@ -46,8 +38,6 @@ const LIMITER_GAUGES: readonly GaugeOf<LimiterFigures>[] = [
   ['running', 'Permits that this instance holds', ({ running }) => running],
 ];
 
-type Source = () => Gauged;
-
 /** The values of a gauge in one coordinator: one for each name, or a single one without a label. */
 type Reading = () => number | ReadonlyMap<string, number>;
 
@@ -65,76 +55,95 @@ interface GaugeSettings {
   readonly isFleeting?: boolean;
 }
 
-export class Metrics {
+export class PromMetrics implements Metrics {
   readonly #registry: Registry;
   /** The registry that was given last. */
   #newest: Registry;
   /** Every metric, by name. */
   readonly #all = new Map<string, Metric>();
   readonly #readings = new Map<SharedGauge, Reading>();
-  readonly #waits: Histogram;
-  readonly #holds: Histogram;
-  readonly #jobs: Histogram;
+  readonly #clock: Clock;
+  /** The end of the last success of each job, in seconds since the Unix epoch. */
+  readonly #successSeconds = new Map<string, number>();
+  /** The number of terms that this instance serves, for each leadership. */
+  readonly #terms = new Map<string, number>();
+  readonly #queues: Readers<QueueFigures> = new Map();
+  readonly #limiters: Readers<LimiterFigures> = new Map();
+  readonly #durations: Partial<Record<Activity, Histogram>> = {};
   readonly #skipped: Counter;
   readonly #leaders: Gauge;
-  readonly #adds: Histogram;
-  readonly #runs: Histogram;
   readonly #mishaps: Counter;
   readonly #permits: Histogram;
-  readonly #source: Source;
 
-  constructor(registry: Registry, source: Source) {
+  constructor(registry: Registry, clock: Clock, state: StateReader) {
     this.#registry = this.#newest = registry;
-    this.#source = source;
-    this.#gauge('quorate_coordinator_ready', { help: '1 while the coordinator is ready' }, () => Number(source().isReady));
-    this.#gauge('quorate_locks_held', { help: 'Locks that this instance holds' }, () => source().held);
-    this.#gauge('quorate_locks_waiting', { help: 'Requests of this instance that wait for a lock' }, () => source().waiting);
-    this.#waits = this.#histogram('quorate_lock_wait_seconds', 'Time until a request for a lock was answered', ['outcome']);
-    this.#holds = this.#histogram('quorate_lock_hold_seconds', 'Time for which a lock was held', ['outcome']);
-    this.#jobs = this.#histogram('quorate_job_run_seconds', 'Duration of the runs of a job in this instance', ['name', 'outcome']);
+    this.#clock = clock;
     const labelNames = ['name'];
-    this.#skipped = this.#metric('quorate_job_skipped_total', (it) => new Counter({ ...it, labelNames, help: 'Skipped times of a job' }));
+    this.#gauge('quorate_coordinator_ready', { help: '1 while the coordinator is ready' }, () => Number(state().isReady));
+    this.#gauge('quorate_locks_held', { help: 'Locks that this instance holds' }, () => state().held);
+    this.#gauge('quorate_locks_waiting', { help: 'Requests of this instance that wait for a lock' }, () => state().waiting);
+    this.#duration('lock.wait', 'quorate_lock_wait_seconds', 'Time until a request for a lock was answered');
+    this.#duration('lock.hold', 'quorate_lock_hold_seconds', 'Time for which a lock was held');
+    this.#duration('job', 'quorate_job_run_seconds', 'Duration of the runs of a job in this instance');
+    this.#skipped = this.#counter('quorate_job_skipped_total', 'Skipped times of a job', labelNames);
     this.#gauge(
       'quorate_job_last_success_timestamp_seconds',
       { help: 'End of the last successful run of a job, in any instance', labelNames, aggregator: 'max' },
-      () => source().successSeconds,
+      () => this.#successSeconds,
     );
-    this.#leaders = this.#gauge('quorate_leader', { help: '1 while this instance leads', labelNames }, () => source().terms);
-    this.#gauges('quorate_queue', QUEUE_GAUGES, 'max', () => source().queues);
-    this.#adds = this.#histogram('quorate_queue_add_seconds', 'Time until an add was answered', ['name', 'outcome']);
-    this.#runs = this.#histogram('quorate_queue_run_seconds', 'Duration of the runs of tasks in this instance', ['name', 'outcome']);
-    this.#mishaps = this.#metric(
-      'quorate_queue_failures_total',
-      (it) => new Counter({ ...it, labelNames: ['name', 'kind'], help: 'Runs of tasks that have not succeeded' }),
-    );
-    this.#gauges('quorate_limiter', LIMITER_GAUGES, 'sum', () => source().limiters);
+    this.#leaders = this.#gauge('quorate_leader', { help: '1 while this instance leads', labelNames }, () => this.#terms);
+    this.#gauges('quorate_queue', QUEUE_GAUGES, 'max', this.#queues);
+    this.#duration('queue.add', 'quorate_queue_add_seconds', 'Time until an add was answered');
+    this.#duration('task', 'quorate_queue_run_seconds', 'Duration of the runs of tasks in this instance');
+    this.#mishaps = this.#counter('quorate_queue_failures_total', 'Runs of tasks that have not succeeded', ['name', 'kind']);
+    this.#gauges('quorate_limiter', LIMITER_GAUGES, 'sum', this.#limiters);
     this.#permits = this.#histogram('quorate_limiter_wait_seconds', 'Time until a request for a permit was answered', ['name', 'outcome']);
   }
 
-  record(activity: Activity, name: string | undefined, outcome: 'ok' | 'error', seconds: number): void {
-    // The names of locks are no labels, because there is no limit to their number.
-    if (activity === 'lock.wait') this.#waits.observe({ outcome }, seconds);
-    else if (activity === 'lock.hold') this.#holds.observe({ outcome }, seconds);
-    else if (activity === 'job') this.#jobs.observe({ name: name ?? '', outcome }, seconds);
-    else if (activity === 'task') this.#runs.observe({ name: name ?? '', outcome }, seconds);
-    else if (activity === 'queue.add') this.#adds.observe({ name: name ?? '', outcome }, seconds);
+  /** Runs work, and records its duration if the activity has a histogram. */
+  async measure<T>(activity: Activity, name: string | undefined, work: () => Promise<T>): Promise<T> {
+    const beganAtMs = this.#clock.now();
+    let outcome = 'error';
+    try {
+      const result = await work();
+      outcome = 'ok';
+      return result;
+    } finally {
+      this.#durations[activity]?.observe(
+        hasNameLabel(activity) ? { name: name ?? '', outcome } : { outcome },
+        this.#secondsSince(beganAtMs),
+      );
+    }
   }
 
-  /** Shows the counts from 0 on. Otherwise Prometheus sees no increase at the first failure. */
-  queueOpened(name: string): void {
+  queueOpened(name: string, read: () => QueueFigures | undefined): void {
+    this.#queues.set(name, read);
+    // Without a count of 0, Prometheus sees no increase at the first failure.
     for (const kind of TASK_MISHAPS) this.mishap(name, kind, 0);
   }
 
-  mishap(name: string, kind: TaskMishap, tasks: number): void {
+  mishap(name: string, kind: TaskMishap, tasks = 1): void {
     this.#mishaps.inc({ name, kind }, tasks);
   }
 
-  waited(name: string, outcome: WaitOutcome, seconds: number): void {
-    this.#permits.observe({ name, outcome }, seconds);
+  limiterOpened(name: string, read: () => LimiterFigures): void {
+    this.#limiters.set(name, read);
+  }
+
+  waited(name: string, outcome: WaitOutcome, sinceMs: number): void {
+    this.#permits.observe({ name, outcome }, this.#secondsSince(sinceMs));
   }
 
   skipped(name: string, times: number): void {
     this.#skipped.inc({ name }, times);
+  }
+
+  succeeded(job: string, atMs: number): void {
+    this.#successSeconds.set(job, atMs / 1_000);
+  }
+
+  leading(name: string, change: number): void {
+    this.#terms.set(name, (this.#terms.get(name) ?? 0) + change);
   }
 
   /** The registry for the coordinator's machines. Their metrics go wherever these are shown. */
@@ -155,14 +164,14 @@ export class Metrics {
 
   close(): void {
     for (const [gauge, reading] of this.#readings) gauge[READINGS]?.delete(reading);
-    for (const name of this.#source().terms.keys()) this.#leaders.set({ name }, 0);
+    for (const name of this.#terms.keys()) this.#leaders.set({ name }, 0);
   }
 
-  #gauges<Figures>(prefix: string, gauges: readonly GaugeOf<Figures>[], aggregator: 'sum' | 'max', readers: () => Readers<Figures>): void {
+  #gauges<Figures>(prefix: string, gauges: readonly GaugeOf<Figures>[], aggregator: 'sum' | 'max', readers: Readers<Figures>): void {
     for (const [suffix, help, pick] of gauges)
       this.#gauge(`${prefix}_${suffix}`, { help, labelNames: ['name'], aggregator, isFleeting: true }, () => {
         const values = new Map<string, number>();
-        for (const [name, read] of readers()) {
+        for (const [name, read] of readers) {
           const figures = read();
           if (figures !== undefined) values.set(name, pick(figures));
         }
@@ -193,6 +202,18 @@ export class Metrics {
     return gauge;
   }
 
+  #secondsSince(ms: number): number {
+    return (this.#clock.now() - ms) / 1_000;
+  }
+
+  #duration(activity: Activity, name: string, help: string): void {
+    this.#durations[activity] = this.#histogram(name, help, hasNameLabel(activity) ? ['name', 'outcome'] : ['outcome']);
+  }
+
+  #counter(name: string, help: string, labelNames: readonly string[]): Counter {
+    return this.#metric(name, (it) => new Counter({ ...it, help, labelNames }));
+  }
+
   #histogram(name: string, help: string, labelNames: readonly string[]): Histogram {
     return this.#metric(name, (it) => new Histogram({ ...it, help, labelNames, buckets: BUCKETS }));
   }
@@ -202,4 +223,9 @@ export class Metrics {
     this.#all.set(name, metric);
     return metric;
   }
+}
+
+/** The names of locks are no labels, because there is no limit to their number. */
+function hasNameLabel(activity: Activity): boolean {
+  return !activity.startsWith('lock.');
 }

@@ -7,9 +7,11 @@
  */
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';
-import type { Activity, ObservedTask } from '../coordinator/context.js';
+import type { Activity, ObservedTask, Telemetry } from '../coordinator/context.js';
 import type { AddedTask } from '../coordinator/queues/task-submitter.js';
 import { fieldOf } from '../coordinator/runs/failure.js';
+import type { Sessions } from '../coordinator/sessions.js';
+import type { PromMetrics } from './metrics.js';
 
 const API = Symbol.for('opentelemetry.js.api.1');
 const TRACER = 'quorate';
@@ -33,31 +35,55 @@ interface Sdk {
 }
 
 /** A message of the client's tracing channel. */
-interface Call {
+interface TracedCall {
   readonly operation: string;
   readonly path?: string;
   readonly sessionId: bigint;
   readonly error?: { readonly code?: string };
 }
 
-const calls = tracingChannel<unknown, Call>('quorate:client.call');
-const spansOfCalls = new WeakMap<Call, Span>();
+const calls = tracingChannel<unknown, TracedCall>('quorate:client.call');
+const spansOfCalls = new WeakMap<TracedCall, Span>();
 
-export class Tracing {
-  readonly #sessionId: () => bigint;
+export class Tracing implements Telemetry {
+  readonly #sessions: Sessions;
+  readonly #metrics: PromMetrics | undefined;
   #isSubscribed = false;
   #isClosed = false;
   readonly #subscribers = {
-    start: (call: Call) => this.#startCall(call),
+    start: (call: TracedCall) => this.#startCall(call),
     asyncStart: endCall,
-  } as TracingChannelSubscribers<Call>;
+  } as TracingChannelSubscribers<TracedCall>;
 
-  /** @param sessionId returns the session whose calls get spans. */
-  constructor(sessionId: () => bigint) {
-    this.#sessionId = sessionId;
+  /** @param sessions the calls of its current client get spans. */
+  constructor(sessions: Sessions, metrics: PromMetrics | undefined) {
+    this.#sessions = sessions;
+    this.#metrics = metrics;
   }
 
   observe<T>(activity: Activity, name: string | undefined, work: () => Promise<T>, task?: ObservedTask): Promise<T> {
+    if (this.#metrics === undefined) return this.#trace(activity, name, work, task);
+    return this.#metrics.measure(activity, name, () => this.#trace(activity, name, work, task));
+  }
+
+  traceContext(): string | undefined {
+    const span = currentSdk()?.context?.active().getValue(SPAN) as Span | undefined;
+    if (span === undefined) return undefined;
+    const { traceId, spanId, traceFlags } = span.spanContext();
+    return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
+  }
+
+  detached<T>(work: () => T): T {
+    const context = currentSdk()?.context;
+    return context === undefined ? work() : context.with(context.active().deleteValue(SPAN), work);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    if (this.#isSubscribed) calls.unsubscribe(this.#subscribers);
+  }
+
+  #trace<T>(activity: Activity, name: string | undefined, work: () => Promise<T>, task: ObservedTask | undefined): Promise<T> {
     const sdk = currentSdk();
     if (sdk === undefined) return work();
     if (!this.#isSubscribed && !this.#isClosed) calls.subscribe(this.#subscribers);
@@ -79,27 +105,11 @@ export class Tracing {
     });
   }
 
-  traceContext(): string | undefined {
-    const span = currentSdk()?.context?.active().getValue(SPAN) as Span | undefined;
-    if (span === undefined) return undefined;
-    const { traceId, spanId, traceFlags } = span.spanContext();
-    return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
-  }
-
-  detached<T>(work: () => T): T {
-    const context = currentSdk()?.context;
-    return context === undefined ? work() : context.with(context.active().deleteValue(SPAN), work);
-  }
-
-  close(): void {
-    this.#isClosed = true;
-    if (this.#isSubscribed) calls.unsubscribe(this.#subscribers);
-  }
-
   /** Starts the span of a call. Calls in the background have no parent, and get none. */
-  #startCall(call: Call): void {
+  #startCall(call: TracedCall): void {
+    if (call.sessionId !== this.#sessions.client.sessionId) return;
     const sdk = currentSdk();
-    if (call.sessionId !== this.#sessionId() || spansOfCalls.has(call) || sdk?.context?.active().getValue(SPAN) === undefined) return;
+    if (spansOfCalls.has(call) || sdk?.context?.active().getValue(SPAN) === undefined) return;
     const attributes = { 'db.system.name': 'zookeeper', 'db.operation.name': call.operation, 'quorate.path': call.path };
     spansOfCalls.set(call, sdk.trace.getTracer(TRACER).startSpan(`quorate ${call.operation}`, { kind: KIND_CLIENT, attributes }));
   }
@@ -132,7 +142,7 @@ function linksTo(traceparent: string | undefined): Link[] {
   return [{ context: { traceId, spanId, traceFlags: Number.parseInt(flags, 16), isRemote: true } }];
 }
 
-function endCall(call: Call): void {
+function endCall(call: TracedCall): void {
   const span = spansOfCalls.get(call);
   if (span === undefined) return;
   spansOfCalls.delete(call);

@@ -16,8 +16,8 @@ import { IDENTITY_FILE, STORE } from '../join/instance-files.js';
 const TICK_TIME_MS = 50;
 const SESSION_TIMEOUT_MAX_MS = 3_600_000;
 
-/** The settings of fencing tokens. By default, no client is of an earlier release. */
-interface FileTokens extends Pick<ChosenOptions, 'minFencingToken'>, Partial<Pick<TokenPolicy, 'hasPlainUsers'>> {}
+/** By default, no client is of an earlier release. */
+type FileServerOptions = Pick<ChosenOptions, 'minFencingToken'> & Partial<Pick<TokenPolicy, 'hasPlainUsers'>> & Pick<EarlyParts, 'watch'>;
 
 /**
  * @throws TypeError if the directory is a member's, whose history a write would fork.
@@ -27,7 +27,7 @@ export async function startFileServer(
   directory: string,
   log: Logger,
   signal: AbortSignal,
-  { minFencingToken, hasPlainUsers = () => false, watch }: FileTokens & Pick<EarlyParts, 'watch'> = {},
+  { minFencingToken, hasPlainUsers = () => false, watch }: FileServerOptions = {},
 ): Promise<RunningServer> {
   if (existsSync(join(directory, IDENTITY_FILE)))
     throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);

@@ -15,6 +15,7 @@ import { listenOwned, type OwnSocket } from '../../net/own-socket.js';
 import { listenUnix } from '../../server/clients/listen-unix.js';
 import type { LockedDirectory } from '../../store/locked-directory.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
+import type { EnsembleMember } from '../join/ensemble-member.js';
 import { afterFailure, FILE_PURPOSE, HostMonitor, type HostReport, type HostStatus, STARTING } from './host-monitor.js';
 import { followHost } from './host-reports.js';
 import type { HostedServer } from './hosted-server.js';
@@ -34,9 +35,8 @@ export interface HostCandidateOptions {
   readonly directory: string;
   readonly purpose: HostReport['purpose'];
   readonly log: Logger;
-  start(signal: AbortSignal): Promise<HostedServer>;
-  /** Adds to the status of this process's server what the server itself knows. */
-  explain(status: HostStatus): HostStatus;
+  /** @param follow must be called with a member as soon as it exists. */
+  start(signal: AbortSignal, follow: (member: EnsembleMember) => void): Promise<HostedServer>;
   onStatus(status: HostStatus & Pick<HostReport, 'rank'>): void;
   onFailure(error: Error): void;
 }
@@ -46,6 +46,8 @@ export class HostCandidate {
   readonly #closing = new AbortController();
   readonly #monitor: HostMonitor;
   #hosted: HostedServer | undefined;
+  /** The member that this process runs, from its start to its end. */
+  #member: EnsembleMember | undefined;
   /** Sends a report, while this process is the host. */
   #report: (() => void) | undefined;
   #isRetired = false;
@@ -79,11 +81,6 @@ export class HostCandidate {
       }
     }
     this.#monitor.forget();
-  }
-
-  /** Reports at once, because `explain` has news. */
-  refresh(): void {
-    this.#report?.();
   }
 
   async retire(): Promise<void> {
@@ -129,7 +126,9 @@ export class HostCandidate {
       return waiting.has(socket) ? index + 1 : undefined;
     };
     const report = (): void => {
-      const status = this.#options.explain({ isServing: end !== undefined, problem: end === undefined ? STARTING : undefined });
+      const isServing = end !== undefined;
+      const outlook = this.#member?.outlook;
+      const status = { isServing, problem: outlook?.problem ?? (isServing ? undefined : STARTING), report: outlook?.report };
       // Without news, the host reports when a resting server wakes. A guest of 0.3.0 waits 2 s.
       const calmMs = REST_MS - ((performance.now() + PROBLEM_INTERVAL_MS) % REST_MS) + PROBLEM_INTERVAL_MS;
       clearTimeout(timer);
@@ -146,16 +145,16 @@ export class HostCandidate {
     const reporter = createServer((socket) => {
       others.add(socket);
       // The guests behind this one move up.
-      socket.on('error', () => {}).on('close', () => others.delete(socket) && this.refresh());
+      socket.on('error', () => {}).on('close', () => others.delete(socket) && this.#report?.());
       socket.resume();
-      this.refresh();
+      this.#report?.();
     });
     this.#report = report;
     const stopListening = onAbort(signal, () => end?.());
     try {
       reports = await listenOwned(reporter, sockets.reports);
       report();
-      const hosted = await start(signal);
+      const hosted = await start(signal, (member) => this.#follow(member));
       this.#hosted = hosted;
       listener = await listenUnix(screeningPlainUsers(hosted), sockets.clients);
       log.info({ directory }, 'this process runs the server');
@@ -182,6 +181,14 @@ export class HostCandidate {
       void reports?.close();
       for (const socket of others) socket.destroy();
     }
+  }
+
+  #follow(member: EnsembleMember): void {
+    this.#member = member;
+    member.watchReadiness(() => this.#report?.());
+    void member.ended.then(() => {
+      if (this.#member === member) this.#member = undefined;
+    });
   }
 
   #publish(status: HostStatus & Pick<HostReport, 'rank'>): void {

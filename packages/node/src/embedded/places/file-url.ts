@@ -1,6 +1,7 @@
 /** The text `file:DIRECTORY`, as `openCoordinator` and the commands take it. */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { ignoringErrors } from '../../store/ignoring-errors.js';
 
 /**
  * Returns the absolute path. Only `file:///…` is a URL, in which `%20` means a blank.
@@ -19,8 +20,7 @@ export function directoryOf(text: string): string {
 }
 
 function pathOfUrl(text: string): string {
-  try {
-    if (!/[?#]/.test(text)) return fileURLToPath(text);
-  } catch {}
+  const path = /[?#]/.test(text) ? undefined : ignoringErrors(() => fileURLToPath(text));
+  if (path !== undefined) return path;
   throw new TypeError(`'${text}' is not the URL of a directory: write the plain path, as in 'file:/var/lib/coordination'`);
 }

@@ -20,7 +20,6 @@ import type { JoinOptions } from '../join/join-options.js';
 import { onSignals } from '../join/signals.js';
 import { EXIT_TIMEOUT_MS, leaveOnExit } from '../threads/exit-listener.js';
 import { newStage } from '../threads/exit-stage.js';
-import type { ToThread } from '../threads/messages.js';
 import type { SplitJoin } from '../threads/portable-join.js';
 import { ServerThread } from '../threads/server-thread.js';
 import { diskWatch } from './disk-watch.js';
@@ -81,12 +80,11 @@ class LocalPlace implements Place {
     if (!isMainThread && process.platform !== 'linux') this.#thread.keep();
     for (const [index, current] of join?.renewals.entries() ?? []) this.#forwardRenewals(index, current);
     const sessions = () => [...this.#clients].map(({ session }) => session);
-    const tell = (message: ToThread): void => this.#thread.tell(message.type, message);
-    this.#ignoreExit = timeoutMs === 0 ? undefined : leaveOnExit({ timeoutMs, abortUser, stage, log, sessions, tell });
+    this.#ignoreExit = timeoutMs === 0 ? undefined : leaveOnExit({ timeoutMs, abortUser, stage, log, sessions, thread: this.#thread });
   }
 
   handleSignals(closeUser: PlaceOptions['closeUser']): void {
-    const retire = async (): Promise<void> => this.#thread.tell('retire', { type: 'retire' });
+    const retire = async (): Promise<void> => this.#thread.tell({ type: 'retire' });
     const close = async (): Promise<void> => {
       await closeUser?.();
       await this.close();
@@ -157,7 +155,7 @@ class LocalPlace implements Place {
     const forward = (): void => {
       try {
         const identity = current();
-        if (identity !== sent) this.#thread.tell(`tls ${index}`, { type: 'renewed', index, identity });
+        if (identity !== sent) this.#thread.tell({ type: 'renewed', index, identity });
         sent = identity;
       } catch (error) {
         process.emitWarning(`Quorate: a renewed certificate cannot be used: ${(error as Error).message}`);

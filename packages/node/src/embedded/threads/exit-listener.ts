@@ -45,7 +45,7 @@ interface ExitingPlace {
   readonly stage: Int32Array;
   readonly log: ClientLogger;
   sessions(): readonly SessionIdentity[];
-  tell(message: ToThread): void;
+  readonly thread: { tell(message: ToThread): void };
 }
 
 /** Makes an exit wait for a place. Returns a function that undoes this. */
@@ -54,18 +54,18 @@ export function leaveOnExit(place: ExitingPlace): () => void {
   return (shared ?? listen())[DEPARTURES].add(departureOf(place));
 }
 
-function departureOf({ timeoutMs, stage, log, abortUser, sessions, tell }: ExitingPlace): Departure {
+function departureOf({ timeoutMs, stage, log, abortUser, sessions, thread }: ExitingPlace): Departure {
   const stepMs = Math.ceil(timeoutMs * STEP_SHARE);
   let beganMs = 0;
   return {
     retire() {
       beganMs = uptimeMs();
-      tell({ type: 'exiting' });
+      thread.tell({ type: 'exiting' });
     },
     awaitRetired: () => void awaitStage(stage, Stage.RETIRED, beganMs + stepMs),
     leave(freesHolds) {
       if (freesHolds) abortUser?.();
-      tell({ type: 'exit', sessions: freesHolds ? sessions() : [], withinMs: stepMs });
+      thread.tell({ type: 'exit', sessions: freesHolds ? sessions() : [], withinMs: stepMs });
     },
     awaitLeft() {
       if (awaitStage(stage, Stage.ABSENT, beganMs + timeoutMs)) return;

@@ -1,4 +1,4 @@
-/** The thread's part in an exit without `close`. `exit-listener.ts` gives the orders. */
+/** How the thread obeys the service's orders to end, also those of `exit-listener.ts`. */
 import { Client, type SessionIdentity } from '@quorate/client';
 import type { HostCandidate } from '../host/host-candidate.js';
 import { localConnector } from '../host/local-connector.js';
@@ -17,6 +17,8 @@ export async function runUntilExit(
     setStage(stage, Stage.ABSENT);
   };
   listen((message) => {
+    if (message.type === 'retire') void candidate.retire();
+    if (message.type === 'close') candidate.close();
     if (message.type === 'exiting') void candidate.retire().then(() => hasEnded || setStage(stage, Stage.RETIRED));
     // The candidate goes on meanwhile, because it must take over if the host has exited too.
     if (message.type === 'exit') void closeSessions(directory, message).then(() => candidate.close());

@@ -5,7 +5,7 @@ import type { Logger } from '../../logging/logger.js';
 import { hostFile } from '../host/file-host.js';
 import { HostCandidate, type HostCandidateOptions } from '../host/host-candidate.js';
 import { FILE_PURPOSE } from '../host/host-monitor.js';
-import { hostMember, MemberWatch } from '../host/member-host.js';
+import { hostMember } from '../host/member-host.js';
 import type { JoinOptions } from '../join/join-options.js';
 import { runUntilExit } from './exit-orders.js';
 import type { FromThread, PortableJoin, ThreadData, ThreadStatus, ToThread } from './messages.js';
@@ -30,22 +30,16 @@ const options = join && restored(join);
 const libraries = threadLibraries(installedAt, (lender) =>
   port.postMessage({ type: 'borrow', port: lender } satisfies FromThread, [lender]),
 );
-const watch = new MemberWatch(() => candidate.refresh());
-const candidate: HostCandidate = new HostCandidate({
+const candidate = new HostCandidate({
   directory,
   purpose: options === undefined ? FILE_PURPOSE : `the member of "${options.name}" at ${options.listen}`,
   log,
-  start: (signal) =>
+  start: (signal, follow) =>
     options === undefined
       ? hostFile(directory, log, signal, minFencingToken)
-      : hostMember({ ...options, libraries, server: { minFencingToken, ...options.server } }, log, signal, watch),
-  explain: (status) => watch.explain(status),
+      : hostMember({ ...options, libraries, log, signal, server: { minFencingToken, ...options.server } }, follow),
   onStatus: statusPoster(),
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),
-});
-listen(({ type }) => {
-  if (type === 'retire') void candidate.retire();
-  if (type === 'close') candidate.close();
 });
 void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
 

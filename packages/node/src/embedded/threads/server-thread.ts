@@ -49,7 +49,7 @@ export class ServerThread {
   #isStoppingThread = false;
   #closed: Promise<void> | undefined;
   /** The last message of each kind that a restarted thread must get again. */
-  readonly #replayed = new Map<string, ToThread>();
+  readonly #replayed = new Map<string | number, ToThread>();
 
   constructor(options: ServerThreadOptions) {
     this.#options = options;
@@ -69,9 +69,9 @@ export class ServerThread {
     return { service: this.#options.join?.options.name, isRunning: isServing || report !== undefined, problem, report };
   }
 
-  /** Sends a message that holds until the next one with the same key. */
-  tell(key: string, message: ToThread): void {
-    this.#replayed.set(key, message);
+  /** Sends a message that holds until the next one of its kind. */
+  tell(message: ToThread): void {
+    this.#replayed.set(message.type === 'renewed' ? message.index : message.type, message);
     this.#worker?.postMessage(message);
   }
 
@@ -89,7 +89,7 @@ export class ServerThread {
       this.#opening?.reject(new Error('this instance is stopping'));
       if (this.#worker === undefined) return resolve();
       this.#worker.once('exit', () => resolve());
-      this.tell('close', { type: 'close' });
+      this.tell({ type: 'close' });
     });
     return this.#closed;
   }

@@ -54,7 +54,7 @@ export class HistoryStore {
   /** Returns a record with the last success, and reports that to the metrics. */
   withSuccess(record: JobRecord): JobRecord {
     this.#success = successOf(record.run) ?? record.success ?? this.#success;
-    if (this.#success !== undefined) this.#context.telemetry.succeeded(this.#name, this.#success.endedAtMs);
+    if (this.#success !== undefined) this.#context.metrics?.succeeded(this.#name, this.#success.endedAtMs);
     return { ...record, success: this.#success ?? null };
   }
 

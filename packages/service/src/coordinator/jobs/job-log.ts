@@ -59,10 +59,10 @@ export function logIfOvertaken({ logger }: Context, job: string, last: RunRecord
   logger.warn(fields, `the job ${quoted(job)} does not try its run for ${fields.scheduledAt} again, because its next run has begun`);
 }
 
-function logSkips({ logger, telemetry }: Context, job: string, skips: readonly SkipRecord[]): void {
+function logSkips({ logger, metrics }: Context, job: string, skips: readonly SkipRecord[]): void {
   const skipped = skips.reduce((sum, { count }) => sum + count, 0);
   const amount = skips.some(({ isLowerBound }) => isLowerBound) ? `at least ${skipped}` : skipped;
-  telemetry.skipped(job, skipped);
+  metrics?.skipped(job, skipped);
   const level = skips.every(({ reason }) => reason === 'paused') ? 'info' : 'warn';
   logger[level]({ job, skipped, reason: describeSkips(skips) }, `the job ${quoted(job)} has skipped ${amount} of its times`);
 }

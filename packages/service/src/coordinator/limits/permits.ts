@@ -48,7 +48,7 @@ export class Permits implements Registered {
     const path = namedPath(context.root, 'limiters', name);
     this.#context = context;
     this.#name = name;
-    context.telemetry.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
+    context.metrics?.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
     const summarize = (state: LimiterState) => summarizeLimiter(name, this.#lastBounds, state);
     this.group = new MemberGroup(context, { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize });
   }
@@ -133,7 +133,7 @@ export class Permits implements Registered {
     if (waiting === undefined) return undefined;
     this.#waiting.delete(ticket);
     waiting.stopListening();
-    this.#context.telemetry.waited(this.#name, outcome, waiting.sinceMs);
+    this.#context.metrics?.waited(this.#name, outcome, waiting.sinceMs);
     return waiting.call;
   }
 

@@ -41,7 +41,7 @@ export class OpenQueue implements Registered {
     );
     this.submitter = new TaskSubmitter(context, this.group);
     const { replica } = this.group;
-    context.telemetry.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
+    context.metrics?.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
   }
 
   work(config: WorkerConfig): Worker {

@@ -27,27 +27,27 @@ export class QueueLog {
   }
 
   failed(run: LoggedRun, err: unknown, pauseMs: number | undefined): void {
-    this.#context.telemetry.mishap(this.#queue, pauseMs === undefined ? 'failed' : 'retried');
+    this.#context.metrics?.mishap(this.#queue, pauseMs === undefined ? 'failed' : 'retried');
     if (pauseMs === undefined) this.#ofTask('error', run, `has failed in attempt ${run.attempt}, which was its last`, { err });
     else this.#ofTask('warn', run, `has failed in attempt ${run.attempt}, and is tried again in ${pauseMs} ms`, { err });
   }
 
   rejected(run: LoggedRun, err: unknown): void {
-    this.#context.telemetry.mishap(this.#queue, 'rejected');
+    this.#context.metrics?.mishap(this.#queue, 'rejected');
     this.#ofTask('error', run, 'is rejected, and kept: deploy a schema that accepts it, or remove it', { err });
   }
 
   interrupted(run: LoggedRun, reason: string, err: unknown): void {
-    this.#context.telemetry.mishap(this.#queue, 'interrupted');
+    this.#context.metrics?.mishap(this.#queue, 'interrupted');
     this.#ofTask('warn', run, 'was interrupted, and will run again', err === undefined ? { reason } : { reason, err });
   }
 
   workerDied(left: LeftWorker | undefined): void {
     if (left === undefined || left.runs === 0) return;
     const { host, pid, runs, failed, dropped } = left;
-    const { logger, telemetry } = this.#context;
-    telemetry.mishap(this.#queue, 'abandoned', failed === undefined ? runs : runs - 1);
-    if (failed !== undefined) telemetry.mishap(this.#queue, 'failed');
+    const { logger, metrics } = this.#context;
+    metrics?.mishap(this.#queue, 'abandoned', failed === undefined ? runs : runs - 1);
+    if (failed !== undefined) metrics?.mishap(this.#queue, 'failed');
     const fields = { queue: this.#queue, instance: { host, pid } };
     const worker = `the instance ${quoted(`${host}:${pid}`)} has died, or has lost its session`;
     const advice = 'see whether it ends its process, or blocks it for longer than a session lasts';

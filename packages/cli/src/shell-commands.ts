@@ -2,8 +2,7 @@
 import type { ParseArgsConfig } from 'node:util';
 import type { Client, WatchEvent } from '@quorate/client';
 import { FULL_VERSION } from '@quorate/node/internal';
-import { type Acl, CreateMode, isZooKeeperError, joinPath, type Stat, WatcherType } from '@quorate/protocol';
-import { permissionLetters } from '@quorate/protocol/internal';
+import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, type Stat, WatcherType } from '@quorate/protocol/internal';
 import { UsageError } from './io.js';
 import { fromBase64, hexDump, toBase64 } from './shell-binary.js';
 import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';

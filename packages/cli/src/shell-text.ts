@@ -1,7 +1,15 @@
 /** Formats the shell's output as zkCli.sh does. */
 import type { WatchEvent } from '@quorate/client';
-import { type Acl, type ErrorName, formatSessionId, formatZxid, isZooKeeperError, type Stat } from '@quorate/protocol';
-import { permissionLetters, permissionsOf } from '@quorate/protocol/internal';
+import {
+  type Acl,
+  type ErrorName,
+  formatSessionId,
+  formatZxid,
+  isZooKeeperError,
+  permissionLetters,
+  permissionsOf,
+  type Stat,
+} from '@quorate/protocol/internal';
 
 export function statText(stat: Stat): string {
   return [

@@ -1,6 +1,4 @@
 /** The client of a ZooKeeper ensemble: the API that most programs use. */
-
-import { parentOf } from '@quorate/protocol';
 import {
   type Acl,
   type CreateRequest,
@@ -12,6 +10,7 @@ import {
   type Id,
   NO_ZXID,
   OpCode,
+  parentOf,
   type Stat,
   type Zxid,
 } from '@quorate/protocol/internal';
@@ -33,7 +32,7 @@ import {
   type WatchOptions,
 } from './calls/arguments.js';
 import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } from './calls/config-calls.js';
-import { withParent } from './calls/expected-errors.js';
+import { retryAfterNoNode } from './calls/expected-errors.js';
 import { type MultiResults, multiRequest, type Operation } from './calls/multi.js';
 import { type MultiReadResults, multiReadRequest, type ReadOperation } from './calls/multi-read.js';
 import { ExistsCall, type Select } from './calls/promise-call.js';
@@ -141,7 +140,7 @@ export class Client extends SessionHolder {
         ? () => this.#createProtected(request, options)
         : () => this.dispatch.call(request, select.created, options);
       if (!checkBoolean('parents', options?.parents ?? false)) return create();
-      return withParent(create, () => createPath(this, parentOf(path), options?.acl, commonOptions(options)));
+      return retryAfterNoNode(create, () => createPath(this, parentOf(path), options?.acl, commonOptions(options)));
     });
   }
 

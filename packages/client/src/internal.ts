@@ -2,7 +2,7 @@
 
 export { ownBytes } from './calls/arguments.js';
 export { Call } from './calls/call.js';
-export { isTransient, unless, withParent } from './calls/expected-errors.js';
+export { isTransient, retryAfterNoNode, unless } from './calls/expected-errors.js';
 export { inBatches } from './calls/in-batches.js';
 export { CONNECT_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';

@@ -1,6 +1,5 @@
 /** Calls the functions of the application, whose errors must not stop the library. */
-import type { Clock } from '@quorate/ports';
-import { bindContext } from '@quorate/ports/internal';
+import { bindContext, type Clock } from '@quorate/ports/internal';
 import { checkFunction } from '@quorate/protocol/internal';
 
 /**

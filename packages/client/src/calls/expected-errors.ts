@@ -10,7 +10,7 @@ export function unless<T>(code: Exclude<ErrorName, 'OK'>, call: Promise<T>): Pro
 }
 
 /** Runs a call. Each time that it fails with NO_NODE, makes the parent and runs the call again. */
-export async function withParent<T>(call: () => Promise<T>, makeParent: () => Promise<void>): Promise<T> {
+export async function retryAfterNoNode<T>(call: () => Promise<T>, makeParent: () => Promise<void>): Promise<T> {
   for (;;) {
     try {
       return await call();

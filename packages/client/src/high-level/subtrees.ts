@@ -4,7 +4,7 @@
  */
 import { isZooKeeperError, joinPath, parentOf, ZooKeeperError } from '@quorate/protocol';
 import type { CallOptions, CreateOptions } from '../calls/arguments.js';
-import { unless, withParent } from '../calls/expected-errors.js';
+import { retryAfterNoNode, unless } from '../calls/expected-errors.js';
 import type { Client } from '../client.js';
 
 /** The number of delete requests that are under way at a time. */
@@ -15,7 +15,7 @@ export async function createPath(client: Client, path: string, acl: CreateOption
   // The root of the servers is always there. The root of a client with a chroot may be missing.
   if (path === '/' && client.chroot === '/') return;
   const create = (): Promise<unknown> => unless('NODE_EXISTS', client.create(path, '', { acl, ...options, idempotent: true }));
-  await (path === '/' ? create() : withParent(create, () => createPath(client, parentOf(path), acl, options)));
+  await (path === '/' ? create() : retryAfterNoNode(create, () => createPath(client, parentOf(path), acl, options)));
 }
 
 /**

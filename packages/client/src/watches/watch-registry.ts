@@ -11,7 +11,6 @@
  * on a new connection belongs to one-shot watches, and does not come in the order of the changes.
  */
 
-import type { SetWatches2Request } from '@quorate/protocol';
 import {
   AddWatchMode,
   ErrorCode,
@@ -20,6 +19,7 @@ import {
   OpCode,
   parentOf,
   type Request,
+  type SetWatches2Request,
   WatcherType,
   type Zxid,
 } from '@quorate/protocol/internal';

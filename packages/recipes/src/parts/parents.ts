@@ -1,5 +1,5 @@
 /** Creation of znodes and of the missing znodes above them. */
-import { type CallOptions, type Client, unless, unlessAborted, withParent } from '@quorate/client/internal';
+import { type CallOptions, type Client, retryAfterNoNode, unless, unlessAborted } from '@quorate/client/internal';
 import { type Acl, CreateMode, parentOf } from '@quorate/protocol';
 import { makeDirectory } from './directories.js';
 import { persevere } from './persevere.js';
@@ -18,7 +18,7 @@ export interface ZnodeOptions {
  * So a recipe leaves no directories behind, and it can never rely on finding one.
  */
 export function withParents<T>(client: Client, parent: string, create: () => Promise<T>, options?: CallOptions & ZnodeOptions): Promise<T> {
-  return parent === '/' ? create() : withParent(create, () => makeZnode(client, parent, CreateMode.CONTAINER, options));
+  return parent === '/' ? create() : retryAfterNoNode(create, () => makeZnode(client, parent, CreateMode.CONTAINER, options));
 }
 
 /** Creates a znode without data, and the missing znodes above it. Does nothing if it exists. */

@@ -13,7 +13,7 @@
  * If the session ends before the answer comes, the receipt is gone too, and the outcome stays
  * unknown.
  */
-import { type Client, isTransient, MultiError, type Operation, withParent } from '@quorate/client/internal';
+import { type Client, isTransient, MultiError, type Operation, retryAfterNoNode } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
@@ -130,7 +130,7 @@ export class Receipt {
     const path = joinPath(this.#directory, 'receipt');
     const options = { mode: CreateMode.EPHEMERAL, protected: true, ...this.#options };
     const makeParent = (): Promise<void> => makeZnode(this.#client, this.#directory, this.#directoryMode, this.#options);
-    const created = await withParent(() => this.#client.create(path, undefined, options), makeParent);
+    const created = await retryAfterNoNode(() => this.#client.create(path, undefined, options), makeParent);
     this.#version = 0;
     return created.path;
   }

@@ -1,7 +1,6 @@
-/** The items of a queue: znodes of one directory, in order. */
-import { type CallOptions, type Client, type Data, withParent } from '@quorate/client/internal';
-import { validatePath } from '@quorate/protocol';
-import { CreateMode, checkOptions, checkWhole, joinPath, type Zxid } from '@quorate/protocol/internal';
+/** The part that all queues share: the directory of their items, and the line of takers. */
+import { type CallOptions, type Client, type Data, retryAfterNoNode } from '@quorate/client/internal';
+import { CreateMode, checkOptions, checkWhole, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
@@ -102,7 +101,7 @@ export class Backlog {
       throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
     options?.signal?.throwIfAborted();
     const path = joinPath(this.directory, `${word}${rank === undefined ? '' : String(rank).padStart(RANK_DIGITS, '0')}-`);
-    await withParent(
+    await retryAfterNoNode(
       () => this.receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]),
       () => makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options),
     );

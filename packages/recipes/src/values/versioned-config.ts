@@ -1,5 +1,5 @@
 /** A configuration that programs follow, and whose versions are kept. */
-import { type CallOptions, type Client, type Operation, type StandardSchema, withParent } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Operation, retryAfterNoNode, type StandardSchema } from '@quorate/client/internal';
 import { CreateMode, checkOptions, checkWhole, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { catchUp, readNewest } from '../parts/persevere.js';
@@ -186,7 +186,7 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
     // The directory is missing before the first version, and after somebody else has tidied up.
     const makeHistory = (): Promise<void> =>
       makeZnode(this.#client, this.#historyPath, CreateMode.PERSISTENT, { ...this.#options, ...options });
-    const newest = await withParent(() => this.#cell.update(change, options), makeHistory);
+    const newest = await retryAfterNoNode(() => this.#cell.update(change, options), makeHistory);
     if (isNext) return newest;
     throw new RecipeError('CONFLICT', `version ${newest} of ${this.path} is the newest, not ${after}: read it and decide again`);
   }

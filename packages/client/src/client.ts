@@ -40,7 +40,6 @@ import type { ZnodeData } from './calls/readable.js';
 import {
   createRequest,
   deleteRequest,
-  getAllChildrenNumberRequest,
   getChildrenPageRequest,
   getEphemeralsRequest,
   setAclRequest,
@@ -450,7 +449,10 @@ export class Client extends SessionHolder {
    * @throws ZooKeeperError NO_NODE if there is no znode at the path.
    */
   getAllChildrenNumber(path: string, options?: CallOptions): Promise<number> {
-    return attempt(() => this.dispatch.call(getAllChildrenNumberRequest(path), select.totalNumber, options));
+    return attempt(() => {
+      checkPath(path);
+      return this.dispatch.call({ type: OpCode.getAllChildrenNumber, path }, select.totalNumber, options);
+    });
   }
 
   /**

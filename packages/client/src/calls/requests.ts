@@ -10,7 +10,6 @@ import {
   checkString,
   type DeleteRequest,
   encodeClientMessage,
-  type GetAllChildrenNumberRequest,
   type GetChildrenPageRequest,
   type GetEphemeralsRequest,
   OPEN_ACL_UNSAFE,
@@ -94,11 +93,6 @@ export function getEphemeralsRequest(prefixPath: string): GetEphemeralsRequest {
 export function getChildrenPageRequest(path: string, after: string, czxid: Zxid, childrenMax = PAGE_CHILDREN_MAX): GetChildrenPageRequest {
   checkPath(path);
   return { type: OpCode.getChildrenPage, path, after, czxid, childrenMax };
-}
-
-export function getAllChildrenNumberRequest(path: string): GetAllChildrenNumberRequest {
-  checkPath(path);
-  return { type: OpCode.getAllChildrenNumber, path };
 }
 
 export function addWatchRequest(path: string, recursive: boolean): AddWatchRequest {

@@ -54,42 +54,24 @@ export const zxid: fc.Arbitrary<Zxid> = fc.oneof(
 /** Returns an arbitrary of requests, and one for each request that is shaped like its txn. */
 export function requestsOf(path: fc.Arbitrary<string>, acl: fc.Arbitrary<Acl[]>) {
   const watched = fc.array(path, { maxLength: 5 });
-  const create = fc.record({
-    type: fc.constantFrom(OpCode.create, OpCode.create2, OpCode.createContainer),
-    path,
-    data: nullableBytes,
-    acl,
-    flags: int32,
-  });
-  const createTtl = fc.record({
-    type: fc.constant(OpCode.createTTL),
-    path,
-    data: nullableBytes,
-    acl,
-    flags: int32,
-    ttl: fc.maxSafeInteger(),
-  });
+  const watches = { relativeZxid: zxid, dataWatches: watched, existWatches: watched, childWatches: watched };
+  const read = { path, watch: fc.boolean() };
+  const znode = { path, data: nullableBytes, acl, flags: int32 };
+  const create = fc.record({ type: fc.constantFrom(OpCode.create, OpCode.create2, OpCode.createContainer), ...znode });
+  const createTtl = fc.record({ type: fc.constant(OpCode.createTTL), ...znode, ttl: fc.maxSafeInteger() });
   const deleteRequest = fc.record({ type: fc.constant(OpCode.delete), path, version: int32 });
   const setData = fc.record({ type: fc.constant(OpCode.setData), path, data: nullableBytes, version: int32 });
   const setAcl = fc.record({ type: fc.constant(OpCode.setACL), path, acl, version: int32 });
   const check = fc.record({ type: fc.constant(OpCode.check), path, version: int32 });
 
   const multiOp: fc.Arbitrary<MultiOp> = fc.oneof(create, createTtl, deleteRequest, setData, check);
-  const multiReadOp: fc.Arbitrary<MultiReadOp> = fc.record({
-    type: fc.constantFrom(OpCode.getData, OpCode.getChildren),
-    path,
-    watch: fc.boolean(),
-  });
+  const multiReadOp: fc.Arbitrary<MultiReadOp> = fc.record({ type: fc.constantFrom(OpCode.getData, OpCode.getChildren), ...read });
 
   const request: fc.Arbitrary<Request> = fc.oneof(
     create,
     createTtl,
     deleteRequest,
-    fc.record({
-      type: fc.constantFrom(OpCode.exists, OpCode.getData, OpCode.getChildren, OpCode.getChildren2),
-      path,
-      watch: fc.boolean(),
-    }),
+    fc.record({ type: fc.constantFrom(OpCode.exists, OpCode.getData, OpCode.getChildren, OpCode.getChildren2), ...read }),
     setData,
     fc.record({ type: fc.constant(OpCode.getACL), path }),
     setAcl,
@@ -104,22 +86,8 @@ export function requestsOf(path: fc.Arbitrary<string>, acl: fc.Arbitrary<Acl[]>)
     fc.record({ type: fc.constant(OpCode.ping) }),
     fc.record({ type: fc.constant(OpCode.auth), authType: int32, scheme: text, auth: bytes }),
     fc.record({ type: fc.constant(OpCode.sasl), token: bytes }),
-    fc.record({
-      type: fc.constant(OpCode.setWatches),
-      relativeZxid: zxid,
-      dataWatches: watched,
-      existWatches: watched,
-      childWatches: watched,
-    }),
-    fc.record({
-      type: fc.constant(OpCode.setWatches2),
-      relativeZxid: zxid,
-      dataWatches: watched,
-      existWatches: watched,
-      childWatches: watched,
-      persistentWatches: watched,
-      persistentRecursiveWatches: watched,
-    }),
+    fc.record({ type: fc.constant(OpCode.setWatches), ...watches }),
+    fc.record({ type: fc.constant(OpCode.setWatches2), ...watches, persistentWatches: watched, persistentRecursiveWatches: watched }),
     fc.record({ type: fc.constant(OpCode.addWatch), path, mode: int32 }),
     fc.record({ type: fc.constantFrom(OpCode.checkWatches, OpCode.removeWatches), path, watcherType: int32 }),
     fc.record({

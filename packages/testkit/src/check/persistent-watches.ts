@@ -4,8 +4,7 @@
  * This model shares no code with the server.
  */
 
-import type { Acl } from '@quorate/protocol';
-import { parentOf } from '@quorate/protocol';
+import { type Acl, parentOf } from '@quorate/protocol';
 import type { TreeChange, Trigger, ZnodeHistory } from './znode-history.js';
 
 /** An event that is due. */

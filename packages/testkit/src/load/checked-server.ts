@@ -9,8 +9,7 @@ import type { SimWorld } from '../sim-world.js';
 import type { ServerContext } from '../world/sim-ensemble.js';
 import type { StreamEnd, StreamHandler } from '../world/stream.js';
 import { ZnodeServer } from '../world/znode-server.js';
-import type { TaggedMessage } from './client-wire.js';
-import { type ClientWire, ServerCodec } from './client-wire.js';
+import { type ClientWire, ServerCodec, type TaggedMessage } from './client-wire.js';
 
 /**
  * The gap between two firings of the leader's half-tick timer that proves a pause of more than two

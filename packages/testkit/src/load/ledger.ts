@@ -13,8 +13,7 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { type Application, type Config, lastZxidOf, Replica, type Run, type Sid, type Status } from '@quorate/zab/internal';
-import type { ServerContext, SimServer } from '../world/sim-ensemble.js';
-import { replicaOptionsOf } from '../world/sim-ensemble.js';
+import { replicaOptionsOf, type ServerContext, type SimServer } from '../world/sim-ensemble.js';
 
 /** The size of an ordinary txn. A longer one is the text of a configuration. */
 const TXN_BYTES = 4;

@@ -3,10 +3,8 @@
 import { type Hold, isRecipeError, Lease, Lock, MultiLock, ReadWriteLock, Semaphore } from '@quorate/recipes';
 import type { Actor, Scenario, Stage } from '../scenario/scenario.js';
 import { between, chance, millis } from '../world/random-streams.js';
-import type { Acquirable } from './contest.js';
-import { contest } from './contest.js';
-import type { Holding } from './holders.js';
-import { Holders } from './holders.js';
+import { type Acquirable, contest } from './contest.js';
+import { Holders, type Holding } from './holders.js';
 import { judgeNothingLeft } from './nothing-left.js';
 
 const PATH = '/locks/one';

@@ -1,5 +1,4 @@
-import type { Client } from '@quorate/client/internal';
-import { unless } from '@quorate/client/internal';
+import { type Client, unless } from '@quorate/client/internal';
 import { joinPath } from '@quorate/protocol';
 import type { Stage } from '../scenario/scenario.js';
 

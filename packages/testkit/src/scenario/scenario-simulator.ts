@@ -8,8 +8,7 @@ import { ZnodeServer } from '../world/znode-server.js';
 import { nextTurn } from './next-turn.js';
 import type { Scenario } from './scenario.js';
 import { ScenarioRun } from './scenario-run.js';
-import type { SimulatedServersOptions } from './simulated-servers.js';
-import { simulatedConnector, simulateServers } from './simulated-servers.js';
+import { type SimulatedServersOptions, simulatedConnector, simulateServers } from './simulated-servers.js';
 
 export interface ScenarioSimulatorOptions extends SimulatedServersOptions {
   readonly knobs: Knobs;

@@ -1,7 +1,6 @@
 /** One run of a user's programs under a schedule. The schedule is all that varies between runs. */
 
-import type { OptionRule } from '@quorate/protocol/internal';
-import { checkByRules, checkFunction, checkOption, checkWhole } from '@quorate/protocol/internal';
+import { checkByRules, checkFunction, checkOption, checkWhole, type OptionRule } from '@quorate/protocol/internal';
 import type { Violation } from '../check/verdict.js';
 import { type FaultSchedule, formatReplay } from '../faults/schedule.js';
 import { picture } from '../picture/picture.js';

@@ -6,8 +6,7 @@ import type { ZabChecker } from '../check/zab-checker.js';
 import type { SimWorld } from '../sim-world.js';
 import type { ByteFault } from '../world/byte-faults.js';
 import { type DiskOrder, givesVote } from '../world/disk-content.js';
-import type { PowerLoss } from '../world/server-disk.js';
-import { DiskError } from '../world/server-disk.js';
+import { DiskError, type PowerLoss } from '../world/server-disk.js';
 import type { EnsembleObserver } from '../world/sim-ensemble.js';
 import { ChangeCoverage } from './change-coverage.js';
 

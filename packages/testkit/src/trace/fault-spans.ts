@@ -5,8 +5,7 @@
 import type { Sid } from '@quorate/zab';
 import type { Link } from '../world/link.js';
 import type { SimEnsemble, SimServer } from '../world/sim-ensemble.js';
-import type { SimNetwork } from '../world/sim-network.js';
-import { hostOf } from '../world/sim-network.js';
+import { hostOf, type SimNetwork } from '../world/sim-network.js';
 import type { FaultSpan } from './run-record.js';
 
 export interface InspectedWorld {

@@ -1,8 +1,7 @@
 /** Adds inputs and effects to the trace hash: the type, and the fields that vary between runs. */
 
 import type { Effect, Input, Message } from '@quorate/zab';
-import type { TraceHash } from './trace-hash.js';
-import { checksumOf } from './trace-hash.js';
+import { checksumOf, type TraceHash } from './trace-hash.js';
 
 export function foldInput(hash: TraceHash, input: Input): void {
   switch (input.type) {

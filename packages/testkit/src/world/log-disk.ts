@@ -12,8 +12,7 @@ import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, lastZxidIn, type Part } from './disk-content.js';
 import { between, chance, pick } from './random-streams.js';
-import type { DiskBackup, PowerLoss, ServerDiskOptions } from './server-disk.js';
-import { DiskError, ServerDisk } from './server-disk.js';
+import { type DiskBackup, DiskError, type PowerLoss, ServerDisk, type ServerDiskOptions } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
 
 /** The capacity of a segment. It is small, so that a run fills many segments. */

@@ -9,8 +9,7 @@
 import { assert } from '@quorate/protocol';
 import type { Mark, Sid, Snapshot, Storage, StoredImage } from '@quorate/zab/internal';
 import type { DiskOrder, Part } from './disk-content.js';
-import type { FlushTimes } from './flushes.js';
-import { Flushes } from './flushes.js';
+import { Flushes, type FlushTimes } from './flushes.js';
 import type { SimProcess } from './sim-process.js';
 
 /** The orders and snapshots that were pending at a crash. `torn` is true for a partial write. */

@@ -12,8 +12,7 @@ import type { FramedOptions } from '@quorate/zab';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, framed, type Sid, type Transport } from '@quorate/zab';
 import { type ByteFault, type ByteFaultRate, drawFault, flipped, splitWrongly } from './byte-faults.js';
 import { between, chance, pick } from './random-streams.js';
-import type { SimNetwork } from './sim-network.js';
-import { hostOf } from './sim-network.js';
+import { hostOf, type SimNetwork } from './sim-network.js';
 import type { SimProcess } from './sim-process.js';
 import type { StreamEnd, StreamHandler } from './stream.js';
 

@@ -10,8 +10,7 @@ import { assert, type Zxid } from '@quorate/protocol';
 import { type Completion, lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { DiskContent, type DiskOrder, type Part } from './disk-content.js';
 import { between, chance } from './random-streams.js';
-import type { DiskBackup, PowerLoss, ServerDiskOptions } from './server-disk.js';
-import { DiskError, ServerDisk } from './server-disk.js';
+import { type DiskBackup, DiskError, type PowerLoss, ServerDisk, type ServerDiskOptions } from './server-disk.js';
 import type { SimProcess } from './sim-process.js';
 
 interface Pending {

@@ -1,11 +1,9 @@
 /** The shipped `Server` on simulated ports. Its clients connect over the simulated network. */
 
 import type { ClientMessage, ServerMessage, Zxid } from '@quorate/protocol/internal';
-import type { ServerOptions } from '@quorate/server';
-import { Server } from '@quorate/server';
+import { Server, type ServerOptions } from '@quorate/server';
 import type { Sid, Status } from '@quorate/zab/internal';
-import type { ServerContext, SimServer } from './sim-ensemble.js';
-import { replicaOptionsOf } from './sim-ensemble.js';
+import { replicaOptionsOf, type ServerContext, type SimServer } from './sim-ensemble.js';
 import { hostOf } from './sim-network.js';
 import type { StreamEnd, StreamHandler } from './stream.js';
 

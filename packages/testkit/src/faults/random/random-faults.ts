@@ -11,8 +11,7 @@ import type { SimWorld } from '../../sim-world.js';
 import { millis, pick, STREAMS } from '../../world/random-streams.js';
 import { failFlush, fillUp, rollBackDisk, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
 import { Failpoints } from './failpoints.js';
-import type { FaultPolicy } from './fault-context.js';
-import { FaultContext } from './fault-context.js';
+import { FaultContext, type FaultPolicy } from './fault-context.js';
 import { disturbFounding } from './founding-faults.js';
 import {
   cutBetweenTwo,

@@ -226,15 +226,15 @@ test('each wave of guests is twice as large as the last', () => {
 test('a silent host is a problem until it reports again', () => {
   const clock = new VirtualClock();
   const problems: (string | undefined)[] = [];
-  const view = new HostMonitor({ purpose: 'file:', clock, onStatus: ({ problem }) => problems.push(problem), onSilence() {} });
+  const monitor = new HostMonitor({ purpose: 'file:', clock, onStatus: ({ problem }) => problems.push(problem), onSilence() {} });
   const report = JSON.stringify({ pid: 7, purpose: 'file:', isServing: true });
-  view.receive(report);
+  monitor.receive(report);
   clock.advance(SILENT_MS - 1);
-  view.receive(report);
+  monitor.receive(report);
   clock.advance(SILENT_MS - 1);
   expect(problems).toEqual([undefined, undefined]);
   clock.advance(10 * SILENT_MS);
-  view.receive(report);
+  monitor.receive(report);
   expect(problems.slice(2)).toEqual([expect.stringMatching(/process 7 .* does not answer/), undefined]);
-  expect(() => view.receive('HTTP/1.1 400')).toThrow(/another program/);
+  expect(() => monitor.receive('HTTP/1.1 400')).toThrow(/another program/);
 });

@@ -1,4 +1,4 @@
-/** What a guest knows of the host, from its reports. */
+/** Tells a guest the state of the host, from its reports or its silence. */
 
 import type { Clock, Timer } from '@quorate/ports';
 import type { ServerReport } from '@quorate/server/internal';

@@ -1,6 +1,6 @@
 /**
- * Finds the processes of 0.3.0 among the clients of a computer's server. They take zxids for fencing
- * tokens, so everybody must do so before they are served (docs/decisions/fencing-tokens.md).
+ * Finds the processes of 0.3.0 among the clients of a computer's server. They take zxids for
+ * fencing tokens, so all must do so before they are served (docs/decisions/fencing-tokens.md).
  */
 import type { ClientMessage } from '@quorate/protocol';
 import type { Acceptor } from '../../server/clients/listen.js';

@@ -10,8 +10,8 @@ export const PROSE = [
 export const ISOLATED = [
   'checks/repository/commands/coordinators.test.ts',
   'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,slow-addresses,start-memory,volume}.test.ts',
-  'packages/service/test/places/{dead-holders,development,exit,fencing,file,flushes,libraries}.test.ts',
+  'packages/node/test/{blocking-flush,local-place,slow-addresses,start-memory,volume}.test.ts',
+  'packages/service/test/places/{dead-holders,development,exit,fencing,flushes,libraries}.test.ts',
   'packages/tree/test/memory.test.ts',
 ];
 

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openPlace } from '@quorate/node/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { openPlace } from '../../../node/src/embedded/places/open-place.js';
 
 // The built program has no copies of the libraries, and finds them in its own way.
 vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {

@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { askWord, tcpConnector } from '@quorate/connect/internal';
 import { acceptDigestMd5, startServer } from '@quorate/node';
+import { findLeader } from '@quorate/node/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { findLeader } from '../../../node/src/embedded/places/find-leader.js';
 import { openCoordinator } from '../../src/index.js';
 
 const logger = { info() {}, warn() {}, error() {} };

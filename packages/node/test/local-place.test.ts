@@ -5,22 +5,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { tlsFiles } from '@quorate/connect';
-import { openEnsemble, openPlace, parseWhere, SocketDirectory, type Where } from '@quorate/node/internal';
 import { VirtualClock } from '@quorate/ports';
 import { Client, CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Authority, type Issued } from '../../../../checks/harness/certificates.ts';
-import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { HostMonitor, SILENT_MS } from '../../../node/src/embedded/host/host-monitor.js';
-import { openLivenessSocket } from '../../../node/src/embedded/host/liveness-socket.js';
-import { takeoverDelayMs } from '../../../node/src/embedded/host/standby.js';
+import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { HostMonitor, SILENT_MS } from '../src/embedded/host/host-monitor.js';
+import { openLivenessSocket } from '../src/embedded/host/liveness-socket.js';
+import { takeoverDelayMs } from '../src/embedded/host/standby.js';
+import { openEnsemble, openPlace, parseWhere, SocketDirectory, type Where } from '../src/internal.js';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
-  const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
+vi.mock('../src/embedded/threads/thread-code.js', async () => {
+  const { threadProgram } = await import('../../../checks/harness/bundle.ts');
   return { code: await threadProgram() };
 });
-vi.mock('../../../node/src/embedded/host/liveness-socket.js', { spy: true });
+vi.mock('../src/embedded/host/liveness-socket.js', { spy: true });
 vi.setConfig({ testTimeout: 180_000 });
 
 const PATIENCE = { timeout: 60_000 };

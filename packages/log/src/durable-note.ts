@@ -6,7 +6,8 @@
  * previous one remains. Each slot has its own sector, so a bad sector destroys at most one note and
  * never a note together with records.
  */
-import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid } from '@quorate/protocol/internal';
+import { counterOf, EPOCH_MAX, epochOf, makeZxid } from '@quorate/protocol/internal';
+import { decodeWords, encodeWords } from './checked-words.js';
 import type { SegmentEnd } from './manifest.js';
 
 /** The index of a note's slot in the head of a segment. */
@@ -22,25 +23,12 @@ const MAGIC = 0x514e_4f54;
  * @param end the position up to which the segment is durable.
  */
 export function encodeNote({ offset, chain, zxid }: SegmentEnd, file: number, slot: NoteSlot): Uint8Array {
-  const bytes = new Uint8Array(NOTE_BYTES);
-  const view = new DataView(bytes.buffer);
-  view.setUint32(0, MAGIC);
-  view.setUint32(4, file);
-  view.setUint32(8, slot);
-  view.setUint32(12, offset);
-  view.setUint32(16, chain);
-  view.setUint32(20, epochOf(zxid));
-  view.setUint32(24, counterOf(zxid));
-  view.setUint32(28, crc32(bytes, 0, 28));
-  return bytes;
+  return encodeWords([MAGIC, file, slot, offset, chain, epochOf(zxid), counterOf(zxid)]);
 }
 
 /** Decodes a note. Returns undefined if it is missing, corrupt or written for another slot. */
 export function decodeNote(bytes: Uint8Array, file: number, slot: NoteSlot): SegmentEnd | undefined {
-  if (bytes.length < NOTE_BYTES) return undefined;
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
-  if (view.getUint32(0) !== MAGIC || view.getUint32(4) !== file || view.getUint32(8) !== slot) return undefined;
-  const epoch = view.getUint32(20);
-  if (view.getUint32(28) !== crc32(bytes, 0, 28) || epoch > EPOCH_MAX) return undefined;
-  return { offset: view.getUint32(12), chain: view.getUint32(16), zxid: makeZxid(epoch, view.getUint32(24)) };
+  const [magic, fileRead, slotRead, offset = 0, chain = 0, epoch = 0, counter = 0] = decodeWords(bytes, NOTE_BYTES);
+  if (magic !== MAGIC || fileRead !== file || slotRead !== slot || epoch > EPOCH_MAX) return undefined;
+  return { offset, chain, zxid: makeZxid(epoch, counter) };
 }

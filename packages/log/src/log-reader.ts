@@ -1,12 +1,12 @@
 /** Reads entries from the middle of the log, for a learner. */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import { type Disk, DiskError } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Run } from '@quorate/zab';
 import { fileName } from './file-names.js';
 import { lastZxidIn, type SegmentPosition } from './record.js';
 import { type Segment, segmentAfter } from './segment.js';
 import { placeAfter, SegmentReader } from './segment-reader.js';
-import { type Steps, wait } from './steps.js';
+import { type Steps, withFile } from './steps.js';
 
 export interface LogRange {
   readonly after: Zxid;
@@ -46,16 +46,13 @@ export function* readLog(disk: Disk, segments: readonly Segment[], range: LogRan
  * Reads the entries of one segment. Returns false if the place does not exist or cannot be read.
  */
 function* readSegment(disk: Disk, segment: Segment, range: LogRange, progress: Progress): Steps<boolean> {
-  let file: DiskFile | undefined;
+  const { id } = segment;
   try {
-    file = yield* wait<DiskFile>((done) => disk.open(fileName('segment', segment.id), done));
-    return yield* readRecords(new SegmentReader(file, segment.id), segment, range, progress);
+    return yield* withFile(disk, fileName('segment', id), (file) => readRecords(new SegmentReader(file, id), segment, range, progress));
   } catch (error) {
     // The file has since been removed, because a newer snapshot covers it.
     if (error instanceof DiskError && error.code === 'NOT_FOUND') return false;
     throw error;
-  } finally {
-    file?.close();
   }
 }
 
@@ -102,10 +99,9 @@ function takeEntries(run: Run, last: Zxid, bytesMax: number, progress: Progress)
  *
  * @throws DiskError if the segment cannot be read up to there.
  */
-export function* cutSegment(disk: Disk, segment: Segment, zxid: Zxid): Steps<Segment> {
+export function cutSegment(disk: Disk, segment: Segment, zxid: Zxid): Steps<Segment> {
   const name = fileName('segment', segment.id);
-  const file = yield* wait<DiskFile>((done) => disk.open(name, done));
-  try {
+  return withFile(disk, name, function* (file) {
     const reader = new SegmentReader(file, segment.id);
     for (let place: SegmentPosition = segment.landmarkBefore((zxid - 1) as Zxid); ; ) {
       const read = yield* reader.next(place);
@@ -113,7 +109,5 @@ export function* cutSegment(disk: Disk, segment: Segment, zxid: Zxid): Steps<Seg
       place = placeAfter(read);
       if (lastZxidIn(read.record) >= zxid) return segment.cut(placeAfter(read, { ...place, zxid }));
     }
-  } finally {
-    file.close();
-  }
+  });
 }

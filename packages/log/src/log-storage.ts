@@ -20,7 +20,7 @@ import {
 import { fileName } from './file-names.js';
 import { Lane, type Order } from './lane.js';
 import { SNAPSHOTS_KEPT } from './limits.js';
-import { cutSegment, readLog } from './log-reader.js';
+import { cutSegment, type LogRange, readLog } from './log-reader.js';
 import type { Manifest, SnapshotEntry } from './manifest.js';
 import { ManifestStore } from './manifest-store.js';
 import type { Notice } from './notice.js';
@@ -444,10 +444,7 @@ export class LogStorage implements Storage {
     this.#clock.defer(() => this.#tasks.run(this.#readLog(ordered, { after, through, bytesMax }), answer));
   }
 
-  *#readLog(
-    ordered: number,
-    range: { readonly after: Zxid; readonly through: Zxid; readonly bytesMax: number },
-  ): Steps<readonly Run[] | undefined> {
+  *#readLog(ordered: number, range: LogRange): Steps<readonly Run[] | undefined> {
     yield* this.#lane.untilCompleted(ordered);
     return yield* readLog(this.#disk, this.#segments.slice(), range);
   }

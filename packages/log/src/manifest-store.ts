@@ -2,11 +2,11 @@
  * The manifest on the disk, in two copies. One copy is written and flushed before the other is
  * touched. So a crash spoils at most one, and the other can restore it.
  */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import type { Disk, DiskError, DiskFile } from '@quorate/ports';
 import { MANIFEST_NAMES } from './file-names.js';
 import { MANIFEST_BYTES_MAX, MANIFEST_ROOM_BYTES, MANIFEST_SPARE_BYTES } from './limits.js';
 import { decodeManifest, EMPTY_MANIFEST, encodeManifest, type Manifest } from './manifest.js';
-import { type Steps, wait } from './steps.js';
+import { isNoSpace, isUnreadable, type Steps, wait } from './steps.js';
 
 type Change = (manifest: Manifest) => Manifest;
 
@@ -56,7 +56,7 @@ export class ManifestStore {
       return decodeManifest(bytes, copy);
     } catch (error) {
       // Treat a read error like a corrupt copy, and rely on the other copy.
-      if (error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO')) return undefined;
+      if (isUnreadable(error)) return undefined;
       throw error;
     }
   }
@@ -131,7 +131,7 @@ export class ManifestStore {
     try {
       yield* wait<void>((done) => file.reserve(Math.ceil(needed / MANIFEST_ROOM_BYTES) * MANIFEST_ROOM_BYTES, done));
     } catch (error) {
-      if (!(error instanceof DiskError && error.code === 'NO_SPACE') || length > size) throw error;
+      if (!isNoSpace(error) || length > size) throw error;
     }
   }
 

@@ -3,7 +3,7 @@
  *
  * Writing a new manifest is the atomic commit point of any change that spans several files.
  */
-import { crc32, isProtocolError, type JuteReader, JuteWriter, JuteReader as Reader, type Zxid } from '@quorate/protocol/internal';
+import { crc32, isProtocolError, JuteReader, JuteWriter, type Zxid } from '@quorate/protocol/internal';
 import type { Mark } from '@quorate/zab';
 import { MANIFEST_BYTES_MAX } from './limits.js';
 
@@ -96,8 +96,7 @@ export function encodeManifest(manifest: Manifest, copy: number): Uint8Array {
     content.int(id);
     content.zxid(zxid);
   }
-  content.int(manifest.segments.length);
-  for (const segment of manifest.segments) writeSegment(content, segment);
+  content.vector(manifest.segments, writeSegment);
 
   const bytes = new JuteWriter();
   bytes.int(MAGIC);
@@ -142,14 +141,14 @@ function writeSegment(writer: JuteWriter, { id, base, end }: SegmentEntry): void
  */
 export function decodeManifest(bytes: Uint8Array, copy: number): Manifest | undefined {
   if (bytes.length < HEAD_BYTES) return undefined;
-  const head = new Reader(bytes);
+  const head = new JuteReader(bytes);
   const [magic, version, copyRead, length] = [head.int(), head.int(), head.int(), head.int()];
   if (magic !== MAGIC || copyRead !== copy || length < HEAD_BYTES + 4 || length > bytes.length) return undefined;
-  if (new Reader(bytes, length - 4).int() !== (crc32(bytes, 0, length - 4) | 0)) return undefined;
+  if (new JuteReader(bytes, length - 4).int() !== (crc32(bytes, 0, length - 4) | 0)) return undefined;
   if (version < OLDEST_VERSION || version > VERSION)
     throw new RangeError(`this store is of version ${version}, and this program knows the versions ${OLDEST_VERSION} to ${VERSION}`);
   try {
-    return readManifest(new Reader(bytes, HEAD_BYTES, length - 4), version);
+    return readManifest(new JuteReader(bytes, HEAD_BYTES, length - 4), version);
   } catch (error) {
     // Garbage can match the checksum by chance. Treat it as corrupt too.
     if (!isProtocolError(error)) throw error;

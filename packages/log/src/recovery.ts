@@ -5,7 +5,7 @@
  * unreadable data there is damage. In the tail, a crash may have torn unflushed records. They are
  * dropped, unless a later record or a note proves that they were once durable.
  */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import type { Disk, DiskFile } from '@quorate/ports';
 import { formatZxid, type Zxid } from '@quorate/protocol';
 import { follows, type Run, type Salvage, type StoredImage } from '@quorate/zab/internal';
 import { fileName, MANIFEST_NAMES, parseFileName } from './file-names.js';
@@ -16,7 +16,7 @@ import { salvage } from './salvage.js';
 import { Segment, segmentAfter } from './segment.js';
 import { placeAfter, type Read, SegmentReader } from './segment-reader.js';
 import { readSnapshot } from './snapshot-file.js';
-import { type Steps, wait } from './steps.js';
+import { isUnreadable, type Steps, wait } from './steps.js';
 
 /** A part of a store that was once durable but is now unreadable. */
 export interface Damage {
@@ -106,10 +106,7 @@ function* readHistory(disk: Disk, manifest: Manifest): Steps<History> {
   }
   const from = snapshot?.zxid ?? (0 as Zxid);
   const snapshots = snapshot === undefined ? [] : manifest.snapshots.slice(0, kept + 1);
-  const first = segmentAfter(
-    manifest.segments.map(({ id, base }) => new Segment(id, base)),
-    from,
-  );
+  const first = segmentAfter(manifest.segments, from);
   // There is a gap between the newest readable snapshot and the start of the log.
   if (first === -1 && (manifest.segments.length > 0 || spared.length > 0)) {
     const hole = { file: MANIFEST_NAMES[0], offset: 0, reason: `the log does not reach back to ${formatZxid(from)}` };
@@ -179,7 +176,7 @@ class LogScan {
       if (entry.end === undefined && size < header.reserved) return damaged(`the file has ${size} bytes, and had ${header.reserved}`);
       return yield* this.#readRecords(reader, entry, segment, damaged);
     } catch (error) {
-      if (error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO')) return damaged(error.message);
+      if (isUnreadable(error)) return damaged(error.message);
       throw error;
     } finally {
       file?.close();

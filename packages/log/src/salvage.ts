@@ -6,7 +6,7 @@
  * no such header, the manifest gives the end of a closed segment, and a note gives the durable end
  * of the last segment.
  */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import type { Disk, DiskFile } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Gap, Salvage } from '@quorate/zab';
 import { fileName } from './file-names.js';
@@ -15,7 +15,7 @@ import type { Record } from './record.js';
 import { RunGatherer } from './run-gatherer.js';
 import { Segment } from './segment.js';
 import { placeAfter, SegmentReader } from './segment-reader.js';
-import { type Steps, wait } from './steps.js';
+import { isUnreadable, type Steps, wait, withFile } from './steps.js';
 
 /**
  * Reads a damaged log from the damage on.
@@ -39,14 +39,6 @@ export function* salvage(
   return { gaps: gaps.filter(({ before }) => before > above + 1), runs, endIsKnown };
 }
 
-/** The last segment, which was not closed. */
-interface OpenSegment {
-  readonly reader: SegmentReader;
-  readonly size: number;
-  /** The position up to which its note says that it was durable. */
-  readonly note: SegmentEnd | undefined;
-}
-
 class Salvager {
   readonly #disk: Disk;
   readonly #gathered: RunGatherer;
@@ -65,21 +57,18 @@ class Salvager {
 
   /** Reads a segment. Returns false if its losses cannot be determined. */
   *read(entry: SegmentEntry, start: SegmentEnd): Steps<boolean> {
-    let file: DiskFile | undefined;
     try {
-      file = yield* wait<DiskFile>((done) => this.#disk.open(fileName('segment', entry.id), done));
-      const reader = new SegmentReader(file, entry.id);
-      const size = yield* wait<number>((done) => (file as DiskFile).size(done));
-      const { end } = entry;
-      return yield* end === undefined
-        ? this.#readOpen({ reader, size, note: yield* reader.note() }, start)
-        : this.#readClosed(reader, start, end);
+      return yield* withFile(this.#disk, fileName('segment', entry.id), (file) => this.#readFile(file, entry, start));
     } catch (error) {
-      if (!(error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO'))) throw error;
+      if (!isUnreadable(error)) throw error;
       return entry.end !== undefined && this.#noteGap(start, entry.end) !== undefined;
-    } finally {
-      file?.close();
     }
+  }
+
+  *#readFile(file: DiskFile, { id, end }: SegmentEntry, start: SegmentEnd): Steps<boolean> {
+    const reader = new SegmentReader(file, id);
+    const size = yield* wait<number>((done) => file.size(done));
+    return yield* end === undefined ? this.#readOpen(reader, start, size) : this.#readClosed(reader, start, end);
   }
 
   *#readClosed(reader: SegmentReader, start: SegmentEnd, end: SegmentEnd): Steps<boolean> {
@@ -92,7 +81,9 @@ class Salvager {
     return at?.offset === end.offset && at.chain === end.chain;
   }
 
-  *#readOpen({ reader, size, note }: OpenSegment, start: SegmentEnd): Steps<boolean> {
+  /** Reads the last segment, which was not closed. Its note says how much of it was durable. */
+  *#readOpen(reader: SegmentReader, start: SegmentEnd, size: number): Steps<boolean> {
+    const note = yield* reader.note();
     const headers = yield* reader.headers(start.offset, size);
     const safeTo = headers.reduce((most, { durableTo }) => Math.max(most, durableTo), note?.offset ?? 0);
     let at: SegmentEnd | undefined = start;

@@ -2,7 +2,8 @@
  * The beginning of a segment. It has a header with the segment's number and length, one sector for
  * each of its two notes, and then the records.
  */
-import { counterOf, crc32, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
+import { counterOf, EPOCH_MAX, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
+import { decodeWords, encodeWords } from './checked-words.js';
 import type { NoteSlot } from './durable-note.js';
 import type { SegmentPosition } from './record.js';
 
@@ -29,26 +30,14 @@ const MAGIC = 0x5153_4547;
 const VERSION = 2;
 
 export function encodeSegmentHeader({ id, base, reserved }: SegmentHeader): Uint8Array {
-  const bytes = new Uint8Array(SEGMENT_HEADER_BYTES);
-  const view = new DataView(bytes.buffer);
-  view.setUint32(0, MAGIC);
-  view.setUint32(4, VERSION);
-  view.setUint32(8, id);
-  view.setUint32(12, epochOf(base));
-  view.setUint32(16, counterOf(base));
-  view.setUint32(20, reserved);
-  view.setUint32(28, crc32(bytes, 0, 28));
-  return bytes;
+  return encodeWords([MAGIC, VERSION, id, epochOf(base), counterOf(base), reserved, 0]);
 }
 
 /** Decodes a header. Returns undefined if it is missing or corrupt. */
 export function decodeSegmentHeader(bytes: Uint8Array): SegmentHeader | undefined {
-  if (bytes.length < SEGMENT_HEADER_BYTES) return undefined;
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
-  if (view.getUint32(0) !== MAGIC || view.getUint32(4) !== VERSION || view.getUint32(28) !== crc32(bytes, 0, 28)) return undefined;
-  const epoch = view.getUint32(12);
-  if (epoch > EPOCH_MAX) return undefined;
-  return { id: view.getUint32(8), base: makeZxid(epoch, view.getUint32(16)), reserved: view.getUint32(20) };
+  const [magic, version, id = 0, epoch = 0, counter = 0, reserved = 0] = decodeWords(bytes, SEGMENT_HEADER_BYTES);
+  if (magic !== MAGIC || version !== VERSION || epoch > EPOCH_MAX) return undefined;
+  return { id, base: makeZxid(epoch, counter), reserved };
 }
 
 /**

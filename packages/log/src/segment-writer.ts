@@ -1,7 +1,7 @@
 /** Writes the last segment of the log, which grows. */
 import type { Disk, DiskFile } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
-import { lastZxidOf, type Run } from '@quorate/zab/internal';
+import { cutRun, lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
 import { BATCH_BYTES_MAX, RECORD_BYTES_MAX } from './limits.js';
@@ -26,7 +26,7 @@ export interface Batch {
  */
 export function batchOf(runs: readonly Run[]): Batch {
   const records: Run[] = [];
-  for (const run of runs) cutIntoRecords(run, records);
+  for (const run of runs) cutRun(run, records, RECORD_BYTES_MAX, 4);
   return { records, bytes: records.reduce((bytes, { payloads }) => bytes + recordBytes(payloads), 0) };
 }
 
@@ -151,20 +151,4 @@ export function* partsOf({ records }: Batch): Iterable<Batch> {
     bytes += length;
   }
   if (bytes > 0) yield { records: part, bytes };
-}
-
-/** Adds the records of a run to `records`. */
-function cutIntoRecords({ zxid, payloads }: Run, records: Run[]): void {
-  let from = 0;
-  let bytes = 0;
-  for (let i = 0; i < payloads.length; i++) {
-    const { length } = payloads[i] as Uint8Array;
-    if (i > from && bytes + length > RECORD_BYTES_MAX) {
-      records.push({ zxid: (zxid + from) as Zxid, payloads: payloads.slice(from, i) });
-      from = i;
-      bytes = 0;
-    }
-    bytes += length + 4;
-  }
-  records.push({ zxid: (zxid + from) as Zxid, payloads: from === 0 ? payloads : payloads.slice(from) });
 }

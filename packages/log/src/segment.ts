@@ -62,8 +62,6 @@ export function closed({ id, base, end }: Segment): SegmentEntry {
  * Returns the index of the segment in which the txn after `zxid` must be: the last one that begins
  * at `zxid` or before. Returns −1 if there is none.
  */
-export function segmentAfter(segments: readonly Segment[], zxid: Zxid): number {
-  let at = segments.length - 1;
-  while (at >= 0 && (segments[at] as Segment).base > zxid) at--;
-  return at;
+export function segmentAfter(segments: readonly Pick<Segment, 'base'>[], zxid: Zxid): number {
+  return segments.findLastIndex(({ base }) => base <= zxid);
 }

@@ -3,22 +3,13 @@
  * chunk covers the number of the file, the place of the chunk, and the chunks before it.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
-import {
-  CRC32_START,
-  counterOf,
-  crc32,
-  crc32Of,
-  crc32OfBytes,
-  crc32OfInt,
-  epochOf,
-  hasSameItems,
-  type Zxid,
-} from '@quorate/protocol/internal';
+import { CRC32_START, counterOf, crc32Of, crc32OfBytes, crc32OfInt, epochOf, hasSameItems, type Zxid } from '@quorate/protocol/internal';
+import { encodeWords } from './checked-words.js';
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';
 import { SnapshotPace } from './snapshot-pace.js';
-import { begin, isNoSpace, type Steps, wait } from './steps.js';
+import { begin, isNoSpace, isUnreadable, type Steps, wait, withFile } from './steps.js';
 
 const MAGIC = 0x5153_4e50;
 const VERSION = 1;
@@ -119,15 +110,11 @@ interface Reading {
 }
 
 function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, reading: Reading): Steps<boolean> {
-  let file: DiskFile | undefined;
   try {
-    file = yield* wait<DiskFile>((done) => disk.open(fileName('snapshot', id), done));
-    return yield* readFile(file, { id, zxid }, reading);
+    return yield* withFile(disk, fileName('snapshot', id), (file) => readFile(file, { id, zxid }, reading));
   } catch (error) {
-    if (error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO')) return false;
+    if (isUnreadable(error)) return false;
     throw error;
-  } finally {
-    file?.close();
   }
 }
 
@@ -180,15 +167,7 @@ function chunksIn(bytes: Uint8Array, offset: number): StoredChunk[] {
 }
 
 function header(id: number, zxid: Zxid): Uint8Array {
-  const bytes = new Uint8Array(HEADER_BYTES);
-  const view = new DataView(bytes.buffer);
-  view.setUint32(0, MAGIC);
-  view.setUint32(4, VERSION);
-  view.setUint32(8, id);
-  view.setUint32(12, epochOf(zxid));
-  view.setUint32(16, counterOf(zxid));
-  view.setUint32(20, crc32(bytes, 0, 20));
-  return bytes;
+  return encodeWords([MAGIC, VERSION, id, epochOf(zxid), counterOf(zxid)]);
 }
 
 function chunkChecksum({ chain, at, chunk }: { readonly chain: number; readonly at: number; readonly chunk: Uint8Array }): number {

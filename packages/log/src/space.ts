@@ -6,7 +6,7 @@
  *
  * The data limit the log too, because a file system does not report a quota.
  */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import { type Disk, DiskError } from '@quorate/ports';
 import { fileName, parseFileName } from './file-names.js';
 import {
   FIRST_SEGMENT_BYTES,
@@ -20,7 +20,7 @@ import {
 } from './limits.js';
 import { SEGMENT_HEAD_BYTES } from './segment-header.js';
 import { makeSegmentFile, removeFile, type SegmentFile } from './spare-segment.js';
-import { type Steps, wait } from './steps.js';
+import { type Steps, wait, withFile } from './steps.js';
 
 export class Space {
   readonly #disk: Disk;
@@ -166,14 +166,10 @@ export class Space {
 
 /** Returns the length of a file, or 0 if it cannot be read. Recovery reports any damage. */
 function* lengthOf(disk: Disk, name: string): Steps<number> {
-  let file: DiskFile | undefined;
   try {
-    file = yield* wait<DiskFile>((done) => disk.open(name, done));
-    return yield* wait<number>((done) => (file as DiskFile).size(done));
+    return yield* withFile(disk, name, (file) => wait<number>((done) => file.size(done)));
   } catch (error) {
     if (error instanceof DiskError) return 0;
     throw error;
-  } finally {
-    file?.close();
   }
 }

@@ -4,7 +4,7 @@
  * There are no promises here, so only the disk decides the order of callbacks. A deterministic disk
  * therefore gives a deterministic run.
  */
-import { DiskError } from '@quorate/ports';
+import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 
 /** A call of the disk that needs only its callback. */
 type DiskCall = (done: (result: unknown) => void) => void;
@@ -34,6 +34,21 @@ export function begin<T>(call: (done: (result: T | DiskError) => void) => void):
     if (answer === undefined) resume = done;
     else done(answer.result);
   });
+}
+
+/** Opens a file for the steps that use it, and closes it after them. */
+export function* withFile<T>(disk: Disk, name: string, use: (file: DiskFile) => Steps<T>): Steps<T> {
+  const file = yield* wait<DiskFile>((done) => disk.open(name, done));
+  try {
+    return yield* use(file);
+  } finally {
+    file.close();
+  }
+}
+
+/** Returns true if a file is missing, or the device cannot read it. */
+export function isUnreadable(error: unknown): error is DiskError {
+  return error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO');
 }
 
 export function isNoSpace(error: unknown): boolean {

@@ -10,13 +10,12 @@
  */
 import { type Acl, type JuteReader, OPEN_ACL_UNSAFE, ProtocolError, readAclList } from '@quorate/protocol/internal';
 import { isBuiltIn } from './built-in-znodes.js';
+import { PATH_LENGTH_MAX } from './tree-snapshot.js';
 import { Int, Long, type NodeHandle } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
 
 const END = '/';
 const LIST_BYTES_MIN = 12;
-/** The length of the longest path. No request can name a longer one, because no frame is longer. */
-const PATH_LENGTH_MAX = 0xfffff;
 
 /**
  * Adds the tree to a store that has only the built-in znodes. The reader then stands after the

@@ -4,7 +4,7 @@ export { typeName } from './driver/arguments.js';
 export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';
 export * from './index.js';
-export { follows, lastZxidOf } from './log.js';
+export { cutRun, follows, lastZxidOf } from './log.js';
 export { checkConfig, hasSameQuorums, readConfig } from './membership/config.js';
 export { configsOf } from './membership/config-history.js';
 export { extendChain } from './mending/content-chain.js';

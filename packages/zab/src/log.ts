@@ -28,6 +28,29 @@ export function partOf(run: Run, from: number): Run {
   return { zxid: (zxid + from) as Zxid, payloads: payloads.slice(from, from + RUN_TXNS_MAX) };
 }
 
+/**
+ * Cuts a run into parts of about `bytesMax` bytes, adds them to `parts`, and returns that list. A
+ * larger payload stands alone.
+ *
+ * @param headBytes the bytes that a format adds to each payload.
+ */
+export function cutRun(run: Run, parts: Run[], bytesMax: number, headBytes = 0): Run[] {
+  const { zxid, payloads } = run;
+  let from = 0;
+  let bytes = 0;
+  for (let i = 0; i < payloads.length; i++) {
+    const { length } = payloads[i] as Uint8Array;
+    if (i > from && bytes + length > bytesMax) {
+      parts.push({ zxid: (zxid + from) as Zxid, payloads: payloads.slice(from, i) });
+      from = i;
+      bytes = 0;
+    }
+    bytes += length + headBytes;
+  }
+  parts.push(from === 0 ? run : { zxid: (zxid + from) as Zxid, payloads: payloads.slice(from) });
+  return parts;
+}
+
 /** Returns true if `zxid` is the next txn in the epoch of `last`, or the first of a later epoch. */
 export function follows(last: Zxid, zxid: Zxid): boolean {
   // `last + 1` is in the same epoch unless the counter overflows.

@@ -1,5 +1,4 @@
 /** A learner channel over a framed link. It encodes and decodes the messages. */
-import { isProtocolError } from '@quorate/protocol';
 import type { Message } from '../messages.js';
 import type { Channel, ChannelHandler } from '../transport.js';
 import type { FramedLink, LinkHandler } from './framed-link.js';
@@ -39,21 +38,11 @@ export class FramedChannel implements Channel, LinkHandler {
   onOpen(): void {}
 
   onBody(body: Uint8Array): void {
-    const message = this.#decode(body);
+    const message = this.#link.decode(body, decodeMessage);
     if (message !== undefined) this.#handler?.onMessage(message);
   }
 
   onClose(): void {
     this.#handler?.onClose();
-  }
-
-  #decode(body: Uint8Array): Message | undefined {
-    try {
-      return decodeMessage(body);
-    } catch (error) {
-      if (!isProtocolError(error)) throw error;
-      this.#link.fail({ rule: 'BAD_MESSAGE', message: error.message });
-      return undefined;
-    }
   }
 }

@@ -5,7 +5,7 @@
  * The first fault closes the channel and is reported once. The owner sees an ordinary close.
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { assert } from '@quorate/protocol';
+import { assert, isProtocolError } from '@quorate/protocol';
 import type { Sid } from '../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';
 import { checkFits, drawNonce, FRAME_BODY_BYTES_MAX, FrameReader, FrameWriter, type Nonce } from './frame.js';
@@ -39,7 +39,8 @@ export interface LinkContext {
 /** In HELLO a link awaits the peer's hello; in READY, the proof that this hello is no replay. */
 type Stage = 'HELLO' | 'READY' | 'OPEN' | 'CLOSED';
 
-const EMPTY = new Uint8Array(0);
+/** The last frame of a handshake, and the acknowledgement of a notification. */
+export const EMPTY = new Uint8Array(0);
 
 export class FramedLink implements ByteChannelHandler {
   readonly #context: LinkContext;
@@ -150,6 +151,17 @@ export class FramedLink implements ByteChannelHandler {
     this.#report(fault);
     // The callback may have stopped the server. In that case this call does nothing.
     this.giveUp();
+  }
+
+  /** Decodes a body. If it is malformed, fails the link and returns undefined. */
+  decode<T>(body: Uint8Array, decode: (body: Uint8Array) => T): T | undefined {
+    try {
+      return decode(body);
+    } catch (error) {
+      if (!isProtocolError(error)) throw error;
+      this.fail({ rule: 'BAD_MESSAGE', message: error.message });
+      return undefined;
+    }
   }
 
   // From the byte channel

@@ -1,5 +1,5 @@
 import type { Clock, Random } from '@quorate/ports';
-import { isProtocolError, JuteWriter } from '@quorate/protocol';
+import { JuteWriter } from '@quorate/protocol';
 import type { Config, Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
@@ -7,7 +7,7 @@ import type { ByteTransport } from './byte-transport.js';
 import { ElectionSender } from './election-sender.js';
 import { PAYLOAD_BYTES_MAX } from './frame.js';
 import { FramedChannel } from './framed-channel.js';
-import { FramedLink, type LinkContext } from './framed-link.js';
+import { EMPTY, FramedLink, type LinkContext } from './framed-link.js';
 import { checkEnsembleId, decodeNotification } from './message-codec.js';
 import { MessageEncoder } from './message-encoder.js';
 import type { WireViolation } from './violation.js';
@@ -30,8 +30,6 @@ export interface FramedOptions {
 }
 
 const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
-
-const EMPTY = new Uint8Array(0);
 
 /**
  * Builds a Zab transport from a byte transport.
@@ -138,14 +136,8 @@ class FramedTransport implements Transport {
   }
 
   #onNotification(link: FramedLink, body: Uint8Array): void {
-    let notification: Notification;
-    try {
-      notification = decodeNotification(body);
-    } catch (error) {
-      if (!isProtocolError(error)) throw error;
-      link.fail({ rule: 'BAD_MESSAGE', message: error.message });
-      return;
-    }
+    const notification = link.decode(body, decodeNotification);
+    if (notification === undefined) return;
     link.send(EMPTY);
     this.#handler?.onNotification(link.peer, notification);
   }

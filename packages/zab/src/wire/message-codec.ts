@@ -61,7 +61,7 @@ const CODES = {
 const TYPES = new Map<number, Message['type']>(Object.entries(CODES).map(([type, code]) => [code, type as Message['type']]));
 
 /** The states in the order of their numbers on the wire (class `QuorumPeer.ServerState`). */
-const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
+export const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
 
 const BUFFER_BYTES_MIN = 4;
 /** A zxid and the number of payloads. */
@@ -109,12 +109,17 @@ export function encodeNotification(notification: Notification, writer = new Jute
   return writer.finish();
 }
 
-/** @throws ProtocolError if the bytes are not one notification. */
-export function decodeNotification(bytes: Uint8Array): Notification {
-  const reader = new JuteReader(bytes);
+export function readState(reader: JuteReader): ServerState {
   const code = reader.int();
   const state = STATES[code];
   if (state === undefined) throw new ProtocolError('BAD_VALUE', `no server is in the state ${code}`);
+  return state;
+}
+
+/** @throws ProtocolError if the bytes are not one notification. */
+export function decodeNotification(bytes: Uint8Array): Notification {
+  const reader = new JuteReader(bytes);
+  const state = readState(reader);
   const electionEpoch = reader.longNumber();
   // A non-voter sends the empty vote: its own sid, zxid −1 or −2^63, and epoch −1.
   const vote: Vote = { leader: readSid(reader), zxid: reader.zxid(), peerEpoch: readEpoch(reader, -1) };

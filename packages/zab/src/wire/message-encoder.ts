@@ -1,6 +1,6 @@
 /** Turns messages into the bodies that both wire formats carry. */
-import { JuteWriter, type Zxid } from '@quorate/protocol';
-import type { Run } from '../log.js';
+import { JuteWriter } from '@quorate/protocol';
+import { cutRun } from '../log.js';
 import type { Message } from '../messages.js';
 import { writeMessage } from './message-codec.js';
 
@@ -21,7 +21,7 @@ export class MessageEncoder {
     if (message === this.#message) return this.#bodies;
     this.#bodies =
       message.type === 'PROPOSAL' || message.type === 'INFORM'
-        ? cutRun(message.run, RUN_BYTES_MAX).map((run) => this.#encode({ type: message.type, run }))
+        ? cutRun(message.run, [], RUN_BYTES_MAX).map((run) => this.#encode({ type: message.type, run }))
         : [this.#encode(message)];
     this.#message = message;
     return this.#bodies;
@@ -31,27 +31,4 @@ export class MessageEncoder {
     writeMessage(this.#writer, message);
     return this.#writer.cut();
   }
-}
-
-/** Splits a run into parts of at most `bytesMax` payload bytes. A larger payload stands alone. */
-function cutRun(run: Run, bytesMax: number): readonly Run[] {
-  const parts: Run[] = [];
-  let start = 0;
-  let bytes = 0;
-  for (let i = 0; i < run.payloads.length; i++) {
-    const { length } = run.payloads[i] as Uint8Array;
-    if (i > start && bytes + length > bytesMax) {
-      parts.push(part(run, start, i));
-      start = i;
-      bytes = 0;
-    }
-    bytes += length;
-  }
-  parts.push(part(run, start, run.payloads.length));
-  return parts;
-}
-
-function part(run: Run, start: number, end: number): Run {
-  if (end - start === run.payloads.length) return run;
-  return { zxid: (run.zxid + start) as Zxid, payloads: run.payloads.slice(start, end) };
 }

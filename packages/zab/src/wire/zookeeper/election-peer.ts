@@ -136,24 +136,12 @@ export class ElectionPeer {
   }
 
   #newLine(queue: ByteQueue): Line {
-    const line = new Line(queue, {
-      take: () => takeNotification(queue, this.#options.peer, this.#options.reconfigEnabled),
-      onNotification: (notification) => {
-        this.#failures = 0;
-        this.#unansweredSinceMs = undefined;
-        this.#options.onNotification(notification);
-      },
-      onBadMessage: (message) => {
-        this.#options.onBadMessage(message);
-        if (this.#line === line) this.#hangUp();
-      },
-      onClose: () => {
-        if (this.#line !== line) return;
-        this.#line = undefined;
-        this.#unansweredSinceMs = undefined;
-        this.#beginPause();
-      },
-    });
+    const line: Line = {
+      stream: undefined,
+      isClosed: false,
+      onBytes: (bytes) => this.#onBytes(line, queue, bytes),
+      onClose: () => this.#onClose(line),
+    };
     this.#line = line;
     this.#lineSinceMs = this.#options.clock.now();
     this.#newest ??= this.#last;
@@ -161,8 +149,37 @@ export class ElectionPeer {
     return line;
   }
 
+  /** Handles every complete notification that the line has received. */
+  #onBytes(line: Line, queue: ByteQueue, bytes: Uint8Array): void {
+    const { peer, reconfigEnabled, onNotification, onBadMessage } = this.#options;
+    if (!line.isClosed) queue.push(bytes);
+    try {
+      while (!line.isClosed) {
+        const notification = takeNotification(queue, peer, reconfigEnabled);
+        if (notification === undefined) return;
+        this.#failures = 0;
+        this.#unansweredSinceMs = undefined;
+        onNotification(notification);
+      }
+    } catch (error) {
+      if (!isProtocolError(error)) throw error;
+      onBadMessage(error.message);
+      if (this.#line === line) this.#hangUp();
+    }
+  }
+
+  #onClose(line: Line): void {
+    if (line.isClosed) return;
+    line.isClosed = true;
+    if (this.#line !== line) return;
+    this.#line = undefined;
+    this.#unansweredSinceMs = undefined;
+    this.#beginPause();
+  }
+
   #hangUp(): void {
-    this.#line?.close();
+    if (this.#line !== undefined) this.#line.isClosed = true;
+    this.#line?.stream?.close();
     this.#line = undefined;
     this.#unansweredSinceMs = undefined;
   }
@@ -199,54 +216,8 @@ interface Waiting {
   readonly sinceMs: number;
 }
 
-interface LineHandler {
-  /** Consumes the next complete notification in the line's queue. */
-  readonly take: () => Notification | undefined;
-  readonly onNotification: (notification: Notification) => void;
-  readonly onBadMessage: (message: string) => void;
-  readonly onClose: () => void;
-}
-
-/** An open election connection. */
-class Line implements ByteChannelHandler {
-  readonly #queue: ByteQueue;
-  readonly #handler: LineHandler;
+/** An election connection. */
+interface Line extends ByteChannelHandler {
   stream: ByteChannel | undefined;
-  #closed = false;
-
-  constructor(queue: ByteQueue, handler: LineHandler) {
-    this.#queue = queue;
-    this.#handler = handler;
-  }
-
-  close(): void {
-    this.#closed = true;
-    this.stream?.close();
-  }
-
-  onBytes(bytes: Uint8Array): void {
-    if (this.#closed) return;
-    this.#queue.push(bytes);
-    this.takeAll();
-  }
-
-  /** Handles every complete notification in the queue. */
-  takeAll(): void {
-    try {
-      while (!this.#closed) {
-        const notification = this.#handler.take();
-        if (notification === undefined) return;
-        this.#handler.onNotification(notification);
-      }
-    } catch (error) {
-      if (!isProtocolError(error)) throw error;
-      this.#handler.onBadMessage(error.message);
-    }
-  }
-
-  onClose(): void {
-    if (this.#closed) return;
-    this.#closed = true;
-    this.#handler.onClose();
-  }
+  isClosed: boolean;
 }

@@ -12,11 +12,10 @@ import {
   SID_MAX,
   type Zxid,
 } from '@quorate/protocol/internal';
-import type { ServerState } from '../../application.js';
 import { readConfig, type Sid } from '../../membership/config.js';
 import type { Notification, Vote } from '../../messages.js';
 import type { ByteQueue } from '../byte-queue.js';
-import { readConfigNews, writeConfigNews } from '../message-codec.js';
+import { readConfigNews, readState, STATES, writeConfigNews } from '../message-codec.js';
 import { rejectLoginPacket } from './login-packet.js';
 
 /** The protocol versions of a hello. The second allows several addresses, separated by `|`. */
@@ -37,8 +36,6 @@ const VERSION_WITHOUT_CONFIG = 1;
 
 /** The marker of a Quorate server's notification. Apache servers stop reading before it. */
 const OURS = 0x51554f52;
-
-const STATES: readonly ServerState[] = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'];
 
 const HELLO_HEAD_BYTES = 20;
 const LENGTH_BYTES = 4;
@@ -110,9 +107,7 @@ export function takeNotification(queue: ByteQueue, from: Sid, reconfigEnabled = 
     );
   if (queue.length < LENGTH_BYTES + length) return undefined;
   const reader = new JuteReader(queue.take(LENGTH_BYTES + length), LENGTH_BYTES);
-  const code = reader.int();
-  const state = STATES[code];
-  if (state === undefined) throw new ProtocolError('BAD_VALUE', `no server is in the state ${code}`);
+  const state = readState(reader);
   const leader = reader.long();
   const zxid = reader.zxid();
   const electionEpoch = reader.longNumber();

@@ -3,8 +3,8 @@
  * and answers the queries. The trailing copy applies each entry after it, and is the one that
  * stands still for a comparison or a snapshot. No query touches it, so it speaks for the replica.
  *
- * Until the first query, and while the state is small, the trailing copy is dormant, and the live one
- * speaks for the replica.
+ * Until the first query, and while the state is small, the trailing copy is dormant, and the live
+ * one speaks for the replica.
  */
 import { assert, finish, type Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';

@@ -166,7 +166,7 @@ export class Autopilot {
     return members.some((member) => member.votes && isDependable(member) && this.#server.handOver(member.sid));
   }
 
-  /** A leaving voter waits for a replacement if the others need its vote, and anybody stays or comes. */
+  /** A leaving voter awaits a replacement if its vote is needed, and anybody stays or comes. */
   #settle(config: Config, members: readonly MemberState[], phase: Phase): Settled {
     const hasFuture = phase === 'RUNNING' || this.#options.directory.expectsOthers;
     const needsLeavers = hasFuture && !hasDependableQuorum(members.filter(({ votes }) => votes));

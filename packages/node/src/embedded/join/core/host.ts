@@ -1,6 +1,6 @@
 /**
  * All that an instance needs from outside. `joinEnsemble` supplies the operating system, and
- * checks/simulated/join-faults a simulated one. No method may call a callback before it has returned.
+ * checks/simulated/join-faults a simulated one. No method may call a callback before it returns.
  */
 
 import type { Clock, Random } from '@quorate/ports';

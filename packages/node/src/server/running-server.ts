@@ -14,6 +14,7 @@ import {
   type TokenPolicy,
   type Transport,
 } from '@quorate/server/internal';
+import { hasHandOverEnded } from '@quorate/zab/internal';
 import { type Logger, loggerOf } from '../logging/logger.js';
 import { waitingText } from '../logging/waiting-text.js';
 import { sumOf } from '../net/listener-counts.js';
@@ -270,10 +271,7 @@ export class RunningServer {
     this.#log.info({ sid: this.sid }, 'handing over the leadership');
     const { tickTimeMs = TICK_TIME_MS } = this.#config;
     const deadline = { clock: this.#clock, ms: HAND_OVER_TICKS_MAX * tickTimeMs };
-    const isOver = (): boolean => {
-      const { status } = this.#server;
-      return status.state === 'LOOKING' || (status.epoch > epoch && status.serving);
-    };
+    const isOver = (): boolean => hasHandOverEnded(epoch, this.#server.status);
     await withDeadline(deadline, (signal) => this.#waitUntil(isOver, signal)).catch(() => {});
     if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'no server took over the leadership');
   }

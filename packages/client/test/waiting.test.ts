@@ -75,3 +75,17 @@ test('a loop that is left while it waits ends at once, without an error', async 
   expect(results.map(({ done }) => done)).toEqual([true, true]);
   expect([clock.nextDue(), listenersOf(signal)]).toEqual([undefined, 0]);
 });
+
+test('a loop within a loop that is left does not end as if it had no more values', async () => {
+  const clock = new VirtualClock();
+  const inner = (signal: AbortSignal) =>
+    leavableLoop(signal, async function* (ending) {
+      yield await pause(clock, 10, { signal: ending });
+    });
+  const loop = leavableLoop(undefined, async function* (ending) {
+    yield* inner(ending);
+    throw new Error('the inner loop has ended');
+  });
+  const results = await Promise.all([loop.next(), loop.return()]);
+  expect(results.map(({ done }) => done)).toEqual([true, true]);
+});

@@ -57,6 +57,14 @@ describe('a shared value', () => {
     expect((await place.settled(following.next())).value).toEqual({ value: 3, version: 3 });
   });
 
+  it('lets a follower leave while it waits for a change', async () => {
+    const following = new SharedValue<number>(place.client, '/v').follow();
+    const first = following.next();
+    for (let round = 0; round < 5; round++) await place.settled(place.client.sync());
+    const results = await place.settled(Promise.all([first, following.return()]));
+    expect(results.map(({ done }) => done)).toEqual([true, true]);
+  });
+
   it('is read and followed with everything that was written before the call, also at a server that lags', async () => {
     const written = new SharedValue<number>(place.client, '/v');
     await place.settled(written.set(1));

@@ -1,9 +1,6 @@
 /** Loops that their caller can leave while they wait. */
 import { forwardAbort } from './aborts.js';
 
-/** The reason by which a loop is aborted when its caller has left it. */
-const LEFT = Symbol('left');
-
 /**
  * Returns the loop of a generator, which `return` ends at once. By itself, `return` takes effect
  * only when the generator goes on.
@@ -15,12 +12,14 @@ export function leavableLoop<T>(
   generate: (signal: AbortSignal) => AsyncGenerator<T, void, undefined>,
 ): AsyncGenerator<T, void, undefined> {
   const ending = new AbortController();
+  // Each loop has its own reason, so that a loop within `generate` throws it and does not just end.
+  const left = Symbol('left');
   async function* run(): AsyncGenerator<T, void, undefined> {
     const ignoreSignal = forwardAbort(ending, signal);
     try {
       yield* generate(ending.signal);
     } catch (error) {
-      if (error !== LEFT) throw error;
+      if (error !== left) throw error;
     } finally {
       ignoreSignal();
     }
@@ -28,7 +27,7 @@ export function leavableLoop<T>(
   const loop = run();
   const leave = loop.return.bind(loop);
   loop.return = (value) => {
-    ending.abort(LEFT);
+    ending.abort(left);
     return leave(value);
   };
   return loop;

@@ -70,7 +70,7 @@ import { withDeadline } from './waiting/timers.js';
  * - `CONNECTION_LOSS`: the connection ended before the answer came. `cause` says how it ended. A
  *   write may have been done or not. The session lives on. Reads are retried first, as the option
  *   `retry` says.
- * - `SESSION_EXPIRED`: the session has ended or the client was closed, for good. Nothing was done,
+ * - `SESSION_EXPIRED`: the session or the client has ended permanently. Nothing was done,
  *   unless the message says that the call was sent before.
  * - `AUTH_FAILED`: a server has refused the credentials of `addAuth`, or the login by SASL has
  *   failed. Nothing was done.

@@ -75,8 +75,8 @@ export async function connect(
   hosts: string,
   options: Omit<ClientOptions, 'connector'> & CallOptions & TcpConnectorOptions = {},
 ): Promise<Client> {
-  const { responseBytesMax, tls, sasl, ...own } = options;
-  return connectBy(tcpConnector(hosts, { responseBytesMax, tls, sasl }), own);
+  const { responseBytesMax, tls, sasl, ...clientOptions } = options;
+  return connectBy(tcpConnector(hosts, { responseBytesMax, tls, sasl }), clientOptions);
 }
 
 /**
@@ -90,7 +90,7 @@ export async function connectBy(connector: Connector, options: Omit<ClientOption
   const { target, chroot, sasl, findLeader } = connector;
   checkSignal(signal);
   const givingUp = new AbortController();
-  const ignoreSignal = forwardAbort(givingUp, signal);
+  const stopForwarding = forwardAbort(givingUp, signal);
   try {
     return await Client.connect({
       ...options,
@@ -103,7 +103,7 @@ export async function connectBy(connector: Connector, options: Omit<ClientOption
       signal: givingUp.signal,
     });
   } finally {
-    ignoreSignal();
+    stopForwarding();
   }
 }
 
@@ -115,7 +115,7 @@ interface Target {
   readonly chroot: string | undefined;
   readonly responseBytesMax: number;
   /** Undefined without TLS. */
-  readonly contextOf: (() => ConnectionOptions) | undefined;
+  readonly currentTls: (() => ConnectionOptions) | undefined;
   readonly sasl: SaslMechanism | undefined;
 }
 
@@ -124,20 +124,20 @@ function targetOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sa
   const isService = typeof text === 'string' && text.startsWith(DNS_SRV);
   const { servers: hosts, chroot } = parseConnectString(isService ? text.slice(DNS_SRV.length) : text);
   if (isService && hosts.length > 1) throw new TypeError(`${JSON.stringify(text)}: a service stands for all servers, so name only one`);
-  const contextOf = tls === undefined ? undefined : secureContexts(tls);
+  const currentTls = tls === undefined ? undefined : secureContexts(tls);
   const sasl = login === undefined ? undefined : clientMechanism(login);
-  return { hosts, service: isService ? hosts[0]?.host : undefined, chroot, responseBytesMax, contextOf, sasl };
+  return { hosts, service: isService ? hosts[0]?.host : undefined, chroot, responseBytesMax, currentTls, sasl };
 }
 
 interface TcpConnector extends Connector {
   readonly target: Target;
-  /** Returns the server with an index; undefined if DNS records name it. */
+  /** Returns the address of the server at an index; undefined if SRV records must supply it. */
   addressAt(index: number): ServerAddress | undefined;
   /** Opens a socket to a server, with TLS if the clients use it. */
   dial(address: ServerAddress, carrier: Carrier): void;
 }
 
-/** The user of a socket that is being opened. */
+/** The connection that receives a new socket, or the error if none can be opened. */
 export type Carrier = Pick<SocketConnection, 'host' | 'isClosed' | 'carry' | 'fail'>;
 
 export function isTcpConnector(connector: Connector): connector is TcpConnector {
@@ -151,9 +151,10 @@ export function isTcpConnector(connector: Connector): connector is TcpConnector 
 function connectorTo(target: Target, onAllRejected?: (error: CertificateError) => void): TcpConnector {
   const { hosts, service, chroot, responseBytesMax } = target;
   const connections = new TcpConnections(target, onAllRejected);
-  const isTls = target.contextOf !== undefined;
+  const isTls = target.currentTls !== undefined;
   const members = new MemberAddresses(service === undefined ? hosts : [], isTls);
-  // A configuration seldom lists secure ports. For a service, its DNS records have them.
+  // With TLS and SRV records, only the records know the ports: a configuration seldom lists
+  // secure ports. So the client does not take addresses from the configuration then.
   const knowsPorts = !isTls || service === undefined;
   const addressAt = (index: number): ServerAddress | undefined =>
     members.at(index) ?? (service === undefined ? hosts[index % hosts.length] : undefined);
@@ -182,7 +183,7 @@ function connectorTo(target: Target, onAllRejected?: (error: CertificateError) =
 class TcpConnections {
   readonly #target: Target;
   readonly #onAllRejected: ((error: CertificateError) => void) | undefined;
-  // The address of a removed name may belong to another ensemble by now.
+  // If a name is removed from DNS, its old address may soon belong to another ensemble.
   readonly #resolver = new HostResolver({ forgetsRemovedNames: true });
   readonly #addresses = new HostAddresses(realRandom, this.#resolver);
   /** The number of consecutive connections that failed a certificate check. */
@@ -197,7 +198,7 @@ class TcpConnections {
     return this.#target.hosts.reduce((sum, { host }) => sum + this.#addresses.count(host), 0);
   }
 
-  /** Opens a connection to one of the servers of a service. */
+  /** Opens a connection to one of the servers that the SRV records of `service` list. */
   openService(service: string, connection: SocketConnection): void {
     this.#resolver
       .services(service)
@@ -212,13 +213,13 @@ class TcpConnections {
   open({ host, port }: ServerAddress, connection: Carrier): void {
     if (connection.isClosed) return;
     connection.host = host;
-    const { contextOf } = this.#target;
+    const { currentTls } = this.#target;
     const address = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
-    if (contextOf === undefined) return connection.carry(connectSocket({ ...address, noDelay: true }), 'connect');
+    if (currentTls === undefined) return connection.carry(connectSocket({ ...address, noDelay: true }), 'connect');
     // SNI does not allow IP addresses. The certificate is compared with the host as given,
     // without a DNS lookup (CVE-2026-24281).
     const servername = isIP(host) === 0 ? { servername: host } : {};
-    const socket = connectTls({ ...address, ...servername, ...contextOf() }).setNoDelay();
+    const socket = connectTls({ ...address, ...servername, ...currentTls() }).setNoDelay();
     let failure: Error | undefined;
     let isAnswered = false;
     socket.once('error', (error) => {
@@ -229,11 +230,11 @@ class TcpConnections {
     });
     socket.once('close', () => {
       const server = hostPort(host, port);
-      const fault = failure && certificateError(server, failure);
-      if (fault === undefined && socket.authorized && !isAnswered) connection.fail(closedAfterHandshake(server, failure));
-      this.#certificateFailures = fault === undefined ? 0 : this.#certificateFailures + 1;
+      const rejection = failure && certificateError(server, failure);
+      if (rejection === undefined && socket.authorized && !isAnswered) connection.fail(closedAfterHandshake(server, failure));
+      this.#certificateFailures = rejection === undefined ? 0 : this.#certificateFailures + 1;
       // Servers are tried in turn, so this many failures means that all have failed.
-      if (fault !== undefined && this.#certificateFailures >= this.servers) this.#onAllRejected?.(fault);
+      if (rejection !== undefined && this.#certificateFailures >= this.servers) this.#onAllRejected?.(rejection);
     });
     connection.carry(socket, 'secureConnect');
   }

@@ -8,7 +8,7 @@ import { ApiError } from './api-error.js';
 
 const SESSION_TIMEOUT_MS = 10_000;
 
-/** The time that a call waits for a connection. It outlasts an election. */
+/** The time that a call waits for a connection. It is longer than an election. */
 const CONNECT_MS_MAX = 2_000;
 
 /** The pause before credentials that a server has refused are tried again. */

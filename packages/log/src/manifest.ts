@@ -62,7 +62,7 @@ export const EMPTY_MANIFEST: Manifest = {
 const MAGIC = 0x514d_414e;
 /**
  * The version of the format. In version 2 a mark had only the name of the ensemble. Version 4 has
- * the fields of 3. It turns away releases that would take a server's snapshot of pages for damage.
+ * the fields of 3. It stops releases that would mistake a server's snapshot of pages for damage.
  */
 const VERSION = 4;
 const OLDEST_VERSION = 2;

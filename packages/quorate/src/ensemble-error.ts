@@ -20,7 +20,7 @@ export type EnsembleErrorCode =
   | 'NO_QUORUM'
   /** Too few stores are formatted for a quorum. The others are new, or were lost. */
   | 'NOT_FOUNDED'
-  /** A server has failed for good; `cause` says why. */
+  /** A server has failed permanently; `cause` says why. */
   | 'SERVER_FAILED'
   /** The ensemble was closed. */
   | 'CLOSED';

@@ -26,11 +26,11 @@ export class ServerGroup {
   /** The clock of the servers. With a `hold`, its timers do not keep the process alive. */
   readonly serverClock: Clock;
   /**
-   * Undefined with a custom clock, transport or storage. Such an ensemble keeps the process alive
-   * until `close`.
+   * The timer that keeps the process alive while a caller waits. Undefined with a custom clock,
+   * transport or storage: such an ensemble keeps the process alive until `close`.
    */
   readonly hold: ProcessHold | undefined;
-  /** Undefined unless the time is virtual. */
+  /** The control that omits heartbeats while nothing changes; undefined unless time is virtual. */
   readonly rest: Rest | undefined;
   readonly random: Random;
   /** Undefined with a custom transport. */
@@ -39,9 +39,10 @@ export class ServerGroup {
   readonly #founders: Config;
   /** The newest configuration that any server has known to be committed. */
   config: Config;
+  /** The record that gives the default store of a founder the right to vote. */
   readonly #mark: Mark;
   readonly #hashSeed: number;
-  /** The members, and the servers that are joining or leaving, by sid. */
+  /** One entry for each server, up or down, by sid. It includes servers that join or leave. */
   places: readonly Place[] = [];
   /** The highest sid that was ever used. */
   highestSid = 0;
@@ -49,15 +50,15 @@ export class ServerGroup {
   /** Called after every change, and at the end. */
   readonly #watchers = new Set<() => void>();
   readonly #configListeners = new Set<(config: Config) => void>();
-  readonly #onNews: () => void;
+  readonly #onMembersSeen: () => void;
   isStarted = false;
   /** The error with which `start` rejects. */
   #failure: EnsembleError | undefined;
   isClosed = false;
 
-  /** @param onNews called when a server may have learned of other members. */
-  constructor(options: EnsembleOptions, onNews: () => void) {
-    this.#onNews = onNews;
+  /** @param onMembersSeen called when a server may have learned of other members. */
+  constructor(options: EnsembleOptions, onMembersSeen: () => void) {
+    this.#onMembersSeen = onMembersSeen;
     this.options = options;
     this.clock = options.clock ?? realClock;
     const { tickTimeMs = TICK_TIME_MS, initLimit = INIT_LIMIT, syncLimit = SYNC_LIMIT } = options;
@@ -80,7 +81,7 @@ export class ServerGroup {
     this.#founders = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
     this.config = this.#founders;
     this.#mark = { ensembleId: this.random.uint32().toString(16) };
-    // Clients choose the names of znodes, and must not know how they are hashed.
+    // The seed is random, so that clients cannot choose znode names whose hashes collide.
     this.#hashSeed = this.random.uint32();
   }
 
@@ -167,7 +168,7 @@ export class ServerGroup {
     return place;
   }
 
-  /** Stops a server for good, and drops its default store. */
+  /** Stops a server permanently, and drops its default store. */
   removePlace(place: Place): void {
     this.places = this.places.filter((other) => other !== place);
     if (place.server !== undefined) this.stopServer(place);
@@ -193,7 +194,7 @@ export class ServerGroup {
         place.hasRecovered = true;
         this.#noteConfig(server);
         this.#setStatus(place, status);
-        this.#failIfUnfounded();
+        this.#failIfTooFewMarked();
       },
       onConfig: () => this.#noteConfig(server),
       onReadOnly: () => {
@@ -244,7 +245,7 @@ export class ServerGroup {
         for (const listener of [...this.#configListeners]) listener(this.config);
       });
     }
-    this.#onNews();
+    this.#onMembersSeen();
   }
 
   #setStatus(place: Place, status: Status): void {
@@ -264,14 +265,14 @@ export class ServerGroup {
     return place.storage;
   }
 
-  /** Makes `start` fail if all voters have recovered, and too few have a vote for a quorum. */
-  #failIfUnfounded(): void {
+  /** Makes `start` fail if all voters have recovered, and those that may vote are no quorum. */
+  #failIfTooFewMarked(): void {
     if (this.isStarted || this.options.storage === undefined) return;
     const voters = this.places.filter(({ sid }) => this.config.voters.includes(sid));
-    // A server that has missed a change may not know yet that it votes.
-    const blank = voters.filter(({ status, server }) => !status.votes && (server?.config.version ?? 0) === 0).map(({ sid }) => sid);
-    if (!voters.every(({ hasRecovered }) => hasRecovered) || hasQuorum(this.config, (sid) => !blank.includes(sid))) return;
-    const sids = blank.join(', ');
+    // Only version 0 counts: a server that has missed a reconfig may not know yet that it votes.
+    const unmarked = voters.filter(({ status, server }) => !status.votes && (server?.config.version ?? 0) === 0).map(({ sid }) => sid);
+    if (!voters.every(({ hasRecovered }) => hasRecovered) || hasQuorum(this.config, (sid) => !unmarked.includes(sid))) return;
+    const sids = unmarked.join(', ');
     this.#failure ??= new EnsembleError(
       'NOT_FOUNDED',
       `the stores of servers ${sids} are not marked, so no quorum can come together: format those of a new ensemble once`,

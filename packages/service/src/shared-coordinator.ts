@@ -107,7 +107,7 @@ class Share implements Sharing {
     this.#isOpen = true;
     const end = (): void => {
       this.#end();
-      // One that has stopped for good still has its place, and nobody else will close it.
+      // A coordinator that has ended still has its place, and nobody else will close it.
       void coordinator.close();
     };
     if (this.#isForgotten) end();

@@ -102,7 +102,7 @@ export class PromiseCall<T> extends Call {
 
   /**
    * Repeats the call after a failure, if its terms allow that. Returns false if the call has failed
-   * for good.
+   * permanently.
    */
   protected repeat(code: 'CONNECTION_LOSS' | 'THROTTLED_OP'): boolean {
     const { terms } = this;

@@ -1,6 +1,6 @@
 /**
  * Chooses the place where Kerberos remembers recent logins, so that a recorded one cannot be played
- * again. MIT's default is a file, which outlasts a restart, but on a read-only root it fails every
+ * again. MIT's default is a file, which survives a restart, but on a read-only root it fails every
  * login. The file is then kept in memory, where Java keeps its cache too.
  *
  * The cache cannot be switched off instead. Unless a client asks for mutual authentication, all

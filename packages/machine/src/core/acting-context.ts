@@ -1,12 +1,12 @@
 /**
- * The context of a command that acts, and the types that check its names and arguments.
+ * The context with which a command sets timers and monitors and emits effects, and its types.
  *
  * TypeScript gives a command its context before it has read the other commands. At that time it
  * knows their names, but not their arguments. It never infers from a call of `emit`. So arguments
  * and effects are declared on the context, and `defineMachine` and `handle` read them from there.
  */
 
-/** The facts that a command may use besides its arguments. They are the same at every replica. */
+/** The inputs of a command besides its arguments. They are the same at every replica. */
 export interface CommandContext {
   /** The time of the command, in milliseconds since the Unix epoch. It never goes back. */
   readonly now: number;
@@ -17,8 +17,8 @@ export interface CommandContext {
 }
 
 /**
- * The whole context of a command: the facts, and the means to act. Each call copies its argument.
- * If the command throws, none of its calls counts.
+ * The whole context of a command. It adds functions for timers, monitors and effects, which copy
+ * their arguments. If the command throws, its calls of these functions are discarded.
  *
  * @typeParam Later the argument of each command that `after` and `monitor` may name.
  * @typeParam Effects the argument of each effect. `handle` gets its types from here too.
@@ -27,7 +27,10 @@ export interface CommandContext {
  * type Context = ActingContext<{ release: { seat: string } }, { sold: { seat: string } }>;
  */
 export interface ActingContext<Later = Undeclared, Effects = Undeclared> extends CommandContext {
-  /** The run of the replica that has submitted the command; undefined for a timer or a monitor. */
+  /**
+   * The id of the replica that has submitted the command; undefined for a timer or a monitor. A
+   * replica gets a new id at each start.
+   */
   readonly replica: string | undefined;
   /** Sets a timer, which applies a command once, and not before `now + delayMs`. */
   readonly after: After<Later>;
@@ -39,18 +42,18 @@ export interface ActingContext<Later = Undeclared, Effects = Undeclared> extends
   readonly emit: Emit<Effects>;
 }
 
-/** A value whose type nobody has declared. Like parsed JSON, it fits every use. */
+/** A value whose type nobody has declared. Like parsed JSON, it is `any`. */
 export type Undeclared = ReturnType<JSON['parse']>;
 
-type After<Later> = <Name extends keyof Later & string>(delayMs: number, command: Name, ...rest: AfterName<Later[Name], Keyed>) => void;
-type Monitor<Later> = <Name extends keyof Later & string>(command: Name, ...rest: AfterName<Later[Name], Keyed>) => void;
-type Emit<Effects> = <Name extends keyof Effects & string>(effect: Name, ...rest: AfterName<Effects[Name], []>) => void;
+type After<Later> = <Name extends keyof Later & string>(delayMs: number, command: Name, ...rest: Rest<Later[Name], KeyOption>) => void;
+type Monitor<Later> = <Name extends keyof Later & string>(command: Name, ...rest: Rest<Later[Name], KeyOption>) => void;
+type Emit<Effects> = <Name extends keyof Effects & string>(effect: Name, ...rest: Rest<Effects[Name], []>) => void;
 
 /** The parameters after a name. The argument is optional if it may be undefined. */
-type AfterName<Args, Options extends unknown[]> = undefined extends Args ? [args?: Args, ...Options] : [args: Args, ...Options];
+type Rest<Args, Options extends unknown[]> = undefined extends Args ? [args?: Args, ...Options] : [args: Args, ...Options];
 
-/** A key replaces the timer or monitor that has it, and `cancel` takes it. */
-type Keyed = [options?: { readonly key?: string | number | undefined }];
+/** The key for `cancel`. A new timer or monitor replaces an older one with the same key. */
+type KeyOption = [options?: { readonly key?: string | number | undefined }];
 
 /** The context that a command asks for. */
 export type ContextOf<Command> = Command extends (state: never, args: never, context: infer Context) => unknown ? Context : unknown;
@@ -62,23 +65,24 @@ export type LaterOf<Context> = Context extends { readonly after?: After<infer La
     ? Later
     : unknown;
 
-/** The effects that the contexts of a machine's commands declare. Without any, all are allowed. */
+/** The effects that the commands of a machine declare. If they declare none, all are allowed. */
 export type EffectsOf<C> = [keyof DeclaredEffects<C>] extends [never] ? Record<string, Undeclared> : DeclaredEffects<C>;
 
-/** Intersects the declarations, as TypeScript does with the candidates for a parameter. */
+/** The intersection of all declarations. Inferring a parameter from a union produces it. */
 type DeclaredEffects<C> = { [Name in keyof C]-?: (effects: EffectsIn<ContextOf<C[Name]>>) => void }[keyof C] extends (
   effects: infer All,
 ) => void
   ? All
   : unknown;
 
+/** The effects that one context declares. `0 extends 1 & Effects` is true only for `any`. */
 type EffectsIn<Context> = Context extends { readonly emit?: Emit<infer Effects> | undefined }
   ? 0 extends 1 & Effects
     ? unknown
     : Effects
   : unknown;
 
-/** A context in which the means to act are optional. */
+/** A context in which only the fields of `CommandContext` are required. */
 export type Sparse<Context> = Context extends { readonly emit: Emit<infer Effects> }
   ? CommandContext & Partial<ActingContext<Undeclared, Effects>>
   : Context;

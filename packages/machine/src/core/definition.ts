@@ -52,7 +52,7 @@ type Accepting<Later> = {
   readonly [Name in keyof Later as 0 extends 1 & Later[Name] ? never : Name]: (state: never, args: Later[Name], context: never) => unknown;
 };
 
-/** Lets a unit test call a command with a context that lacks the means to act, or some of them. */
+/** Lets a unit test call a command with a context that lacks fields such as `after` or `emit`. */
 type Testable<C> = {
   readonly [Name in keyof C]: C[Name] extends (...given: infer Given) => infer Result
     ? CommandContext extends ContextOf<C[Name]>

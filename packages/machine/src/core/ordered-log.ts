@@ -80,6 +80,6 @@ export interface LogHandler {
   onDisconnected(): void;
   /** Reports that `replicas` has changed. */
   onReplicas(): void;
-  /** Stops the replica, because the log has failed for good. */
+  /** Stops the replica, because the log has failed permanently. */
   onFailure(error: Error): void;
 }

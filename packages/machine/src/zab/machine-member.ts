@@ -14,7 +14,7 @@ export interface MemberStatus extends MachineStatus {
   readonly leader: Sid | undefined;
   /** The voters, as far as this replica knows. */
   readonly voters: readonly Sid[];
-  /** True if this replica is a voter, and its store is complete. */
+  /** True for a voter, unless its store is new or damaged and no leader has restored it yet. */
   readonly votes: boolean;
   /** The reason why this replica is not connected; undefined if it is, or has stopped. */
   readonly waitingFor: string | undefined;
@@ -47,14 +47,14 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
 
   override get status(): Required<MemberStatus> {
     const { zab, obstacle } = this.#log;
-    const { connected, ...figures } = super.status;
+    const { connected, ...common } = super.status;
     return {
       sid: zab.sid,
       connected,
       leader: connected ? zab.status.leader : undefined,
       voters: [...zab.config.voters],
       votes: zab.status.votes,
-      ...figures,
+      ...common,
       waitingFor: this.isStopped ? undefined : obstacle,
     };
   }
@@ -70,8 +70,8 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
   }
 
   /**
-   * Waits until this replica has applied every command completed so far and, if it is a voter, has
-   * its vote. It is then safe to stop the next replica.
+   * Waits until this replica has applied every command completed so far and, if it is a voter,
+   * `status.votes` is true. It is then safe to stop the next replica.
    *
    * @throws MachineError
    */
@@ -84,19 +84,19 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
 
   /**
    * Adds and removes voters in one step, and resolves with the new voters. A removed replica may
-   * then be stopped. Call it at any replica; a repetition changes nothing.
+   * then be stopped. Any replica accepts the call. Repeating it changes nothing.
    *
    * @throws MachineError TIMEOUT, which says what the leader waits for.
    */
   async changeMembers(change: MemberChange, options: WaitOptions = {}): Promise<readonly Sid[]> {
-    const own = checkedChange(change);
+    const checked = checkedChange(change);
     const remaining = this.remainderOf(options);
     await this.synced(options);
-    return await this.waitFor<readonly Sid[]>(remaining(), (call) => this.#log.changes.add(own, call), { changes: true });
+    return await this.waitFor<readonly Sid[]>(remaining(), (call) => this.#log.changes.add(checked, call), { changes: true });
   }
 
   /**
-   * Starts to hand the leadership to `to`, or to any voter. `close` does this by itself.
+   * Starts to hand the leadership to `to`, or to any voter. `close` also hands over.
    *
    * @returns false if this replica does not lead, or no voter can take over.
    */

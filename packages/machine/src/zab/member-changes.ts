@@ -16,7 +16,7 @@ const ASK_EVERY_MS = 100;
 export interface MemberChange {
   /** The replicas that get a vote. Each must be running. */
   readonly add?: readonly Sid[] | undefined;
-  /** The replicas that lose their vote. They may be running, down, or gone for good. */
+  /** The replicas that lose their vote. They may be running, down, or gone forever. */
   readonly remove?: readonly Sid[] | undefined;
 }
 

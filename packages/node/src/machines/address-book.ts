@@ -36,7 +36,7 @@ export class AddressBook {
     for (const sid of this.#voters) this.#announced.delete(sid);
   }
 
-  /** Notes the address that a caller gives. Returns false if this replica will not dial it. */
+  /** Notes the address that a peer announces. Returns false if this replica will not dial it. */
   onAnnounced(sid: Sid, address: string): boolean {
     if (!this.#voters.has(sid)) this.#announced.set(sid, address);
     const isKnown = this.#addressesOf(sid).includes(address);

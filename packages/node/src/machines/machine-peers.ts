@@ -1,6 +1,7 @@
 /**
- * The byte channels between the replicas of a machine, over one port each. A caller first says who
- * it is and where it listens (docs/reference/data-formats.md), so that a newcomer can be answered.
+ * The byte channels between the replicas of a machine. Each replica listens on one port.
+ * A replica that connects first sends an introduction: its sid and its address
+ * (docs/reference/data-formats.md). So the others can connect to a replica that is new to them.
  */
 import { realClock } from '@quorate/ports';
 import { SID_MAX } from '@quorate/protocol/internal';
@@ -14,16 +15,16 @@ import { isDialable, type StartMachineOptions } from './start-machine-options.js
 
 /** The first bytes of a connection. The last one is the version of the protocol. */
 const MAGIC = Buffer.from('QMC\x01', 'latin1');
-const SID_AT = MAGIC.length;
-const LENGTH_AT = SID_AT + 1;
-const ADDRESS_AT = LENGTH_AT + 1;
+const SID_OFFSET = MAGIC.length;
+const LENGTH_OFFSET = SID_OFFSET + 1;
+const ADDRESS_OFFSET = LENGTH_OFFSET + 1;
 
 export class MachinePeers implements ByteTransport {
   readonly addresses: AddressBook;
   readonly #port: MemberPort;
   readonly #log: Logger;
   readonly #introduction: Uint8Array;
-  /** The outcome of the last call to each replica, if that call failed. */
+  /** The reason why the last attempt to connect to each replica has failed, if it has. */
   readonly #failures = new Map<Sid, string>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   #closed: Promise<void> | undefined;
@@ -33,7 +34,7 @@ export class MachinePeers implements ByteTransport {
     this.addresses = new AddressBook(peers);
     this.#log = log;
     this.#introduction = Buffer.concat([MAGIC, Uint8Array.of(options.sid, listen.length), Buffer.from(listen, 'latin1')]);
-    this.#port = new MemberPort({ ...options, listen }, (channel) => this.#onCall(channel));
+    this.#port = new MemberPort({ ...options, listen }, (channel) => this.#onConnection(channel));
   }
 
   /** @throws ListenError if the port cannot be bound. */
@@ -51,22 +52,24 @@ export class MachinePeers implements ByteTransport {
 
   open(to: Sid, handler: ByteChannelHandler): ByteChannel {
     const address = this.addresses.addressOf(to);
-    const onClose = (): void => void (this.#closed === undefined && handler.onClose());
+    const onClose = (): void => {
+      if (this.#closed === undefined) handler.onClose();
+    };
     if (address === undefined) {
       const timer = realClock.setTimer(0, onClose);
       return { send() {}, awaitRoom() {}, close: () => timer.cancel() };
     }
-    let isSilent = true;
+    let isPending = true;
     const giveUp = (reason: string): void => {
-      if (!isSilent) return;
-      isSilent = false;
+      if (!isPending) return;
+      isPending = false;
       this.#failures.set(to, `at ${address} (${reason})`);
       this.addresses.onUnreached(to, address);
     };
     const channel = this.#port.connect(address, {
       onBytes: (bytes) => {
-        if (isSilent) this.#failures.delete(to);
-        isSilent = false;
+        if (isPending) this.#failures.delete(to);
+        isPending = false;
         handler.onBytes(bytes);
       },
       onClose: (reason) => {
@@ -99,13 +102,15 @@ export class MachinePeers implements ByteTransport {
     return this.#closed;
   }
 
-  /** Takes the introduction off a connection. The handshake's timeout covers it too. */
-  #onCall(channel: ByteChannel): SocketHandler {
-    // While the store is being read, a caller is turned away. It calls again within a tick.
+  /** Reads the introduction and passes on the rest. The timeout of Zab's handshake covers both. */
+  #onConnection(channel: ByteChannel): SocketHandler {
+    // While the store is being read, connections are refused. The peer tries again within a tick.
     const handler = this.#accept?.(channel);
     if (handler === undefined) channel.close();
     let head: Buffer | undefined = Buffer.alloc(0);
-    const onClose = (): void => void (this.#closed === undefined && handler?.onClose());
+    const onClose = (): void => {
+      if (this.#closed === undefined) handler?.onClose();
+    };
     return {
       onClose,
       onBytes: (bytes) => {
@@ -124,12 +129,12 @@ export class MachinePeers implements ByteTransport {
 
   /** Returns the bytes after the introduction. */
   #readIntroduction(head: Buffer): Uint8Array | 'INCOMPLETE' | 'INVALID' {
-    if (head.length < ADDRESS_AT) return 'INCOMPLETE';
-    const sid = head.readUInt8(SID_AT);
-    if (!MAGIC.equals(head.subarray(0, SID_AT)) || sid < 1 || sid > SID_MAX) return 'INVALID';
-    const end = ADDRESS_AT + head.readUInt8(LENGTH_AT);
+    if (head.length < ADDRESS_OFFSET) return 'INCOMPLETE';
+    const sid = head.readUInt8(SID_OFFSET);
+    if (!MAGIC.equals(head.subarray(0, SID_OFFSET)) || sid < 1 || sid > SID_MAX) return 'INVALID';
+    const end = ADDRESS_OFFSET + head.readUInt8(LENGTH_OFFSET);
     if (head.length < end) return 'INCOMPLETE';
-    const address = head.toString('latin1', ADDRESS_AT, end);
+    const address = head.toString('latin1', ADDRESS_OFFSET, end);
     if (!isDialable(address)) return 'INVALID';
     if (!this.addresses.onAnnounced(sid, address))
       this.#log.warn(

@@ -12,7 +12,8 @@ import {
 import { Database, type StoredImage } from '@quorate/server';
 
 /**
- * Rebuilds the database from the snapshot and the log of a store.
+ * Rebuilds the database from the snapshot and the log of a store. `runs` are the txns of the log,
+ * in groups with consecutive zxids.
  *
  * @throws ProtocolError, InvariantError or TxnError if the bytes are intact but not valid server
  * data.
@@ -71,6 +72,7 @@ export function forgetMembers(database: Database): boolean {
   tree.lastZxid = (lastZxid - 1) as Zxid;
   const header = { clientId: 0n, cxid: 0, zxid: lastZxid, time: tree.stat(node).mtime, type: OpCode.setData } as const;
   const txn = { type: OpCode.setData, path: CONFIG_PATH, data: new Uint8Array(0), version: tree.version(node) } as const;
+  // `true` applies the txn as a replay, by Apache's rules.
   database.apply(header, txn, () => {}, true);
   return true;
 }

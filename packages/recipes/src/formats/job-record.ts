@@ -1,6 +1,8 @@
 /**
  * The record of a job, which all instances share: the data of its znode
  * (docs/reference/data-formats.md).
+ *
+ * A clock that is far ahead moves the record into the future. A *correction* moves it back.
  */
 import { type Failure, fieldsOf, type InstanceId } from './fields.js';
 
@@ -23,7 +25,7 @@ export type JobOutcome = 'running' | 'succeeded' | 'failed' | 'interrupted';
  * - `outage`: that instance had no connection.
  * - `late`: that instance was stalled, or its clock has jumped.
  * - `paused`: the job was paused.
- * - `unknown`: release 0.3.0 has skipped them.
+ * - `unknown`: an instance of release 0.3.0 has skipped them, and records no reason.
  */
 export type SkipReason = 'overlap' | 'down' | 'outage' | 'late' | 'paused' | 'unknown';
 
@@ -43,17 +45,17 @@ export interface Success {
   readonly tookMs: number;
 }
 
-/** One attempt. Release 0.3.0 keeps all its fields, until it begins another. */
+/** One attempt. Release 0.3.0 preserves fields that it does not know, until the next attempt. */
 export interface RunRecord extends InstanceId, Failure {
   readonly scheduledAtMs: number;
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
   readonly attempt: number;
-  /** The number of attempts up to this one that a shutdown has met. They do not count. */
+  /** The number of attempts so far that overlapped a shutdown. They do not use up the repeats. */
   readonly excused?: number | undefined;
   /** The number of earlier attempts that have failed. */
   readonly failures?: number | undefined;
-  /** True if a request has begun this attempt. */
+  /** True if somebody has asked for this attempt, outside the schedule. */
   readonly isRequested?: true | undefined;
   readonly outcome: JobOutcome;
   /** The time of the next attempt, if this one has failed and was not the last. */
@@ -70,21 +72,21 @@ export interface JobRecord {
   readonly skipped: number;
   /** The last run. */
   readonly run?: RunRecord | undefined;
-  /** The schedule that holds after `throughMs`. */
+  /** The schedule that applies after `throughMs`. */
   readonly schedule?: string | undefined;
   readonly timeZone?: string | undefined;
-  /** The next time. It is only shown. */
+  /** The next scheduled time, for display only. */
   readonly nextMs?: number | undefined;
-  /** The times that the last step has skipped. Release 0.3.0 drops this field and all below. */
+  /** The times that the last update has skipped. Release 0.3.0 erases this field and all below. */
   readonly skips?: readonly SkipRecord[] | undefined;
   /** The last run that has succeeded; null if none has. */
   readonly success?: Success | null | undefined;
   /** True if `skipped` includes a count that has stopped early. */
   readonly isLowerBound?: true | undefined;
   readonly doubt?: Doubt | undefined;
-  /** The last long step of `throughMs`. No time in between has run. */
+  /** The last big jump of `throughMs`. No scheduled time within the jump has run. */
   readonly leap?: { readonly fromMs: number; readonly toMs: number } | undefined;
-  /** A correction's promise: from `fromMs` on, the job is done up to its `throughMs`. */
+  /** The times that had run before a correction. The job does not run them again. */
   readonly spent?: { readonly fromMs: number; readonly throughMs: number } | undefined;
 }
 

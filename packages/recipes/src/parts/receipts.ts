@@ -1,11 +1,14 @@
-/** Several receipts, for txns of one object that need not wait for each other. */
+/**
+ * A pool of receipts, so that the txns of one recipe need not wait for each other. A receipt is a
+ * znode whose version shows whether a txn was performed (receipt.ts).
+ */
 import type { Client, Operation } from '@quorate/client';
 import type { CreateMode } from '@quorate/protocol';
 import type { ZnodeOptions } from './parents.js';
 import { Receipt } from './receipt.js';
 
 /**
- * The greatest number of txns of one object that are under way at the same time. Further txns wait.
+ * The greatest number of txns of one recipe that are under way at the same time. Further txns wait.
  * Each txn needs a receipt, which is made when it is first needed.
  */
 const RECEIPTS_MAX = 16;
@@ -22,13 +25,13 @@ export class Receipts {
   }
 
   /**
-   * Performs operations as `Receipt.commit` does, but waits for earlier calls only if there are
-   * many.
+   * Performs operations as `Receipt.commit` does, but waits for earlier calls only if
+   * `RECEIPTS_MAX` of them are under way.
    */
-  async commit(operations: readonly Operation[], basis?: AbortSignal): Promise<void> {
+  async commit(operations: readonly Operation[], connection?: AbortSignal): Promise<void> {
     const receipt = await this.#takeReceipt();
     try {
-      await receipt.commit(operations, basis);
+      await receipt.commit(operations, connection);
     } finally {
       const next = this.#waiting.shift();
       if (next !== undefined) next(receipt);

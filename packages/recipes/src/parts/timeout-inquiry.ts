@@ -11,7 +11,7 @@ import { type Holder, RecipeError } from './recipe-error.js';
 /** Returns the clients that hold what a caller waits for. */
 export type FindHolders = (options: CallOptions) => Promise<readonly Holder[]>;
 
-/** The time that the servers get to answer, in milliseconds; half of a shorter timeout. */
+/** The time that the servers get to answer, in milliseconds, but at most half of the timeout. */
 const ANSWER_MS = 500;
 
 /** The number of characters of a holder's data that a message shows. */
@@ -38,7 +38,7 @@ interface Wait extends Pick<CallOptions, 'signal'> {
   readonly timeoutMs: number;
 }
 
-/** Runs work with a signal that aborts with the given one, or with a TIMEOUT that says why. */
+/** Runs `work`. Aborts it if `wait.signal` aborts, or with a TIMEOUT that explains the wait. */
 export async function withInquiry<T>(wait: Wait, inquiry: Inquiry, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const { what, clock, timeoutMs, signal } = wait;
   const answerMs = Math.min(ANSWER_MS, timeoutMs / 2);
@@ -77,11 +77,11 @@ export function inquiryOf(client: Client, findHolders: FindHolders | undefined):
   };
 }
 
-function timeoutError(passed: string, findings: Findings): RecipeError {
-  if ('reason' in findings) return new RecipeError('TIMEOUT', `${passed}, and ${findings.why}`, findings);
+function timeoutError(prefix: string, findings: Findings): RecipeError {
+  if ('reason' in findings) return new RecipeError('TIMEOUT', `${prefix}, and ${findings.why}`, findings);
   const { holders } = findings;
-  if (holders.length === 0) return new RecipeError('TIMEOUT', `${passed}, although the ensemble answers`, { reason: 'WAITING' });
-  return new RecipeError('TIMEOUT', `${passed}, and it is held by ${holders.map(describe).join(', ')}`, { reason: 'HELD', holders });
+  if (holders.length === 0) return new RecipeError('TIMEOUT', `${prefix}, although the ensemble answers`, { reason: 'WAITING' });
+  return new RecipeError('TIMEOUT', `${prefix}, and it is held by ${holders.map(describe).join(', ')}`, { reason: 'HELD', holders });
 }
 
 function describe({ data, session }: Holder): string {

@@ -1,4 +1,4 @@
-/** Reads and deletions that outlast lost connections, and that expect a znode to be missing. */
+/** Reads and deletions that are retried after a lost connection. A missing znode is no error. */
 import { type CallOptions, type Client, isFinal, readIfExists, unless, type WatchOptions, type ZnodeData } from '@quorate/client/internal';
 import { isZooKeeperError, NO_ZXID, type Stat, type Zxid } from '@quorate/protocol';
 import { persevere } from './persevere.js';
@@ -15,7 +15,7 @@ const NONE: Children = { names: [], pzxid: NO_ZXID };
 
 /**
  * Returns the children of a directory; none if it does not exist. In both cases the watch is set.
- * It fires when a child is created or deleted, or when the directory is.
+ * It fires when a child or the directory itself is created or deleted.
  */
 export async function childrenOf(client: Client, directory: string, options?: WatchOptions): Promise<Children> {
   const read = (): ReturnType<Client['getChildren']> => client.getChildren(directory, options);

@@ -77,7 +77,7 @@ export class Delivery implements AsyncDisposable {
   }
 
   /**
-   * Removes the item from the queue for good.
+   * Removes the item from the queue permanently.
    *
    * @param operations further operations of the same txn, such as to store a result. They are
    * performed once, however often the item was delivered.

@@ -7,7 +7,7 @@ import { authenticate, withSuperX509 } from './authentication.js';
 import { SaslLogins } from './sasl-logins.js';
 import type { AuthScheme, SaslServerOptions } from './sasl-options.js';
 
-/** A client has failed to log in, or was turned away because it has not logged in. */
+/** A client has failed to log in, or was refused because it has not logged in. */
 export interface AuthFailure {
   /** The client's address; undefined if its link has none. */
   readonly address: string | undefined;
@@ -49,7 +49,7 @@ export class Admission {
     return this.#options.sasl?.allowFailedClients === true && !this.#isSaslEnforced;
   }
 
-  /** The reason why a connection that is not admitted is turned away. */
+  /** The reason why a connection that is not admitted is refused. */
   get demand(): string {
     return `the client has not authenticated by ${this.#schemes?.join(' or ')}, which this server requires`;
   }

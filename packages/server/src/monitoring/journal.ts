@@ -39,11 +39,11 @@ export interface Sample {
   readonly latencyMs: number | null;
 }
 
-/** The length of an interval. Intervals end at its multiples, so those of all servers align. */
+/** The length of an interval. Each ends at a multiple of this, so all servers use the same ones. */
 export const SAMPLE_MS = 10_000;
 const SAMPLES_MAX = 360;
 
-/** The number of events that are kept. Expiries count apart, so that they push out nothing else. */
+/** The length of each list of events. Expiries have their own, so they replace no other event. */
 const EVENTS_MAX = 20;
 
 export class Journal {
@@ -51,9 +51,9 @@ export class Journal {
   readonly #expiries: JournalEvent[] = [];
   readonly #samples: Sample[] = [];
   #observed: Observation | undefined;
-  /** The voters that have ever followed, each with true if it still does. */
+  /** The voters that have ever followed. The value is true if the voter still follows. */
   readonly #follows = new Map<Sid, boolean>();
-  #counted: (Totals & { readonly wallMs: number }) | undefined;
+  #lastTotals: (Totals & { readonly wallMs: number }) | undefined;
 
   /** The events, the newest first. */
   get events(): JournalEvent[] {
@@ -66,57 +66,64 @@ export class Journal {
   }
 
   /** Records how the ensemble differs from the previous observation. */
-  observe(atMs: number, now: Observation): void {
-    const { leader, epoch, voters, observers, synchronized } = now;
+  observe(atMs: number, observation: Observation): void {
+    const { leader, epoch, voters, observers, synchronized } = observation;
     const before = this.#observed;
-    this.#observed = now;
+    this.#observed = observation;
     if (before !== undefined && !(hasSameItems(before.voters, voters) && hasSameItems(before.observers, observers)))
-      keep(this.#changes, { atMs, type: 'members', voters, observers }, EVENTS_MAX);
+      pushBounded(this.#changes, { atMs, type: 'members', voters, observers }, EVENTS_MAX);
     if (leader !== before?.leader)
-      keep(this.#changes, leader === undefined ? { atMs, type: 'no-leader' } : { atMs, type: 'leader', sid: leader, epoch }, EVENTS_MAX);
-    // In a new epoch the followers arrive one by one.
+      pushBounded(
+        this.#changes,
+        leader === undefined ? { atMs, type: 'no-leader' } : { atMs, type: 'leader', sid: leader, epoch },
+        EVENTS_MAX,
+      );
+    // In a new epoch the followers arrive one by one, so a missing one is not yet lost.
     if (synchronized.length === 0 || leader === undefined || epoch !== before?.epoch) return;
     for (const sid of this.#follows.keys()) if (!voters.includes(sid)) this.#follows.delete(sid);
     for (const sid of voters) {
       const follows = synchronized.includes(sid);
-      if (this.#follows.get(sid) === !follows) keep(this.#changes, { atMs, type: follows ? 'back' : 'lost', sid }, EVENTS_MAX);
+      const hasChanged = this.#follows.has(sid) && this.#follows.get(sid) !== follows;
+      if (hasChanged) pushBounded(this.#changes, { atMs, type: follows ? 'back' : 'lost', sid }, EVENTS_MAX);
       if (follows || this.#follows.has(sid)) this.#follows.set(sid, follows);
     }
   }
 
   onExpired(atMs: number, session: bigint, ephemerals: number): void {
-    keep(this.#expiries, { atMs, type: 'expired', session: formatSessionId(session), ephemerals }, EVENTS_MAX);
+    pushBounded(this.#expiries, { atMs, type: 'expired', session: formatSessionId(session), ephemerals }, EVENTS_MAX);
   }
 
   /** Returns true if an interval has ended since the last `count`. */
   isSampleDue(wallMs: number): boolean {
-    return this.#counted === undefined || endOfInterval(wallMs) !== endOfInterval(this.#counted.wallMs);
+    return this.#lastTotals === undefined || endOfInterval(wallMs) !== endOfInterval(this.#lastTotals.wallMs);
   }
 
   /** Adds the sample for the time since the previous call. */
   count(wallMs: number, totals: Totals): void {
-    const before = this.#counted;
+    const before = this.#lastTotals;
     const atMs = endOfInterval(wallMs);
-    this.#counted = { ...totals, wallMs };
+    this.#lastTotals = { ...totals, wallMs };
     // The wall clock may have gone back.
     while ((this.#samples.at(-1)?.atMs ?? -Infinity) >= atMs) this.#samples.pop();
     if (before === undefined || wallMs <= before.wallMs || totals.requests < before.requests) return;
+    // The rates are rounded to one decimal.
     const perSecond = (count: number): number => Math.round((count * 10_000) / (wallMs - before.wallMs)) / 10;
     const requestsPerSecond = perSecond(totals.requests - before.requests);
     const writesPerSecond = perSecond(txnsBetween(before.lastZxid, totals.lastZxid));
-    keep(this.#samples, { atMs, requestsPerSecond, writesPerSecond, latencyMs: totals.latencyMs }, SAMPLES_MAX);
+    pushBounded(this.#samples, { atMs, requestsPerSecond, writesPerSecond, latencyMs: totals.latencyMs }, SAMPLES_MAX);
   }
 }
 
-/** Returns the number of txns after `from` up to `to`. It counts only those of the newer epoch. */
+/** Counts the txns after `from` up to `to`. If the epochs differ, only the epoch of `to` counts. */
 export function txnsBetween(from: Zxid, to: Zxid): number {
-  return from >= to ? 0 : from >= 0 && epochOf(from) === epochOf(to) ? to - from : counterOf(to);
+  if (from >= to) return 0;
+  return from >= 0 && epochOf(from) === epochOf(to) ? to - from : counterOf(to);
 }
 
 function endOfInterval(wallMs: number): number {
   return wallMs - (wallMs % SAMPLE_MS);
 }
 
-function keep<T>(items: T[], item: T, max: number): void {
+function pushBounded<T>(items: T[], item: T, max: number): void {
   if (items.push(item) > max) items.shift();
 }

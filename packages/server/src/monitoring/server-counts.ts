@@ -22,7 +22,7 @@ export class ServerCounts {
   /** Handshakes that clients have begun, and how many of them came with a session. */
   connectionRequests = 0;
   connectionRevalidations = 0;
-  /** Handshakes that the connection throttle has turned away. */
+  /** Handshakes that the connection throttle has refused. */
   connectionsRejected = 0;
   /** Connections that the client or the network closed. */
   connectionsDropped = 0;

@@ -74,7 +74,7 @@ export interface ChosenOptions {
    * any request but a login closes its connection. When absent, every client is served.
    */
   readonly enforceAuth?: readonly AuthScheme[] | undefined;
-  /** Called when a client fails to authenticate, or is turned away for it. Must not throw. */
+  /** Called when a client fails to authenticate, or is refused for that. Must not throw. */
   readonly onAuthFailure?: ((failure: AuthFailure) => void) | undefined;
   /**
    * True if the leader attaches the tree's digest to each txn, and a server stops if its own digest

@@ -208,7 +208,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
         found = await this.#fetch(client, bound);
         if (found.version === NO_VERSION) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
       }
-      // A slow schema may have outlasted the connection.
+      // The connection may have ended while a slow schema was checking the value.
       bound.signal?.throwIfAborted();
       // The read shows every earlier change, so a lower version means that the znode was deleted.
       if (this.#copy === before) this.#take(found);

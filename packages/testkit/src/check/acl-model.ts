@@ -19,13 +19,13 @@ export function mayDo(acl: readonly Acl[], perms: number, proved: ProvedIds): bo
  * request is invalid.
  */
 export function aclOf(asked: readonly Acl[], proved: ProvedIds): readonly Acl[] | undefined {
-  const distinct = asked.filter((entry, place) => asked.findIndex((other) => isSameEntry(entry, other)) === place);
+  const distinct = asked.filter((entry, index) => asked.findIndex((other) => isSameEntry(entry, other)) === index);
   const acl = distinct.flatMap((entry) =>
     entry.id.scheme === 'auth' ? proved.map((id) => ({ perms: entry.perms, id: { scheme: 'digest', id } })) : [entry],
   );
-  const isProved = proved.length > 0 || distinct.every((entry) => entry.id.scheme !== 'auth');
-  const isKnown = acl.every(({ id }) => id.scheme === 'world' || id.scheme === 'digest');
-  return acl.length > 0 && isProved && isKnown ? acl : undefined;
+  const canExpandAuth = proved.length > 0 || distinct.every((entry) => entry.id.scheme !== 'auth');
+  const hasKnownSchemes = acl.every(({ id }) => id.scheme === 'world' || id.scheme === 'digest');
+  return acl.length > 0 && canExpandAuth && hasKnownSchemes ? acl : undefined;
 }
 
 /** Masks the digests in an ACL, as for a client without the ADMIN permission (CVE-2019-0201). */

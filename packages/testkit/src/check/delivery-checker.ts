@@ -3,7 +3,7 @@
  * deliver an entry extends that log, so the entry must be durable on a quorum by then. This covers
  * Integrity, Total order and Agreement from the Zab paper, at O(1) per txn.
  *
- * Each entry points to its predecessor in the proposer's history, so a skipped entry shows as a
+ * Each entry points to its predecessor in the proposer's history, so a skipped entry appears as a
  * break in that chain. `PrimaryChecker` checks that the proposer itself leaves no gap.
  */
 import { epochOf, formatZxid, type Zxid } from '@quorate/protocol';

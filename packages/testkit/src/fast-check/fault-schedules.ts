@@ -63,7 +63,7 @@ function fieldsByType(servers: number): { readonly [F in Fault as F['type']]: Fi
   });
   // An index wraps around, and 60 divides evenly among up to six programs.
   const program = fc.nat(59);
-  // Half of the faults are shorter than a session timeout, and half outlast it.
+  // Half of the faults are shorter than a session timeout, and half are longer.
   const forMs = fc.oneof(fc.integer({ min: 1, max: 2_000 }), fc.integer({ min: 2_000, max: 5_000 }));
   // Most sessions survive a store that is only briefly away.
   const mostlyBrief = fc.oneof({ weight: 3, arbitrary: fc.integer({ min: 1, max: 500 }) }, forMs);

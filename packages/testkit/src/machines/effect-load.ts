@@ -1,6 +1,7 @@
 /**
- * The handlers of one run. Until the faults are over, some of their calls are slow and some fail.
- * At times a handler is removed for a while, so that another replica takes over.
+ * The effect handlers of a simulated replica. Until the faults are over, some calls are slow and
+ * some fail. Sometimes a handler is removed for a while, so that another replica takes over.
+ * Chances are in thousandths.
  */
 import { pause } from '@quorate/client/internal';
 import type { Random } from '@quorate/ports';
@@ -9,7 +10,7 @@ import type { AnyHandler } from './action-checker.js';
 import { textOfCall } from './recorded-context.js';
 import type { ReplicaProcess } from './replica-process.js';
 
-/** The longest pauses of a slow call. The last outlasts a session. */
+/** The upper bounds for the pause of a slow call. The last one exceeds the session timeout. */
 const PAUSES_MS = [10, 50, 300, 1_000, 6_000];
 const REMOVED_MS_MAX = 1_500;
 

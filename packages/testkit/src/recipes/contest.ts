@@ -36,7 +36,7 @@ async function acquireInLoop(stage: Stage, actor: Actor, holders: Holders, locks
 }
 
 /**
- * Returns how long to hold. Mostly that is short; at times it is longer than a session lasts
+ * Returns how long to hold. Mostly that is short; sometimes it is longer than a session lasts
  * without its client.
  */
 function holdMs({ sessionTimeoutMs }: Stage, { random }: Actor): number {

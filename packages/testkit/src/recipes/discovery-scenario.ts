@@ -112,7 +112,7 @@ class Registration {
     if (!isFinal(this.#actor.client.state)) this.isGone();
   }
 
-  /** Records that somebody knows that this registration is gone for good. */
+  /** Records that somebody knows that this registration is gone forever. */
   isGone(): void {
     this.#goneAtMs = Math.min(this.#goneAtMs, this.#stage.now());
   }

@@ -100,7 +100,7 @@ class Ownership {
   }
 
   /**
-   * Records that a member has left for good. From then on the shares of the others prove nothing.
+   * Records that a member has left forever. From then on the shares of the others prove nothing.
    */
   leave(): void {
     this.#hasLeft = true;

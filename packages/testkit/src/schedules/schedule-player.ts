@@ -28,7 +28,7 @@ export class SchedulePlayer implements FaultSource {
   start(): void {
     const { clock } = this.#world;
     for (const fault of this.schedule) {
-      // No server has written anything yet.
+      // No server has written anything yet, so this backup is an empty store.
       if (fault.type === 'replaceStore') this.#backUp(fault);
       if (fault.type === 'restoreStore') clock.setTimer(Math.max(0, fault.atMs - fault.backMs), () => this.#backUp(fault));
     }
@@ -71,7 +71,7 @@ export class SchedulePlayer implements FaultSource {
         return this.#crashed.get(server)?.();
       case 'pause':
         if (!ensemble.isUp(server) || ensemble.isPaused(server)) return;
-        // The server may learn only after the pause that a write has failed.
+        // A write that has failed on a full disk may stop the server after the pause: restart it.
         return void this.#beginOutage(`S${server} is paused`, { type: 'pause', server }, fault.forMs, restart);
       case 'slowDisk':
         if (disk.flushes.slowness !== 1) return;
@@ -149,7 +149,7 @@ export class SchedulePlayer implements FaultSource {
     this.#cut(`messages from S${from} do not reach S${to}`, oneWay([from], [to]), fault.forMs);
   }
 
-  /** Cuts links without resets, because the schedule does not name any. */
+  /** Cuts links. It resets no connection, because a schedule has no way to ask for that. */
   #cut(text: string, routes: readonly Route[], forMs: number | undefined): void {
     if (routes.length > 0) this.#beginOutage(text, { type: 'cutLinks', routes }, forMs);
   }

@@ -35,7 +35,7 @@ export interface SimulationOptions {
   readonly servers?: number | undefined;
   /** 'server' when absent. */
   readonly level?: Level | undefined;
-  /** Overrides for the knobs that are drawn from the seed. */
+  /** Overrides for the knobs: the settings of a run, which are otherwise drawn from the seed. */
   readonly knobs?: Partial<Knobs> | undefined;
   /** The numbers of the faults to inject; all if absent. Omitting one does not change the rest. */
   readonly onlyFaults?: ReadonlySet<number> | undefined;
@@ -69,6 +69,7 @@ export interface SimulationResult {
   readonly clients: number;
   /** The length in ticks of each outage during which a quorum was healthy and connected. */
   readonly outages: readonly number[];
+  /** The number of times that each rare condition of interest has occurred. */
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
   /** Formats the last events as a message sequence. This is slow, so it is done on demand. */
   readonly lastEvents: (count: number, options?: { readonly all?: boolean }) => string[];
@@ -119,7 +120,7 @@ class Simulation extends SimWorld {
     const { reference } = this.#checker;
     this.#faults = new RandomFaults(this, {
       clients: Array.from({ length: knobs.clients }, (_, i) => ClientWire.hostOf(i + 1)),
-      // Once too many disks are lost, their servers would rightly found another ensemble.
+      // If too many disks were lost, their servers would create a new ensemble, which is no bug.
       losesOnlyRestorableDisks: (knobs.losesOnlyRestorableDisks ?? knobs.spreads) || knobs.founds === true,
       isReplaceable: (sid) => isReplaceable(reference, ensemble.config, sid),
       settledVersion: (sid) => settledVersion(reference, sid),
@@ -147,7 +148,7 @@ class Simulation extends SimWorld {
     this.#tasks.runUntil(this.knobs.runMs);
   }
 
-  /** Ends the faults and checks that the ensemble recovers. */
+  /** Ends the faults of the core, a quorum or all servers, and checks that the core recovers. */
   #livenessPhase(): void {
     this.#options.onLiveness?.();
     const core = chooseCore(this.ensemble, this.knobs.coreOnly ? this.streams.stream('core') : undefined);

@@ -45,7 +45,7 @@ export class Flushes {
     this.#scheduleWork(work);
   }
 
-  /** Ends all slowness for good, and restarts the pending operations at normal speed. */
+  /** Ends all slowness permanently, and restarts the pending operations at normal speed. */
   heal(): void {
     this.#isHealed = true;
     this.slowness = 1;

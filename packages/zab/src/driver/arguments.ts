@@ -1,6 +1,6 @@
 /**
- * Checks of what an application passes to `Replica`. A wrong value must fail at the call. Later it
- * would fail inside the driver, and stop the server.
+ * Checks of what an application passes to `Replica`. A wrong value must fail at the call. Without
+ * these checks it would fail later, inside the driver, and stop the server.
  */
 import type { Timing } from '../timing.js';
 import type { Transport } from '../transport.js';
@@ -28,7 +28,7 @@ export function checkTag(tag: number): void {
   if (!Number.isSafeInteger(tag)) throw new RangeError(`the tag of a sync is a safe integer, not ${tag}`);
 }
 
-/** @throws RangeError unless every time is above 0. */
+/** @throws RangeError if a duration is not above 0. */
 export function checkTiming(timing: Timing): void {
   for (const [name, value] of Object.entries(timing)) if (!(value > 0)) throw new RangeError(`${name} is a number above 0, not ${value}`);
 }

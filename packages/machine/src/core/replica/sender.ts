@@ -112,7 +112,7 @@ export class Sender {
   }
 
   /**
-   * Asks for a session. Until format 2 has begun, it also renews the offer for each newcomer, who
+   * Asks for a session. Until format 2 has begun, it also renews the offer for a new replica, which
    * may have got its snapshot from a replica that keeps no offers.
    */
   greet(): void {

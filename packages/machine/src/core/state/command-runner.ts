@@ -27,7 +27,7 @@ export interface Invocation {
   readonly now: number;
   readonly seed: number;
   readonly format: Format;
-  /** The run of a replica that has submitted the command; undefined for a timer or a monitor. */
+  /** The id of the replica that has submitted the command; undefined for a timer or a monitor. */
   readonly replica: string | undefined;
 }
 

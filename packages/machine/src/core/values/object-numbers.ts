@@ -1,5 +1,5 @@
 /**
- * The numbers of the objects that a walk has met.
+ * The numbers of the objects that a walk has visited.
  *
  * One `Map` would not do. It holds at most 2^24 entries, and whenever it doubles it hashes all its
  * keys again, which stops the process for about 100 ms per million. An object shows no identity

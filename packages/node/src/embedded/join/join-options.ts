@@ -81,7 +81,7 @@ export interface JoinOptions {
   /** The number of voters below which the ensemble does not shrink, an odd number; 1 by default. */
   readonly votersMin?: number | undefined;
   /**
-   * The absence after which a member counts as gone for good, in milliseconds; 60,000 by default.
+   * The absence after which a member counts as gone forever, in milliseconds; 60,000 by default.
    * A spare takes an absent voter's vote without waiting for that.
    */
   readonly replaceAfterMs?: number | undefined;

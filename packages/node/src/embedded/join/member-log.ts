@@ -1,4 +1,4 @@
-/** The log of an instance. Without a logger, errors and long waits become process warnings. */
+/** The log of `joinEnsemble`. Without a logger, errors and long waits become process warnings. */
 import type { Clock } from '@quorate/ports';
 import { type Logger, loggerOf, silent } from '../../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../../logging/waiting-text.js';
@@ -12,7 +12,7 @@ export class MemberLog implements Logger {
   readonly #clock: Clock;
   /** The time before the first line about a wait, and between lines with different reasons. */
   readonly #delayMs: number;
-  /** The last reason that was logged in the present wait, and the time of that or of its start. */
+  /** The last reason logged in this wait, and when. Until then, `sinceMs` is the wait's start. */
   #waiting: { readonly reason?: string; readonly sinceMs: number } | undefined;
 
   constructor(settings: Pick<JoinSettings, 'log' | 'logger' | 'tickTimeMs'>, clock: Clock) {
@@ -34,11 +34,14 @@ export class MemberLog implements Logger {
     else this.#log.error(fields, message);
   }
 
-  /** Receives, at each step, the reason why the instance waits; undefined if it does not. */
+  /** Logs why this instance waits, if a line is due. An undefined reason ends the wait. */
   noteWaiting(reason: string | undefined): void {
+    if (reason === undefined) {
+      this.#waiting = undefined;
+      return;
+    }
     const nowMs = this.#clock.now();
-    this.#waiting = reason === undefined ? undefined : (this.#waiting ?? { sinceMs: nowMs });
-    if (reason === undefined || this.#waiting === undefined) return;
+    this.#waiting ??= { sinceMs: nowMs };
     if (nowMs - this.#waiting.sinceMs < (reason === this.#waiting.reason ? WAITING_REPEAT_MS : this.#delayMs)) return;
     this.#waiting = { reason, sinceMs: nowMs };
     if (this.#log === silent) process.emitWarning(`joinEnsemble is waiting: ${reason}`);

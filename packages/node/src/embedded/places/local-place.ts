@@ -25,7 +25,7 @@ import { ServerThread } from '../threads/server-thread.js';
 import { diskWatch } from './disk-watch.js';
 import type { Place, PlaceOptions, SessionOptions } from './place.js';
 
-/** No network can delay a ping, so the timeout only has to outlast pauses of the service. */
+/** No network can delay a ping, so the timeout only has to exceed the pauses of the service. */
 const FILE_SESSION_TIMEOUT_MS = 5_000;
 
 /** The time between two looks for renewed certificates. */

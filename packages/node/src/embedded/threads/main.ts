@@ -43,7 +43,7 @@ const candidate = new HostCandidate({
 });
 void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed' }));
 
-/** Returns a function that posts a status if it is news. A report alone is news only at times. */
+/** Returns a function that posts a changed status. Reports alone are `REPORT_POST_MS` apart. */
 function statusPoster(): HostCandidateOptions['onStatus'] {
   let last: ThreadStatus | undefined;
   let postedAtMs = 0;

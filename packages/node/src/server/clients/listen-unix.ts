@@ -13,14 +13,14 @@ import { originOf } from './stream-link.js';
  * @throws the error of the operating system if the socket cannot be created.
  */
 export async function listenUnix(acceptor: Acceptor, path: string): Promise<AsyncDisposable> {
-  const link = newLinks(acceptor, {}, newListenerShare({}));
+  const serve = newLinks(acceptor, {}, newListenerShare({}));
   const sockets = new Set<Socket>();
-  const server = createServer((socket) => link(track(sockets, socket), { ...originOf(socket), isLocal: true }));
-  const own = await listenOwned(server, path);
+  const server = createServer((socket) => serve(track(sockets, socket), { ...originOf(socket), isLocal: true }));
+  const listener = await listenOwned(server, path);
   return {
     [Symbol.asyncDispose]() {
       for (const socket of sockets) socket.destroy();
-      return own.close();
+      return listener.close();
     },
   };
 }

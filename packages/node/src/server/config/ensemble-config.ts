@@ -18,7 +18,7 @@ export function ensembleConfigOf({ sid = 1, servers, groups }: ServerConfig): Co
   };
 }
 
-/** Returns the members for `/zookeeper/config`, if the options list them. */
+/** Returns the option `members`, the data of `/zookeeper/config`, if `servers` is set. */
 export function membersZnodeOf(config: ServerConfig): Pick<ServerOptions, 'members'> {
   return config.servers === undefined ? {} : { members: new TextEncoder().encode(formatConfig(ensembleConfigOf(config))) };
 }

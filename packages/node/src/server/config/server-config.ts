@@ -124,7 +124,7 @@ export interface ServerConfig extends ChosenOptions {
   readonly autocreate?: boolean | undefined;
   /**
    * True to start although `servers` omits voters that the store knows and that could have formed a
-   * quorum without this server. Use it only if they are lost for good: writes that only they have
+   * quorum without this server. Use it only if they are lost forever: writes that only they have
    * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
    * A recorded configuration is dropped if `servers` omits any of its voters, so set this once.
    */

@@ -21,7 +21,7 @@ import { jsonBytes } from '../runs/failure.js';
 import { FAR_MS } from './clock-leaps.js';
 import { lastDue } from './job-plan.js';
 
-/** The number of runs that are kept. Skips count apart, so that they push out no run. */
+/** The number of runs that are kept. Skips have their own limit, so they replace no run. */
 export const ENTRIES_MAX = 20;
 
 export const HISTORY_BYTES_MAX = 16_384;
@@ -62,7 +62,7 @@ export function merged(earlier: JobHistory, record: JobRecord, schedule: Schedul
   };
 }
 
-/** Drops what a clock that was ahead has done, which would push out the runs of the present. */
+/** Drops what a clock that was ahead has done, which would replace the runs of the present. */
 function upTo(history: JobHistory, throughMs: number): JobHistory {
   const runs = history.runs.filter(({ scheduledAtMs }) => scheduledAtMs <= throughMs);
   return { ...history, throughMs, runs, skips: history.skips.filter(({ lastMs }) => lastMs <= throughMs) };
@@ -79,7 +79,7 @@ function compareRuns(a: RunRecord, b: RunRecord): number {
   return a.scheduledAtMs - b.scheduledAtMs || a.attempt - b.attempt;
 }
 
-/** Joins the times of a pause, which are skipped one by one and would push out all other ranges. */
+/** Joins the times of a pause, which are skipped one by one and would replace all other ranges. */
 function withSkips(skips: readonly SkipRecord[], added: readonly SkipRecord[], runs: readonly RunRecord[]): readonly SkipRecord[] {
   const [last, next] = [skips.at(-1), added[0]];
   if (last?.reason !== 'paused' || next?.reason !== 'paused') return [...skips, ...added];

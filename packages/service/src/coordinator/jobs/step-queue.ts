@@ -34,7 +34,7 @@ export class StepQueue {
   readonly #ordinary = new Fifo<QueuedSteps>();
   /** The steppers that have asked for an ordinary step by themselves, and still wait. */
   readonly #asking = new Set<Stepper>();
-  /** The steppers in a step, each with true if it needs another one afterwards. */
+  /** The steppers in a step. The value is true if the stepper needs another step afterwards. */
   readonly #busy = new Map<Stepper, boolean>();
   #isPumping = false;
   #lastStepAtMs = -Infinity;

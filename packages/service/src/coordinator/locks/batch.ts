@@ -87,7 +87,7 @@ export class LockBatch {
    * Sends the departures, and then the claims.
    *
    * @param mayBlock true if this process may not be able to react to a failure soon. Then entries
-   * are deleted by multis of their own, which a newcomer in a directory cannot make fail.
+   * are deleted by multis of their own, which a new entry in a directory cannot make fail.
    */
   send(client: Client, mayBlock: boolean): void {
     for (const [path, { directory, entry }] of this.#contended) {

@@ -14,7 +14,7 @@ const CAUSE_LENGTH_MAX = 300;
 export function failureOf(thrown: unknown): Failure {
   const causes = causesOf(thrown).map((cause) => textOf(cause).slice(0, CAUSE_LENGTH_MAX).replace(/\s+/g, ' '));
   const stack = fieldOf(thrown, 'stack');
-  // The stack begins with the message, which may be long enough to push out every frame.
+  // The stack begins with the message, which may be so long that no frame fits.
   const frames = typeof stack === 'string' ? stack.slice(stack.indexOf('\n    at ') + 1) : '';
   return {
     error: clipped(textOf(thrown), ERROR_BYTES_MAX),

@@ -39,7 +39,7 @@ export async function serveOrders(taker: OrderTaker, folder: string, options: Ca
 async function takeOrder(taker: OrderTaker, path: string, options: CallOptions): Promise<void> {
   const { client, znode, writeSummary } = taker;
   const { data, stat } = await client.getData(path, options);
-  // An order that has outlasted a reporter may be days old.
+  // An order from the time of an earlier reporter may be days old.
   if (stat.version !== ORDER_STAGES.waiting || stat.czxid < znode.czxid) return;
   await client.setData(path, data, { ...options, version: ORDER_STAGES.waiting });
   const answer = await carryOut(taker, String(data)).catch((error) => ({ error: textOf(error) }));

@@ -5,7 +5,7 @@
  * be public for the sake of one page that is not published.
  */
 import type { Client } from '@quorate/client';
-import { type Call, type Command, commands } from '../../../cli/src/shell-commands.js';
+import { type Command, commands, type Invocation } from '../../../cli/src/shell-commands.js';
 import { errorText, eventText } from '../../../cli/src/shell-text.js';
 import { wordsOf } from '../../../cli/src/shell-words.js';
 
@@ -24,7 +24,7 @@ export async function runCommand(client: Client, line: string, print: (text: str
 }
 
 /** Separates options from arguments. Browsers lack the `parseArgs` that the shell uses. */
-function parseWords({ usage, options = {}, args: [min, max] }: Command, words: string[]): Pick<Call, 'values' | 'args'> {
+function parseWords({ usage, options = {}, args: [min, max] }: Command, words: string[]): Pick<Invocation, 'values' | 'args'> {
   const values: Record<string, string | boolean | undefined> = {};
   const args: string[] = [];
   for (let word = words.shift(); word !== undefined; word = words.shift()) {

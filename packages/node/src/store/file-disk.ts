@@ -130,7 +130,7 @@ export class FileDisk implements Disk {
       call: (done, begin) => this.#call(name, done, begin),
       change: (callback, begin) => unless(this.#guard?.checkBeforeWrite(), callback, begin),
       onWriting: () => this.#written.forget(opened.path),
-      onWritten: (offset, bytes) => this.#written.note(opened, offset, bytes),
+      onWritten: (offset, bytes) => this.#written.noteWrite(opened, offset, bytes),
       lostPlace: () => this.#lostPlace(),
       // Another call, such as the flush of a snapshot, could keep the device busy for a long time.
       budget: () => (this.#outstanding === 1 && this.#budget?.allows === true ? this.#budget : undefined),

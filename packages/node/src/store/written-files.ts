@@ -1,7 +1,7 @@
 /**
  * Notices that somebody has unpacked an archive over the open files of a store. `tar` puts new
- * files in their place, and `cp` overwrites them. Times would not show that reliably, because they
- * are coarse and archives set them.
+ * files in their place, and `cp` overwrites them. The times of a file would not show that reliably,
+ * because they are coarse and archives set them.
  */
 import { readSync, type Stats } from 'node:fs';
 import { isSameFile } from '../net/own-socket.js';
@@ -16,11 +16,11 @@ export interface OpenFile extends Pick<Stats, 'dev' | 'ino'> {
 }
 
 export class WrittenFiles {
-  /** The open files that the store has not removed, each with true if it has written to it. */
+  /** The open files that the store has not removed. The value is true if the store wrote to it. */
   readonly #files = new Map<OpenFile, boolean>();
-  /** The start of the last write, by the paths of the files that are not being written. */
+  /** The first bytes of each file's last write, by path. A file has none during a write. */
   readonly #samples = new Map<string, { readonly file: OpenFile; readonly offset: number; readonly bytes: Uint8Array }>();
-  readonly #found = Buffer.alloc(SAMPLE_BYTES);
+  readonly #readBuffer = Buffer.alloc(SAMPLE_BYTES);
 
   open(file: OpenFile): void {
     this.#files.set(file, false);
@@ -40,13 +40,13 @@ export class WrittenFiles {
     this.#samples.delete(path);
   }
 
-  note(file: OpenFile, offset: number, bytes: Uint8Array): void {
+  noteWrite(file: OpenFile, offset: number, bytes: Uint8Array): void {
     if (!this.#files.has(file)) return;
     this.#files.set(file, true);
     this.#samples.set(file.path, { file, offset, bytes: new Uint8Array(bytes.subarray(0, SAMPLE_BYTES)) });
   }
 
-  /** Returns a path that has lost its written file. The store may remove what it only reads. */
+  /** Returns the path of a written file that is gone. A file that is only read may be removed. */
   findMoved(): string | undefined {
     for (const [file, isWritten] of this.#files) if (isWritten && !isSameFile(file.path, file)) return file.path;
     return undefined;
@@ -54,15 +54,16 @@ export class WrittenFiles {
 
   /** Returns the path of a file that no longer has what was last written to it. */
   findOverwritten(): string | undefined {
-    for (const { file, offset, bytes } of this.#samples.values()) if (!this.#has(file, offset, bytes)) return file.path;
+    for (const { file, offset, bytes } of this.#samples.values()) if (!this.#contains(file, offset, bytes)) return file.path;
     return undefined;
   }
 
-  #has({ descriptor }: OpenFile, offset: number, bytes: Uint8Array): boolean {
+  #contains({ descriptor }: OpenFile, offset: number, bytes: Uint8Array): boolean {
     try {
-      return this.#found.compare(bytes, 0, bytes.length, 0, readSync(descriptor, this.#found, 0, bytes.length, offset)) === 0;
+      const length = readSync(descriptor, this.#readBuffer, 0, bytes.length, offset);
+      return this.#readBuffer.compare(bytes, 0, bytes.length, 0, length) === 0;
     } catch {
-      // A failing device shows in the store's own calls, with its own error.
+      // If the device fails, the store's own calls report that with the device's error.
       return true;
     }
   }

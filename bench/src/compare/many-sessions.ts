@@ -1,5 +1,4 @@
 /** Measures what many sessions cost: their memory, and the time to notify them all. */
-import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { OpCode } from '@quorate/protocol';
 import { median } from '../report.js';
@@ -8,7 +7,7 @@ import type { Contest } from './contest.js';
 import type { Contestant } from './contestants.js';
 import { residentBytes } from './processes.js';
 import { setData } from './requests.js';
-import { call, openSession } from './session.js';
+import { call, nextFrame, openSession } from './session.js';
 
 const WATCHERS = 1_000;
 const IDLE_SESSIONS = 5_000;
@@ -48,7 +47,7 @@ async function openSessions(port: number, count: number): Promise<Socket[]> {
 
 async function fanOut(writer: Socket, watchers: readonly Socket[]): Promise<number> {
   await Promise.all(watchers.map((socket) => call(socket, { type: OpCode.exists, path: '/', watch: true })));
-  const notified = watchers.map((socket) => once(socket, 'data'));
+  const notified = watchers.map(nextFrame);
   const start = performance.now();
   await Promise.all([call(writer, setData('/')), ...notified]);
   return performance.now() - start;

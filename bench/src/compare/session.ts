@@ -46,14 +46,24 @@ export function frameOf(request: Request): Uint8Array {
   return encodeClientMessage({ kind: 'request', xid: 1, request });
 }
 
-/** Sends bytes and returns the next chunk. On loopback a short reply arrives in one chunk. */
+/** Sends bytes and returns the reply. */
 export function exchange(socket: Socket, bytes: Uint8Array): Promise<Buffer> {
+  const reply = nextFrame(socket);
+  socket.write(bytes);
+  return reply;
+}
+
+/** Returns the next frame with its length, which ZooKeeper may send in several chunks. */
+export function nextFrame(socket: Socket): Promise<Buffer> {
   return new Promise((resolve, reject) => {
+    let frame: Buffer = Buffer.alloc(0);
     const onClose = (): void => reject(new Error('the server has closed the connection'));
-    socket.once('close', onClose).once('data', (chunk) => {
-      socket.off('close', onClose);
-      resolve(chunk);
-    });
-    socket.write(bytes);
+    const onData = (chunk: Buffer): void => {
+      frame = Buffer.concat([frame, chunk]);
+      if (frame.length < 4 || frame.length < 4 + frame.readInt32BE(0)) return;
+      socket.off('close', onClose).off('data', onData);
+      resolve(frame);
+    };
+    socket.once('close', onClose).on('data', onData);
   });
 }

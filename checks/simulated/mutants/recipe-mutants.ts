@@ -31,10 +31,9 @@ const PRIORITY = 'packages/recipes/src/queues/priority-queue.ts';
 const RECEIPT = 'packages/recipes/src/parts/receipt.ts';
 const SEMAPHORE = 'packages/recipes/src/locks/semaphore.ts';
 const SERVICE_VIEW = 'packages/recipes/src/groups/service-view.ts';
-const TAKING = 'packages/recipes/src/queues/taking.ts';
+const TAKING = 'packages/recipes/src/queues/taking-queue.ts';
 const TWO_PHASE = 'packages/recipes/src/decisions/two-phase-commit.ts';
 const VOTING = 'packages/recipes/src/decisions/voting.ts';
-const WAITING_LINE = 'packages/recipes/src/queues/waiting-line.ts';
 const ZNODES = 'packages/recipes/src/parts/znodes.ts';
 
 export const RECIPE_MUTANTS: readonly Mutant[] = [
@@ -406,9 +405,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a client that has taken an item keeps its place in line',
     origin: 'this code',
     level: 'recipe queue',
-    edits: [
-      { file: WAITING_LINE, find: '      inBackground(this.#client, this.#line.leave(place));\n', replace: '      void this.#line;\n' },
-    ],
+    edits: [{ file: BACKLOG, find: '      inBackground(this.#client, this.#line.leave(place));\n', replace: '      void this.#line;\n' }],
     test: {
       file: 'packages/recipes/test/queues.test.ts',
       name: 'gives an item to the client that has waited longest, and wakes no other',

@@ -7,10 +7,9 @@ import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { persevere } from '../parts/persevere.js';
 import { untilChildrenChange } from '../parts/znode-waits.js';
 import { type Children, childrenOf, statOf } from '../parts/znodes.js';
-import { Backlog, type Item, type Listing, type QueueOptions } from './backlog.js';
+import { Backlog, type Item, type Listing, type QueueOptions, type Source } from './backlog.js';
 import { Delivery } from './delivery.js';
 import { Shortlist } from './shortlist.js';
-import type { Source } from './waiting-line.js';
 
 /**
  * A queue with acknowledgement: each item is delivered at least once.

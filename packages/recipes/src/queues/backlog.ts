@@ -1,15 +1,16 @@
 /** The part that all queues share: the directory of their items, and the line of takers. */
 import { type CallOptions, type Client, type Data, retryAfterNoNode } from '@quorate/client/internal';
 import { CreateMode, checkOptions, checkWhole, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
+import { Line, type OwnMember } from '../locks/line.js';
 import { ownData } from '../parts/arguments.js';
+import { inBackground } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
-import { catchUp } from '../parts/persevere.js';
+import { catchUp, standAgain } from '../parts/persevere.js';
 import { Receipts } from '../parts/receipts.js';
 import { RecipeError } from '../parts/recipe-error.js';
 import { untilChildrenChange } from '../parts/znode-waits.js';
 import { childrenOf, statOf } from '../parts/znodes.js';
-import { type Source, WaitingLine } from './waiting-line.js';
 
 /** The greatest number of items of a queue, unless its options give another. */
 export const ITEMS_MAX = 10_000;
@@ -51,6 +52,14 @@ export interface Listing {
   readonly pzxid: Zxid;
 }
 
+/** A source of work, such as a queue. */
+export interface Source<T> {
+  /** Takes work, or returns undefined if there is none at the moment. */
+  tryTake(options: CallOptions): Promise<T | undefined>;
+  /** Resolves when there may be work again. */
+  untilWork(options: CallOptions): Promise<void>;
+}
+
 /**
  * The names of items: `item-0000000007`, with a rank `item000000000000300-0000000007`, and
  * `qn-0000000007` if another program has put the item.
@@ -68,7 +77,8 @@ export class Backlog {
   readonly receipts: Receipts;
   readonly #path: string;
   readonly #client: Client;
-  readonly #line: WaitingLine;
+  /** The clients that wait for an item. Only the first of them looks for one. */
+  readonly #line: Line<'taker'>;
   readonly #options: ZnodeOptions;
   readonly #itemsMax: number;
 
@@ -82,7 +92,7 @@ export class Backlog {
     this.#path = path;
     this.#options = { acl };
     this.receipts = new Receipts(client, path, CreateMode.CONTAINER, this.#options);
-    this.#line = new WaitingLine(client, path, this.#options);
+    this.#line = new Line(client, joinPath(path, 'takers'), { taker: ['taker-'] }, this.#options);
     this.#itemsMax = Math.min(itemsMax, LISTED_MAX);
   }
 
@@ -107,9 +117,30 @@ export class Backlog {
     );
   }
 
-  /** Waits in line until the source has an item, and takes it. */
+  /** Waits in line until the source has an item, and takes it. Earlier callers come first. */
   take<T>(source: Source<T>, options: WaitOptions | undefined): Promise<T> {
-    return beforeDeadline(this.#client, `waiting for an item of ${this.#path}`, options, (bounds) => this.#line.take(source, bounds));
+    return beforeDeadline(this.#client, `waiting for an item of ${this.#path}`, options, (bounds) => this.#takeInTurn(source, bounds));
+  }
+
+  async #takeInTurn<T>(source: Source<T>, options: CallOptions): Promise<T> {
+    // If there is plenty of work, nobody has to stand in line.
+    const taken = await source.tryTake(options);
+    if (taken !== undefined) return taken;
+    const place = await standAgain(this.#client, () => this.#reachFront(options), options);
+    try {
+      for (;;) {
+        const taken = await source.tryTake(options);
+        if (taken !== undefined) return taken;
+        await source.untilWork(options);
+      }
+    } finally {
+      inBackground(this.#client, this.#line.leave(place));
+    }
+  }
+
+  /** Joins the line, and waits until this client is the first. */
+  #reachFront(options: CallOptions): Promise<OwnMember> {
+    return this.#line.stand('taker', undefined, (place) => this.#line.untilTurn(place, options).then(() => place), options);
   }
 
   /** Takes an item if the source has one; otherwise returns undefined. */

@@ -105,7 +105,17 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
    */
   async publish(value: Input, { after, ...options }: PublishOptions = {}): Promise<number> {
     const data = await encodeValue(this.path, value, this.#schema);
-    return this.#publishData(data, after, options);
+    let isNext = true;
+    const change: Changer = async ({ version }) => {
+      isNext = after === undefined || after === version;
+      return isNext ? { data, alongside: await this.#historyOperations(data, version + 1, options) } : undefined;
+    };
+    // The directory is missing before the first version, and after somebody else has tidied up.
+    const makeHistory = (): Promise<void> =>
+      makeZnode(this.#client, this.#historyPath, CreateMode.PERSISTENT, { ...this.#options, ...options });
+    const newest = await retryAfterNoNode(() => this.#cell.update(change, options), makeHistory);
+    if (isNext) return newest;
+    throw new RecipeError('CONFLICT', `version ${newest} of ${this.path} is the newest, not ${after}: read it and decide again`);
   }
 
   /**
@@ -175,20 +185,6 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
    */
   [Symbol.asyncDispose](): Promise<void> {
     return this.#cell.dispose();
-  }
-
-  async #publishData(data: string, after: number | undefined, options: CallOptions): Promise<number> {
-    let isNext = true;
-    const change: Changer = async ({ version }) => {
-      isNext = after === undefined || after === version;
-      return isNext ? { data, alongside: await this.#historyOperations(data, version + 1, options) } : undefined;
-    };
-    // The directory is missing before the first version, and after somebody else has tidied up.
-    const makeHistory = (): Promise<void> =>
-      makeZnode(this.#client, this.#historyPath, CreateMode.PERSISTENT, { ...this.#options, ...options });
-    const newest = await retryAfterNoNode(() => this.#cell.update(change, options), makeHistory);
-    if (isNext) return newest;
-    throw new RecipeError('CONFLICT', `version ${newest} of ${this.path} is the newest, not ${after}: read it and decide again`);
   }
 
   /**

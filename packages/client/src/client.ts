@@ -6,6 +6,7 @@ import {
   checkBoolean,
   checkFunction,
   checkString,
+  ErrorCode,
   type GetChildrenPageResponse,
   type Id,
   NO_ZXID,
@@ -35,7 +36,7 @@ import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } fro
 import { retryAfterNoNode } from './calls/expected-errors.js';
 import { type MultiResults, multiRequest, type Operation } from './calls/multi.js';
 import { type MultiReadResults, multiReadRequest, type ReadOperation } from './calls/multi-read.js';
-import { ExistsCall, type Select } from './calls/promise-call.js';
+import { LenientCall, type Select } from './calls/promise-call.js';
 import type { ZnodeData } from './calls/readable.js';
 import {
   createRequest,
@@ -187,7 +188,8 @@ export class Client extends SessionHolder {
   exists(path: string, options?: WatchOptions): Promise<Stat | undefined> {
     return attempt(() => {
       const request = this.#readRequest(OpCode.exists, path, options);
-      return this.dispatch.submit(new ExistsCall(request, options?.watch, select.stat), options);
+      const call = new LenientCall<Stat | undefined>(request, options?.watch, select.stat, ErrorCode.NO_NODE, () => undefined);
+      return this.dispatch.submit(call, options);
     });
   }
 

@@ -155,10 +155,20 @@ export class PromiseCall<T> extends Call {
   }
 }
 
-/** An exists request. If there is no znode, its result is undefined. */
-export class ExistsCall<T> extends PromiseCall<T | undefined> {
+/** A call for which one error of the server is a result, such as NO_NODE for an exists request. */
+export class LenientCall<T> extends PromiseCall<T> {
+  readonly #expected: number;
+  readonly #instead: () => T;
+
+  /** @param instead returns the result if the server answers with the error `expected`. */
+  constructor(request: Request, watcher: Watcher | undefined, select: Select<T>, expected: number, instead: () => T) {
+    super(request, watcher, select);
+    this.#expected = expected;
+    this.#instead = instead;
+  }
+
   protected override onError(number: number): void {
-    if (number === ErrorCode.NO_NODE) this.resolve(undefined);
+    if (number === this.#expected) this.resolve(this.#instead());
     else super.onError(number);
   }
 }

@@ -8,7 +8,7 @@
  */
 import { ErrorCode, isZooKeeperError, joinPath, NO_ZXID, OpCode, type Stat, type Zxid } from '@quorate/protocol';
 import type { CallOptions } from '../calls/arguments.js';
-import { PromiseCall } from '../calls/promise-call.js';
+import { LenientCall } from '../calls/promise-call.js';
 import { children } from '../calls/results.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
 import type { NodeEventType, WatchEvent, Watcher } from '../calls/watcher.js';
@@ -107,7 +107,10 @@ export class CatchUp {
         // Parents are compared before their children.
         const due = [this.#path];
         for (const path of due) {
-          const call = new ListingCall(path, (listing) => this.#compareOne(path, listing, missedAt, tell));
+          // This runs while the answer is handled, before any event that comes after it.
+          const compare = (listing?: Listing): readonly string[] => this.#compareOne(path, listing, missedAt, tell);
+          const request = { type: OpCode.getChildren2, path, watch: false };
+          const call = new LenientCall(request, undefined, (body) => compare(children(body)), ErrorCode.NO_NODE, compare);
           const names = await this.#dispatch.submit(call, { retry: WHILE_IT_LIVES, signal });
           if (this.#recursive) for (const name of names) due.push(joinPath(path, name));
         }
@@ -201,22 +204,4 @@ function tooMany(path: string): RangeError {
   return new RangeError(
     `${path}: a watch with catchUp remembers at most ${CATCH_UP_NODES_MAX} znodes: leave catchUp out, and read again at EVENTS_MISSED`,
   );
-}
-
-/**
- * Lists the children of a znode. `onAnswer` is called while the answer is handled, before any event
- * that comes after it.
- */
-class ListingCall extends PromiseCall<readonly string[]> {
-  readonly #onAnswer: (listing: Listing) => readonly string[];
-
-  constructor(path: string, onAnswer: (listing: Listing) => readonly string[]) {
-    super({ type: OpCode.getChildren2, path, watch: false }, undefined, (body) => onAnswer(children(body)));
-    this.#onAnswer = onAnswer;
-  }
-
-  protected override onError(number: number): void {
-    if (number === ErrorCode.NO_NODE) this.resolve(this.#onAnswer(undefined));
-    else super.onError(number);
-  }
 }

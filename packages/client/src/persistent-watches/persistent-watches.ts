@@ -18,7 +18,7 @@ import {
   ZooKeeperError,
 } from '@quorate/protocol/internal';
 import { type AddWatchOptions, checkWatch, type RemoveWatchesOptions, type WatcherTypeOptions } from '../calls/arguments.js';
-import { PromiseCall } from '../calls/promise-call.js';
+import { LenientCall, PromiseCall } from '../calls/promise-call.js';
 import { addWatchRequest, checkWatchesRequest, removeWatchesRequest } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
 import type { WatchEvent, Watcher } from '../calls/watcher.js';
@@ -83,7 +83,8 @@ export class PersistentWatches {
   /** Returns true if the server has watches of a path and type. */
   check(path: string, options: WatcherTypeOptions | undefined): Promise<boolean> {
     const request = checkWatchesRequest(path, options?.type);
-    return this.#dispatch.submit(new CheckWatchesCall(request, undefined, () => true), options);
+    const [found, missing] = [() => true, () => false];
+    return this.#dispatch.submit(new LenientCall(request, undefined, found, ErrorCode.NO_WATCHER, missing), options);
   }
 
   /** Ends all watches, because the session has ended. */
@@ -157,9 +158,15 @@ export class PersistentWatches {
     // again.
     if (!serverWatch.set || !isConnected(this.#machine.state)) return;
     const watcherType = mode === AddWatchMode.persistent ? WatcherType.persistent : WatcherType.persistentRecursive;
-    const call = new ReleaseCall({ type: OpCode.removeWatches, path, watcherType });
+    const call = new PromiseCall({ type: OpCode.removeWatches, path, watcherType }, undefined, nothing);
     this.#machine.submit(call);
-    await call.promise;
+    try {
+      await call.promise;
+    } catch {
+      // An error counts as done. Apache ZooKeeper before 3.9 does not know the types of persistent
+      // watches, and refuses. The machine then removes all watches of the path, once the client has
+      // no other one there.
+    }
   }
 }
 
@@ -200,34 +207,6 @@ class AddWatchCall extends PromiseCall<PersistentWatch> {
     super.onFailure(code, reason);
     // An unsettled call is retried.
     if (this.settled) this.#outcome.onNotSet();
-  }
-}
-
-/** A checkWatches request. If there is no watch, its result is false. */
-class CheckWatchesCall extends PromiseCall<boolean> {
-  protected override onError(number: number): void {
-    if (number === ErrorCode.NO_WATCHER) this.resolve(false);
-    else super.onError(number);
-  }
-}
-
-/**
- * Removes a watch on the server that no watch of the client needs. An error counts as done.
- *
- * Apache ZooKeeper before 3.9 does not know the types of persistent watches, and refuses. The
- * machine then removes all watches of the path, once the client has no other one there.
- */
-class ReleaseCall extends PromiseCall<void> {
-  constructor(request: WatcherRequest) {
-    super(request, undefined, nothing);
-  }
-
-  protected override onError(): void {
-    this.resolve();
-  }
-
-  override onFailure(): void {
-    this.resolve();
   }
 }
 

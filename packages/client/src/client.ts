@@ -34,8 +34,8 @@ import {
 } from './calls/arguments.js';
 import { ConfigCall, type ConfigChange, reconfigRequest, type StoredConfig } from './calls/config-calls.js';
 import { retryAfterNoNode } from './calls/expected-errors.js';
-import { type MultiResults, multiRequest, type Operation } from './calls/multi.js';
-import { type MultiReadResults, multiReadRequest, type ReadOperation } from './calls/multi-read.js';
+import { type MultiResults, multiRequest, multiResults, type Operation } from './calls/multi.js';
+import { type MultiReadResults, multiReadRequest, multiReadResults, type ReadOperation } from './calls/multi-read.js';
 import { LenientCall, type Select } from './calls/promise-call.js';
 import type { ZnodeData } from './calls/readable.js';
 import {
@@ -330,7 +330,7 @@ export class Client extends SessionHolder {
    */
   multi<const Operations extends readonly Operation[]>(operations: Operations, options?: CallOptions): Promise<MultiResults<Operations>> {
     const results: Select<MultiResults<Operations>> = (body, request) =>
-      select.multi(body, request, this.chroot) as MultiResults<Operations>;
+      multiResults(body, request, this.chroot) as MultiResults<Operations>;
     return attempt(() => this.dispatch.call(multiRequest(operations), results, options));
   }
 
@@ -433,7 +433,7 @@ export class Client extends SessionHolder {
     options?: CallOptions,
   ): Promise<MultiReadResults<Operations>> {
     return attempt(() =>
-      this.dispatch.call(multiReadRequest(operations), select.multiRead as Select<MultiReadResults<Operations>>, options),
+      this.dispatch.call(multiReadRequest(operations), multiReadResults as Select<MultiReadResults<Operations>>, options),
     );
   }
 

@@ -7,6 +7,8 @@ import {
   type MultiReadResponse,
   OpCode,
   type ReadResult,
+  type Request,
+  type Response,
   type Stat,
   unreachable,
   ZooKeeperError,
@@ -36,8 +38,9 @@ export function multiReadRequest(operations: readonly ReadOperation[]): MultiRea
 }
 
 /** Returns the results of all reads, also of those that were refused. */
-export function multiReadResults({ ops }: MultiReadRequest, { results }: MultiReadResponse): ReadOperationResult[] {
-  return ops.map((op, index) => resultOf(op, results[index]));
+export function multiReadResults(body: Response | undefined, request: Request): ReadOperationResult[] {
+  const { results } = body as MultiReadResponse;
+  return (request as MultiReadRequest).ops.map((op, index) => resultOf(op, results[index]));
 }
 
 function requestOf(operation: ReadOperation): MultiReadOp {

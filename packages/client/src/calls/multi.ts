@@ -13,6 +13,8 @@ import {
   OpCode,
   type OpResult,
   parentOf,
+  type Request,
+  type Response,
   type Stat,
   unreachable,
   ZooKeeperError,
@@ -107,10 +109,11 @@ export function eachOf<Op extends { readonly path: string }, T>(operations: read
  *
  * @throws MultiError if the multi was refused.
  */
-export function multiResults(request: MultiRequest, response: MultiResponse, chroot: string): OperationResult[] {
-  const failed = response.results.findIndex((result) => result.type === OpCode.error && result.err !== ErrorCode.OK);
-  if (failed !== -1) throw new MultiError(failed, response.results.map(codeOf), request.ops[failed], chroot);
-  return response.results.map(resultOf);
+export function multiResults(body: Response | undefined, request: Request, chroot: string): OperationResult[] {
+  const { results } = body as MultiResponse;
+  const failed = results.findIndex((result) => result.type === OpCode.error && result.err !== ErrorCode.OK);
+  if (failed !== -1) throw new MultiError(failed, results.map(codeOf), (request as MultiRequest).ops[failed], chroot);
+  return results.map(resultOf);
 }
 
 /** The names of the fields that each operation takes. */

@@ -14,18 +14,11 @@ import type {
   GetDataResponse,
   GetEphemeralsResponse,
   Id,
-  MultiReadRequest,
-  MultiReadResponse,
-  MultiRequest,
-  MultiResponse,
-  Request,
   Response,
   Stat,
   StatResponse,
   WhoAmIResponse,
 } from '@quorate/protocol';
-import { multiResults, type OperationResult } from './multi.js';
-import { multiReadResults, type ReadOperationResult } from './multi-read.js';
 import { readableData, readableStat, type ZnodeData } from './readable.js';
 import { copyAcl } from './requests.js';
 
@@ -60,14 +53,6 @@ export function children(body: Body): { children: string[]; stat: Stat } {
 export function acl(body: Body): { acl: Acl[]; stat: Stat } {
   const { acl, stat } = body as GetAclResponse;
   return { acl: copyAcl(acl), stat: readableStat(stat) };
-}
-
-export function multi(body: Body, request: Request, chroot: string): OperationResult[] {
-  return multiResults(request as MultiRequest, body as MultiResponse, chroot);
-}
-
-export function multiRead(body: Body, request: Request): ReadOperationResult[] {
-  return multiReadResults(request as MultiReadRequest, body as MultiReadResponse);
 }
 
 export function ephemerals(body: Body): string[] {

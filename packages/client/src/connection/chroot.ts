@@ -14,6 +14,7 @@ import {
   type Request,
   type Response,
   type ServerMessage,
+  type SetWatchesRequest,
   unreachable,
 } from '@quorate/protocol/internal';
 import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
@@ -111,11 +112,7 @@ export function requestBelow(chroot: string, request: Request): Request {
   }
 }
 
-interface OneShotWatches {
-  readonly dataWatches: readonly string[];
-  readonly existWatches: readonly string[];
-  readonly childWatches: readonly string[];
-}
+type OneShotWatches = Pick<SetWatchesRequest, 'dataWatches' | 'existWatches' | 'childWatches'>;
 
 function watchesBelow(chroot: string, { dataWatches, existWatches, childWatches }: OneShotWatches): OneShotWatches {
   return {

@@ -213,13 +213,8 @@ function add(table: Table, path: string, watcher: Watcher, bound: Watcher): void
 }
 
 function addPersistent(table: PersistentTable, path: string, watcher: Watcher): void {
-  const entry = table.get(path);
-  if (entry === undefined) {
-    table.set(path, { watchers: new Set([watcher]), armed: true });
-  } else {
-    entry.watchers.add(watcher);
-    entry.armed = true;
-  }
+  const watchers = table.get(path)?.watchers ?? new Set<Watcher>();
+  table.set(path, { watchers: watchers.add(watcher), armed: true });
 }
 
 function move(table: Table, path: string, to: Watchers): void {

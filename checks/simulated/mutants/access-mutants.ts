@@ -450,7 +450,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LEADERSHIP,
-        find: '    if (this.#changes.isPending(path) || !isOver(database.tree, path, { wallMs, neverUsedMaxMs })) return;\n',
+        find: '    if (this.#changes.isPending(path) || !isOver(this.#options.database.tree, path, wallMs, this.#options)) return;\n',
         replace: '    void wallMs, isOver;\n',
       },
     ],

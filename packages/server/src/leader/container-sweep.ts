@@ -22,10 +22,12 @@ export const CONTAINER_NEVER_USED_MAX_MS = 0;
 const MINUTE_MS = 60_000;
 
 export interface ContainerSweepOptions {
-  readonly checkIntervalMs: number;
-  readonly perMinuteMax: number;
-  readonly neverUsedMaxMs: number;
-  readonly nowMs: number;
+  /** The time between scans for expired containers and TTL znodes. */
+  readonly containerCheckIntervalMs: number;
+  /** The limit on deletions of such znodes per minute. */
+  readonly containersPerMinuteMax: number;
+  /** How long a container may wait for its first child, in milliseconds; 0 means no limit. */
+  readonly containerNeverUsedMaxMs: number;
 }
 
 export interface SweepTime {
@@ -35,20 +37,13 @@ export interface SweepTime {
   readonly wallMs: number;
 }
 
-export interface Age {
-  /** The current wall-clock time. */
-  readonly wallMs: number;
-  /** How long a container may wait for its first child; 0 means no limit. */
-  readonly neverUsedMaxMs: number;
-}
-
 /** Returns true if the znode exists in the applied state and is due for deletion. */
-export function isOver(tree: DataTree, path: string, { wallMs, neverUsedMaxMs }: Age): boolean {
+export function isOver(tree: DataTree, path: string, wallMs: number, { containerNeverUsedMaxMs }: ContainerSweepOptions): boolean {
   const node = tree.find(path);
   if (node === undefined || tree.childCount(node) > 0) return false;
   const owner = tree.persistedOwner(node);
   if (owner === CONTAINER_OWNER && tree.cversion(node) > 0) return true;
-  const ageMsMax = owner === CONTAINER_OWNER ? neverUsedMaxMs || undefined : ttlOf(owner);
+  const ageMsMax = owner === CONTAINER_OWNER ? containerNeverUsedMaxMs || undefined : ttlOf(owner);
   return ageMsMax !== undefined && wallMs - tree.stat(node).mtime > ageMsMax;
 }
 
@@ -58,20 +53,16 @@ export function isContainerOrTtl(owner: bigint): boolean {
 }
 
 export class ContainerSweep {
-  readonly #checkIntervalMs: number;
-  readonly #perMinuteMax: number;
-  readonly #neverUsedMaxMs: number;
+  readonly #options: ContainerSweepOptions;
   #nextCheckMs: number;
   /** The znodes that await deletion, in reverse order. */
   #found: string[] = [];
   /** The time up to which the rate budget has been spent. */
   #spentMs: number;
 
-  constructor({ checkIntervalMs, perMinuteMax, neverUsedMaxMs, nowMs }: ContainerSweepOptions) {
-    this.#checkIntervalMs = checkIntervalMs;
-    this.#perMinuteMax = perMinuteMax;
-    this.#neverUsedMaxMs = neverUsedMaxMs;
-    this.#nextCheckMs = nowMs + checkIntervalMs;
+  constructor(options: ContainerSweepOptions, nowMs: number) {
+    this.#options = options;
+    this.#nextCheckMs = nowMs + options.containerCheckIntervalMs;
     this.#spentMs = nowMs;
   }
 
@@ -82,16 +73,17 @@ export class ContainerSweep {
 
   /** Returns the znodes to delete now. Called every tick. */
   take(tree: DataTree, { nowMs, wallMs }: SweepTime): readonly string[] {
+    const { containerCheckIntervalMs, containersPerMinuteMax: perMinuteMax } = this.#options;
     if (this.#found.length === 0 && nowMs >= this.#nextCheckMs) {
-      this.#nextCheckMs = nowMs + this.#checkIntervalMs;
+      this.#nextCheckMs = nowMs + containerCheckIntervalMs;
       this.#found = this.#findExpired(tree, wallMs);
     }
     if (this.#found.length === 0) {
       this.#spentMs = nowMs;
       return [];
     }
-    const count = Math.min(Math.floor(((nowMs - this.#spentMs) * this.#perMinuteMax) / MINUTE_MS), this.#perMinuteMax);
-    this.#spentMs += (count * MINUTE_MS) / this.#perMinuteMax;
+    const count = Math.min(Math.floor(((nowMs - this.#spentMs) * perMinuteMax) / MINUTE_MS), perMinuteMax);
+    this.#spentMs += (count * MINUTE_MS) / perMinuteMax;
     const taken: string[] = [];
     while (taken.length < count && this.#found.length > 0) taken.push(this.#found.pop() as string);
     return taken;
@@ -100,8 +92,8 @@ export class ContainerSweep {
   #findExpired(tree: DataTree, wallMs: number): string[] {
     const found: string[] = [];
     for (const path of tree.containersAndTtls()) {
-      if (isOver(tree, path, { wallMs, neverUsedMaxMs: this.#neverUsedMaxMs })) found.push(path);
-      if (found.length === this.#perMinuteMax) break;
+      if (isOver(tree, path, wallMs, this.#options)) found.push(path);
+      if (found.length === this.#options.containersPerMinuteMax) break;
     }
     return found.reverse();
   }

@@ -38,29 +38,23 @@ import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../messages
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { isHandOver, LEADER_PATH, mayHandOver } from '../requests/virtual-znodes.js';
 import type { Database } from '../state/database.js';
-import { ContainerSweep, isOver } from './container-sweep.js';
+import { ContainerSweep, type ContainerSweepOptions, isOver } from './container-sweep.js';
 import { PendingChanges } from './pending-changes.js';
 import { errorTxn, mayReconfigure, prepare, prepareCloseSession, prepareConfig, prepareDeleteContainer } from './prepare.js';
 import type { QuotaPolicy } from './quota.js';
 import { addsForeignSid, checkReconfig, type ReconfigPolicy } from './reconfig.js';
 import { isVolatile } from './volatile-txns.js';
 
-export interface LeadershipOptions {
+export interface LeadershipOptions extends ContainerSweepOptions {
   readonly epoch: number;
   readonly broadcast: Broadcast;
   readonly database: Database;
   readonly counts: ServerCounts;
   readonly clock: Clock;
   readonly tickTimeMs: number;
-  /** The time between scans for expired containers and TTL znodes. */
-  readonly containerCheckIntervalMs: number;
-  /** The limit on deletions of such znodes per minute. */
-  readonly containersPerMinuteMax: number;
   readonly quotas: QuotaPolicy;
   /** True if new ACLs may use the scheme `sasl`. */
   readonly saslAcls?: boolean | undefined;
-  /** How long a container may wait for its first child, in milliseconds; 0 means no limit. */
-  readonly containerNeverUsedMaxMs: number;
   /** The rules for changing the members. Without them, the members are fixed. */
   readonly reconfig?: ReconfigPolicy | undefined;
   /** The keeper of fencing tokens. Without it, each zxid is its own token. */
@@ -133,12 +127,7 @@ export class Leadership {
     this.#lastProposed = this.#lastLasting = database.lastZxid;
     const nowMs = clock.now();
     this.#tracker.look(nowMs);
-    this.#sweep = new ContainerSweep({
-      checkIntervalMs: options.containerCheckIntervalMs,
-      perMinuteMax: options.containersPerMinuteMax,
-      neverUsedMaxMs: options.containerNeverUsedMaxMs,
-      nowMs,
-    });
+    this.#sweep = new ContainerSweep(options, nowMs);
     // A new leader cannot know how long clients have been silent, so each gets a full timeout.
     for (const [session, timeoutMs] of database.sessions.entries()) this.#tracker.open(session, timeoutMs, nowMs);
   }
@@ -378,8 +367,7 @@ export class Leadership {
    * found, or has a change pending.
    */
   #deleteContainer(path: string, wallMs: number): void {
-    const { database, containerNeverUsedMaxMs: neverUsedMaxMs } = this.#options;
-    if (this.#changes.isPending(path) || !isOver(database.tree, path, { wallMs, neverUsedMaxMs })) return;
+    if (this.#changes.isPending(path) || !isOver(this.#options.database.tree, path, wallMs, this.#options)) return;
     const txn = prepareDeleteContainer(this.#changes, path, this.#options.broadcast.nextZxid);
     if (typeof txn !== 'number') this.#propose(NO_SESSION, NO_CXID, txn);
   }

@@ -16,7 +16,6 @@ import {
   type Request,
   type Txn,
   type TxnHeader,
-  unreachable,
   type Zxid,
 } from '@quorate/protocol/internal';
 import type { TxnResult } from '@quorate/tree';
@@ -274,27 +273,14 @@ export class ClientFront {
 
   /** Handles a session message from the leader. */
   onMessage(message: SessionMessage): void {
-    switch (message.type) {
-      case 'moved': {
-        const session = this.#clients.session(message.session);
-        if (session !== undefined && session.stamp <= message.stamp) session.port.close();
-        this.#handshakes.onMessage(message);
-        return;
-      }
-      case 'taken':
-        // A local session whose id collides with a global session must end.
-        this.expireLocal(message.session);
-        this.#handshakes.onMessage(message);
-        return;
-      case 'renewed':
-        this.#handshakes.onMessage(message);
-        return;
-      case 'renew':
-      case 'hold':
-        return;
-      default:
-        unreachable(message);
+    if (message.type === 'renew' || message.type === 'hold') return;
+    if (message.type === 'moved') {
+      const session = this.#clients.session(message.session);
+      if (session !== undefined && session.stamp <= message.stamp) session.port.close();
     }
+    // A local session whose id collides with a global session must end.
+    if (message.type === 'taken') this.expireLocal(message.session);
+    this.#handshakes.onMessage(message);
   }
 
   #onSessionCreated(session: bigint, zxid: Zxid): void {

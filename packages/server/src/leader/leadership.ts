@@ -158,11 +158,7 @@ export class Leadership {
    * Handles a write from server `from`. The result is a txn or a session message to that server.
    */
   take(from: Sid, forwarded: ForwardedRequest): void {
-    if (this.#waiting === undefined) this.#processRequest(from, forwarded);
-    else this.#waiting.push(() => this.#processRequest(from, forwarded));
-  }
-
-  #processRequest(from: Sid, forwarded: ForwardedRequest): void {
+    if (this.#waiting !== undefined) return void this.#waiting.push(() => this.take(from, forwarded));
     const { session, cxid, request, local } = forwarded;
     this.#reviewTokens();
     if (request.type === OpCode.createSession) {
@@ -209,11 +205,7 @@ export class Leadership {
   /** Moves a session to server `from`, to which its client has reconnected. */
   renew(from: Sid, session: bigint, timeOut: number): void {
     // Moves also wait during a pause, because the next leader would not learn of them.
-    if (this.#waiting === undefined) this.#renew(from, session, timeOut);
-    else this.#waiting.push(() => this.#renew(from, session, timeOut));
-  }
-
-  #renew(from: Sid, session: bigint, timeOut: number): void {
+    if (this.#waiting !== undefined) return void this.#waiting.push(() => this.renew(from, session, timeOut));
     const lives = this.#isOpen(session);
     let stamp = 0;
     if (lives) {

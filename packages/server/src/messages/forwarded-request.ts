@@ -151,19 +151,17 @@ export function decodeForwardedRequest(payload: Uint8Array): ForwardedRequest {
   const type = reader.int();
   const authIds = reader.vector(idCodec.read, ID_BYTES_MIN);
   const local = readOrigin(reader);
-  let request: WriteRequest;
   if (type === OpCode.createSession) {
-    request = { type, timeOut: reader.int() };
-  } else {
-    // The body comes last, so it can be decoded in place without a copy.
-    const length = reader.int();
-    if (length !== reader.remaining)
-      throw new ProtocolError('BAD_VALUE', 'the body of a forwarded request does not have its declared length');
-    const decoded = decodeRequestBody(type, payload.subarray(payload.length - length));
-    if (!isWrite(decoded)) throw new ProtocolError('BAD_VALUE', 'a forwarded request must be a write');
-    return { session, cxid, authIds, request: decoded, local };
+    const timeOut = reader.int();
+    reader.finish();
+    return { session, cxid, authIds, request: { type, timeOut }, local };
   }
-  reader.finish();
+  // The body comes last, so it can be decoded in place without a copy.
+  const length = reader.int();
+  if (length !== reader.remaining)
+    throw new ProtocolError('BAD_VALUE', 'the body of a forwarded request does not have its declared length');
+  const request = decodeRequestBody(type, payload.subarray(payload.length - length));
+  if (!isWrite(request)) throw new ProtocolError('BAD_VALUE', 'a forwarded request must be a write');
   return { session, cxid, authIds, request, local };
 }
 

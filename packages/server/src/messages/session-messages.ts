@@ -17,9 +17,7 @@ export type OwnerStamp = number;
 export const NO_STAMP = 0;
 
 /** A session that a server holds. */
-export interface HeldSession {
-  readonly id: bigint;
-  readonly timeOut: number;
+export interface HeldSession extends Touch {
   readonly stamp: OwnerStamp;
 }
 

@@ -12,11 +12,9 @@ import { readMulti, writeMultiEnd, writeMultiHeader } from './multi-header.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import type {
-  AuthRequest,
   CloseSessionRequest,
   CreateRequest,
   CreateTtlRequest,
-  GetChildrenPageRequest,
   MultiOp,
   MultiReadOp,
   PingRequest,
@@ -71,11 +69,11 @@ export function readRequest(reader: JuteReader, opcode: number): Request {
     case OpCode.getEphemerals:
       return { type, prefixPath: reader.string() };
     case OpCode.getChildrenPage:
-      return getChildrenPageCodec.read(reader);
+      return { type, path: reader.string(), after: reader.string(), czxid: reader.zxid(), childrenMax: reader.int() };
     case OpCode.whoAmI:
       return WHO_AM_I;
     case OpCode.auth:
-      return authCodec.read(reader);
+      return { type, authType: reader.int(), scheme: reader.string(), auth: readCredentials(reader) };
     case OpCode.sasl:
       return { type, token: reader.buffer() ?? new Uint8Array(0) };
     case OpCode.setWatches:
@@ -132,9 +130,14 @@ export function writeRequest(writer: JuteWriter, request: Request): void {
     case OpCode.getEphemerals:
       return writer.string(request.prefixPath);
     case OpCode.getChildrenPage:
-      return getChildrenPageCodec.write(writer, request);
+      writer.string(request.path);
+      writer.string(request.after);
+      writer.zxid(request.czxid);
+      return writer.int(request.childrenMax);
     case OpCode.auth:
-      return authCodec.write(writer, request);
+      writer.int(request.authType);
+      writer.string(request.scheme);
+      return writer.buffer(request.auth);
     case OpCode.sasl:
       return writer.buffer(request.token);
     case OpCode.setWatches:
@@ -211,36 +214,6 @@ function readMultiReadOp(reader: JuteReader, type: number): MultiReadOp {
   throw new ProtocolError('BAD_VALUE', `a multiRead holds an operation of the type ${formatOpCode(type)}`);
 }
 
-const getChildrenPageCodec: Codec<GetChildrenPageRequest> = {
-  read(reader) {
-    return {
-      type: OpCode.getChildrenPage,
-      path: reader.string(),
-      after: reader.string(),
-      czxid: reader.zxid(),
-      childrenMax: reader.int(),
-    };
-  },
-  write(writer, request) {
-    writer.string(request.path);
-    writer.string(request.after);
-    writer.zxid(request.czxid);
-    writer.int(request.childrenMax);
-  },
-};
-
-/** Record `AuthPacket`. Null credentials are malformed. Empty ones are left to the scheme. */
-const authCodec: Codec<AuthRequest> = {
-  read(reader) {
-    return { type: OpCode.auth, authType: reader.int(), scheme: reader.string(), auth: readCredentials(reader) };
-  },
-  write(writer, request) {
-    writer.int(request.authType);
-    writer.string(request.scheme);
-    writer.buffer(request.auth);
-  },
-};
-
 const setWatchesCodec: Codec<SetWatchesRequest> = {
   read(reader) {
     return {
@@ -293,6 +266,7 @@ const reconfigCodec: Codec<ReconfigRequest> = {
   },
 };
 
+/** Reads the end of an `AuthPacket`. Null is malformed. Empty bytes are left to the scheme. */
 function readCredentials(reader: JuteReader): Uint8Array {
   const credentials = reader.buffer();
   if (credentials === null) throw new ProtocolError('BAD_VALUE', 'the credentials of an auth request are null');

@@ -5,7 +5,6 @@
  */
 import { idCodec, readAclList, writeAclList } from './acl.js';
 import { unreachable } from './assert.js';
-import type { Codec } from './codec.js';
 import { ErrorCode } from './errors.js';
 import type { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
@@ -13,15 +12,7 @@ import { readMulti, writeMultiEnd, writeMultiHeader } from './multi-header.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import type { Request } from './requests.js';
-import type {
-  GetAclResponse,
-  GetChildren2Response,
-  GetChildrenPageResponse,
-  GetDataResponse,
-  OpResult,
-  ReadResult,
-  Response,
-} from './responses.js';
+import type { OpResult, ReadResult, Response } from './responses.js';
 import { statCodec } from './stat.js';
 
 /** Reads the reply body for a request of this type. Returns undefined if it has none. */
@@ -41,15 +32,14 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
     case OpCode.setACL:
       return { type, stat: statCodec.read(reader) };
     case OpCode.getData:
-      return getDataCodec.read(reader);
     case OpCode.reconfig:
-      return { ...getDataCodec.read(reader), type };
+      return { type, data: reader.buffer(), stat: statCodec.read(reader) };
     case OpCode.getACL:
-      return getAclCodec.read(reader);
+      return { type, acl: readAclList(reader), stat: statCodec.read(reader) };
     case OpCode.getChildren:
       return { type, children: reader.strings() };
     case OpCode.getChildren2:
-      return getChildren2Codec.read(reader);
+      return { type, children: reader.strings(), stat: statCodec.read(reader) };
     case OpCode.multi:
       return { type, results: readMulti(reader, readOpResult) };
     case OpCode.multiRead:
@@ -59,7 +49,7 @@ export function readResponse(reader: JuteReader, opcode: number): Response | und
     case OpCode.getAllChildrenNumber:
       return { type, totalNumber: reader.int() };
     case OpCode.getChildrenPage:
-      return getChildrenPageCodec.read(reader);
+      return { type, children: reader.strings(), czxid: reader.zxid(), hasMore: reader.bool() };
     case OpCode.whoAmI:
       return { type, clientInfo: reader.vector(idCodec.read, CLIENT_INFO_BYTES_MIN) };
     case OpCode.addWatch:
@@ -99,15 +89,17 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
     case OpCode.setACL:
       return statCodec.write(writer, response.stat);
     case OpCode.getData:
-      return getDataCodec.write(writer, response);
     case OpCode.reconfig:
-      return getDataCodec.write(writer, { ...response, type: OpCode.getData });
+      writer.buffer(response.data);
+      return statCodec.write(writer, response.stat);
     case OpCode.getACL:
-      return getAclCodec.write(writer, response);
+      writeAclList(writer, response.acl);
+      return statCodec.write(writer, response.stat);
     case OpCode.getChildren:
       return writer.strings(response.children);
     case OpCode.getChildren2:
-      return getChildren2Codec.write(writer, response);
+      writer.strings(response.children);
+      return statCodec.write(writer, response.stat);
     case OpCode.multi:
     case OpCode.multiRead:
       for (const result of response.results) writeResult(writer, result);
@@ -117,7 +109,9 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
     case OpCode.getAllChildrenNumber:
       return writer.int(response.totalNumber);
     case OpCode.getChildrenPage:
-      return getChildrenPageCodec.write(writer, response);
+      writer.strings(response.children);
+      writer.zxid(response.czxid);
+      return writer.bool(response.hasMore);
     case OpCode.whoAmI:
       return writer.vector(response.clientInfo, idCodec.write);
     case OpCode.addWatch:
@@ -128,36 +122,6 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
       return unreachable(response);
   }
 }
-
-const getDataCodec: Codec<GetDataResponse> = {
-  read(reader) {
-    return { type: OpCode.getData, data: reader.buffer(), stat: statCodec.read(reader) };
-  },
-  write(writer, response) {
-    writer.buffer(response.data);
-    statCodec.write(writer, response.stat);
-  },
-};
-
-const getAclCodec: Codec<GetAclResponse> = {
-  read(reader) {
-    return { type: OpCode.getACL, acl: readAclList(reader), stat: statCodec.read(reader) };
-  },
-  write(writer, response) {
-    writeAclList(writer, response.acl);
-    statCodec.write(writer, response.stat);
-  },
-};
-
-const getChildren2Codec: Codec<GetChildren2Response> = {
-  read(reader) {
-    return { type: OpCode.getChildren2, children: reader.strings(), stat: statCodec.read(reader) };
-  },
-  write(writer, response) {
-    writer.strings(response.children);
-    statCodec.write(writer, response.stat);
-  },
-};
 
 function readOpResult(reader: JuteReader, type: number): OpResult {
   switch (type) {
@@ -188,26 +152,14 @@ function writeResult(writer: JuteWriter, result: OpResult | ReadResult): void {
 function readReadResult(reader: JuteReader, type: number): ReadResult {
   switch (type) {
     case OpCode.getData:
-      return getDataCodec.read(reader);
     case OpCode.getChildren:
-      return { type, children: reader.strings() };
+      return readResponse(reader, type) as ReadResult;
     case OpCode.error:
       return { type: OpCode.error, err: reader.int() };
     default:
       throw new ProtocolError('BAD_VALUE', `a multiRead holds a result of the type ${formatOpCode(type)}`);
   }
 }
-
-const getChildrenPageCodec: Codec<GetChildrenPageResponse> = {
-  read(reader) {
-    return { type: OpCode.getChildrenPage, children: reader.strings(), czxid: reader.zxid(), hasMore: reader.bool() };
-  },
-  write(writer, response) {
-    writer.strings(response.children);
-    writer.zxid(response.czxid);
-    writer.bool(response.hasMore);
-  },
-};
 
 /** Two empty strings: a `ClientInfo` has the bytes of an `Id`. */
 const CLIENT_INFO_BYTES_MIN = 8;

@@ -60,7 +60,7 @@ export class SharedValue<T, Input = T> implements AsyncDisposable {
    * @throws RecipeError INVALID_DATA if the schema rejects the value.
    */
   async get(options?: CallOptions): Promise<VersionedValue<T> | undefined> {
-    return this.#parseValue(await this.#cell.read(options));
+    return parseValue(this.path, await this.#cell.read(options), this.#schema);
   }
 
   /**
@@ -131,7 +131,7 @@ export class SharedValue<T, Input = T> implements AsyncDisposable {
    * @throws the signal's reason.
    */
   follow(options?: CallOptions): AsyncGenerator<VersionedValue<T>, void, undefined> {
-    return this.#cell.follow((content) => this.#parseValue(content), options);
+    return this.#cell.follow((content) => parseValue(this.path, content, this.#schema), options);
   }
 
   /**
@@ -141,9 +141,14 @@ export class SharedValue<T, Input = T> implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.#cell.dispose();
   }
+}
 
-  async #parseValue({ data, version }: Content): Promise<VersionedValue<T> | undefined> {
-    if (data.length === 0) return undefined;
-    return { value: await decodeValue(this.path, data, this.#schema), version };
-  }
+/** Returns the value in the content of a cell; undefined before its first change. */
+export async function parseValue<T>(
+  path: string,
+  { data, version }: Content,
+  schema: StandardSchema<unknown, T> | undefined,
+): Promise<VersionedValue<T> | undefined> {
+  if (data.length === 0) return undefined;
+  return { value: await decodeValue(path, data, schema), version };
 }

@@ -7,7 +7,7 @@ import { isRecipeError, RecipeError } from '../parts/recipe-error.js';
 import { childrenOf, deleteIfExists, statOf } from '../parts/znodes.js';
 import { Cell, type Changer, type Content } from './cell.js';
 import { decodeValue, encodeValue } from './schema.js';
-import type { SharedValueOptions, VersionedValue } from './shared-value.js';
+import { parseValue, type SharedValueOptions, type VersionedValue } from './shared-value.js';
 
 /** The number of versions that are kept, unless the options give another. */
 export const VERSIONS_KEPT = 100;
@@ -92,7 +92,7 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
    * @throws RecipeError INVALID_DATA if the schema rejects the version.
    */
   async get(options?: CallOptions): Promise<VersionedValue<T> | undefined> {
-    return this.#parseValue(await this.#cell.read(options));
+    return parseValue(this.path, await this.#cell.read(options), this.#schema);
   }
 
   /**
@@ -171,7 +171,7 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
    */
   follow({ onInvalid, ...options }: FollowOptions = {}): AsyncGenerator<VersionedValue<T>, void, undefined> {
     const parse = (content: Content): Promise<VersionedValue<T> | undefined> =>
-      this.#parseValue(content).catch((error) => {
+      parseValue(this.path, content, this.#schema).catch((error) => {
         if (onInvalid === undefined || !isRecipeError(error, 'INVALID_DATA')) throw error;
         onInvalid(error);
         return undefined;
@@ -213,10 +213,5 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
 
   #pathOf(version: number): string {
     return joinPath(this.#historyPath, String(version).padStart(10, '0'));
-  }
-
-  async #parseValue({ data, version }: Content): Promise<VersionedValue<T> | undefined> {
-    if (data.length === 0) return undefined;
-    return { value: await decodeValue(this.path, data, this.#schema), version };
   }
 }

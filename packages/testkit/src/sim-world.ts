@@ -4,7 +4,7 @@ import { VirtualClock } from '@quorate/ports';
 import { Sometimes } from './check/sometimes.js';
 import { Verdict } from './check/verdict.js';
 import { Trace } from './trace/trace.js';
-import { type Knobs, linkConditionsOf } from './world/knobs.js';
+import type { Knobs } from './world/knobs.js';
 import { RandomStreams } from './world/random-streams.js';
 import type { SimEnsemble, SimServer } from './world/sim-ensemble.js';
 import { SimNetwork } from './world/sim-network.js';
@@ -24,6 +24,6 @@ export abstract class SimWorld {
     this.knobs = knobs;
     this.streams = new RandomStreams(seed);
     this.trace = new Trace(() => this.clock.now(), eventsKept);
-    this.network = new SimNetwork({ clock: this.clock, random: this.streams.stream('network'), conditions: linkConditionsOf(knobs) });
+    this.network = new SimNetwork({ clock: this.clock, random: this.streams.stream('network'), conditions: knobs });
   }
 }

@@ -27,7 +27,7 @@ import { SimProcess } from '../src/world/sim-process.ts';
 const CONDITIONS = {
   latencyMinMs: 0.125,
   latencyMaxMs: 2,
-  spikePermille: 10,
+  latencySpikePermille: 10,
   datagramLossPermille: 0,
   datagramCopyPermille: 0,
   datagramLatePermille: 0,

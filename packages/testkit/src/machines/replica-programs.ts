@@ -19,19 +19,13 @@ export function spawnReplicas(stage: ScenarioRun, load: MachineLoad): void {
     const warn = (fields: object, message: string): void => void ('machine' in fields && stage.note(`${id} warns: ${message}`));
     const program: Program = (actor) => {
       id = actor.id;
-      return runReplica(actor, { number, stage, load });
+      return runReplica(actor, number, stage, load);
     };
     void stage.spawn(`r${number}`, program, { client: { logger: { info() {}, warn, error: warn } } });
   }
 }
 
-interface ReplicaProgram {
-  readonly number: number;
-  readonly stage: ScenarioRun;
-  readonly load: MachineLoad;
-}
-
-async function runReplica(actor: Actor, { number, stage, load }: ReplicaProgram): Promise<void> {
+async function runReplica(actor: Actor, number: number, stage: ScenarioRun, load: MachineLoad): Promise<void> {
   const { machine, options, onStarted, onStopped } = load.prepare(number, (ms) => (actor.client.clock as ActorProcess).spend(ms));
   const restart = (): void =>
     stage.vulnerable.find(({ name }) => name === actor.name)?.inject({ type: 'crashProgram', program: actor.name });

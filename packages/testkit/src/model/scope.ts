@@ -41,13 +41,4 @@ export interface Scope {
 }
 
 /** The part of a scope's budget that has been spent. */
-export interface Used {
-  readonly txns: number;
-  readonly crashes: number;
-  readonly timeouts: number;
-  readonly cuts: number;
-  readonly elections: number;
-  readonly wipes: number;
-  readonly beats: number;
-  readonly handOvers: number;
-}
+export type Used = Pick<Scope, 'txns' | 'crashes' | 'timeouts' | 'cuts' | 'elections' | 'wipes' | 'beats' | 'handOvers'>;

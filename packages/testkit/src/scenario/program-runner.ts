@@ -19,14 +19,6 @@ const RESTART_PAUSE = 0.2;
 
 type Span = 'cut off' | 'paused';
 
-interface ProgramRunnerOptions {
-  readonly name: string;
-  readonly program: Program;
-  readonly options: SpawnOptions;
-  readonly environment: RunEnvironment;
-  readonly run: ScenarioRun;
-}
-
 export class ProgramRunner {
   readonly name: string;
   readonly options: SpawnOptions;
@@ -48,7 +40,7 @@ export class ProgramRunner {
   #hasEnded = false;
   #resolve!: () => void;
 
-  constructor({ name, program, options, environment, run }: ProgramRunnerOptions) {
+  constructor(name: string, program: Program, options: SpawnOptions, environment: RunEnvironment, run: ScenarioRun) {
     this.name = name;
     this.#program = program;
     this.options = options;

@@ -1,6 +1,5 @@
 /** The parameters that vary by seed. Sizes and limits are small, to make rare paths common. */
 import type { Config, Limits, Sid } from '@quorate/zab';
-import type { LinkConditions } from './link.js';
 import { between, chance, millis, pick, RandomStreams, STREAMS } from './random-streams.js';
 
 export interface Knobs {
@@ -24,7 +23,9 @@ export interface Knobs {
   readonly limits: Partial<Limits>;
   readonly latencyMinMs: number;
   readonly latencyMaxMs: number;
+  /** The share of messages that take up to thirty times as long, per thousand. */
   readonly latencySpikePermille: number;
+  /** The shares of datagrams that are lost, duplicated or very late, per thousand. */
   readonly datagramLossPermille: number;
   readonly datagramCopyPermille: number;
   readonly datagramLatePermille: number;
@@ -82,18 +83,6 @@ const SERVERS_TO_RECONFIGURE = 6;
 /** Returns all servers: the initial members, and then the spares. */
 export function sidsOf({ servers, observers, reconfigures }: Knobs): Sid[] {
   return Array.from({ length: Math.max(servers + observers, reconfigures === true ? SERVERS_TO_RECONFIGURE : 0) }, (_, i) => i + 1);
-}
-
-/** Returns the network parameters among the knobs. */
-export function linkConditionsOf(knobs: Knobs): LinkConditions {
-  return {
-    latencyMinMs: knobs.latencyMinMs,
-    latencyMaxMs: knobs.latencyMaxMs,
-    spikePermille: knobs.latencySpikePermille,
-    datagramLossPermille: knobs.datagramLossPermille,
-    datagramCopyPermille: knobs.datagramCopyPermille,
-    datagramLatePermille: knobs.datagramLatePermille,
-  };
 }
 
 /**

@@ -1,18 +1,10 @@
 /** One direction between two hosts: its latency, its cuts, and the traffic that a cut holds up. */
 import type { Random, VirtualClock } from '@quorate/ports';
+import type { Knobs } from './knobs.js';
 import { chance, millis } from './random-streams.js';
 
 /** The current network conditions. All links share one object, so they can be healed together. */
-export interface LinkConditions {
-  readonly latencyMinMs: number;
-  readonly latencyMaxMs: number;
-  /** The share of messages that take up to thirty times as long, per thousand. */
-  spikePermille: number;
-  /** The shares of datagrams that are lost, duplicated or very late, per thousand. */
-  datagramLossPermille: number;
-  datagramCopyPermille: number;
-  datagramLatePermille: number;
-}
+export type LinkConditions = Pick<Knobs, Extract<keyof Knobs, `latency${string}` | `datagram${string}`>>;
 
 /** The highest share of lost or late datagrams at which a link counts as healthy. */
 const LOST_PERMILLE_MAX = 100;
@@ -59,9 +51,9 @@ export class Link {
   }
 
   drawLatencyMs(): number {
-    const { latencyMinMs, latencyMaxMs, spikePermille } = this.#conditions;
+    const { latencyMinMs, latencyMaxMs, latencySpikePermille } = this.#conditions;
     let latency = millis(this.#random, latencyMinMs, latencyMaxMs);
-    if (chance(this.#random, spikePermille)) latency *= millis(this.#random, 2, 30);
+    if (chance(this.#random, latencySpikePermille)) latency *= millis(this.#random, 2, 30);
     latency *= this.slowness;
     if (latency > latencyMaxMs) this.#lateUntil = Math.max(this.#lateUntil, this.clock.now() + latency);
     return latency;

@@ -33,7 +33,7 @@ export type StreamListener<Out, In> = (from: string, end: StreamEnd<Out, In>) =>
 export interface SimNetworkOptions {
   readonly clock: VirtualClock;
   readonly random: Random;
-  readonly conditions: Readonly<LinkConditions>;
+  readonly conditions: LinkConditions;
 }
 
 interface Listening {
@@ -107,7 +107,7 @@ export class SimNetwork {
       this.#ends.delete(end);
       onClosed?.();
     };
-    const end = new StreamEnd<Out, In>({ process, outgoing, onEnd });
+    const end = new StreamEnd<Out, In>(process, outgoing, onEnd);
     this.#ends.add(end);
     return end;
   }
@@ -180,10 +180,8 @@ export class SimNetwork {
   heal(): void {
     this.#healed = true;
     for (const undo of [...this.#faults]) undo();
-    this.#conditions.spikePermille = 0;
-    this.#conditions.datagramLossPermille = 0;
-    this.#conditions.datagramCopyPermille = 0;
-    this.#conditions.datagramLatePermille = 0;
+    const calm = { latencySpikePermille: 0, datagramLossPermille: 0, datagramCopyPermille: 0, datagramLatePermille: 0 };
+    Object.assign(this.#conditions, calm satisfies Partial<LinkConditions>);
     for (const outgoing of this.#links.values()) for (const link of outgoing.values()) link.disturb();
   }
 

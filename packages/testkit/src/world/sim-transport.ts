@@ -1,16 +1,11 @@
-import type { Random } from '@quorate/ports';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
 import { getOrAdd } from '../get-or-add.js';
 import type { Link } from './link.js';
-import { hostOf, type SimNetwork } from './sim-network.js';
-import type { SimProcess } from './sim-process.js';
+import type { SimByteTransportOptions } from './sim-byte-transport.js';
+import { hostOf } from './sim-network.js';
 import type { StreamEnd } from './stream.js';
 
-interface SimTransportOptions {
-  readonly sid: Sid;
-  readonly network: SimNetwork;
-  readonly process: SimProcess;
-  readonly random: Random;
+interface SimTransportOptions extends Pick<SimByteTransportOptions, 'sid' | 'network' | 'process' | 'random'> {
   /** The current transport of each running server. */
   readonly transports: Map<Sid, SimTransport>;
 }

@@ -31,13 +31,6 @@ class Marker {
 /** The first item of a stream. A crash cannot lose it. */
 class Connect extends Marker {}
 
-interface StreamEndOptions {
-  readonly process: SimProcess;
-  readonly outgoing: Direction;
-  /** Called when this end closes, for whatever reason. */
-  readonly onEnd: () => void;
-}
-
 /** One end of a stream. */
 export class StreamEnd<Out = never, In = unknown> {
   readonly process: SimProcess;
@@ -46,7 +39,8 @@ export class StreamEnd<Out = never, In = unknown> {
   #handler: StreamHandler<In> | undefined;
   #open = true;
 
-  constructor({ process, outgoing, onEnd }: StreamEndOptions) {
+  /** @param onEnd called when this end closes, for whatever reason. */
+  constructor(process: SimProcess, outgoing: Direction, onEnd: () => void) {
     this.process = process;
     this.outgoing = outgoing;
     this.#onEnd = onEnd;

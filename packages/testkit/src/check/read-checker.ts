@@ -150,7 +150,7 @@ export class ReadChecker {
     } else if (response.type === OpCode.getChildren || response.type === OpCode.getChildren2) {
       this.#checkSameItems(sent, index, 'children', response.children, this.#history.znodes.childrenAt(path, index));
     } else if (response.type === OpCode.getAllChildrenNumber) {
-      const right = this.#history.znodes.countBelow(path, index);
+      const right = this.#history.znodes.usageAt(path, index).count - 1;
       if (response.totalNumber !== right) this.#reportWrongRead(sent, index, `${response.totalNumber} descendants instead of ${right}`);
     } else if (response.type === OpCode.getACL) {
       const isMasked = !mayDo(znode.acl, Permission.ADMIN, sent.proved);

@@ -329,9 +329,7 @@ export class WatchChecker {
   /** Returns the change that fires this watch, if the watch is armed. */
   #nextTrigger(table: Table, kind: 'data' | 'child', path: string): Trigger | undefined {
     const armed = table.get(path);
-    if (armed === undefined) return undefined;
-    const { znodes } = this.#history;
-    return kind === 'data' ? znodes.dataTriggerAfter(path, armed) : znodes.childTriggerAfter(path, armed);
+    return armed === undefined ? undefined : this.#history.znodes.triggerAfter(kind, path, armed);
   }
 
   /** Returns the index of the event's txn in the committed log, or −1. */

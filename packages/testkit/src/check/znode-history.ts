@@ -63,8 +63,7 @@ export interface TreeChange {
 /** All versions of the znodes that ever had one path. */
 class PathHistory {
   readonly versions: { readonly index: number; readonly znode: Znode | undefined }[] = [];
-  readonly dataTriggers: Trigger[] = [];
-  readonly childTriggers: Trigger[] = [];
+  readonly triggers: Record<'data' | 'child', Trigger[]> = { data: [], child: [] };
   /** The paths of all past and present children. */
   readonly children = new Set<string>();
 
@@ -126,12 +125,6 @@ export class ZnodeHistory {
     return names;
   }
 
-  /** Returns the number of descendants after the txn at `index`. */
-  countBelow(path: string, index: number): number {
-    const prefix = path === '/' ? '/' : `${path}/`;
-    return this.childrenAt(path, index).reduce((count, name) => count + 1 + this.countBelow(prefix + name, index), 0);
-  }
-
   ephemeralsOf(session: bigint): ReadonlySet<string> {
     return this.#ephemerals.get(session) ?? NO_PATHS;
   }
@@ -151,19 +144,16 @@ export class ZnodeHistory {
     return over;
   }
 
-  /** Returns the first change after `index` that fires a data or exist watch on this path. */
-  dataTriggerAfter(path: string, index: number): Trigger | undefined {
-    return firstAfter(this.#paths.get(path)?.dataTriggers, index);
-  }
-
-  childTriggerAfter(path: string, index: number): Trigger | undefined {
-    return firstAfter(this.#paths.get(path)?.childTriggers, index);
+  /** Returns the first change after `index` that fires a watch. Exist watches count as `data`. */
+  triggerAfter(kind: 'data' | 'child', path: string, index: number): Trigger | undefined {
+    const triggers = this.#paths.get(path)?.triggers[kind];
+    return triggers?.[countUpTo(triggers, index)];
   }
 
   /** Returns the triggers of the txn at `index` on this path. */
   triggersAt(path: string, index: number): Trigger[] {
-    const { dataTriggers = [], childTriggers = [] } = this.#paths.get(path) ?? {};
-    return [...dataTriggers, ...childTriggers].filter((trigger) => trigger.index === index);
+    const { data = [], child = [] } = this.#paths.get(path)?.triggers ?? {};
+    return [...data, ...child].filter((trigger) => trigger.index === index);
   }
 
   /** Returns the number of changes up to and including `index`. */
@@ -191,7 +181,7 @@ export class ZnodeHistory {
           return `setData of ${txn.path} from version ${znode.version} to ${txn.version}`;
         history.set(index, { ...znode, data: txn.data, version: txn.version, mzxid: header.zxid, mtime: header.time });
         const { acl } = znode;
-        history.dataTriggers.push({ index, type: 'dataChanged', acl });
+        history.triggers.data.push({ index, type: 'dataChanged', acl });
         this.changes.push({ index, type: 'dataChanged', path: txn.path, acl, parentAcl: acl });
         return undefined;
       }
@@ -233,9 +223,9 @@ export class ZnodeHistory {
     history.set(index, { ...newZnode(zxid, time), data, acl, ephemeralOwner, lifetime });
     parent.set(index, { ...parentZnode, cversion: parentCVersion, pzxid: zxid, childCount: parentZnode.childCount + 1 });
     parent.children.add(path);
-    history.dataTriggers.push({ index, type: 'created', acl });
+    history.triggers.data.push({ index, type: 'created', acl });
     this.changes.push({ index, type: 'created', path, acl, parentAcl: parentZnode.acl });
-    parent.childTriggers.push({ index, type: 'childrenChanged', acl: parentZnode.acl });
+    parent.triggers.child.push({ index, type: 'childrenChanged', acl: parentZnode.acl });
     if (lifetime !== undefined) this.#mortal.add(path);
     if (ephemeral) for (const table of [this.#ephemerals, this.#everEphemeral]) getOrAdd(table, clientId, () => new Set()).add(path);
     return undefined;
@@ -251,10 +241,10 @@ export class ZnodeHistory {
     history.set(index, undefined);
     parent.set(index, { ...parentZnode, pzxid: zxid, childCount: parentZnode.childCount - 1 });
     const { acl } = znode;
-    history.dataTriggers.push({ index, type: 'deleted', acl });
+    history.triggers.data.push({ index, type: 'deleted', acl });
     this.changes.push({ index, type: 'deleted', path, acl, parentAcl: parentZnode.acl });
-    history.childTriggers.push({ index, type: 'deleted', acl });
-    parent.childTriggers.push({ index, type: 'childrenChanged', acl: parentZnode.acl });
+    history.triggers.child.push({ index, type: 'deleted', acl });
+    parent.triggers.child.push({ index, type: 'childrenChanged', acl: parentZnode.acl });
     this.#mortal.delete(path);
     if (znode.ephemeralOwner !== 0n) this.#ephemerals.get(znode.ephemeralOwner)?.delete(path);
     return undefined;
@@ -332,10 +322,6 @@ function newZnode(zxid: Zxid, time: number): Znode {
     lifetime: undefined,
     childCount: 0,
   };
-}
-
-function firstAfter(triggers: readonly Trigger[] | undefined, index: number): Trigger | undefined {
-  return triggers?.[countUpTo(triggers, index)];
 }
 
 /** Returns the number of items up to and including `index`. They are sorted by their indexes. */

@@ -80,15 +80,11 @@ function addServerActions(actions: Action[], { server, world, scope }: { server:
 
 function addElections(actions: Action[], { servers }: World, { change }: Scope): void {
   for (let mask = 1; mask < 1 << servers.length; mask++) {
-    const members = servers.filter(({ sid, peer }) => (mask & (1 << (sid - 1))) !== 0 && peer !== undefined);
-    if (members.length !== bits(mask) || (change === undefined && members.length * 2 <= servers.length)) continue;
+    const members = servers.filter(({ sid }) => (mask & (1 << (sid - 1))) !== 0);
+    if (members.some(({ peer }) => peer === undefined) || (change === undefined && members.length * 2 <= servers.length)) continue;
     if (members.some(({ peer }) => peer?.status.state === 'LOOKING'))
       actions.push({ type: 'elect', members: members.map(({ sid }) => sid) });
   }
-}
-
-function bits(mask: number): number {
-  return mask === 0 ? 0 : (mask & 1) + bits(mask >> 1);
 }
 
 /**

@@ -55,7 +55,7 @@ export class Draft implements Ghosts {
   readonly scope: Scope;
   readonly servers: ModelServer[];
   readonly #copied = new Set<ModelServer | Wire>();
-  #wires: Wire[];
+  wires: Wire[];
   #mail: readonly (Notification | undefined)[];
   committed: readonly ModelTxn[];
   established: World['established'];
@@ -67,7 +67,7 @@ export class Draft implements Ghosts {
   constructor(world: World, scope: Scope) {
     this.scope = scope;
     this.servers = world.servers.slice();
-    this.#wires = world.wires.slice();
+    this.wires = world.wires.slice();
     this.#mail = world.mail;
     this.committed = world.committed;
     this.established = world.established;
@@ -78,8 +78,8 @@ export class Draft implements Ghosts {
   finish(fingerprinter: Fingerprinter): World {
     for (const one of this.#copied)
       one.fingerprint = 'sid' in one ? fingerprintOfServer(fingerprinter, one) : fingerprintOfWire(fingerprinter, one);
-    const { servers, committed, established, proposed, used } = this;
-    return { servers, wires: this.#wires, mail: this.#mail, committed, established, proposed, used };
+    const { servers, wires, committed, established, proposed, used } = this;
+    return { servers, wires, mail: this.#mail, committed, established, proposed, used };
   }
 
   spend(what: keyof Used): void {
@@ -96,16 +96,12 @@ export class Draft implements Ghosts {
     return copy;
   }
 
-  get wires(): readonly Wire[] {
-    return this.#wires;
-  }
-
   wire(index: number): Wire {
-    const wire = this.#wires[index] as Wire;
+    const wire = this.wires[index] as Wire;
     if (this.#copied.has(wire)) return wire;
     const copy = { ...wire };
     this.#copied.add(copy);
-    this.#wires[index] = copy;
+    this.wires[index] = copy;
     return copy;
   }
 
@@ -144,8 +140,8 @@ export class Draft implements Ghosts {
     for (let i = 0; i < flushedOrders; i++) this.#flush(sid);
     const server = this.server(sid);
     Object.assign(server, { peer: undefined, lane: [], timers: NO_TIMERS, answers: [], applied: server.store.covered });
-    for (let index = this.#wires.length - 1; index >= 0; index--) {
-      const { learner, leader } = this.#wires[index] as Wire;
+    for (let index = this.wires.length - 1; index >= 0; index--) {
+      const { learner, leader } = this.wires[index] as Wire;
       if (learner === sid) this.#closeEnd(index, 'learner');
       else if (leader === sid) this.#closeEnd(index, 'leader');
     }
@@ -323,16 +319,16 @@ export class Draft implements Ghosts {
   #open(learner: Sid, leader: Sid, near: ChannelId): void {
     // The number is only a name, so reuse the smallest one that is free between the two servers.
     let far = learner;
-    while (this.#wires.some((wire) => wire.leader === leader && wire.far === far)) far += 100;
+    while (this.wires.some((wire) => wire.leader === leader && wire.far === far)) far += 100;
     const wire: Wire = { ...NEW_WIRE, learner, leader, near, far, leaderOpen: this.servers[leader - 1]?.peer !== undefined };
     this.#copied.add(wire);
     const key = (one: Wire): number => one.learner * 10_000_000 + one.leader * 100_000 + one.far;
-    this.#wires.push(wire);
-    this.#wires.sort((a, b) => key(a) - key(b));
+    this.wires.push(wire);
+    this.wires.sort((a, b) => key(a) - key(b));
   }
 
   #sendToLeader(server: ModelServer, channel: ChannelId, message: Message): void {
-    const index = this.#wires.findIndex((wire) => wire.learner === server.sid && wire.near === channel && wire.learnerOpen);
+    const index = this.wires.findIndex((wire) => wire.learner === server.sid && wire.near === channel && wire.learnerOpen);
     if (index === -1) return;
     const wire = this.wire(index);
     checkSentToLeader(server, wire, message);
@@ -342,7 +338,7 @@ export class Draft implements Ghosts {
   }
 
   #sendToLearner(server: ModelServer, channel: ChannelId, message: Message): void {
-    const index = this.#wires.findIndex((wire) => wire.leader === server.sid && wire.far === channel && wire.leaderOpen);
+    const index = this.wires.findIndex((wire) => wire.leader === server.sid && wire.far === channel && wire.leaderOpen);
     if (index === -1) return;
     const wire = this.wire(index);
     // Heartbeats are not in the model.
@@ -352,7 +348,7 @@ export class Draft implements Ghosts {
   }
 
   #closeMatching(isMeant: (wire: Wire) => boolean, end: 'learner' | 'leader'): void {
-    const index = this.#wires.findIndex(isMeant);
+    const index = this.wires.findIndex(isMeant);
     if (index !== -1) this.#closeEnd(index, end);
   }
 
@@ -368,7 +364,7 @@ export class Draft implements Ghosts {
     }
     if (wire.learnerOpen || wire.leaderOpen) return;
     this.#copied.delete(wire);
-    this.#wires = this.#wires.toSpliced(index, 1);
+    this.wires = this.wires.toSpliced(index, 1);
   }
 }
 

@@ -5,16 +5,12 @@
 import type { Fingerprint } from './fingerprinter.js';
 
 const FILL_MAX = 0.6;
+const FIRST_SLOTS = 1 << 16;
 
 export class FingerprintSet {
-  #low: Uint32Array;
-  #high: Uint32Array;
+  #low = new Uint32Array(FIRST_SLOTS);
+  #high = new Uint32Array(FIRST_SLOTS);
   #size = 0;
-
-  constructor(slots = 1 << 16) {
-    this.#low = new Uint32Array(slots);
-    this.#high = new Uint32Array(slots);
-  }
 
   get size(): number {
     return this.#size;

@@ -31,15 +31,11 @@ export class Availability {
   #inOutage = false;
   /** The time since which the ensemble could have served, as of the last sample. */
   #couldServeSince: number | undefined;
-  readonly #outages: number[] = [];
+  /** The outages that have ended, each in ticks. */
+  readonly outages: number[] = [];
 
   constructor(world: SimWorld) {
     this.#world = world;
-  }
-
-  /** The outages that have ended, each in ticks. */
-  get outages(): readonly number[] {
-    return this.#outages;
   }
 
   /** Starts sampling the ensemble several times per tick. */
@@ -69,7 +65,7 @@ export class Availability {
   #noteService(): void {
     const now = this.#world.clock.now();
     if (this.#inOutage && this.#couldServeSince !== undefined)
-      this.#outages.push((now - this.#couldServeSince) / this.#world.knobs.tickTimeMs);
+      this.outages.push((now - this.#couldServeSince) / this.#world.knobs.tickTimeMs);
     this.#inOutage = false;
     this.#sawSnapshot = false;
     this.#lastServedAt = now;

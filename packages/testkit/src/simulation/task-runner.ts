@@ -27,7 +27,7 @@ export class TaskRunner {
   }
 
   /** Runs the tasks that are due by `untilMs`, until `goOn` returns false or a property fails. */
-  runUntil(untilMs: number, goOn: () => boolean = always): void {
+  runUntil(untilMs: number, goOn: () => boolean = () => true): void {
     while (this.#verdict.isClean && goOn() && this.#clock.step(untilMs)) {
       this.#events++;
       this.#checkProgress(this.#clock.now());
@@ -48,8 +48,4 @@ export class TaskRunner {
       this.#verdict.fail('Progress', `storm: more than ${TASKS_IN_ONE_SECOND_MAX} tasks ran within one virtual second`);
     }
   }
-}
-
-function always(): boolean {
-  return true;
 }

@@ -24,7 +24,7 @@ export class Link {
   /** The time at which the last delayed message arrives. */
   #lateUntil = 0;
   /** The callbacks to run when the link is restored. */
-  #blocked: (() => void)[] = [];
+  readonly #blocked: (() => void)[] = [];
 
   constructor(ends: { readonly from: string; readonly to: string }, clock: VirtualClock, random: Random, conditions: LinkConditions) {
     this.from = ends.from;
@@ -73,9 +73,7 @@ export class Link {
     this.#cuts--;
     if (this.#cuts > 0) return;
     this.disturb();
-    const blocked = this.#blocked;
-    this.#blocked = [];
-    for (const goOn of blocked) goOn();
+    for (const goOn of this.#blocked.splice(0)) goOn();
   }
 
   whenMended(goOn: () => void): void {

@@ -34,7 +34,7 @@ export class LogDisk extends ServerDisk {
   #known: Known;
   #storage: LogStorage | undefined;
   /** Orders that have not completed. */
-  #lane: DiskOrder[] = [];
+  readonly #lane: DiskOrder[] = [];
   #snapshotsSkipped = 0;
   /** True if pending writes have survived a crash, and no recovery has rewritten them yet. */
   #hasUnconfirmedWrites = false;
@@ -214,8 +214,7 @@ export class LogDisk extends ServerDisk {
     this.#storage = undefined;
     this.flushes.drop();
     this.#disk = this.#disk.crash(random, { clock: new VirtualClock() });
-    const lane = this.#lane;
-    this.#lane = [];
+    const lane = this.#lane.splice(0);
     const survivors = survivorsOf(lane, this.#known.last, imageOf(this.#disk));
     this.#hasUnconfirmedWrites ||= survivors.length > 0;
     for (const order of survivors) this.#noteFlushed(order);

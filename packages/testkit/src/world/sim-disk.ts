@@ -23,7 +23,7 @@ const SNAPSHOT_FLUSHES = 8;
 
 export class SimDisk extends ServerDisk {
   #content: DiskContent;
-  #lane: Pending[] = [];
+  readonly #lane: Pending[] = [];
   #flushing = 0;
   /** True from a failed flush until the next `open`. A later write would leave a hole. */
   #hasFailed = false;
@@ -194,8 +194,7 @@ export class SimDisk extends ServerDisk {
   // Crashes
 
   protected losePower(): Omit<PowerLoss, 'snapshots'> {
-    const lane = this.#lane;
-    this.#lane = [];
+    const lane = this.#lane.splice(0);
     this.#flushing = 0;
     return { unflushed: lane.length, ...this.#keepSurvivors(lane) };
   }

@@ -181,8 +181,6 @@ export class SimProcess implements Clock {
   }
 
   #runWaiting(): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const task of waiting) this.enter(task);
+    for (const task of this.#waiting.splice(0)) this.enter(task);
   }
 }

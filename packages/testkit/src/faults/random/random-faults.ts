@@ -102,7 +102,8 @@ export class RandomFaults {
   readonly #kinds: readonly DrawFault[];
   #over = false;
   #drawn = 0;
-  readonly #injected: number[] = [];
+  /** The numbers of the faults that were injected. */
+  readonly numbers: number[] = [];
 
   constructor(world: SimWorld, options: RandomFaultsOptions) {
     this.#world = world;
@@ -111,11 +112,6 @@ export class RandomFaults {
     const all = KINDS.filter(({ isHarsh }) => options.gentle !== true || isHarsh !== true);
     const some = enableSome(world.streams.stream(STREAMS.serverFaultKinds), all, KIND_PERMILLE);
     this.#kinds = repeatedByWeight([...some, ...(options.losesOnlyRestorableDisks ? [] : DISASTERS)]);
-  }
-
-  /** The numbers of the faults that were injected. */
-  get numbers(): readonly number[] {
-    return this.#injected;
   }
 
   start(): void {
@@ -144,7 +140,7 @@ export class RandomFaults {
   #drawFault(draw: DrawFault): void {
     const number = ++this.#drawn;
     if (this.#options.only?.has(number) === false) return;
-    this.#injected.push(number);
+    this.numbers.push(number);
     const random = this.#world.streams.stream(`fault ${number}`);
     draw(new FaultContext(this.#world, this.#options, { random, number, failpoints: this.#failpoints, isOver: () => this.#over }));
   }

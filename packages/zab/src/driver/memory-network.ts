@@ -13,7 +13,6 @@ import type { Channel, ChannelHandler, Transport, TransportHandler } from '../tr
  */
 export class MemoryNetwork {
   readonly #clock: Clock;
-  readonly #members = new Map<Sid, MemoryTransport>();
   /** The group of each server while the network is partitioned. */
   #groups: ReadonlyMap<Sid, number> | undefined;
   /** The deliveries for the next turn, oldest first. */
@@ -64,11 +63,7 @@ export class MemoryNetwork {
   }
 
   readonly #links: Links = {
-    join: (sid, transport) => void this.#members.set(sid, transport),
-    leave: (sid, transport) => {
-      if (this.#members.get(sid) === transport) this.#members.delete(sid);
-    },
-    find: (sid) => this.#members.get(sid),
+    members: new Map(),
     post: (delivery) => {
       this.#queue.push(delivery);
       this.#schedule();
@@ -130,11 +125,9 @@ class Arrival implements Delivery {
   }
 }
 
-/** The operations that a transport needs from its network. */
+/** The parts of its network that a transport needs. */
 interface Links {
-  join(sid: Sid, transport: MemoryTransport): void;
-  leave(sid: Sid, transport: MemoryTransport): void;
-  find(sid: Sid): MemoryTransport | undefined;
+  readonly members: Map<Sid, MemoryTransport>;
   post(delivery: Delivery): void;
 }
 
@@ -151,13 +144,13 @@ class MemoryTransport implements Transport {
 
   start(handler: TransportHandler): void {
     this.#handler = handler;
-    this.#links.join(this.#sid, this);
+    this.#links.members.set(this.#sid, this);
   }
 
   notify(to: Sid, notification: Notification): void {
     const from = this.#sid;
     if (this.#handler === undefined) return;
-    this.#links.post({ from, to, run: () => this.#links.find(to)?.receive(from, notification) });
+    this.#links.post({ from, to, run: () => this.#links.members.get(to)?.receive(from, notification) });
   }
 
   open(to: Sid, handler: ChannelHandler): Channel {
@@ -169,7 +162,7 @@ class MemoryTransport implements Transport {
 
   /** Connects a newly opened channel, or closes it if the other server is down. */
   #connect(near: ChannelEnd): void {
-    if (this.#links.find(near.to)?.accept(near) === true) return;
+    if (this.#links.members.get(near.to)?.accept(near) === true) return;
     this.#links.post({ from: near.to, to: near.from, run: () => near.closed() });
   }
 
@@ -189,7 +182,7 @@ class MemoryTransport implements Transport {
 
   stop(): void {
     this.#handler = undefined;
-    this.#links.leave(this.#sid, this);
+    if (this.#links.members.get(this.#sid) === this) this.#links.members.delete(this.#sid);
     for (const end of [...this.#ends]) end.close();
   }
 }

@@ -7,15 +7,6 @@ import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storag
 /** The number of snapshot pieces read per turn. A server's pieces have 64 KiB each. */
 const PIECES_PER_TURN = 4;
 
-/** A snapshot that is being saved. */
-interface Saving {
-  readonly snapshot: { readonly zxid: Zxid; readonly pieces: Uint8Array[] };
-  readonly more: Iterator<Uint8Array>;
-  readonly done: Completion;
-  /** The value of `#lives` when the save began. */
-  readonly lives: number;
-}
-
 /** In-memory storage. It survives a server's crash if you keep the object, but not the process. */
 export class MemoryStorage implements Storage {
   readonly #clock: Clock;
@@ -100,23 +91,24 @@ export class MemoryStorage implements Storage {
   }
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
-    this.#readPieces({ snapshot: { zxid, pieces: [] }, more: pieces[Symbol.iterator](), done, lives: this.#lives });
-  }
-
-  /** Reads a few pieces per turn, because each takes time and there may be thousands. */
-  #readPieces(saving: Saving): void {
-    const { snapshot, more, done, lives } = saving;
-    if (lives !== this.#lives) return;
-    for (let taken = 0; taken < PIECES_PER_TURN; taken++) {
-      const piece = more.next();
-      if (piece.done === true) {
-        this.#storeSnapshot(snapshot);
-        this.#deferCallback(done);
-        return;
+    const more = pieces[Symbol.iterator]();
+    const lives = this.#lives;
+    const read: Uint8Array[] = [];
+    // A turn reads only a few pieces, because each takes time and there may be thousands.
+    const readSome = (): void => {
+      if (lives !== this.#lives) return;
+      for (let taken = 0; taken < PIECES_PER_TURN; taken++) {
+        const piece = more.next();
+        if (piece.done === true) {
+          this.#storeSnapshot({ zxid, pieces: read });
+          this.#deferCallback(done);
+          return;
+        }
+        read.push(piece.value);
       }
-      snapshot.pieces.push(piece.value);
-    }
-    this.#clock.defer(() => this.#readPieces(saving));
+      this.#clock.defer(readSome);
+    };
+    readSome();
   }
 
   #storeSnapshot(snapshot: Snapshot): void {

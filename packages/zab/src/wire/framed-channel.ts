@@ -35,8 +35,6 @@ export class FramedChannel implements Channel, LinkHandler {
     this.#link.close();
   }
 
-  onOpen(): void {}
-
   onBody(body: Uint8Array): void {
     const message = this.#link.decode(body, decodeMessage);
     if (message !== undefined) this.#handler?.onMessage(message);

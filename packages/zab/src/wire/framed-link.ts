@@ -15,9 +15,9 @@ import type { ChannelPurpose, WireFault, WireViolation } from './violation.js';
 /** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
 export interface LinkHandler {
   /** Reports that the handshake is complete. Called only on the end that opened the link. */
-  onOpen(): void;
+  onOpen?(): void;
   onBody(body: Uint8Array): void;
-  onClose(): void;
+  onClose?(): void;
 }
 
 /** The state that all links of a server share. */
@@ -137,7 +137,7 @@ export class FramedLink implements ByteChannelHandler {
   giveUp(): void {
     if (this.#stage === 'CLOSED') return;
     this.close();
-    this.#handler?.onClose();
+    this.#handler?.onClose?.();
   }
 
   /** Drops the link silently. Used when the byte transport is about to close all channels. */
@@ -183,7 +183,7 @@ export class FramedLink implements ByteChannelHandler {
   onClose(): void {
     if (this.#stage === 'CLOSED') return;
     this.#markClosed();
-    this.#handler?.onClose();
+    this.#handler?.onClose?.();
   }
 
   #dispatchBody(body: Uint8Array): void {
@@ -214,7 +214,7 @@ export class FramedLink implements ByteChannelHandler {
       return;
     }
     this.#becomeOpen();
-    this.#handler?.onOpen();
+    this.#handler?.onOpen?.();
   }
 
   #onReady(body: Uint8Array): void {
@@ -229,9 +229,8 @@ export class FramedLink implements ByteChannelHandler {
   #becomeOpen(): void {
     this.#stage = 'OPEN';
     this.#timer.cancel();
-    const [waiting, waitingForRoom] = [this.#waiting, this.#waitingForRoom];
-    this.#waiting = [];
-    this.#waitingForRoom = [];
+    const waiting = this.#waiting.splice(0);
+    const waitingForRoom = this.#waitingForRoom.splice(0);
     if (this.#isOpener) this.send(EMPTY);
     for (const body of waiting) this.send(body);
     for (const ready of waitingForRoom) this.awaitRoom(ready);

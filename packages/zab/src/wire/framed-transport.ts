@@ -128,11 +128,7 @@ class FramedTransport implements Transport {
   #acceptElector(link: FramedLink): void {
     this.#electors.get(link.peer)?.close();
     this.#electors.set(link.peer, link);
-    link.handle({
-      onOpen: () => {},
-      onBody: (body) => this.#onNotification(link, body),
-      onClose: () => {},
-    });
+    link.handle({ onBody: (body) => this.#onNotification(link, body) });
   }
 
   #onNotification(link: FramedLink, body: Uint8Array): void {

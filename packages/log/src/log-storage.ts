@@ -25,7 +25,7 @@ import type { Manifest, SnapshotEntry } from './manifest.js';
 import { ManifestStore } from './manifest-store.js';
 import type { Notice } from './notice.js';
 import { type Recovered, recover } from './recovery.js';
-import { closed, type Segment, segmentAfter } from './segment.js';
+import { type Segment, segmentAfter } from './segment.js';
 import { type Batch, batchOf, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
 import { writeSnapshot } from './snapshot-file.js';
 import { SnapshotPace } from './snapshot-pace.js';
@@ -352,8 +352,8 @@ export class LogStorage implements Storage {
   }
 
   #withHistory(manifest: Manifest): Manifest {
-    const open = this.#writer?.segment;
-    const segments = this.#segments.map((segment) => (segment === open ? { ...closed(segment), end: undefined } : closed(segment)));
+    const openId = this.#writer?.segment.id;
+    const segments = this.#segments.map(({ id, base, end }) => ({ id, base, end: id === openId ? undefined : end }));
     return { ...manifest, historyLost: false, snapshots: [...this.#snapshots], segments };
   }
 

@@ -19,7 +19,7 @@ export class ManifestStore {
   /** The copy that is written last, because it is the newer one or the only one. */
   #last = 1;
   /** The changes that came while others were being written. */
-  #waiting: { readonly change: Change; readonly done: (error?: DiskError) => void }[] = [];
+  readonly #waiting: { readonly change: Change; readonly done: (error?: DiskError) => void }[] = [];
   #writing = false;
 
   constructor(disk: Disk) {
@@ -95,8 +95,7 @@ export class ManifestStore {
     this.#writing = true;
     yield* this.#write(change(this.#manifest));
     while (this.#waiting.length > 0) {
-      const waiting = this.#waiting;
-      this.#waiting = [];
+      const waiting = this.#waiting.splice(0);
       yield* this.#write(waiting.reduce((manifest, next) => next.change(manifest), this.#manifest));
       for (const { done } of waiting) done();
     }

@@ -35,7 +35,6 @@ export interface Recovered {
   readonly damage: Damage | undefined;
   /** The unreadable parts that are not needed, because other files hold the same data. */
   readonly spared: readonly Damage[];
-  readonly isNew: boolean;
   readonly manifest: Manifest;
   /** The segments that can be read and continued. */
   readonly segments: readonly Segment[];
@@ -71,7 +70,6 @@ export function* recover(disk: Disk, store: ManifestStore): Steps<Recovered> {
       ...(damage !== undefined && { damage: describeDamage(damage) }),
       ...(salvaged !== undefined && { salvage: salvaged }),
     },
-    isNew,
     manifest,
     garbage: numbered.filter(({ id }) => !ids.includes(id)).map(({ kind, id }) => fileName(kind, id)),
     nextId: 1 + Math.max(0, ...ids, ...numbered.map(({ id }) => id)),
@@ -122,13 +120,13 @@ function* readHistory(disk: Disk, manifest: Manifest): Steps<History> {
   // If the log cannot be read up to its snapshot, a new log begins at the snapshot.
   const isBehind = log.lastZxid < from;
   const segments = isBehind ? [] : log.segments.filter(({ isEmpty }) => damage === undefined || !isEmpty);
-  return { snapshot, runs: log.runs, snapshots, segments, spared, damage, salvaged, doubtful: isBehind ? [] : log.doubtful };
+  return { snapshot, runs: log.gathered.runs, snapshots, segments, spared, damage, salvaged, doubtful: isBehind ? [] : log.doubtful };
 }
 
 /** Reads the segments in their order, and gathers the txns after a snapshot. */
 class LogScan {
   readonly #disk: Disk;
-  readonly #gathered: RunGatherer;
+  readonly gathered: RunGatherer;
   readonly segments: Segment[] = [];
   /** The records that no later record or note confirms as flushed. */
   doubtful: Read[] = [];
@@ -136,11 +134,7 @@ class LogScan {
 
   constructor(disk: Disk, above: Zxid) {
     this.#disk = disk;
-    this.#gathered = new RunGatherer(above);
-  }
-
-  get runs(): readonly Run[] {
-    return this.#gathered.runs;
+    this.gathered = new RunGatherer(above);
   }
 
   /**
@@ -203,7 +197,7 @@ class LogScan {
       segment.pass({ ...place, zxid: this.lastZxid });
       place = placeAfter(read, end);
       this.lastZxid = place.zxid;
-      this.#gathered.add(read, place.zxid);
+      this.gathered.add(read, place.zxid);
       segment.end = place;
       if (end === undefined) this.#noteDoubtful(read, note);
     }

@@ -35,24 +35,20 @@ export function* salvage(
     const start = i === 0 ? from : new Segment(entry.id, entry.base).end;
     if (!(yield* salvager.read(entry, start))) return undefined;
   }
-  const { gaps, runs, endIsKnown } = salvager;
-  return { gaps: gaps.filter(({ before }) => before > above + 1), runs, endIsKnown };
+  const { gaps, gathered, endIsKnown } = salvager;
+  return { gaps: gaps.filter(({ before }) => before > above + 1), runs: gathered.runs, endIsKnown };
 }
 
 class Salvager {
   readonly #disk: Disk;
-  readonly #gathered: RunGatherer;
+  readonly gathered: RunGatherer;
   readonly gaps: Gap[] = [];
   /** True if the end of the segment that was read last is known. */
   endIsKnown = true;
 
   constructor(disk: Disk, above: Zxid) {
     this.#disk = disk;
-    this.#gathered = new RunGatherer(above);
-  }
-
-  get runs(): Salvage['runs'] {
-    return this.#gathered.runs;
+    this.gathered = new RunGatherer(above);
   }
 
   /** Reads a segment. Returns false if its losses cannot be determined. */
@@ -111,7 +107,7 @@ class Salvager {
     const read = yield* reader.next(at);
     if (read === undefined || read.record.zxid <= at.zxid) return undefined;
     const place = placeAfter(read, end);
-    this.#gathered.add(read, place.zxid);
+    this.gathered.add(read, place.zxid);
     return place;
   }
 

@@ -1,7 +1,7 @@
 /** A log segment in a running store: its manifest entry and a sparse index of its records. */
 import type { Zxid } from '@quorate/protocol';
 import { INDEX_BYTES } from './limits.js';
-import type { SegmentEnd, SegmentEntry } from './manifest.js';
+import type { SegmentEnd } from './manifest.js';
 import type { SegmentPosition } from './record.js';
 import { beginningOf } from './segment-header.js';
 
@@ -51,11 +51,6 @@ export class Segment {
     }
     return this.#landmarks[low] as Landmark;
   }
-}
-
-/** Returns the entry of a closed segment for a manifest. */
-export function closed({ id, base, end }: Segment): SegmentEntry {
-  return { id, base, end };
 }
 
 /**

@@ -18,7 +18,7 @@ export interface SegmentFile {
 export class SpareSegment {
   #spare: SegmentFile | undefined;
   #making = false;
-  #waiting: (() => void)[] = [];
+  readonly #waiting: (() => void)[] = [];
 
   get isThere(): boolean {
     return this.#spare !== undefined || this.#making;
@@ -35,10 +35,8 @@ export class SpareSegment {
     const made = yield* making;
     this.#spare = made;
     this.#making = false;
-    const waiting = this.#waiting;
-    this.#waiting = [];
     // An append that has waited takes the file in this turn.
-    for (const done of waiting) done();
+    for (const done of this.#waiting.splice(0)) done();
     return made !== undefined;
   }
 

@@ -2,6 +2,7 @@
 import {
   type Acl,
   assert,
+  concatBytes,
   finish,
   type JuteReader,
   NO_ZXID,
@@ -22,7 +23,7 @@ import type { PieceReader } from './piece-reader.js';
 import { QUOTA_PATH, type Usage } from './quota.js';
 import { recountStats, usageBelow } from './quota-stats.js';
 import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
-import { type DecodedTree, decodeTree, encodePieces, encodeTree } from './tree-snapshot.js';
+import { type DecodedTree, decodeTree, encodePieces } from './tree-snapshot.js';
 import { TxnApplier } from './txn-applier.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
 import { Int, type IntField, Long, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
@@ -374,7 +375,7 @@ export class DataTree {
 
   /** Returns the whole tree as bytes, exactly as it is at `lastZxid`. */
   serialize(): Uint8Array {
-    return encodeTree(this.store, this.lastZxid, this.digests?.sum);
+    return concatBytes([...this.snapshot()]);
   }
 
   /**

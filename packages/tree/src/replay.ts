@@ -34,7 +34,7 @@ export interface ReplayTarget {
   renumber(node: NodeHandle, change: () => void): void;
 }
 
-type Creation = CreateTxn | CreateContainerTxn | CreateTtlTxn;
+export type Creation = CreateTxn | CreateContainerTxn | CreateTtlTxn;
 
 /** Applies those parts of a txn that are not done yet. It must not be a multi. */
 export function replay(target: ReplayTarget, header: TxnHeader, txn: Txn): void {

@@ -23,7 +23,6 @@
  */
 import {
   type Acl,
-  concatBytes,
   JuteReader,
   JuteWriter,
   OPEN_ACL_UNSAFE,
@@ -50,14 +49,6 @@ export const NO_DIGEST: TxnDigest = { version: 0, high: 0, low: 0 };
  * none is read back either.
  */
 export const PATH_LENGTH_MAX = 0xfffff;
-
-/** The size of the pieces that `encodeTree` joins, in bytes. */
-const PIECE_BYTES = 64 * 1024;
-
-/** Writes a tree. */
-export function encodeTree(store: ZnodeStore, lastZxid: Zxid, digest?: TxnDigest): Uint8Array {
-  return concatBytes([...encodePieces(store.freeze(), { lastZxid, digest }, PIECE_BYTES)]);
-}
 
 /** The moment that a snapshot shows. */
 export interface Moment {
@@ -90,7 +81,7 @@ export interface DecodedTree extends Moment {
 }
 
 /**
- * Reads a tree that `encodeTree` has written. It checks that the znodes make a tree, but not the
+ * Reads a tree that `encodePieces` has written. It checks that the znodes make a tree, but not the
  * digest.
  *
  * @throws ProtocolError if the bytes do not encode a tree.

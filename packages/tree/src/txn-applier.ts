@@ -10,10 +10,6 @@ import {
   assert,
   type CloseSessionTxn,
   CONTAINER_OWNER,
-  type CreateContainerTxn,
-  type CreateTtlTxn,
-  type CreateTxn,
-  type DeleteTxn,
   ErrorCode,
   type MultiTxn,
   OpCode,
@@ -32,14 +28,12 @@ import type { DigestUpkeep } from './digest-upkeep.js';
 import { failedResults, opResult } from './multi-results.js';
 import { freed, usageOf } from './quota.js';
 import { beginStats, countUsage } from './quota-stats.js';
-import { type ReplayTarget, replay } from './replay.js';
+import { type Creation, type ReplayTarget, replay } from './replay.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
 import { Int, Long, type NodeHandle } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
 
 const NO_SESSION = 0n;
-
-type Creation = CreateTxn | CreateContainerTxn | CreateTtlTxn;
 
 export class TxnApplier {
   private readonly tree: DataTree;
@@ -112,7 +106,8 @@ export class TxnApplier {
         return this.create(header, txn, onChange);
       case OpCode.delete:
       case OpCode.deleteContainer:
-        return this.delete(header, txn, onChange);
+        this.remove(txn.path, header.zxid, onChange);
+        return { err: 0, path: txn.path };
       case OpCode.setData:
         return this.setData(header, txn, onChange);
       case OpCode.setACL:
@@ -165,11 +160,6 @@ export class TxnApplier {
     }
     onChange('created', path);
     return result;
-  }
-
-  private delete({ zxid }: TxnHeader, { path }: DeleteTxn, onChange: ChangeListener): TxnResult {
-    this.remove(path, zxid, onChange);
-    return { err: 0, path };
   }
 
   private setData({ zxid, time }: TxnHeader, txn: SetDataTxn, onChange: ChangeListener): TxnResult {

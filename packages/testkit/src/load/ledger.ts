@@ -33,7 +33,7 @@ export class LedgerServer implements SimServer, Application {
   #configText: Uint8Array = new Uint8Array();
   #count = 0;
   #digest = 0;
-  #last = 0 as Zxid;
+  lastZxid = 0 as Zxid;
   /** The last txn that this server has proposed since it became the leader. */
   #lastProposed = 0 as Zxid;
 
@@ -55,10 +55,6 @@ export class LedgerServer implements SimServer, Application {
 
   get status(): Status {
     return this.replica.status;
-  }
-
-  get lastZxid(): Zxid {
-    return this.#last;
   }
 
   get reconfigurer(): this {
@@ -91,7 +87,7 @@ export class LedgerServer implements SimServer, Application {
     const writer = new JuteWriter(STATE_BYTES);
     writer.int(this.#count);
     writer.int(this.#digest);
-    writer.zxid(this.#last);
+    writer.zxid(this.lastZxid);
     return concatBytes([writer.finish(), this.#configText]);
   }
 
@@ -100,7 +96,7 @@ export class LedgerServer implements SimServer, Application {
       this.#count++;
       for (let i = 0; i < payload.length; i++) this.#digest = Math.imul(this.#digest ^ (payload[i] as number), 0x01000193);
     }
-    this.#last = lastZxidOf(run);
+    this.lastZxid = lastZxidOf(run);
     const configText = run.payloads.findLast(({ length }) => length > TXN_BYTES);
     if (configText === undefined) return;
     this.#configText = configText;
@@ -118,7 +114,7 @@ export class LedgerServer implements SimServer, Application {
     const reader = new JuteReader(bytes);
     this.#count = reader.int();
     this.#digest = reader.int();
-    this.#last = reader.zxid();
+    this.lastZxid = reader.zxid();
     this.#configText = bytes.subarray(STATE_BYTES);
   }
 
@@ -133,7 +129,7 @@ export class LedgerServer implements SimServer, Application {
   /** Asserts that a leader loses no proposal when it moves on to its next epoch. */
   onStatus({ state, serving }: Status): void {
     if (state !== 'LEADING') this.#lastProposed = 0 as Zxid;
-    else if (serving) assert(this.#last >= this.#lastProposed, 'a leader delivers all its proposals before it serves in its next epoch');
+    else if (serving) assert(this.lastZxid >= this.#lastProposed, 'a leader delivers all its proposals before it serves in its next epoch');
   }
 
   onRequest(_from: Sid, payload: Uint8Array): void {

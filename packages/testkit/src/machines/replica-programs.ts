@@ -1,6 +1,6 @@
 /** The programs of a simulation as replicas of a machine whose log is kept in znodes. */
 import { type Client, isFinal } from '@quorate/client/internal';
-import { isMachineError, type MachineError, openMachine } from '@quorate/machine';
+import { isMachineError, openMachine } from '@quorate/machine';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { ActorProcess } from '../scenario/actor-process.js';
 import type { Actor, Program } from '../scenario/scenario.js';
@@ -46,13 +46,9 @@ async function runReplica(actor: Actor, number: number, stage: ScenarioRun, load
   })().catch((error: unknown) => error);
   if (!isMachineError(failure)) throw failure;
   if (actor.diedAtMs === undefined) {
-    if (!hasLostSession(failure)) onStopped(failure);
+    if (!isZooKeeperError(failure.cause, 'SESSION_EXPIRED')) onStopped(failure);
     restart();
   }
-}
-
-function hasLostSession({ cause }: MachineError): boolean {
-  return isZooKeeperError(cause, 'SESSION_EXPIRED');
 }
 
 function successiveClients(actor: Actor): () => Promise<Client> {

@@ -27,7 +27,8 @@ export class ProgramRunner {
   readonly #run: ScenarioRun;
   /** The number of processes so far. */
   #processCount = 0;
-  #requests = 0;
+  /** The number of requests that all processes of this program have sent. */
+  requests = 0;
   #plannedFate: Fate = 'pass';
   #process: ActorProcess | undefined;
   #over = new AbortController();
@@ -50,11 +51,6 @@ export class ProgramRunner {
 
   get id(): string {
     return `${this.name}#${this.#processCount}`;
-  }
-
-  /** The number of requests that all processes of this program have sent. */
-  get requests(): number {
-    return this.#requests;
   }
 
   get hasEnded(): boolean {
@@ -267,8 +263,8 @@ export class ProgramRunner {
     const { interruption } = this.#run;
     const planned = this.#plannedFate;
     this.#plannedFate = 'pass';
-    this.#requests++;
-    return interruption?.part === this.name && interruption.request === this.#requests ? interruption.fate : planned;
+    this.requests++;
+    return interruption?.part === this.name && interruption.request === this.requests ? interruption.fate : planned;
   }
 }
 

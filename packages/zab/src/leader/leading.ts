@@ -285,7 +285,7 @@ export class Leading implements Role {
     else this.#establishment.admit(learner);
     // Begin the epoch that marks a new server now, and not at the next heartbeat. Skip this if
     // other learners are still being synchronized, because a new epoch dismisses them.
-    if (this.#peer.membership.isDynamic && !this.#term.learners.some(isJoining)) this.#pauseIfDue();
+    if (this.#peer.membership.isDynamic && !this.#term.learners.all.some(isJoining)) this.#pauseIfDue();
   }
 
   onDurable(count: number): void {

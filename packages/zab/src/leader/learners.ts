@@ -166,11 +166,6 @@ export class Learners {
       }));
   }
 
-  some(isMeant: (learner: Learner) => boolean): boolean {
-    for (const learner of this.#all) if (isMeant(learner)) return true;
-    return false;
-  }
-
   /** Returns true if the leader and the learners that satisfy `isCounted` form a quorum. */
   quorumOf(isCounted: (learner: Learner) => boolean): boolean {
     const counted = new Set([this.#self]);

@@ -57,7 +57,7 @@ export class Succession {
     const { state, learners, peer } = this.#term;
     if (state.stage !== 'DRAINING' || peer.state.lastDelivered !== peer.state.log.lastZxid) return;
     // A change may have removed the requested successor, or this leader.
-    if (state.reconfigured && !learners.some((learner) => this.#maySucceed(learner, state.handOver?.to))) state.handOver = undefined;
+    if (state.reconfigured && !learners.all.some((learner) => this.#maySucceed(learner, state.handOver?.to))) state.handOver = undefined;
     if (!peer.membership.mayLead(peer.sid)) state.handOver ??= { to: undefined };
     if (state.handOver !== undefined) return this.#chooseSuccessor(state.handOver.to);
     for (const learner of learners.all) {
@@ -77,7 +77,7 @@ export class Succession {
 
   /** Returns true if a learner needs a new epoch in order to follow or to earn its mark. */
   isDue(): boolean {
-    return this.#term.learners.some(
+    return this.#term.learners.all.some(
       (learner) =>
         this.#establishment.mustWait(learner) || (learner.serves && learner.observes && this.#term.peer.shouldParticipate(learner.sid)),
     );
@@ -93,7 +93,7 @@ export class Succession {
   /** Returns true if server `to` can take over, or any server if `to` is undefined. */
   canHandOver(to: Sid | undefined): boolean {
     const { state, learners } = this.#term;
-    return state.stage === 'BROADCAST' && learners.some((learner) => this.#maySucceed(learner, to));
+    return state.stage === 'BROADCAST' && learners.all.some((learner) => this.#maySucceed(learner, to));
   }
 
   #maySucceed({ sid, serves, counts }: Learner, to: Sid | undefined): boolean {

@@ -2,8 +2,8 @@
 import { type CallOptions, type Client, type ClientOptions, type Connector, onEnd, parseConnectString } from '@quorate/client/internal';
 import type { TcpConnectorOptions } from '@quorate/connect';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
+import { ignoringErrors } from '../ignoring-errors.js';
 import type { Logger } from '../logging/logger.js';
-import { ignoringErrors } from '../store/ignoring-errors.js';
 import { placeLogger } from './places/host-logger.js';
 import { openPlace } from './places/open-place.js';
 import type { Place } from './places/place.js';

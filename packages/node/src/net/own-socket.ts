@@ -11,6 +11,7 @@ import { once } from 'node:events';
 import { linkSync, rmSync, type Stats, statSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { dirname, join } from 'node:path';
+import { ignoringErrors } from '../ignoring-errors.js';
 import { closeServer } from './listen-port.js';
 
 export interface OwnSocket {
@@ -46,11 +47,8 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   return {
     isAt,
     close() {
-      try {
-        if (isAt()) rmSync(path);
-      } catch {
-        // The next owner of the directory removes a dead socket.
-      }
+      // If this fails, the next owner of the directory removes the dead socket.
+      if (isAt()) ignoringErrors(() => rmSync(path));
       return closeServer(server);
     },
   };
@@ -58,12 +56,8 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
 
 /** Returns true if a path still leads to a file. */
 export function isSameFile(path: string, { dev, ino }: Pick<Stats, 'dev' | 'ino'>): boolean {
-  try {
-    const found = statSync(path);
-    return found.ino === ino && found.dev === dev;
-  } catch {
-    return false;
-  }
+  const found = ignoringErrors(() => statSync(path));
+  return found?.ino === ino && found.dev === dev;
 }
 
 async function listen(server: Server, path: string): Promise<void> {

@@ -4,8 +4,8 @@
  */
 import { type Stats, statSync } from 'node:fs';
 import type { DiskError } from '@quorate/ports';
+import { ignoringErrors } from '../ignoring-errors.js';
 import { tampered } from './disk-errors.js';
-import { ignoringErrors } from './ignoring-errors.js';
 import type { LockedDirectory } from './locked-directory.js';
 import type { WrittenFiles } from './written-files.js';
 

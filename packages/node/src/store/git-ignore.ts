@@ -7,6 +7,7 @@
  */
 import { type Dirent, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
+import { ignoringErrors } from '../ignoring-errors.js';
 import { isStoreFile } from './pinned-disk.js';
 
 const FILE = '.gitignore';
@@ -37,11 +38,7 @@ function isOwnFile(entry: Dirent): boolean {
 }
 
 function entriesOf(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
+  return ignoringErrors(() => readdirSync(folder, { withFileTypes: true })) ?? [];
 }
 
 /** Returns true if the folder has our file afterwards. A user's file is left as it is. */

@@ -6,6 +6,7 @@ import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { DiskError } from '@quorate/ports';
+import { ignoringErrors } from '../ignoring-errors.js';
 import { isSameFile } from '../net/own-socket.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
 import { diskError, tampered } from './disk-errors.js';
@@ -94,10 +95,6 @@ export async function sync(path: string): Promise<void> {
 
 function anchorOf(descriptor: number): string | undefined {
   const path = `/proc/self/fd/${descriptor}`;
-  try {
-    return process.platform === 'linux' && existsSync(path) ? path : undefined;
-  } catch {
-    // A runtime may forbid /proc.
-    return undefined;
-  }
+  // A runtime may forbid /proc.
+  return process.platform === 'linux' && ignoringErrors(() => existsSync(path)) ? path : undefined;
 }

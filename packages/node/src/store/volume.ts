@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import type { DiskSpace } from '@quorate/server/internal';
-import { ignoringErrors } from './ignoring-errors.js';
+import { ignoringErrors } from '../ignoring-errors.js';
 
 /** The greatest `bsize` that is surely the unit of the counts, and not a size for transfers. */
 const PLAIN_BLOCK_BYTES_MAX = 4_096;

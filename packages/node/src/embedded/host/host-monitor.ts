@@ -2,7 +2,7 @@
 
 import type { Clock, Timer } from '@quorate/ports';
 import type { ServerReport } from '@quorate/server/internal';
-import { ignoringErrors } from '../../store/ignoring-errors.js';
+import { ignoringErrors } from '../../ignoring-errors.js';
 
 /** The time without a report after which the host counts as stopped. */
 export const SILENT_MS = 2_400;

@@ -7,8 +7,8 @@
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import type { ProbeEnd } from '@quorate/server/internal';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import { listenOwned } from '../../net/own-socket.js';
-import { ignoringErrors } from '../../store/ignoring-errors.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
 import { isCount, isString, parsed } from '../join/core/shape.js';
 

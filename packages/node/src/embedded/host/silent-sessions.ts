@@ -1,7 +1,7 @@
 /** The file in which a host of `file:` tells the next one which sessions it has not heard. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { SilenceRecord } from '@quorate/server/internal';
-import { ignoringErrors } from '../../store/ignoring-errors.js';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import { isCount, listOf, parsed, recordOf } from '../join/core/shape.js';
 
 const FORMAT = 1;

@@ -1,7 +1,7 @@
 /** The text `file:DIRECTORY`, as `openCoordinator` and the commands take it. */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ignoringErrors } from '../../store/ignoring-errors.js';
+import { ignoringErrors } from '../../ignoring-errors.js';
 
 /**
  * Returns the absolute path. Only `file:///…` is a URL, in which `%20` means a blank.

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { ignoringErrors } from '../../ignoring-errors.js';
 
 /**
  * The descriptors reserved for the store, the peers and the rest of the process: 256 or a quarter
@@ -14,12 +15,8 @@ const RESERVED_SHARE = 1 / 4;
 
 /** Returns the limit on open files, or Infinity if it is unknown. Only Linux reports it. */
 export function openFilesMax(): number {
-  try {
-    const [, text] = /^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'latin1')) ?? [];
-    return text === undefined ? Number.POSITIVE_INFINITY : Number(text);
-  } catch {
-    return Number.POSITIVE_INFINITY;
-  }
+  const limits = ignoringErrors(() => readFileSync('/proc/self/limits', 'latin1')) ?? '';
+  return Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Number.POSITIVE_INFINITY);
 }
 
 /** Returns how many of `filesMax` descriptors clients may use. */

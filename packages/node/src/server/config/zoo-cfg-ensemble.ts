@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileText } from '@quorate/connect/internal';
 import { parseServerLine, SID_MAX } from '@quorate/protocol/internal';
 import type { Group, Sid } from '@quorate/server';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import type { ServerAddress, ServerConfig } from './server-config.js';
 import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 
@@ -85,15 +86,11 @@ function numberOf({ key }: Setting): number {
 
 function readMyid(keys: ZooCfgKeys, dataDir: string): Sid | undefined {
   const file = join(dataDir, 'myid');
-  let text: string;
-  try {
-    text = fileText(keys.bytesNow(file)).trim();
-  } catch {
+  const text = ignoringErrors(() => fileText(keys.bytesNow(file)).trim());
+  if (text === undefined)
     keys.refuseFile(file, 'is missing: it says which of the servers this one is. Write its number into it: echo 1 > myid');
-    return undefined;
-  }
-  if (/^\d{1,3}$/.test(text)) return Number(text);
-  keys.refuseFile(file, `must hold only the number of this server, not ${JSON.stringify(text)}`);
+  else if (/^\d{1,3}$/.test(text)) return Number(text);
+  else keys.refuseFile(file, `must hold only the number of this server, not ${JSON.stringify(text)}`);
   return undefined;
 }
 

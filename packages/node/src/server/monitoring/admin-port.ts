@@ -9,6 +9,7 @@ import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import { type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 import { type Answerer, type HttpAnswer, type HttpRequest, textAnswer } from '../../net/http/http-port.js';
@@ -254,12 +255,8 @@ function shedConnections({ server, config }: ServerView, body = ''): object | st
 }
 
 function percentageIn(body: string): number | undefined {
-  try {
-    const { percentage } = JSON.parse(body) as { readonly percentage?: unknown };
-    return typeof percentage === 'number' && Number.isInteger(percentage) && percentage >= 0 && percentage <= 100 ? percentage : undefined;
-  } catch {
-    return undefined;
-  }
+  const percentage = ignoringErrors<unknown>(() => JSON.parse(body).percentage);
+  return typeof percentage === 'number' && Number.isInteger(percentage) && percentage >= 0 && percentage <= 100 ? percentage : undefined;
 }
 
 function votingView(view: ServerView): object {

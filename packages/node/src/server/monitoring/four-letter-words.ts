@@ -9,6 +9,7 @@ import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo
 import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo, Server } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import { enviText, isroText, mntrText, NOT_RUNNING, notAllowedText, srvrText } from '../reports/server-report.js';
 import { FULL_VERSION } from '../reports/server-version.js';
 import { isWordName, type WordName } from '../reports/word-names.js';
@@ -148,12 +149,8 @@ export function environmentOf(): readonly (readonly [name: string, value: string
 }
 
 function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    // The user has no passwd entry, which is common in containers.
-    return String(process.getuid?.() ?? '?');
-  }
+  // The user may have no passwd entry, which is common in containers.
+  return ignoringErrors(() => userInfo().username) ?? String(process.getuid?.() ?? '?');
 }
 
 function crst({ server }: ServerView): string {

@@ -1,7 +1,9 @@
 /** The state of a server, as the four-letter words, the admin port and the metrics show it. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import type { Server, Sid } from '@quorate/server';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import type { ListenerCounts } from '../../net/listener-counts.js';
+import { openFilesMax } from '../clients/open-files.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import { type Mode, rounded, serverMode, serverValues } from '../reports/server-report.js';
 import type { LastSnapshot } from '../store/server-store.js';
@@ -91,11 +93,8 @@ function ensembleValues({ server, leadingSinceMs }: ServerView): (readonly [stri
  * them if they are unknown.
  */
 function fileDescriptors(): (readonly [string, number])[] {
-  try {
-    const open = readdirSync('/proc/self/fd').length;
-    const max = /^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
-    return [['open_file_descriptor_count', open], ...(max === undefined ? [] : [['max_file_descriptor_count', Number(max)] as const])];
-  } catch {
-    return [];
-  }
+  const open = ignoringErrors(() => readdirSync('/proc/self/fd').length);
+  if (open === undefined) return [];
+  const max = openFilesMax();
+  return [['open_file_descriptor_count', open], ...(Number.isFinite(max) ? [['max_file_descriptor_count', max] as const] : [])];
 }

@@ -1,7 +1,7 @@
 /** Examines a data directory, ours or Apache ZooKeeper's, without changing it. */
 
-import { statSync } from 'node:fs';
-import { open, readdir } from 'node:fs/promises';
+import { createReadStream, statSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Damage, Inspection } from '@quorate/log';
 import { DiskError } from '@quorate/ports';
@@ -180,18 +180,9 @@ function numbersOf({ lastZxid, tree, sessions }: Database): Pick<ExaminedState, 
 
 /** Returns true if a file has non-zero bytes from `offset` on. */
 async function isTorn(file: string, offset: number): Promise<boolean> {
-  const handle = await open(file, 'r');
-  try {
-    const buffer = new Uint8Array(READ_BYTES);
-    for (let at = offset; ; ) {
-      const { bytesRead } = await handle.read(buffer, 0, buffer.length, at);
-      if (bytesRead === 0) return false;
-      if (buffer.subarray(0, bytesRead).some((byte) => byte !== 0)) return true;
-      at += bytesRead;
-    }
-  } finally {
-    await handle.close();
-  }
+  const chunks: AsyncIterable<Uint8Array> = createReadStream(file, { start: offset, highWaterMark: READ_BYTES });
+  for await (const chunk of chunks) if (chunk.some((byte) => byte !== 0)) return true;
+  return false;
 }
 
 async function apacheFiles(folders: readonly string[]): Promise<Examination['files']> {

@@ -23,7 +23,7 @@ import type { Database } from '@quorate/server';
 import { agree, formatDigest } from '@quorate/tree/internal';
 import type { OnProgress } from '../store/work-progress.js';
 import { ApacheFileError } from './file-error.js';
-import { type LogEnd, type LoggedTxn, readLogFile } from './log-file.js';
+import { type LogEnd, type LoggedTxn, type OnBytes, readLogFile } from './log-file.js';
 import { type ApacheSnapshot, readSnapshotFile } from './snapshot-file.js';
 
 export interface ApacheDirectoryOptions {
@@ -90,11 +90,11 @@ export async function readApacheDirectory(options: ApacheDirectoryOptions): Prom
   const logs = await filesOf(await folderOf(logDirectory ?? directory), LOG);
   const newest = snapshots[snapshots.length - 1];
   if (newest !== undefined && logs.length === 0 && logDirectory === undefined) throw withoutLogs(folder);
-  const meter = await Meter.of([...snapshots.slice(-1), ...logsAbove(logs, newest?.zxid ?? NO_ZXID)], onProgress);
-  const { found, spared } = await newestSnapshot(folder, snapshots, meter);
+  const onBytes = await progressOver([...snapshots.slice(-1), ...logsAbove(logs, newest?.zxid ?? NO_ZXID)], onProgress);
+  const { found, spared } = await newestSnapshot(folder, snapshots, onBytes);
   const replay = new Replay(found);
   const read: ApacheLog[] = [];
-  for (const log of logsAbove(logs, found.zxid)) read.push(await replay.read(log.file, meter));
+  for (const log of logsAbove(logs, found.zxid)) read.push(await replay.read(log.file, onBytes));
   replay.finish({ newest: newest ?? found, ignoreDigest });
   const { database } = found.snapshot;
   const epochs = await readEpochs(folder, database.lastZxid);
@@ -133,12 +133,12 @@ export interface FoundSnapshot extends NumberedFile {
 async function newestSnapshot(
   folder: string,
   files: readonly NumberedFile[],
-  meter: Meter,
+  onBytes: OnBytes,
 ): Promise<{ readonly found: FoundSnapshot; readonly spared: readonly ApacheFileError[] }> {
   const spared: ApacheFileError[] = [];
   for (const each of [...files].reverse()) {
     try {
-      return { found: { ...each, snapshot: await readSnapshotFile(each.file, each.zxid, meter.onBytes) }, spared };
+      return { found: { ...each, snapshot: await readSnapshotFile(each.file, each.zxid, onBytes) }, spared };
     } catch (error) {
       if (!(error instanceof ApacheFileError)) throw error;
       spared.push(error);
@@ -176,13 +176,13 @@ export class Replay {
     return { compared: this.#compared, agreed: this.#agreed };
   }
 
-  async read(file: string, meter: Meter): Promise<ApacheLog> {
+  async read(file: string, onBytes: OnBytes): Promise<ApacheLog> {
     let txns = 0;
     const onTxn = (txn: LoggedTxn): void => {
       txns++;
       this.apply(file, txn);
     };
-    const end = await readLogFile(file, { onTxn, onBytes: meter.onBytes });
+    const end = await readLogFile(file, { onTxn, onBytes });
     return { file, txns, ...end };
   }
 
@@ -293,22 +293,14 @@ async function readEpoch(folder: string, name: string): Promise<number | undefin
   );
 }
 
-/** Counts the bytes read and reports progress. */
-class Meter {
-  readonly onBytes: (count: number) => void;
-
-  private constructor(total: number, onProgress: OnProgress) {
-    let done = 0;
-    this.onBytes = (count) => {
-      done += count;
-      // After an unreadable snapshot we read an older one, which the total does not include.
-      onProgress({ step: 'read', done, total: Math.max(done, total), unit: 'bytes' });
-    };
-  }
-
-  static async of(files: readonly NumberedFile[], onProgress: OnProgress): Promise<Meter> {
-    let total = 0;
-    for (const { file } of files) total += (await stat(file)).size;
-    return new Meter(total, onProgress);
-  }
+/** Returns a function that counts the bytes read of these files, and reports progress. */
+async function progressOver(files: readonly NumberedFile[], onProgress: OnProgress): Promise<OnBytes> {
+  let total = 0;
+  for (const { file } of files) total += (await stat(file)).size;
+  let done = 0;
+  return (count) => {
+    done += count;
+    // After an unreadable snapshot we read an older one, which the total does not include.
+    onProgress({ step: 'read', done, total: Math.max(done, total), unit: 'bytes' });
+  };
 }

@@ -44,15 +44,14 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
  * await importApache({ directory: '/var/lib/zookeeper', dataDir: 'data', ensembleId: 'shop' });
  */
 export async function importApache(options: ImportOptions): Promise<Imported> {
-  const { dataDir, ensembleId, onProgress = () => {} } = options;
+  const { dataDir, ensembleId } = options;
   if (ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
   if (resolve(dataDir) === resolve(options.directory)) await checkNotImported(dataDir);
   else await checkEmpty(dataDir);
-  const { database, ...read } = await readApacheDirectory(options);
+  const source = await readApacheDirectory(options);
+  const { database, ...read } = source;
   const { tree, sessions, lastZxid } = database;
-  const voters = membersIn(database)?.voters ?? [];
-  forgetMembers(database);
-  await writeStore(dataDir, { ...read, lastZxid, ensembleId, voters, pieces: reported(database.snapshot(), onProgress) });
+  await writeStore(source, options);
   return { ...read, lastZxid, znodes: tree.nodeCount, sessions: sessions.size };
 }
 
@@ -76,17 +75,12 @@ export async function checkEmpty(folder: string): Promise<void> {
     throw new RangeError(`${folder} is not empty, it has ${names.slice(0, 3).join(', ')}: give a folder with nothing in it`);
 }
 
-interface Content {
-  readonly lastZxid: Zxid;
-  readonly pieces: Iterable<Uint8Array>;
-  readonly acceptedEpoch: number;
-  readonly currentEpoch: number;
-  readonly ensembleId: string;
-  /** The voters of Apache's ensemble. */
-  readonly voters: readonly number[];
-}
-
-async function writeStore(dataDir: string, { lastZxid, pieces, acceptedEpoch, currentEpoch, ensembleId, voters }: Content): Promise<void> {
+async function writeStore(source: ApacheDirectory, { dataDir, ensembleId, onProgress = () => {} }: ImportOptions): Promise<void> {
+  const { database, acceptedEpoch, currentEpoch } = source;
+  const { lastZxid } = database;
+  const voters = membersIn(database)?.voters ?? [];
+  forgetMembers(database);
+  const pieces = reported(database.snapshot(), onProgress);
   let skipped: Notice | undefined;
   const onNotice = (notice: Notice): void => {
     if (notice.type === 'snapshotSkipped') skipped = notice;

@@ -21,7 +21,7 @@ const END_OF_RECORD = 0x42;
 /** The size of a TxnHeader, with which every txn starts. */
 const TXN_BYTES_MIN = 32;
 
-/** The size of one read in bytes, unless a record is longer. */
+/** The size of one read in bytes. A longer record takes several. */
 const READ_BYTES = 1024 * 1024;
 
 /** A txn and its offset in the file. */
@@ -37,10 +37,12 @@ export interface LogEnd {
   readonly torn: boolean;
 }
 
+/** Reports that `count` more bytes have been read. */
+export type OnBytes = (count: number) => void;
+
 export interface LogReceiver {
   onTxn(txn: LoggedTxn): void;
-  /** Reports that `count` more bytes have been read. */
-  onBytes(count: number): void;
+  readonly onBytes: OnBytes;
 }
 
 /** The bytes of a log. */
@@ -136,11 +138,11 @@ function isRecord(bytes: Uint8Array, at: number): boolean {
 /** A buffered reader for a log. */
 class LogBytes {
   readonly #source: LogSource;
-  readonly #onBytes: (count: number) => void;
+  readonly #onBytes: OnBytes;
   #buffer = new Uint8Array(0);
   #bufferAt = 0;
 
-  constructor(source: LogSource, onBytes: (count: number) => void) {
+  constructor(source: LogSource, onBytes: OnBytes) {
     this.#source = source;
     this.#onBytes = onBytes;
   }
@@ -165,12 +167,13 @@ class LogBytes {
 }
 
 /** Fills `bytes`, stopping at the end of the file. Returns the number of bytes read. */
-async function readFully(handle: FileHandle, bytes: Uint8Array, offset: number): Promise<number> {
+export async function readFully(handle: FileHandle, bytes: Uint8Array, offset: number, onBytes?: OnBytes): Promise<number> {
   let filled = 0;
   while (filled < bytes.length) {
-    const { bytesRead } = await handle.read(bytes, filled, bytes.length - filled, offset + filled);
+    const { bytesRead } = await handle.read(bytes, filled, Math.min(READ_BYTES, bytes.length - filled), offset + filled);
     if (bytesRead === 0) break;
     filled += bytesRead;
+    onBytes?.(bytesRead);
   }
   return filled;
 }

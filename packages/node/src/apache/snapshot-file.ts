@@ -10,12 +10,12 @@ import { isProtocolError, JuteReader, type TxnDigest, type Zxid } from '@quorate
 import { Database } from '@quorate/server';
 import { adler32 } from './adler32.js';
 import { ApacheFileError } from './file-error.js';
+import { type OnBytes, readFully } from './log-file.js';
 
 /** A long, the length of a string, and the slash. */
 const SEAL_BYTES = 13;
 /** A zxid, a version and a digest. Earlier versions store a string, which we do not compare. */
 const DIGEST_BYTES = 20;
-const READ_BYTES = 1024 * 1024;
 
 export interface ApacheSnapshot {
   /** The fuzzy state. The txns after the zxid in the file name must be replayed over it. */
@@ -30,7 +30,7 @@ export interface ApacheSnapshot {
  * @param zxid the zxid in the file name.
  * @throws ApacheFileError DAMAGED if the file is corrupt, UNSUPPORTED for other compression.
  */
-export async function readSnapshotFile(file: string, zxid: Zxid, onBytes: (count: number) => void = () => {}): Promise<ApacheSnapshot> {
+export async function readSnapshotFile(file: string, zxid: Zxid, onBytes: OnBytes): Promise<ApacheSnapshot> {
   if (file.endsWith('.snappy'))
     throw new ApacheFileError(
       'UNSUPPORTED',
@@ -74,17 +74,11 @@ function isSeal(bytes: Uint8Array, checksum: number): boolean {
   return reader.long() === BigInt(checksum) && reader.int() === 1 && bytes[SEAL_BYTES - 1] === 0x2f;
 }
 
-async function bytesOf(file: string, onBytes: (count: number) => void): Promise<Uint8Array> {
+async function bytesOf(file: string, onBytes: OnBytes): Promise<Uint8Array> {
   const handle = await open(file, 'r');
   try {
     const bytes = new Uint8Array((await handle.stat()).size);
-    for (let at = 0; at < bytes.length; ) {
-      const { bytesRead } = await handle.read(bytes, at, Math.min(READ_BYTES, bytes.length - at), at);
-      if (bytesRead === 0) return bytes.subarray(0, at);
-      at += bytesRead;
-      onBytes(bytesRead);
-    }
-    return bytes;
+    return bytes.subarray(0, await readFully(handle, bytes, 0, onBytes));
   } finally {
     await handle.close();
   }

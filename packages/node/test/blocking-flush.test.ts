@@ -88,7 +88,7 @@ describe('FileDisk', () => {
     const { write } = await newFile({ blockingFlush: true });
     const socket = new PassThrough();
     const sent = vi.spyOn(socket, 'write');
-    const peer = new PeerSocket(() => {});
+    const peer = new PeerSocket();
     onTestFinished(() => peer.destroy());
     peer.carry(socket);
     const written = write(100);
@@ -100,7 +100,7 @@ describe('FileDisk', () => {
   test('writes, flushes and tells a peer so in one turn of the event loop', async () => {
     const { file } = await newFile({ blockingFlush: true });
     const socket = new PassThrough();
-    const peer = new PeerSocket(() => {});
+    const peer = new PeerSocket();
     onTestFinished(() => peer.destroy());
     peer.carry(socket);
     const sent = vi.spyOn(socket, 'write');

@@ -24,8 +24,8 @@ test('each address of a peer gets enough time to survive a lost SYN', async () =
       { address: '127.0.0.2', family: 4 },
     ])) as unknown as typeof dns.lookup);
 
-  const ended = vi.fn();
-  const stream = new PeerSocket(ended);
+  const stream = new PeerSocket();
+  const ended = vi.spyOn(stream, 'giveUp');
   const carried = vi.spyOn(stream, 'carry');
   const address = { host: 'peer.example', port };
   dial(stream, {

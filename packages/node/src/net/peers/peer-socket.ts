@@ -32,11 +32,11 @@ export class PeerSocket implements ByteChannel {
   #waitingForRoom: (() => void)[] = [];
   /** True once either end has closed the stream. */
   #closed = false;
-  readonly #onEnd: (socket: PeerSocket) => void;
+  readonly #open: Set<PeerSocket> | undefined;
 
-  /** @param onEnd called once, when the stream is fully closed. */
-  constructor(onEnd: (socket: PeerSocket) => void = () => {}) {
-    this.#onEnd = onEnd;
+  /** @param open the set that holds this stream until it is fully closed. */
+  constructor(open?: Set<PeerSocket>) {
+    this.#open = open?.add(this);
   }
 
   /** Sets the handler for incoming bytes. */
@@ -148,7 +148,7 @@ export class PeerSocket implements ByteChannel {
     this.#closed = true;
     this.#handler = undefined;
     this.#waitingForRoom = [];
-    this.#onEnd(this);
+    this.#open?.delete(this);
     if (!wasClosed) handler?.onClose();
   }
 }

@@ -64,8 +64,9 @@ export class TcpPeerStreams implements PeerStreams {
   /** Undefined without TLS. */
   readonly #context: PeerContext | undefined;
   readonly #resolver: HostResolver;
-  /** The open streams, each with the identity that a new configuration must confirm. */
-  readonly #sockets = new Map<PeerSocket, Identity | undefined>();
+  readonly #sockets = new Set<PeerSocket>();
+  /** The identity of a stream that a new configuration must confirm. */
+  readonly #identities = new WeakMap<PeerSocket, Identity>();
   /** The addresses in each current configuration, the committed one first. */
   #configs: readonly ReadonlyMap<Sid, PeerAddress>[];
   /** The last known address of every server. A removed leader leads until it has handed over. */
@@ -104,12 +105,12 @@ export class TcpPeerStreams implements PeerStreams {
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel {
     const { clock, random, onDialFailure } = this.#options;
     const address = this.#announcedEndpoint(to, announced) ?? this.#endpointOf(to, purpose);
-    const stream = this.#newSocket();
+    const stream = new PeerSocket(this.#sockets);
     stream.handle(handler);
     if (address === undefined || this.#stopped) {
       stream.destroy();
     } else {
-      if (purpose === 'ELECTION') this.#sockets.set(stream, { sid: to, matches: ({ host }) => host === address.host });
+      if (purpose === 'ELECTION') this.#identities.set(stream, { sid: to, matches: ({ host }) => host === address.host });
       const onFailure = (error: Error): void => {
         if (!this.#stopped) onDialFailure?.(to, hostPort(address.host, address.port), error);
       };
@@ -140,7 +141,10 @@ export class TcpPeerStreams implements PeerStreams {
       if (isNew) this.#lookUp(sid);
     }
     // A server that connected under a free sid must not get the vote of the member that takes it.
-    for (const [stream, identity] of this.#sockets) if (identity !== undefined && !this.#allows(identity)) stream.destroy();
+    for (const stream of this.#sockets) {
+      const identity = this.#identities.get(stream);
+      if (identity !== undefined && !this.#allows(identity)) stream.destroy();
+    }
     this.#ports.limit(CONNECTIONS_PER_PEER_MAX * (members.size + NON_MEMBERS_MAX));
     const own = this.#addressesOf(this.#options.sid);
     if (own.length > 0) this.#ports.move(own);
@@ -149,7 +153,7 @@ export class TcpPeerStreams implements PeerStreams {
   stop(): void {
     this.#stopped = true;
     this.#accept = undefined;
-    for (const stream of [...this.#sockets.keys()]) stream.abandon();
+    for (const stream of [...this.#sockets]) stream.abandon();
     this.#ports.stop();
   }
 
@@ -187,7 +191,7 @@ export class TcpPeerStreams implements PeerStreams {
   /** Accepts a connection. With TLS, its certificate has already been verified. */
   #acceptSocket(socket: Socket, purpose: ChannelPurpose): void {
     if (this.#accept === undefined) return this.#holdUntilStart(socket, purpose);
-    const stream = this.#newSocket();
+    const stream = new PeerSocket(this.#sockets);
     const mayBe = (sid: Sid, announced?: string): boolean => {
       this.#lookUp(sid);
       const context = this.#context;
@@ -197,7 +201,7 @@ export class TcpPeerStreams implements PeerStreams {
       if (verifyHosts !== 'ALL') return socket.authorized;
       if (!socket.authorized) return false;
       const identity: Identity = { sid, matches: (address) => !socket.destroyed && context.isFrom(socket, address) };
-      this.#sockets.set(stream, identity);
+      this.#identities.set(stream, identity);
       return this.#allows(identity, announced);
     };
     const accepted: AcceptedStream = {
@@ -226,11 +230,5 @@ export class TcpPeerStreams implements PeerStreams {
       timer.cancel();
       this.#early.delete(socket);
     });
-  }
-
-  #newSocket(): PeerSocket {
-    const stream = new PeerSocket((ended) => this.#sockets.delete(ended));
-    this.#sockets.set(stream, undefined);
-    return stream;
   }
 }

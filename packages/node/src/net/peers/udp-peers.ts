@@ -76,7 +76,7 @@ class UdpPeers implements ByteTransport {
 
   open(to: Sid, handler: ByteChannelHandler): ByteChannel {
     const address = this.#options.servers.get(to);
-    const peer = this.#newPeer();
+    const peer = new PeerSocket(this.#peers);
     peer.handle(handler);
     if (address === undefined || this.#stopped) peer.destroy();
     else this.#dial(peer, address.host, address.port);
@@ -105,12 +105,6 @@ class UdpPeers implements ByteTransport {
       this.#closed = true;
       this.#socket.close();
     });
-  }
-
-  #newPeer(): PeerSocket {
-    const peer = new PeerSocket((ended) => this.#peers.delete(ended));
-    this.#peers.add(peer);
-    return peer;
   }
 
   /**
@@ -152,7 +146,7 @@ class UdpPeers implements ByteTransport {
   /** Accepts a stream that a peer has opened. A replayed stream fails the handshake of `framed`. */
   #acceptStream(id: Uint8Array, first: Segment, address: string, port: number): void {
     if (this.#accept === undefined || this.#streams.size >= 2 * CONNECTIONS_PER_PEER_MAX * this.#options.servers.size) return;
-    const peer = this.#newPeer();
+    const peer = new PeerSocket(this.#peers);
     const stream = this.#newStream(id, 0, address, port);
     peer.handle(this.#accept(peer));
     peer.carry(stream);

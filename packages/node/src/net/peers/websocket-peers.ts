@@ -109,7 +109,7 @@ class WebsocketPeers implements ByteTransport {
 
   open(to: Sid, handler: ByteChannelHandler): ByteChannel {
     const url = this.#urls.get(to);
-    const stream = this.#newStream();
+    const stream = new PeerSocket(this.#streams);
     stream.handle(handler);
     if (url === undefined || this.#stopped) stream.destroy();
     else this.#dial(stream, url);
@@ -153,15 +153,9 @@ class WebsocketPeers implements ByteTransport {
     }
     tuned(request.socket);
     this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
-      const stream = this.#newStream();
+      const stream = new PeerSocket(this.#streams);
       stream.handle(accept(stream));
       stream.carry(this.#ws.streamOf(webSocket));
     });
-  }
-
-  #newStream(): PeerSocket {
-    const stream = new PeerSocket((ended) => this.#streams.delete(ended));
-    this.#streams.add(stream);
-    return stream;
   }
 }

@@ -12,7 +12,7 @@ import { type Disk, DiskError, type DiskFile, realClock } from '@quorate/ports';
 import { diskContract, storageContract } from '@quorate/testkit';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
-import { isLocked } from '../src/store/lock-probe.js';
+import { isLocked } from '../src/store/directory-lock.js';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-disk-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));

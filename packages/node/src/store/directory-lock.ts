@@ -9,7 +9,7 @@
  * time. Instead, a process listens on the next number and then probes the other sockets. If two
  * processes race, the later probe finds the other process, so at least one backs off.
  */
-import { readdir, rm } from 'node:fs/promises';
+import { open, readdir, rm } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DiskError } from '@quorate/ports';
@@ -52,6 +52,26 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   return { isIn: (where) => socket.isAt(`${where}/${name}`), release: () => socket.close() };
 }
 
+/**
+ * Returns true if a process holds the lock, without taking it; false for a missing directory.
+ *
+ * @throws any other error of the file system.
+ */
+export async function isLocked(directory: string): Promise<boolean> {
+  const handle = await open(directory, 'r').catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+  });
+  if (handle === undefined) return false;
+  try {
+    // The path of a socket must be short.
+    const short = process.platform === 'linux' ? `/proc/self/fd/${handle.fd}` : directory;
+    const locks = await locksIn(directory);
+    return (await Promise.all(locks.map((name) => isHeld(join(short, name))))).includes(true);
+  } finally {
+    await handle.close();
+  }
+}
+
 async function locksIn(directory: string): Promise<string[]> {
   return (await readdir(directory)).filter(isLockName);
 }
@@ -68,7 +88,7 @@ async function refuseIfHeld(directory: string, names: readonly string[]): Promis
 }
 
 /** Probes a lock. It counts as held unless the error proves that nothing is listening. */
-export function isHeld(path: string): Promise<boolean> {
+function isHeld(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);
     socket.once('connect', () => {

@@ -1,6 +1,6 @@
 /** Reads a store, whether its server runs or not. It creates, changes and locks nothing. */
 import { type Inspection, inspect } from '@quorate/log';
-import { isLocked } from './lock-probe.js';
+import { isLocked } from './directory-lock.js';
 import { meteredDisk } from './metered-disk.js';
 import { PinnedDisk } from './pinned-disk.js';
 import type { OnProgress } from './work-progress.js';

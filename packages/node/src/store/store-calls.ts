@@ -2,7 +2,7 @@
 import { LogStorage, type Notice } from '@quorate/log';
 import { realClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
-import type { Completion, Mark, Storage, StoredImage } from '@quorate/server/internal';
+import type { Completion, Mark, Snapshot, Storage, StoredImage } from '@quorate/server/internal';
 import { FileDisk } from './file-disk.js';
 
 /** Opens the store of a directory, runs `work`, and waits until the lock is released. */
@@ -28,6 +28,13 @@ export async function withStore<T>(
  */
 export function founderMark(ensembleId: string, begins: Zxid): Mark {
   return { ensembleId, begins, isPending: true };
+}
+
+/** Replaces the history of a store with a snapshot and its epochs. */
+export async function fillStore(storage: Storage, snapshot: Snapshot, acceptedEpoch: number, currentEpoch: number): Promise<void> {
+  await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
+  await completed((done) => storage.installSnapshot(snapshot, [], done));
+  await completed((done) => storage.saveCurrentEpoch(currentEpoch, done));
 }
 
 export function recovered(storage: Storage): Promise<StoredImage> {

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isLocked } from '../../store/lock-probe.js';
+import { isLocked } from '../../store/directory-lock.js';
 import type { LockedDirectory } from '../../store/locked-directory.js';
 import { SOCKETS, SocketDirectory } from './socket-directory.js';
 

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { shellWord } from '../../logging/shell-word.js';
 import type { Backup } from '../../store/backup-file.js';
-import { isLocked } from '../../store/lock-probe.js';
+import { isLocked } from '../../store/directory-lock.js';
 import { refuseMachineDirectory } from '../../store/refuse-machine.js';
 import { restoreInstance } from '../join/ensemble-backup.js';
 import { STORE } from '../join/instance-files.js';

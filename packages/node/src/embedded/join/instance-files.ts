@@ -8,7 +8,7 @@ import { detachedImage } from '../../server/store/recorded-config.js';
 import { tampered } from '../../store/disk-errors.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory, sync } from '../../store/locked-directory.js';
-import { completed, recovered, withStore } from '../../store/store-calls.js';
+import { completed, fillStore, recovered, withStore } from '../../store/store-calls.js';
 import { type Identity, parseIdentity, randomId } from './core/identity.js';
 
 export const IDENTITY_FILE = 'instance.json';
@@ -81,9 +81,7 @@ export class InstanceFiles {
     await withStore(this.storeDir, async (storage) => {
       const { snapshot, mark, acceptedEpoch, currentEpoch } = detachedImage(await recovered(storage), realClock.wallNow());
       await completed((done) => storage.saveMark(undefined, done));
-      await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
-      await completed((done) => storage.installSnapshot(snapshot, [], done));
-      await completed((done) => storage.saveCurrentEpoch(currentEpoch, done));
+      await fillStore(storage, snapshot, acceptedEpoch, currentEpoch);
       await completed((done) => storage.saveMark(mark, done));
     });
   }

@@ -7,7 +7,7 @@ import { checkImported } from '../../apache/unimported-data.js';
 import { readBackup, restoredName } from '../../store/backup-file.js';
 import { saveFormerVoters } from '../../store/former-voters.js';
 import { refuseMachine } from '../../store/refuse-machine.js';
-import { completed, founderMark, recovered, withStore } from '../../store/store-calls.js';
+import { completed, fillStore, founderMark, recovered, withStore } from '../../store/store-calls.js';
 import { databaseOf, forgetMembers, membersIn } from '../../store/stored-database.js';
 
 /**
@@ -62,7 +62,7 @@ export async function prepareStore(
   checkUnused(await recovered(storage));
   const restored = begin && restoredFrom(begin);
   onFormerVoters?.(restored?.voters ?? []);
-  if (restored !== undefined) await fill(storage, restored);
+  if (restored !== undefined) await fillStore(storage, restored.snapshot, restored.acceptedEpoch, epochOf(restored.snapshot.zxid));
   // Write the mark last, so that a partly filled store belongs to no ensemble.
   await completed((done) => storage.saveMark(founderMark(name, begin?.zxid ?? (0 as Zxid)), done));
   return name;
@@ -105,11 +105,4 @@ function checkUnused(image: StoredImage): void {
   const isFree = mark === undefined || (mark.isPending === true && mark.ensembleId === '');
   if (acceptedEpoch !== 0 || !isFree || snapshot !== undefined || runs.length > 0 || damage !== undefined)
     throw new RangeError('only an empty store can be formatted: this one has been in use');
-}
-
-/** Writes a snapshot and its epochs into an empty store. */
-async function fill(storage: Storage, { snapshot, acceptedEpoch }: Restored): Promise<void> {
-  await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
-  await completed((done) => storage.installSnapshot(snapshot, [], done));
-  await completed((done) => storage.saveCurrentEpoch(epochOf(snapshot.zxid), done));
 }

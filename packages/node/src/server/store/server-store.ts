@@ -35,13 +35,14 @@ export class ServerStore {
   readonly released: Promise<void>;
   /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
+  /** The last snapshot; undefined if there is none yet. */
+  lastSnapshot: LastSnapshot | undefined;
   readonly #config: ServerConfig;
   readonly #log: Logger;
   readonly #metered: Storage;
   /** The result of `read`, until the server takes it. */
   #image: Promise<StoredImage> | undefined;
   #closed = false;
-  #lastSnapshot: LastSnapshot | undefined;
   /** The last snapshot that was not written because the disk is nearly full. */
   #skipped: Zxid | undefined;
 
@@ -50,7 +51,7 @@ export class ServerStore {
     config: ServerConfig,
     { log, clock, meter }: { readonly log: Logger; readonly clock: Clock; readonly meter: StoreMeter | undefined },
   ) {
-    const [storage, released] = this.#open(config, log, meter);
+    const { storage, released } = this.#open(config, log, meter);
     this.released = released;
     this.#config = config;
     this.#log = log;
@@ -58,15 +59,15 @@ export class ServerStore {
       onRecovered: (image, tookMs) => {
         meter?.onRecovered(image, tookMs);
         if (image.snapshot !== undefined)
-          this.#lastSnapshot = { zxid: image.snapshot.zxid, wallMs: snapshotTimeOf(config) ?? clock.wallNow() };
+          this.lastSnapshot = { zxid: image.snapshot.zxid, wallMs: snapshotTimeOf(config) ?? clock.wallNow() };
       },
       onSaved: (zxid, tookMs) => {
         if (zxid === this.#skipped) return;
         meter?.onSaved(tookMs);
-        this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
+        this.lastSnapshot = { zxid, wallMs: clock.wallNow() };
       },
       onInstalled: (zxid) => {
-        this.#lastSnapshot = { zxid, wallMs: clock.wallNow() };
+        this.lastSnapshot = { zxid, wallMs: clock.wallNow() };
       },
     });
     this.storage = {
@@ -98,22 +99,16 @@ export class ServerStore {
     return image;
   }
 
-  /** The last snapshot; undefined if there is none yet. */
-  get lastSnapshot(): LastSnapshot | undefined {
-    return this.#lastSnapshot;
-  }
-
   #open(
     { dataDir, storage, blockingFlush, sid = 1 }: ServerConfig,
     log: Logger,
     meter: StoreMeter | undefined,
-  ): readonly [Storage, Promise<void>] {
-    if (storage !== undefined) return [storage(), Promise.resolve()];
-    if (dataDir === undefined) return [new MemoryStorage({ clock: realClock }), Promise.resolve()];
+  ): Pick<ServerStore, 'storage' | 'released'> {
+    if (storage !== undefined) return { storage: storage(), released: Promise.resolve() };
+    if (dataDir === undefined) return { storage: new MemoryStorage({ clock: realClock }), released: Promise.resolve() };
     const onSkipped = (zxid: Zxid): void => {
       this.#skipped = zxid;
     };
-    const opened = openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped });
-    return [opened.storage, opened.released];
+    return openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped });
   }
 }

@@ -1,26 +1,27 @@
 /** The options of a server's core that follow from its configuration and its logger. */
 import { realRandom } from '@quorate/ports';
-import { formatZxid } from '@quorate/protocol';
+import { formatConfig, formatZxid } from '@quorate/protocol';
 import { chosenOptions, type ServerOptions } from '@quorate/server/internal';
 import type { Logger } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { authFailureLog } from './client-logins.js';
-import { ensembleConfigOf, membersZnodeOf } from './config/ensemble-config.js';
+import { ensembleConfigOf } from './config/ensemble-config.js';
 import type { ServerConfig } from './config/server-config.js';
 import { auditSessionEnd, auditWrite, recordAudit } from './monitoring/audit-log.js';
 import { channels } from './monitoring/channels.js';
 
 export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOptions, 'transport' | 'storage' | 'clock'> {
   const { sid = 1 } = config;
+  const ensemble = ensembleConfigOf(config);
   const limited = withoutRepeats(log);
   // A later subscriber of the channel receives this server's writes only if `audit` is set.
   const isAudited = config.audit === true || channels.audit.hasSubscribers;
   return {
     sid,
-    config: ensembleConfigOf(config),
+    config: ensemble,
     // Clients choose the names of znodes, and must not know how they are hashed.
     hashSeed: realRandom.uint32(),
-    ...membersZnodeOf(config),
+    ...(config.servers !== undefined && { members: new TextEncoder().encode(formatConfig(ensemble)) }),
     ...chosenOptions(config, realRandom),
     trustsRootOwners: config.admin?.snapshot,
     onAuthFailure: authFailureLog(config, log),

@@ -242,7 +242,8 @@ export class RunningServer {
   async #close(): Promise<void> {
     this.#statusLog.stop();
     this.#joining?.abort();
-    await this.#ports.closeDashboard();
+    // The sessions of the dashboard would otherwise have to expire.
+    await this.#ports.dashboard?.close();
     if (this.#failure === undefined) await this.#handOver();
     if (this.#config.memory !== true) await this.#saveSnapshot();
     // Each connection sends its pending replies and then closes.

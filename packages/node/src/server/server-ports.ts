@@ -21,7 +21,7 @@ export class ServerPorts {
   admin: OpenHttpPort | undefined;
   metrics: OpenHttpPort | undefined;
   plainMetrics: OpenHttpPort | undefined;
-  #dashboard: DashboardHandler | undefined;
+  dashboard: DashboardHandler | undefined;
 
   async open(view: ServerView, timings: ServerTimings | undefined, libraries: ServerLibraries): Promise<void> {
     const { client = {}, secureClient, webSocket, admin, metrics } = view.config;
@@ -33,8 +33,8 @@ export class ServerPorts {
     if (admin !== undefined) {
       const { adminAnswerer } = await import('./monitoring/admin-port.js');
       const { adminDashboard } = await import('./monitoring/admin-dashboard.js');
-      this.#dashboard = adminDashboard(view);
-      this.admin = await openHttpPort(admin, adminAnswerer(view), logger, { path: '/dashboard', handler: this.#dashboard });
+      this.dashboard = adminDashboard(view);
+      this.admin = await openHttpPort(admin, adminAnswerer(view), logger, { path: '/dashboard', handler: this.dashboard });
     }
     if (metrics !== undefined && timings !== undefined) {
       const { metricsAnswerer } = await import('./monitoring/metrics.js');
@@ -55,11 +55,6 @@ export class ServerPorts {
   advertised({ sid = 1, servers }: ServerConfig, kind: 'client' | 'secureClient'): MovingListener | undefined {
     const port = servers?.find((server) => server.sid === sid)?.[kind]?.port;
     return [this.client, this.secureClient].find((listener) => listener !== undefined && listener.all[0]?.port === port);
-  }
-
-  /** Ends the sessions of the dashboard, which would otherwise have to expire. */
-  async closeDashboard(): Promise<void> {
-    await this.#dashboard?.close();
   }
 
   /** Stops listening, calls `stop`, and gives the connections `GOODBYE_MS` to close. */

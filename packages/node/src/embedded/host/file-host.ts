@@ -2,8 +2,7 @@
 import type { Server } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
 import { startFileServer } from './file-server.js';
-import type { HostedServer } from './hosted-server.js';
-import { screening } from './screening.js';
+import { type HostedServer, screening } from './hosted-server.js';
 import { SessionReaper } from './session-reaper.js';
 
 /**

@@ -1,10 +1,32 @@
 /** The server that a host runs: the single one of `file:`, or a member of an ensemble. */
-import type { PlainUserHost } from './plain-users.js';
+import type { ClientMessage } from '@quorate/protocol';
+import type { Acceptor } from '../../server/clients/listen.js';
 
-export interface HostedServer extends PlainUserHost {
+export interface HostedServer extends Acceptor {
   /** Resolves when it has stopped, with the error if it has failed. */
   readonly ended: Promise<Error | undefined>;
+  /** Notes a process that takes zxids for tokens. Returns true once it may be served. */
+  admitPlainUser(): boolean;
   /** Hands a member's vote over. */
   retire?(): Promise<void>;
   close(): Promise<void>;
+}
+
+/** Returns an acceptor that closes a connection, unless `admits` lets its handshake through. */
+export function screening(server: Acceptor, admits: (handshake: Extract<ClientMessage, { kind: 'connect' }>) => boolean): Acceptor {
+  return {
+    accept(link) {
+      const port = server.accept(link);
+      let isRefused = false;
+      return {
+        receive(message) {
+          isRefused ||= message.kind === 'connect' && !admits(message);
+          if (isRefused) link.close();
+          else port.receive(message);
+        },
+        heard: () => port.heard(),
+        closed: () => port.closed(),
+      };
+    },
+  };
 }

@@ -4,15 +4,10 @@
  */
 import type { ClientMessage } from '@quorate/protocol';
 import type { Acceptor } from '../../server/clients/listen.js';
-import { screening } from './screening.js';
+import { type HostedServer, screening } from './hosted-server.js';
 
 /** The `protocolVersion` of a later release's handshake. Servers ignore that field. */
 const READS_TOKEN_SPANS = 1;
-
-export interface PlainUserHost extends Acceptor {
-  /** Notes a process that takes zxids for tokens. Returns true once it may be served. */
-  admitPlainUser(): boolean;
-}
 
 /** Marks a handshake as that of a client which knows the spans of tokens. */
 export function asSpanReader(message: ClientMessage): ClientMessage {
@@ -20,6 +15,6 @@ export function asSpanReader(message: ClientMessage): ClientMessage {
 }
 
 /** Returns an acceptor that closes an unmarked client until the host admits it. It dials again. */
-export function screeningPlainUsers(host: PlainUserHost): Acceptor {
+export function screeningPlainUsers(host: Pick<HostedServer, 'accept' | 'admitPlainUser'>): Acceptor {
   return screening(host, ({ protocolVersion }) => protocolVersion >= READS_TOKEN_SPANS || host.admitPlainUser());
 }

@@ -1,18 +1,14 @@
 /** Counts and logs the connections that a limit refuses. The client sees only that they close. */
-import { type LoggerOptions, loggerOf } from '../../logging/logger.js';
+import { loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 import type { ListenerCounts } from '../../net/listener-counts.js';
 import { CONNECTIONS_MAX, CONNECTIONS_PER_ADDRESS_MAX } from './limits.js';
+import type { ListenOptions } from './listen.js';
 
 type Limit = 'address' | 'total' | 'files';
 
-interface Limits extends LoggerOptions {
-  readonly connectionsMax?: number | undefined;
-  readonly connectionsPerAddressMax?: number | undefined;
-}
-
 /** Returns the function that records a refused connection. */
-export function refusals(options: Limits, counts: ListenerCounts): (address: string, limit: Limit) => void {
+export function refusals(options: ListenOptions, counts: ListenerCounts): (address: string, limit: Limit) => void {
   const { connectionsMax = CONNECTIONS_MAX, connectionsPerAddressMax = CONNECTIONS_PER_ADDRESS_MAX } = options;
   const log = withoutRepeats(loggerOf(options), { keyOf: (_, message) => message });
   return (address, limit) => {

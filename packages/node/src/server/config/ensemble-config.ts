@@ -1,6 +1,5 @@
 /** Derives the ensemble of a server from its options. */
-import { formatConfig } from '@quorate/protocol/internal';
-import type { Config, ServerOptions, Sid } from '@quorate/server/internal';
+import type { Config, Sid } from '@quorate/server/internal';
 import { NO_ADDRESS, type ServerConfig } from './server-config.js';
 
 export function ensembleConfigOf({ sid = 1, servers, groups }: ServerConfig): Config {
@@ -16,9 +15,4 @@ export function ensembleConfigOf({ sid = 1, servers, groups }: ServerConfig): Co
     ...(hasAddresses && { addresses }),
     ...(groups !== undefined && { groups }),
   };
-}
-
-/** Returns the option `members`, the data of `/zookeeper/config`, if `servers` is set. */
-export function membersZnodeOf(config: ServerConfig): Pick<ServerOptions, 'members'> {
-  return config.servers === undefined ? {} : { members: new TextEncoder().encode(formatConfig(ensembleConfigOf(config))) };
 }

@@ -10,13 +10,13 @@ import { isWildcard } from '../../net/peers/peer-address.js';
 import { addProperties, type JavaSettings, takeJaas } from './java-settings.js';
 import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
-import { takeFixed } from './zoo-cfg-fixed.js';
 import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
-import { type ReadFile, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { type ReadFile, type Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeLogins } from './zoo-cfg-logins.js';
 import { NO_RECONFIG } from './zoo-cfg-notes.js';
 import { takePeerSasl } from './zoo-cfg-peer-sasl.js';
 import { takePorts } from './zoo-cfg-ports.js';
+import { KEY_TABLE, type KeyGroup } from './zoo-cfg-table.js';
 import { type TlsKeys, takePeerTls, takeTlsKeys } from './zoo-cfg-tls.js';
 
 export { ZooCfgError } from './zoo-cfg-keys.js';
@@ -183,4 +183,22 @@ function takeConnectionThrottle(keys: ZooCfgKeys): ServerConfig['connectionThrot
 
 function positive(value: number | undefined): number | undefined {
   return value !== undefined && value > 0 ? value : undefined;
+}
+
+/** Consumes the keys that are ignored or refused, adding one note per reason. */
+function takeFixed(keys: ZooCfgKeys): void {
+  for (const group of KEY_TABLE.ignored) {
+    const names = given(keys, group).map(({ key }) => key);
+    if (names.length > 0) keys.notes.push(`${names.join(', ')} ${names.length === 1 ? 'changes' : 'change'} nothing: ${group.why}`);
+  }
+  for (const group of KEY_TABLE.refused) for (const entry of given(keys, group)) keys.refuse(entry, group.why);
+}
+
+/** Returns the entries whose value differs from the fixed behaviour. */
+function given(keys: ZooCfgKeys, { keys: names, same = [] }: KeyGroup): readonly Setting[] {
+  return names
+    .split(/\s+/)
+    .map((name) => keys.take(name))
+    .filter((entry) => entry !== undefined)
+    .filter(({ value }) => !same.includes(value.toLowerCase().replaceAll(' ', '')));
 }

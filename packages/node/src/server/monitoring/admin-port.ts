@@ -303,8 +303,5 @@ function zabState({ server }: ServerView): object {
 }
 
 function listsOf(groups: Groups): object {
-  // Without a prototype, a path called __proto__ is a key like any other.
-  const lists = Object.create(null) as Record<string, readonly string[]>;
-  for (const [key, values] of groups) lists[key] = [...values];
-  return lists;
+  return Object.fromEntries([...groups].map(([key, values]) => [key, [...values]]));
 }

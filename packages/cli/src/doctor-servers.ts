@@ -1,7 +1,6 @@
 /** The part of `quorate doctor` that asks running servers, as the dashboard does. */
 import type { Health } from '@quorate/dashboard/internal';
-import { blueprintOf } from './blueprint.js';
-import { closeSession, openSession, type Reached } from './given-client.js';
+import { blueprintOf, closeSession, openSession, type Reached } from './given-client.js';
 import type { Io } from './io.js';
 
 /** The time that the servers get to answer. */

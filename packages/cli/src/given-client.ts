@@ -1,5 +1,5 @@
 /** Reaches the servers of a place, with the login that the arguments of a command give. */
-import { type Client, type ClientOptions, type Connector, closeWithin } from '@quorate/client/internal';
+import { type Blueprint, type Client, type ClientOptions, type Connector, closeWithin } from '@quorate/client/internal';
 import {
   connectBy,
   fileWord,
@@ -18,6 +18,7 @@ import {
   tcpConnector,
   tlsFiles,
 } from '@quorate/node/internal';
+import { realClock, realRandom } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
 import { clientLogin } from './client-login.js';
 import { ACCESS_HELP, type AccessValues, accessOptions, existingDirectory, type GivenDirectory, type GivenPlace } from './given-place.js';
@@ -114,6 +115,12 @@ export async function toHost(directory: string): Promise<Reached> {
   const outlook = followOutlook(await ask(), ask);
   const connector = localConnector(directory, outlook.current, { isVisitor: true });
   return { connector, auth: undefined, isPrivileged: true, label: directory, [Symbol.asyncDispose]: async () => outlook[Symbol.dispose]() };
+}
+
+/** Returns the servers and the rights for the sessions of a dashboard. */
+export function blueprintOf({ connector, auth }: Reached): Blueprint {
+  const credentials = auth === undefined ? [] : [{ scheme: 'digest', auth: Buffer.from(auth) }];
+  return { connector, credentials, chroot: connector.chroot ?? '/', clock: realClock, random: realRandom };
 }
 
 function toServers(hosts: string, { jaas, 'tls-ca': ca, 'tls-cert': cert, 'tls-key': key }: ReachValues): Way {

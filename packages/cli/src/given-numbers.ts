@@ -2,9 +2,9 @@
 import type { HttpPort } from '@quorate/node';
 import { UsageError } from './io.js';
 
-/** @throws UsageError for anything but digits. */
-export function numberOf(name: string, text: string): number {
-  if (!/^\d+$/.test(text)) throw new UsageError(`${name} takes a whole number, not ${JSON.stringify(text)}`);
+/** @throws UsageError for anything but digits, with a minus sign only if `isSigned`. */
+export function numberOf(name: string, text: string, { isSigned = false } = {}): number {
+  if (!(isSigned ? /^-?\d+$/ : /^\d+$/).test(text)) throw new UsageError(`${name} takes a whole number, not ${JSON.stringify(text)}`);
   return Number(text);
 }
 

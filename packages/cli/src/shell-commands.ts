@@ -2,12 +2,13 @@
 import type { ParseArgsConfig } from 'node:util';
 import type { Client, WatchEvent } from '@quorate/client';
 import { FULL_VERSION } from '@quorate/node/internal';
-import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, type Stat, WatcherType } from '@quorate/protocol/internal';
+import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, WatcherType } from '@quorate/protocol/internal';
+import { numberOf } from './given-numbers.js';
 import { UsageError } from './io.js';
 import { fromBase64, hexDump, toBase64 } from './shell-binary.js';
 import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';
 import { deleteQuota, listQuota, QUOTA_FLAGS, QUOTA_NUMBERS, setQuota } from './shell-quota.js';
-import { aclText, parseAcl, statJson, statText } from './shell-text.js';
+import { aclText, parseAcl, statJson, statText, withStat } from './shell-text.js';
 
 /** The result of a command, as text and as a JSON value. */
 export interface Answer {
@@ -86,7 +87,7 @@ async function create({ client, values, args: [path = '', data = '', acl] }: Inv
   const mode = createModeOf(values);
   const created = await client.create(path, data, {
     mode,
-    ...(typeof ttl === 'string' && { ttlMs: numberOf('-t', ttl) }),
+    ...(typeof ttl === 'string' && { ttlMs: numberOf('-t', ttl, { isSigned: true }) }),
     ...(acl !== undefined && { acl: aclOf(acl) }),
   });
   return { text: `Created ${created.path}`, json: { path: created.path, stat: statJson(created.stat) } };
@@ -139,7 +140,7 @@ async function remove({ client, values, args: [path = ''] }: Invocation): Promis
  * znode in it meanwhile.
  */
 async function removeAll({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
-  const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch) : BATCH;
+  const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch, { isSigned: true }) : BATCH;
   if (batch === 0) throw new UsageError('-b takes a number above 0');
   const paths = (await descendants(client, path)).reverse();
   for (let at = 0; at < paths.length; at += batch)
@@ -218,10 +219,6 @@ function version(): Promise<Answer> {
   return Promise.resolve({ text: `ZooKeeper CLI version: ${FULL_VERSION}`, json: { version: FULL_VERSION } });
 }
 
-function withStat(values: Invocation['values'], shown: string, json: object, stat: Stat): Answer {
-  return { text: values.stat === true ? `${shown}\n${statText(stat)}` : shown, json: { ...json, stat: statJson(stat) } };
-}
-
 /** Returns the data as text if it is valid UTF-8, otherwise as base64. */
 function dataJson(data: Uint8Array): object {
   try {
@@ -232,12 +229,7 @@ function dataJson(data: Uint8Array): object {
 }
 
 function versionOf({ version: given }: Invocation['values']): { readonly version?: number } {
-  return typeof given === 'string' ? { version: numberOf('-v', given) } : {};
-}
-
-function numberOf(name: string, given: string): number {
-  if (!/^-?\d+$/.test(given)) throw new UsageError(`${name} takes a whole number, not ${JSON.stringify(given)}`);
-  return Number(given);
+  return typeof given === 'string' ? { version: numberOf('-v', given, { isSigned: true }) } : {};
 }
 
 function aclOf(given: string): readonly Acl[] {

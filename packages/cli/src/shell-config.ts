@@ -3,7 +3,7 @@ import type { ConfigChange, StoredConfig } from '@quorate/client';
 import { formatConfig, hostPort, parseConfig } from '@quorate/protocol/internal';
 import { UsageError } from './io.js';
 import type { Answer, Invocation } from './shell-commands.js';
-import { statJson, statText } from './shell-text.js';
+import { withStat } from './shell-text.js';
 
 export const RECONFIG_USAGE = 'reconfig [-s] [-v version] -file path | -members line,… | [-add line,…] [-remove sid,…]';
 
@@ -12,16 +12,12 @@ export const RECONFIG_OPTIONS = { file: TEXT, members: TEXT, add: TEXT, remove: 
 
 export async function config({ client, values, onEvent }: Invocation): Promise<Answer> {
   const stored = await client.config(values.watch === true ? { watch: onEvent } : {});
-  return answer(values, values.clients === true ? clientsText(stored) : stored.text, stored);
+  return withStat(values, values.clients === true ? clientsText(stored) : stored.text, { data: stored.text }, stored.stat);
 }
 
 export async function reconfig({ client, values, readFile }: Invocation): Promise<Answer> {
   const stored = await client.reconfig({ ...(await changeOf(values, readFile)), fromConfig: versionOf(values) });
-  return answer(values, `Committed new configuration:\n${stored.text}`, stored);
-}
-
-function answer(values: Invocation['values'], shown: string, { text, stat }: StoredConfig): Answer {
-  return { text: values.stat === true ? `${shown}\n${statText(stat)}` : shown, json: { data: text, stat: statJson(stat) } };
+  return withStat(values, `Committed new configuration:\n${stored.text}`, { data: stored.text }, stored.stat);
 }
 
 /** Returns the version and the client addresses. */

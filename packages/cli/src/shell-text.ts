@@ -10,6 +10,7 @@ import {
   permissionsOf,
   type Stat,
 } from '@quorate/protocol/internal';
+import type { Answer, Invocation } from './shell-commands.js';
 
 export function statText(stat: Stat): string {
   return [
@@ -30,6 +31,11 @@ export function statText(stat: Stat): string {
 /** Converts a Stat to a JSON value, with the session id in the usual hexadecimal form. */
 export function statJson(stat: Stat): object {
   return { ...stat, ephemeralOwner: formatSessionId(stat.ephemeralOwner) };
+}
+
+/** Returns an answer with a Stat, which its text shows only after `-s`. */
+export function withStat(values: Invocation['values'], shown: string, json: object, stat: Stat): Answer {
+  return { text: values.stat === true ? `${shown}\n${statText(stat)}` : shown, json: { ...json, stat: statJson(stat) } };
 }
 
 /** Formats a date as Java does, in UTC. */

@@ -235,10 +235,7 @@ class Shell {
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
       readFile: (path) => readFile(path, 'utf8'),
-      onEvent: (event) => {
-        if (this.#options.json) this.#printLine(this.#io.stdout, JSON.stringify({ event }));
-        else this.#printLine(this.#io.stdout, eventText(event));
-      },
+      onEvent: (event) => this.#showAnswer({ text: eventText(event), json: { event } }),
     });
   }
 

@@ -4,8 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
 import { untilAborted } from '@quorate/client/internal';
 import { listenAt } from '@quorate/node/internal';
-import { blueprintOf } from './blueprint.js';
-import { REACH_HELP, reach, reachOptions } from './given-client.js';
+import { blueprintOf, REACH_HELP, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 

@@ -28,6 +28,7 @@ name the dataDir of a server.
 ${REACH_HELP}`;
 
 export const backupOptions = { ...reachOptions, logs: { type: 'string' } } as const;
+type BackupValues = ReturnType<typeof parseArgs<{ options: typeof backupOptions }>>['values'];
 
 /** The time that a member gets to catch up with its leader. */
 const SYNC_MS_MAX = 5_000;
@@ -43,21 +44,16 @@ export async function backup(args: readonly string[], io: Io): Promise<ExitCode>
   let zxid: string;
   if (place.kind === 'instance') zxid = await backupEnsemble(file, place.access);
   else if (place.kind === 'servers') zxid = await fromServers(await reach(place, values, io), file, io);
-  else zxid = await fromDirectory(await existingDirectory(place.directory), { file, logDirectory: values.logs, auth: authOf(values) }, io);
+  else zxid = await fromDirectory(await existingDirectory(place.directory), file, values, io);
   io.stdout.write(`${file} has the data as of txn ${zxid}\n`);
   return ExitCode.OK;
 }
 
-interface DirectoryBackup {
-  readonly file: string;
-  readonly logDirectory: string | undefined;
-  readonly auth: string | undefined;
-}
-
-async function fromDirectory(place: DirectoryPlace, { file, logDirectory, auth }: DirectoryBackup, io: Io): Promise<string> {
+async function fromDirectory(place: DirectoryPlace, file: string, values: BackupValues, io: Io): Promise<string> {
   const { kind, directory } = place;
+  const auth = authOf(values);
   const isCurrent = kind === 'file' || (kind === 'instance' && (await hasCaughtUp(directory, io)));
-  const read = await readDirectory(place, { logDirectory }).catch((error: Error) => error);
+  const read = await readDirectory(place, { logDirectory: values.logs }).catch((error: Error) => error);
   if (read instanceof Error) {
     if (!(await hasHost(directory))) throw read;
     // A server reads its files only at the start, so it still has what they have lost.
@@ -65,8 +61,7 @@ async function fromDirectory(place: DirectoryPlace, { file, logDirectory, auth }
     await using reached = await toHost(directory);
     return await fromServers({ ...reached, auth }, file, io);
   }
-  const { database } = read;
-  const zxid = await saveBackup(file, writeBackup(database.lastZxid, database.snapshot()), io.stop);
+  const zxid = await saveBackup(file, writeBackup(read.lastZxid, read.snapshot()), io.stop);
   if (!isCurrent) io.stderr.write(`this is what ${directory} has on disk. If its ensemble has other servers, they may have later writes\n`);
   return zxid;
 }

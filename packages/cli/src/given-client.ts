@@ -157,7 +157,7 @@ async function toDirectory({ directory: given, isFile }: GivenDirectory, io: Io)
   // Without the folder of sockets, `store` could also be the data directory of a separate server.
   if (kind === 'file' && (isFile || hasSocketFolder(directory))) return toFile(directory, io);
   if (kind === 'instance' && (await hasHost(directory))) return toHost(directory);
-  const copy = await serveCopy((await readDirectory(place)).database);
+  const copy = await serveCopy(await readDirectory(place));
   const ways = { instance: 'the address and --name of a running instance', file: fileWord(directory) };
   const way = kind === 'instance' || kind === 'file' ? ways[kind] : 'the address of a running server';
   const problem = `this is a read-only copy of what ${directory} has now. For the live data, or to write, give ${way}`;

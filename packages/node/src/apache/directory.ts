@@ -159,10 +159,9 @@ function logsAbove(logs: readonly NumberedFile[], zxid: Zxid): readonly Numbered
 
 /** Applies the txns of the logs to the database of a snapshot. */
 export class Replay {
+  readonly digests = { compared: 0, agreed: 0 };
   readonly #database: Database;
   readonly #from: FoundSnapshot;
-  #compared = 0;
-  #agreed = 0;
   /** The first digest mismatch since the last match. */
   #differs: ApacheFileError | undefined;
 
@@ -170,10 +169,6 @@ export class Replay {
     this.#from = from;
     this.#database = from.snapshot.database;
     this.#compareSnapshot();
-  }
-
-  get digests(): ApacheDirectory['digests'] {
-    return { compared: this.#compared, agreed: this.#agreed };
   }
 
   async read(file: string, onBytes: OnBytes): Promise<ApacheLog> {
@@ -221,9 +216,9 @@ export class Replay {
     const { tree, lastZxid } = this.#database;
     const digest = tree.digest as TxnDigest;
     if (expected.version !== digest.version || lastZxid < (this.#from.snapshot.digest?.zxid ?? NO_ZXID)) return;
-    this.#compared++;
+    this.digests.compared++;
     if (agree(expected, digest)) {
-      this.#agreed++;
+      this.digests.agreed++;
       this.#differs = undefined;
       return;
     }

@@ -1,10 +1,9 @@
 /** The options of a server's core that follow from its configuration and its logger. */
 import { realRandom } from '@quorate/ports';
-import { formatConfig, formatZxid } from '@quorate/protocol';
-import { chosenOptions, type ServerOptions } from '@quorate/server/internal';
+import { formatConfig, formatSessionId, formatZxid } from '@quorate/protocol/internal';
+import { type AuthFailure, chosenOptions, type ServerOptions } from '@quorate/server/internal';
 import type { Logger } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
-import { authFailureLog } from './client-logins.js';
 import { ensembleConfigOf } from './config/ensemble-config.js';
 import type { ServerConfig } from './config/server-config.js';
 import { auditSessionEnd, auditWrite, recordAudit } from './monitoring/audit-log.js';
@@ -32,5 +31,15 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
       onWrite: (outcome) => recordAudit(config, log, auditWrite(outcome)),
       onSessionEnd: (end) => recordAudit(config, log, auditSessionEnd(end)),
     }),
+  };
+}
+
+/** Returns the callback that logs a failure, at most once a minute for each address and cause. */
+function authFailureLog({ sid = 1, onAuthFailure }: ServerConfig, log: Logger): (failure: AuthFailure) => void {
+  const limited = withoutRepeats(log, { keyOf: (fields, message) => `${(fields as AuthFailure).address} ${message}` });
+  return (failure) => {
+    const { address, session, reason } = failure;
+    limited.warn({ sid, address, session: formatSessionId(session) }, `authentication has failed: ${reason}`);
+    onAuthFailure?.(failure);
   };
 }

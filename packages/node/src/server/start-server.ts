@@ -1,10 +1,10 @@
 /** Starts one server in this process (ZooKeeper: `ZooKeeperServerMain`, `QuorumPeerMain`). */
 import { existsSync } from 'node:fs';
+import { defaultRealm, type VerifiableMechanism } from '@quorate/connect/internal';
 import { realClock } from '@quorate/ports';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from '../apache/unimported-data.js';
 import { loggerOf } from '../logging/logger.js';
-import { withLogins } from './client-logins.js';
 import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
@@ -64,4 +64,21 @@ export async function startWatchedServer(
     await store.released;
     throw error;
   }
+}
+
+/**
+ * Returns the options with Kerberos's default realm.
+ *
+ * @throws Error if the mechanism lacks its library, keytab or key. Every login would fail.
+ * @throws TypeError if no client could meet `enforceAuth`.
+ */
+async function withLogins(config: ServerConfig): Promise<ServerConfig> {
+  const { sasl, enforceAuth } = config;
+  if (sasl?.mechanism === undefined) {
+    if (enforceAuth?.every((scheme) => scheme === 'sasl')) throw new TypeError('enforceAuth demands sasl, which needs sasl.mechanism');
+    return config;
+  }
+  await (sasl.mechanism as Partial<VerifiableMechanism>).verify?.();
+  if (sasl.mechanism.name !== 'GSSAPI' || sasl.defaultRealm !== undefined) return config;
+  return { ...config, sasl: { ...sasl, defaultRealm: await defaultRealm() } };
 }

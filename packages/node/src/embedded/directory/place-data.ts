@@ -15,12 +15,6 @@ import { type DirectoryPlace, hasStore } from './directory-place.js';
 /** The number of pieces of a backup that are asked for at a time. */
 const PIECES_AT_ONCE = 32;
 
-export interface DirectoryData {
-  readonly database: Database;
-  /** True if a server uses the store. It is false for Apache's, which takes no lock. */
-  readonly isInUse: boolean;
-}
-
 /**
  * Reads the files of a directory, whether its server runs or not.
  *
@@ -29,20 +23,20 @@ export interface DirectoryData {
 export async function readDirectory(
   { kind, directory, storeDir }: DirectoryPlace,
   options: Omit<ApacheDirectoryOptions, 'directory'> = {},
-): Promise<DirectoryData> {
-  if (kind === 'apache') return { database: (await readApacheDirectory({ ...options, directory })).database, isInUse: false };
+): Promise<Database> {
+  if (kind === 'apache') return (await readApacheDirectory({ ...options, directory })).database;
   const refusal = (fault: string, cause?: unknown): Error =>
     new Error(`${directory} ${fault}: quorate doctor ${shellWord(directory)} says what to do`, { cause });
   if ((await readInstanceDirectory(directory))?.instance?.isOutdated === true) throw refusal('has another history than its ensemble');
   if (!hasStore(storeDir)) throw refusal('has no data');
-  const { image, damage, isInUse } = await readStore(storeDir, options.onProgress);
+  const { image, damage } = await readStore(storeDir, options.onProgress);
   refuseMachine(image, directory);
   if (damage !== undefined) throw refusal(`is damaged, ${describeDamage(damage)}`);
   // A store gets its mark when it has all data of its ensemble.
   if (image.mark === undefined || (image.mark.ensembleId === '' && image.snapshot === undefined))
     throw refusal('has no data, or only a part');
   try {
-    return { database: databaseOf(image), isInUse };
+    return databaseOf(image);
   } catch (error) {
     throw refusal(`is damaged, ${(error as Error).message}`, error);
   }

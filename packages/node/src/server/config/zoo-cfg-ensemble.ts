@@ -25,36 +25,28 @@ export interface Ensemble {
   readonly isUnknown?: boolean;
 }
 
-interface Member extends ServerAddress {
-  readonly client: ClientLine | undefined;
-  readonly secureClient: ClientLine | undefined;
-}
-
 /** @param dataDir the directory of `myid`; undefined if zoo.cfg names none. */
 export function takeEnsemble(keys: ZooCfgKeys, dataDir: string | undefined): Ensemble {
   const lines = keys.takeBeginning('server.');
   const peerType = keys.take('peerType');
   const groups = takeGroups(keys);
   const isAlone = lines.length === 1;
-  const members = lines.map((entry) => memberOf(keys, entry, isAlone)).filter((member) => member !== undefined);
-  if (members.length < lines.length || lines.length === 0) return { config: {}, isUnknown: lines.length > 0 };
-  const sid = isAlone ? members[0]?.sid : dataDir === undefined ? undefined : readMyid(keys, dataDir);
-  const own = members.find((member) => member.sid === sid);
+  const servers = lines.map((entry) => memberOf(keys, entry, isAlone)).filter((member) => member !== undefined);
+  if (servers.length < lines.length || lines.length === 0) return { config: {}, isUnknown: lines.length > 0 };
+  const sid = isAlone ? servers[0]?.sid : dataDir === undefined ? undefined : readMyid(keys, dataDir);
+  const own = servers.find((member) => member.sid === sid);
   if (own === undefined) {
     if (sid !== undefined) keys.refuseFile(undefined, `server.${sid} is missing: myid names it as this server`);
     return { config: {}, isUnknown: true };
   }
   if (peerType !== undefined) checkPeerType(keys, peerType, own);
-  const servers = members.map(({ client, secureClient, ...address }) => ({
-    ...address,
-    ...(client && { client: { host: client.host, port: client.port } }),
-    ...(secureClient && { secureClient: { host: secureClient.host, port: secureClient.port } }),
-  }));
-  return { config: { sid: own.sid, servers, ...(groups.length > 0 && { groups }) }, client: own.client, secureClient: own.secureClient };
+  const entry = lines[servers.indexOf(own)] as Setting;
+  const [client, secureClient] = [own.client, own.secureClient].map((address) => address && { ...address, entry });
+  return { config: { sid: own.sid, servers, ...(groups.length > 0 && { groups }) }, client, secureClient };
 }
 
 /** @param isAlone true for the only server. Its id may be 0, because HBase numbers from 0. */
-function memberOf(keys: ZooCfgKeys, entry: Setting, isAlone: boolean): Member | undefined {
+function memberOf(keys: ZooCfgKeys, entry: Setting, isAlone: boolean): ServerAddress | undefined {
   const digits = numberOf(entry);
   const sid = digits === 0 && isAlone ? 1 : digits;
   if (!(sid >= 1 && sid <= SID_MAX)) {
@@ -66,16 +58,8 @@ function memberOf(keys: ZooCfgKeys, entry: Setting, isAlone: boolean): Member | 
     keys.refuse(entry, line);
     return undefined;
   }
-  const { host, quorumPort, electionPort, observer, client, secureClient } = line;
-  return {
-    sid,
-    host,
-    quorumPort,
-    electionPort,
-    ...(observer && { observer }),
-    client: client && { ...client, entry },
-    secureClient: secureClient && { ...secureClient, entry },
-  };
+  const { observer, client, ...address } = line;
+  return { sid, ...address, ...(observer && { observer }), ...(client && { client }) };
 }
 
 /** Returns the number after the last dot of a key, or NaN if there is none. */

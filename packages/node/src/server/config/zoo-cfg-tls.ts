@@ -1,6 +1,6 @@
 /** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
 
-import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, type TlsProtocols, tlsOptionsOf } from '@quorate/connect/internal';
+import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, tlsOptionsOf } from '@quorate/connect/internal';
 import type { PeerTls, QuorumTls } from '../../net/peers/peer-tls.js';
 import type { ClientTls } from '../../net/tls/client-tls.js';
 import { readKeyStore, readTrustStore } from './key-store.js';
@@ -19,15 +19,14 @@ const CLIENT_AUTH = new Map<string, ClientTls['clientCertificates']>([
  * @param needed the line that opens a port for TLS, if there is one.
  */
 export function takeClientTls(keys: ZooCfgKeys, needed: Setting | undefined): ClientTls | undefined {
-  const stores = takeStores(keys, 'ssl');
-  const protocols = takeProtocols(keys, 'ssl');
+  const stores = takeTlsKeys(keys, 'ssl');
   const auth = keys.take('ssl.clientAuth');
   const clientCertificates = CLIENT_AUTH.get(auth?.value.toLowerCase() || 'need');
   if (clientCertificates === undefined) keys.refuse(auth as Setting, 'must be need, want or none');
   const verifyClientAddress = takeClientVerification(keys);
-  if (stores.keyStore === undefined && needed !== undefined)
+  if (!stores.hasKeyStore && needed !== undefined)
     keys.refuse(needed, 'needs ssl.keyStore.location, a file with a key and its certificates: PEM, PKCS12 or JKS');
-  const identity = readIdentity(keys, stores, needed === undefined ? {} : protocols());
+  const identity = stores.read({ withProtocols: needed !== undefined });
   return identity && { ...identity, clientCertificates, ...(verifyClientAddress && { verifyClientAddress }) };
 }
 
@@ -71,16 +70,21 @@ export interface TlsKeys {
   readonly hasKeyStore: boolean;
   readonly hasTrustStore: boolean;
   /** Reads the files. If one is unusable, records an error and returns undefined. */
-  read(): PeerTls | undefined;
+  read(options?: { readonly withProtocols: boolean }): PeerTls | undefined;
 }
 
 export function takeTlsKeys(keys: ZooCfgKeys, prefix: string): TlsKeys {
-  const stores = takeStores(keys, prefix);
-  const protocols = takeProtocols(keys, prefix);
+  const keyStore = takeStore(keys, `${prefix}.keyStore`);
+  const trustStore = takeStore(keys, `${prefix}.trustStore`);
+  const takenProtocols = takeProtocols(keys, prefix);
   return {
-    hasKeyStore: stores.keyStore !== undefined,
-    hasTrustStore: stores.trustStore !== undefined,
-    read: () => readIdentity(keys, stores, protocols()),
+    hasKeyStore: keyStore !== undefined,
+    hasTrustStore: trustStore !== undefined,
+    read({ withProtocols } = { withProtocols: true }) {
+      const protocols = withProtocols ? takenProtocols() : {};
+      const identity = keyStore && readIdentity(keys, keyStore, trustStore);
+      return identity && { ...identity, ...protocols };
+    },
   };
 }
 
@@ -88,15 +92,6 @@ export function takeTlsKeys(keys: ZooCfgKeys, prefix: string): TlsKeys {
 interface Store {
   readonly location: Setting;
   readonly password: string | undefined;
-}
-
-interface Stores {
-  readonly keyStore: Store | undefined;
-  readonly trustStore: Store | undefined;
-}
-
-function takeStores(keys: ZooCfgKeys, prefix: string): Stores {
-  return { keyStore: takeStore(keys, `${prefix}.keyStore`), trustStore: takeStore(keys, `${prefix}.trustStore`) };
 }
 
 function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
@@ -111,15 +106,14 @@ function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
 }
 
 /** Reads both stores. If one is unusable, records an error and returns undefined. */
-function readIdentity(keys: ZooCfgKeys, { keyStore, trustStore }: Stores, protocols: TlsProtocols): PeerTls | undefined {
-  if (keyStore === undefined) return undefined;
+function readIdentity(keys: ZooCfgKeys, keyStore: Store, trustStore: Store | undefined): PeerTls | undefined {
   const parts = [
     readPart(keys, keyStore, (bytes) => readKeyStore(bytes, keyStore.password)),
     ...(trustStore ? [readPart(keys, trustStore, (bytes) => ({ ca: readTrustStore(bytes, trustStore.password) }))] : []),
   ];
   if (!parts.every((part) => part !== undefined)) return undefined;
   const files = [keyStore, trustStore].flatMap((store) => store?.location.value ?? []);
-  return { ...(identityOf(parts, files.join(', ')) as PeerTls), ...protocols };
+  return identityOf(parts, files.join(', ')) as PeerTls;
 }
 
 function readPart(keys: ZooCfgKeys, { location }: Store, parse: (bytes: Uint8Array) => TlsIdentity): TlsPart | undefined {

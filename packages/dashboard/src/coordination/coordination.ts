@@ -3,7 +3,7 @@ import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
 import { isHash, PAUSED, speltName, storedName } from '@quorate/recipes/internal';
 import type { SessionsReport } from '@quorate/server/internal';
-import type { Coordination, Gap, Job, Line, Queue, Topic } from '../answers.js';
+import type { Coordination, Gap, Job, Line, Queue, Topic, Value } from '../answers.js';
 import type { Reader } from '../reader.js';
 import { textIn } from './fields.js';
 import { readJob, withRequests } from './jobs.js';
@@ -13,10 +13,12 @@ import { parseMember } from './names.js';
 import { sessionsOf } from './sessions.js';
 import { readLimiter, readTaskQueue } from './summaries.js';
 import { BRANCHES_MAX, pathsOf, type Survey, VISITS_MAX } from './survey.js';
-import { readValue } from './values.js';
 
 /** The number of things of each kind that are read. */
 const READ_MAX = 200;
+
+/** The size of the largest value that a list fetches. */
+const FETCHED_BYTES_MAX = 16_384;
 
 /** The folders of a coordinator. Each kind of thing is named after its folder. */
 const FOLDERS = ['locks', 'leaders', 'jobs', 'values', 'machines', 'queues', 'limiters'] as const;
@@ -91,6 +93,15 @@ async function readQueue(reader: Reader, items: string): Promise<Queue | undefin
   if (stat === undefined || baseNameOf(items) !== 'items') return stat && { path: items, length: stat.numChildren };
   const path = parentOf(items);
   return { path, length: stat.numChildren, claimed: (await reader.stat(joinPath(path, 'claims')))?.numChildren };
+}
+
+/** Returns undefined if the value was never set. */
+async function readValue(reader: Reader, path: string, name: string): Promise<Value | undefined> {
+  const stat = await reader.stat(path);
+  if (stat === undefined || stat.dataLength === 0) return undefined;
+  const found = stat.dataLength <= FETCHED_BYTES_MAX ? await reader.text(path) : undefined;
+  const { dataLength: bytes, version, mtime: changedAtMs } = found?.stat ?? stat;
+  return { name, path, text: textIn(found?.text), bytes, version, changedAtMs };
 }
 
 /** Returns the paths of the markers of running jobs, with their sessions. */

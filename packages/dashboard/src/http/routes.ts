@@ -1,9 +1,10 @@
 /** The routes of the JSON API (docs/reference/dashboard-api.md). */
+import type { Client } from '@quorate/client';
 import { pathFault } from '@quorate/protocol';
 import { type Fields, KEY_LENGTH_MAX, ORDER_TASKS_MAX } from '@quorate/recipes/internal';
 import type { Coordination, Health } from '../answers.js';
 import { ApiError, badRequest } from '../api-error.js';
-import { type JobOrder, orderJob, orderQueue } from '../coordination/orders.js';
+import { orderJob, orderQueue } from '../coordination/orders.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
 import { exportSubtree } from '../tree/export-subtree.js';
@@ -54,12 +55,12 @@ export const changes = new Map<string, Route>([
   ['import', importRoute],
   ['retry-tasks', tasksRoute('retry')],
   ['remove-tasks', tasksRoute('remove')],
-  ['pause-queue', queueRoute('pause')],
-  ['resume-queue', queueRoute('resume')],
-  ['run-job', jobRoute('run')],
-  ['withdraw-run', jobRoute('withdraw')],
-  ['pause-job', jobRoute('pause')],
-  ['resume-job', jobRoute('resume')],
+  ['pause-queue', orderRoute(orderQueue, { command: 'pause' })],
+  ['resume-queue', orderRoute(orderQueue, { command: 'resume' })],
+  ['run-job', orderRoute(orderJob, 'run')],
+  ['withdraw-run', orderRoute(orderJob, 'withdraw')],
+  ['pause-job', orderRoute(orderJob, 'pause')],
+  ['resume-job', orderRoute(orderJob, 'resume')],
   ['end-session', (call) => call.inspector().endSession(sessionIn(call)).then(noResult)],
   ['hand-over', (call) => call.inspector().handOver().then(noResult)],
 ]);
@@ -114,18 +115,11 @@ function tasksRoute(command: 'retry' | 'remove'): Route {
   };
 }
 
-function queueRoute(command: 'pause' | 'resume'): Route {
+/** Returns a route that gives a fixed order to the queue or the job at `path`. */
+function orderRoute<Order>(give: (client: Client, path: string, order: Order) => Promise<unknown>, order: NoInfer<Order>): Route {
   return async (call) => {
     const path = pathIn(call);
-    await call.inspector().change((client) => orderQueue(client, path, { command }));
-    return noResult();
-  };
-}
-
-function jobRoute(order: JobOrder): Route {
-  return async (call) => {
-    const path = pathIn(call);
-    await call.inspector().change((client) => orderJob(client, path, order));
+    await call.inspector().change((client) => give(client, path, order));
     return noResult();
   };
 }

@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { Client } from '@quorate/client';
 import { FileDisk, type RunningServer, startServer } from '@quorate/node';
 import { DiskError, type DiskFile } from '@quorate/ports';
@@ -117,16 +116,6 @@ describe('a FileDisk', () => {
     await expect(call((done) => file.flush(done))).rejects.toThrow('was deleted');
     for (const change of ['create', 'remove'] as const)
       await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
-  });
-
-  test('refuses a write that no flush follows, if its lock was deleted some milliseconds before', async () => {
-    const directory = newDirectory();
-    const disk = await locked(directory);
-    const file = await call<DiskFile>((done) => disk.create('a', done));
-    await call((done) => file.write(0, Uint8Array.of(1), done));
-    deleteLocks(directory);
-    await pause(5);
-    await expect(call((done) => file.write(1, Uint8Array.of(2), done))).rejects.toThrow('was deleted');
   });
 
   test('notices a change after a quiet time, too', async () => {

@@ -9,7 +9,7 @@ import { tampered } from './disk-errors.js';
 import type { LockedDirectory } from './locked-directory.js';
 import type { WrittenFiles } from './written-files.js';
 
-/** The time for which a write trusts a check. No copy of a store is made or served faster. */
+/** The time for which a look at the contents is trusted. No copy of a store is made faster. */
 const TRUST_MS = 1;
 
 /** The longest time in which two changes get one ctime: with fractions of a second, and without. */
@@ -18,10 +18,9 @@ const GRAIN_MS = { fine: 20, coarse: 2_000 };
 export class DirectoryGuard {
   readonly #directory: LockedDirectory;
   readonly #written: WrittenFiles;
-  /** The first change that was found. Every later check reports it. */
+  /** The first change that was found. Every later look reports it. */
   #tampering: DiskError | undefined;
-  #entriesCheckedAtMs = Number.NEGATIVE_INFINITY;
-  #samplesCheckedAtMs = Number.NEGATIVE_INFINITY;
+  #readAtMs = Number.NEGATIVE_INFINITY;
   #seen: Stats | undefined;
   /** The time after which a further change of an entry must give another ctime. */
   #distinctFromMs = 0;
@@ -35,7 +34,6 @@ export class DirectoryGuard {
 
   /** Returns an error if the directory, its lock or a written file is no longer in its place. */
   checkEntries(): DiskError | undefined {
-    this.#entriesCheckedAtMs = performance.now();
     if (this.#tampering === undefined && this.#mayHaveChanged())
       this.#tampering = this.#directory.loss() ?? changeOf(this.#written.findMoved());
     return this.#tampering;
@@ -43,23 +41,18 @@ export class DirectoryGuard {
 
   /** Checks the entries, and that no written file was overwritten in its place. */
   checkContents(): DiskError | undefined {
-    return this.checkEntries() ?? this.#checkSamples();
-  }
-
-  /** Checks as `checkContents` does, but leaves out what has just been checked. */
-  checkBeforeWrite(): DiskError | undefined {
-    const trustedFromMs = performance.now() - TRUST_MS;
-    if (this.#entriesCheckedAtMs <= trustedFromMs) this.checkEntries();
-    return this.#samplesCheckedAtMs <= trustedFromMs ? this.#checkSamples() : this.#tampering;
-  }
-
-  #checkSamples(): DiskError | undefined {
-    this.#samplesCheckedAtMs = performance.now();
-    this.#tampering ??= changeOf(this.#written.findOverwritten());
+    this.#readAtMs = performance.now();
+    this.#tampering = this.checkEntries() ?? changeOf(this.#written.findOverwritten());
     return this.#tampering;
   }
 
+  /** Checks the entries, because no flush may follow. Checks the contents unless it just has. */
+  checkBeforeWrite(): DiskError | undefined {
+    return performance.now() - this.#readAtMs < TRUST_MS ? this.checkEntries() : this.checkContents();
+  }
+
   #mayHaveChanged(): boolean {
+    const nowMs = performance.now();
     const [before, found] = [this.#seen, ignoringErrors(() => statSync(this.#directory.path))];
     if (found === undefined || found.ctimeMs !== before?.ctimeMs || found.ino !== before.ino) {
       this.#seen = found;
@@ -67,7 +60,7 @@ export class DirectoryGuard {
       this.#isSettled = false;
     }
     if (this.#isSettled) return false;
-    this.#isSettled = this.#entriesCheckedAtMs > this.#distinctFromMs;
+    this.#isSettled = nowMs > this.#distinctFromMs;
     return true;
   }
 }

@@ -78,11 +78,16 @@ function bareServers(node: string): Launcher {
     configure: ({ port }, [leader]) => [node, built('timeline/bare-server.js'), String(port), String(leader?.port)],
     async leads(port) {
       const socket = dial(port).on('error', () => {});
-      const followers = await exchange(socket, ECHO).catch(() => undefined);
+      const followers = await askBare(socket, ECHO).catch(() => undefined);
       socket.destroy();
       return followers && followers.toString() === '2';
     },
   };
+}
+
+/** A bare server answers with one letter, which has no frame. */
+function askBare(socket: Socket, request: Buffer): Promise<Buffer> {
+  return exchange(socket, request, () => true);
 }
 
 async function write(session: Socket): Promise<Write> {
@@ -93,8 +98,8 @@ async function write(session: Socket): Promise<Write> {
 
 async function measureBounds(durations: Map<string, number[]>, bare: Socket, log: BareLog): Promise<void> {
   const bounds = {
-    'bound: three bare processes with the same hops and flushes': () => exchange(bare, WRITE),
-    'bound: one round trip on loopback': () => exchange(bare, ECHO),
+    'bound: three bare processes with the same hops and flushes': () => askBare(bare, WRITE),
+    'bound: one round trip on loopback': () => askBare(bare, ECHO),
     'bound: one write and flush in the event loop': async () => log.append(),
     'bound: the same with two hand-overs to the thread pool': () => log.appendInPool(),
   };

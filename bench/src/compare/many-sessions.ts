@@ -7,7 +7,7 @@ import type { Contest } from './contest.js';
 import type { Contestant } from './contestants.js';
 import { residentBytes } from './processes.js';
 import { setData } from './requests.js';
-import { call, nextFrame, openSession } from './session.js';
+import { call, nextMessage, openSession } from './session.js';
 
 const WATCHERS = 1_000;
 const IDLE_SESSIONS = 5_000;
@@ -47,7 +47,7 @@ async function openSessions(port: number, count: number): Promise<Socket[]> {
 
 async function fanOut(writer: Socket, watchers: readonly Socket[]): Promise<number> {
   await Promise.all(watchers.map((socket) => call(socket, { type: OpCode.exists, path: '/', watch: true })));
-  const notified = watchers.map(nextFrame);
+  const notified = watchers.map((socket) => nextMessage(socket));
   const start = performance.now();
   await Promise.all([call(writer, setData('/')), ...notified]);
   return performance.now() - start;

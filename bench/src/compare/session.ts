@@ -46,24 +46,28 @@ export function frameOf(request: Request): Uint8Array {
   return encodeClientMessage({ kind: 'request', xid: 1, request });
 }
 
-/** Sends bytes and returns the reply. */
-export function exchange(socket: Socket, bytes: Uint8Array): Promise<Buffer> {
-  const reply = nextFrame(socket);
+/** Sends bytes and returns the reply, which is a frame unless `isWhole` says otherwise. */
+export function exchange(socket: Socket, bytes: Uint8Array, isWhole = isFrame): Promise<Buffer> {
+  const reply = nextMessage(socket, isWhole);
   socket.write(bytes);
   return reply;
 }
 
-/** Returns the next frame with its length, which ZooKeeper may send in several chunks. */
-export function nextFrame(socket: Socket): Promise<Buffer> {
+/** Returns the next message, which ZooKeeper may send in several chunks. */
+export function nextMessage(socket: Socket, isWhole = isFrame): Promise<Buffer> {
   return new Promise((resolve, reject) => {
-    let frame: Buffer = Buffer.alloc(0);
+    let received: Buffer = Buffer.alloc(0);
     const onClose = (): void => reject(new Error('the server has closed the connection'));
     const onData = (chunk: Buffer): void => {
-      frame = Buffer.concat([frame, chunk]);
-      if (frame.length < 4 || frame.length < 4 + frame.readInt32BE(0)) return;
+      received = Buffer.concat([received, chunk]);
+      if (!isWhole(received)) return;
       socket.off('close', onClose).off('data', onData);
-      resolve(frame);
+      resolve(received);
     };
     socket.once('close', onClose).on('data', onData);
   });
+}
+
+function isFrame(bytes: Buffer): boolean {
+  return bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE(0);
 }

@@ -32,13 +32,16 @@ const examples = pages.flatMap((page) => {
 const place = join(root, 'checks/node_modules/.pages');
 afterAll(() => rmSync(place, { recursive: true, force: true }));
 
+/** One example pauses a job. Its instance warns if it looks at the job before `resume()`. */
+const PAUSE_WARNING = 'Quorate: the job "cleanup" is paused: call its resume() to go on\n';
+
 /** Runs the programs in sequence in one child process, and returns the output of each. */
 function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
   mkdirSync(join(place, folder), { recursive: true });
   for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
   const flags = ['--import', join(root, 'scripts/from-source.mjs'), join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
   const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: place, encoding: 'utf8', timeout: 170_000 });
-  expect(stderr).toBe('');
+  expect(stderr.replace(PAUSE_WARNING, '')).toBe('');
   const printed = stdout.split(/^=== /m).slice(1);
   return new Map(printed.map((text) => text.trimEnd().split('\n')).map(([name = '', ...lines]) => [name, lines]));
 }

@@ -1,6 +1,6 @@
 /**
- * `npm run check server-guide` follows the deployment guides on machines that are network namespaces.
- * Needs Linux, iproute2, and root or user namespaces.
+ * `npm run check server-guide` follows the deployment guides on machines that are network
+ * namespaces. Needs Linux, iproute2, and root or user namespaces.
  *
  *     npm run check server-guide              docs/operating/three-servers.md, line by line
  *     npm run check server-guide -- --image   the Dockerfile and compose.yaml; needs root

@@ -1,5 +1,5 @@
 /**
- * `npm run check coordinator-faults`: the coordinator of `quorate/service` under faults, and over time.
+ * `npm run check coordinator-faults` runs the coordinator under faults, and over time.
  *
  *     --schedules N   runs a service under N schedules of faults; 100 if absent
  *     --seed N        the seed of the schedules; 1 if absent

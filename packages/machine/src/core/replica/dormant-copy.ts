@@ -1,6 +1,6 @@
 /**
- * The trailing copy while it is dormant: a small snapshot, and the entries since. A small state that
- * no query has seen needs no second copy, and this is enough to build one later without a pause.
+ * The trailing copy while it is dormant: a small snapshot, and the entries since. A small state
+ * that no query has seen needs no second copy. This is enough to build one later without a pause.
  */
 import type { Steps } from '@quorate/protocol/internal';
 

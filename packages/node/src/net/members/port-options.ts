@@ -6,7 +6,7 @@ import { parseAddress } from './member-address.js';
 
 const SECRET_LENGTH_MIN = 32;
 
-/** What keeps strangers away from the port. */
+/** The options that keep strangers away from the port. */
 export interface Protection {
   readonly secret?: string | undefined;
   readonly tls?: PeerTls | undefined;

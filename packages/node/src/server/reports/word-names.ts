@@ -4,7 +4,7 @@ const moreNames = ['hash', 'mntr', 'srst', 'srvr', 'stat', 'wchc', 'wchp', 'wchs
 /** The name of a four-letter word. */
 export type WordName = (typeof names | typeof moreNames)[number];
 
-/** ZooKeeper's four-letter words; `four-letter-words.ts` has their answers. */
+/** ZooKeeper's four-letter words; `../monitoring/four-letter-words.ts` has their answers. */
 export const WORD_NAMES: readonly WordName[] = [...names, ...moreNames];
 
 export function isWordName(text: unknown): text is WordName {

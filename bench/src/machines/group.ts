@@ -32,6 +32,12 @@ interface Member {
   readonly lines: AsyncIterator<string>;
 }
 
+/** The groups whose processes must not outlive this one. */
+const open = new Set<Group>();
+process.on('exit', () => {
+  for (const group of open) group.close();
+});
+
 export class Group {
   readonly name: string;
   readonly flushes: boolean;
@@ -45,7 +51,7 @@ export class Group {
     this.isForSingleCommands = isForSingleCommands;
     this.name = neverFlushes ? `${name}, never flushed` : name;
     this.flushes = !neverFlushes;
-    process.on('exit', this.close);
+    open.add(this);
     this.#members = ['1', '2', '3'].map((sid) => {
       const home = join(this.#folder, sid);
       mkdirSync(home);
@@ -80,11 +86,11 @@ export class Group {
     throw new Error(`${this.name} has no steady leader`);
   }
 
-  readonly close = (): void => {
-    process.off('exit', this.close);
+  close(): void {
+    open.delete(this);
     for (const { child } of this.#members) child.kill('SIGKILL');
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
-  };
+  }
 
   async #nextLine({ child, lines }: Member, dueMs: number): Promise<string> {
     const timer = setTimeout(() => child.kill('SIGKILL'), dueMs + LATE_MS_MAX);

@@ -59,6 +59,8 @@ interface Source {
   readonly length: number;
   /** Returns `length` bytes from `at`. The range must exist. */
   read(at: number, length: number): Uint8Array;
+  /** Returns the int32 at `at`. */
+  int(at: number): number;
 }
 
 /**
@@ -70,11 +72,20 @@ interface Source {
 export function readBackup(backup: Uint8Array | string): Backup {
   if (typeof backup !== 'string') {
     const { buffer, byteOffset, length } = backup;
-    return readSource({ length, read: (at, count) => new Uint8Array(buffer, byteOffset + at, count) });
+    const view = new DataView(buffer, byteOffset, length);
+    return readSource({
+      length,
+      read: (at, count) => new Uint8Array(buffer, byteOffset + at, count),
+      int: (at) => view.getInt32(at),
+    });
   }
   const descriptor = openSync(backup, 'r');
   try {
-    return readSource({ length: fstatSync(descriptor).size, read: (at, length) => readFully(descriptor, at, length) });
+    return readSource({
+      length: fstatSync(descriptor).size,
+      read: (at, length) => readFully(descriptor, at, length),
+      int: (at) => new DataView(readFully(descriptor, at, INT_BYTES).buffer).getInt32(0),
+    });
   } finally {
     closeSync(descriptor);
   }
@@ -82,16 +93,16 @@ export function readBackup(backup: Uint8Array | string): Backup {
 
 function readSource(source: Source): Backup {
   const isLongEnough = source.length >= HEADER_BYTES + 2 * INT_BYTES;
-  if (isLongEnough && intAt(source, 0) === MACHINE_BACKUP_MAGIC)
+  if (isLongEnough && source.int(0) === MACHINE_BACKUP_MAGIC)
     throw new TypeError('this is the backup of a machine, and has no znodes: give it to startMachine or openMachine by the option restore');
-  if (!isLongEnough || intAt(source, 0) !== MAGIC)
+  if (!isLongEnough || source.int(0) !== MAGIC)
     throw new TypeError('this is not a backup: get one from /commands/snapshot on the admin port, or from quorate backup');
-  const version = intAt(source, INT_BYTES);
+  const version = source.int(INT_BYTES);
   if (version !== VERSION) throw new TypeError(`a backup of version ${version}; version ${VERSION} is known`);
   const end = source.length - INT_BYTES;
   let checksum = CRC32_START;
   for (let at = 0; at < end; at += READ_BYTES) checksum = crc32OfBytes(checksum, source.read(at, Math.min(READ_BYTES, end - at)));
-  if (intAt(source, end) !== (crc32Of(checksum) | 0) || intAt(source, end - INT_BYTES) !== 0)
+  if (source.int(end) !== (crc32Of(checksum) | 0) || source.int(end - INT_BYTES) !== 0)
     throw new TypeError('the backup is cut short or damaged: its checksum does not fit');
   return { zxid: zxidOf(source), pieces: piecesOf(source, end), checksum: crc32Of(checksum) };
 }
@@ -110,7 +121,7 @@ function piecesOf(source: Source, end: number): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   let at = HEADER_BYTES;
   for (;;) {
-    const length = intAt(source, at);
+    const length = source.int(at);
     at += INT_BYTES;
     if (length === 0) break;
     // Every piece is followed by the next length or by the end marker.
@@ -139,11 +150,6 @@ function readFully(descriptor: number, at: number, length: number): Uint8Array {
  */
 export function restoredName(name: string, { zxid, checksum }: Backup): string {
   return `${name}@${formatZxid(zxid)}-${checksum.toString(16).padStart(8, '0')}`;
-}
-
-function intAt(source: Source, at: number): number {
-  const { buffer, byteOffset } = source.read(at, INT_BYTES);
-  return new DataView(buffer).getInt32(byteOffset);
 }
 
 function int(value: number): Uint8Array {

@@ -6,7 +6,7 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
 }
 
 const DISK = 'packages/node/src/store/file-disk.ts';
-const FLUSH = `this.#flush((error) => callback(error ?? this.#owner.lostPlace(), undefined))`;
+const FLUSH = `this.#unflushedBytes = 0;`;
 const RECOVERY = 'packages/log/src/recovery.ts';
 
 /** Bugs that only `--trace` can find, because the page cache survives a killed process. */
@@ -14,7 +14,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
     find: FLUSH,
-    replace: `setImmediate(() => callback(null, undefined))`,
+    replace: `if (this.#descriptor >= 0) return void setImmediate(() => callback(null, undefined));`,
   }),
   mutant('blocking-flush-left-out', 'a flush in the event loop is left out', {
     file: DISK,
@@ -23,13 +23,13 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   }),
   mutant('pool-flush-left-out', 'a flush in the thread pool is left out', {
     file: DISK,
-    find: `fs.fdatasync(this.#descriptor, (error) => callback(error, undefined))`,
+    find: `fs.fdatasync(this.#descriptor, finish)`,
     replace: `void setImmediate(() => callback(null, undefined))`,
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
     find: FLUSH,
-    replace: `setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20) && callback(null, undefined)`,
+    replace: `if (setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20)) return callback(null, undefined);`,
   }),
 ];
 

@@ -100,22 +100,34 @@ describe('a FileDisk', () => {
   const call = <T>(begin: (done: (result?: T | DiskError) => void) => void): Promise<T> =>
     new Promise((resolve, reject) => begin((result) => (result instanceof DiskError ? reject(result) : resolve(result as T))));
 
-  async function locked(directory: string): Promise<FileDisk> {
-    const disk = FileDisk.open(directory);
+  async function locked(directory: string, blockingFlush = false): Promise<FileDisk> {
+    const disk = FileDisk.open(directory, { blockingFlush });
     onTestFinished(() => disk.close());
     await call((done) => disk.lock(done));
     return disk;
   }
 
-  test('does not count a flush if its lock was deleted after the write', async () => {
+  test.each([false, true])(
+    'does not count a flush if its lock was deleted after the write, with blockingFlush %s',
+    async (blockingFlush) => {
+      const directory = newDirectory();
+      const disk = await locked(directory, blockingFlush);
+      const file = await call<DiskFile>((done) => disk.create('a', done));
+      await call((done) => file.write(0, Uint8Array.of(1), done));
+      deleteLocks(directory);
+      await expect(call((done) => file.flush(done))).rejects.toThrow('was deleted');
+      for (const change of ['create', 'remove'] as const)
+        await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
+    },
+  );
+
+  test('refuses a blocking write if its lock was deleted while the write waited for its turn', async () => {
     const directory = newDirectory();
-    const disk = await locked(directory);
+    const disk = await locked(directory, true);
     const file = await call<DiskFile>((done) => disk.create('a', done));
-    await call((done) => file.write(0, Uint8Array.of(1), done));
+    const written = call((done) => file.write(0, Uint8Array.of(1), done));
     deleteLocks(directory);
-    await expect(call((done) => file.flush(done))).rejects.toThrow('was deleted');
-    for (const change of ['create', 'remove'] as const)
-      await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
+    await expect(written).rejects.toThrow('was deleted');
   });
 
   test('notices a change after a quiet time, too', async () => {

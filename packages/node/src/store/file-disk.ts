@@ -270,30 +270,29 @@ class File implements DiskFile {
   }
 
   write(offset: number, bytes: Uint8Array, done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) =>
-      this.#owner.change(callback, () => {
-        this.#owner.onWriting();
-        this.#write(bytes, offset, (error) => {
-          if (!error) this.#owner.onWritten(offset, bytes);
-          callback(error, undefined);
-        });
-      }),
-    );
+    this.#call<undefined>(done as Answered<undefined>, (callback) => {
+      const budget = this.#budgetFor(bytes.length);
+      const write = (): void => this.#owner.change(callback, () => this.#write(bytes, offset, budget, callback));
+      // The check of the directory also blocks, so no message to a peer should wait for it.
+      if (budget === undefined) write();
+      else betweenPeerFlushes(write);
+    });
   }
 
-  #write(bytes: Uint8Array, offset: number, callback: Callback<undefined>): void {
+  #write(bytes: Uint8Array, offset: number, budget: BlockingBudget | undefined, callback: Callback<undefined>): void {
+    this.#owner.onWriting();
     this.#unflushedBytes += bytes.length;
-    const write = (): void => {
-      for (let at = 0; at < bytes.length; ) at += fs.writeSync(this.#descriptor, bytes, at, bytes.length - at, offset + at);
-    };
-    const budget = this.#budgetFor(bytes.length);
-    if (budget === undefined) return this.#writeFrom(bytes, 0, offset, callback);
-    betweenPeerFlushes(() => {
-      const error = budget.spend(write);
-      this.#hasJustWritten = true;
+    const finish = (error: Error | null): void => {
+      if (!error) this.#owner.onWritten(offset, bytes);
       callback(error, undefined);
-      this.#hasJustWritten = false;
+    };
+    if (budget === undefined) return this.#writeFrom(bytes, 0, offset, finish);
+    const error = budget.spend(() => {
+      for (let at = 0; at < bytes.length; ) at += fs.writeSync(this.#descriptor, bytes, at, bytes.length - at, offset + at);
     });
+    this.#hasJustWritten = true;
+    finish(error);
+    this.#hasJustWritten = false;
   }
 
   /** Writes the remaining bytes, continuing after short writes. */
@@ -328,18 +327,16 @@ class File implements DiskFile {
   }
 
   flush(done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) =>
-      this.#flush((error) => callback(error ?? this.#owner.lostPlace(), undefined)),
-    );
-  }
-
-  #flush(callback: Callback<undefined>): void {
-    const budget = this.#budgetFor(this.#unflushedBytes);
-    this.#unflushedBytes = 0;
-    if (budget === undefined) return fs.fdatasync(this.#descriptor, (error) => callback(error, undefined));
-    const flush = (): void => fs.fdatasyncSync(this.#descriptor);
-    const schedule = this.#hasJustWritten ? nextTick : betweenPeerFlushes;
-    schedule(() => callback(budget.spend(flush), undefined));
+    this.#call<undefined>(done as Answered<undefined>, (callback) => {
+      const budget = this.#budgetFor(this.#unflushedBytes);
+      this.#unflushedBytes = 0;
+      const finish = (error: Error | null): void => callback(error ?? this.#owner.lostPlace(), undefined);
+      if (budget === undefined) return fs.fdatasync(this.#descriptor, finish);
+      const flush = (): Error | null => budget.spend(() => fs.fdatasyncSync(this.#descriptor));
+      // In the turn of its write, a flush relies on the check that the write has made.
+      if (this.#hasJustWritten) nextTick(() => callback(flush(), undefined));
+      else betweenPeerFlushes(() => finish(flush()));
+    });
   }
 
   /** Returns the budget of the current call; undefined if the thread pool has to do the work. */

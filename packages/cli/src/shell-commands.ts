@@ -140,7 +140,7 @@ async function remove({ client, values, args: [path = ''] }: Invocation): Promis
  * znode in it meanwhile.
  */
 async function removeAll({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
-  const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch, { isSigned: true }) : BATCH;
+  const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch) : BATCH;
   if (batch === 0) throw new UsageError('-b takes a number above 0');
   const paths = (await descendants(client, path)).reverse();
   for (let at = 0; at < paths.length; at += batch)

@@ -428,6 +428,16 @@ cannot set a quota under the path: /zookeeper/quota
 `);
   });
 
+  test.each([
+    ['-b 0', '-b takes a number above 0'],
+    ['--batch=-1', '-b takes a whole number, not "-1"'],
+  ])('refuses deleteall %s, which would never end', async (flag, message) => {
+    const { clientAddress } = await served();
+    const input = `create /a\ndeleteall ${flag} /a\nls /`;
+    const { out, err } = await run(['shell', '-server', clientAddress as string], { input });
+    expect([out, err]).toEqual(['Created /a\n[a, zookeeper]\n', `${message}\n`]);
+  });
+
   test('prints events as they arrive, and replies and errors as JSON', async () => {
     const { clientAddress } = await served();
     const input =

@@ -26,12 +26,9 @@ export async function benchTree({ timeMs, directories }: TreeBench, report: Repo
   };
   report.heading(`Data tree, ${count.toLocaleString('en')} znodes of 100 B`, baseline);
 
-  const memory = () => ({ held: liveBytes(), resident: process.memoryUsage.rss() });
-  const before = memory();
+  const before = liveBytes();
   let bench = new FilledTree(paths);
-  const after = memory();
-  report.amount('heap, external and array buffers, per znode', (after.held - before.held) / count, 'B');
-  report.amount('resident set, per znode', (after.resident - before.resident) / count, 'B');
+  report.amount('heap, external and array buffers, per znode', (liveBytes() - before) / count, 'B');
 
   const rate = async (name: string, size: number, batch: () => void): Promise<void> =>
     report.rate(name, await measure(timeMs, size, batch), baseline);
@@ -45,7 +42,7 @@ export async function benchTree({ timeMs, directories }: TreeBench, report: Repo
   await rate('setData without the digest', count, () => plain.setAll(order));
   plain = new FilledTree([]);
   await rate('setData', count, () => bench.setAll(order));
-  report.amount('the same per znode, after all these changes', (liveBytes() - before.held) / count, 'B');
+  report.amount('the same per znode, after all these changes', (liveBytes() - before) / count, 'B');
   await rate('find, data and Stat', count, () => bench.getAll(order));
   await rate('getChildren of 1,000', directories, () => bench.listAll(order));
 

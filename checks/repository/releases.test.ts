@@ -18,7 +18,7 @@ const root = resolve(import.meta.dirname, '../..');
 const place = mkdtempSync(join(tmpdir(), 'releases-'));
 afterAll(() => rmSync(place, { recursive: true }));
 
-const fromSource = ['--import', './scripts/from-source.mjs'];
+const fromSource = ['--import', join(root, 'scripts/from-source.mjs')];
 const releases = readdirSync(join(root, 'checks/repository/releases'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
 
 describe.each(releases.map(({ name }) => name))('compatibility with %s', (release) => {
@@ -82,7 +82,7 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
   test('programs print what they printed', () => {
     const programs = join(folder, 'programs');
     const { stdout, stderr } = spawnSync(process.execPath, [...fromSource, join(root, 'checks/repository/run-programs.ts'), programs], {
-      cwd: root,
+      cwd: mkdtempSync(join(place, 'programs-')),
       encoding: 'utf8',
     });
     const expected = readdirSync(programs)
@@ -91,7 +91,8 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
         const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
         return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
       });
-    expect(stderr).toBe('');
+    // One program pauses a job, which is logged.
+    expect(stderr.replace(/^Quorate: the job "cleanup" is paused.*\n/m, '')).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);
   });
 

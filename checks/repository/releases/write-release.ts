@@ -1,13 +1,15 @@
 /**
  * Records a release for the compatibility tests: the stores of a static and of a reconfigured
- * ensemble, the directories of a service, the data of a coordinator and of machines, the programs
- * in its documentation, and every exported name.
+ * ensemble, the directories of a service, the data of a coordinator and of machines, unfinished
+ * work, the programs in its documentation, and every exported name.
  *
  *     node --import ./scripts/from-source.mjs \
  *       checks/repository/releases/write-release.ts 0.2.0
  *
  * Afterwards, turn each program that the compiler rejects into JavaScript in an `.mjs`, and run
- * `npm run format`. Delete the programs that an earlier release has too.
+ * `npm run format`. Delete the programs that an earlier release has too. Move a fixed port to an
+ * address that the manual does not use. Add the folder by `git add --force`, because a data
+ * directory has a `.gitignore`. Then add the release to `checks/harness/released.ts`.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,6 +24,7 @@ import { contentOf } from './content.ts';
 import { helpOf } from './help.ts';
 import { writeCoordination } from './kept-coordination.ts';
 import { crash, KeptService, SIDS, startServers } from './kept-ensembles.ts';
+import { FORMS, setClock, writeWork } from './kept-work.ts';
 import { shrinkStore } from './shrunk-store.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
@@ -33,7 +36,10 @@ rmSync(folder, { recursive: true, force: true });
 await writeStores('stores', { reconfigEnabled: false });
 await writeStores('reconfigured', { reconfigEnabled: true });
 await writeInstances();
+// Jobs and tasks store the stacks of errors, which would name the folders of this computer.
+Error.stackTraceLimit = 0;
 await saveCoordination();
+await saveWork();
 writePrograms();
 await writeNames();
 
@@ -88,6 +94,17 @@ async function saveCoordination(): Promise<void> {
   const place = mkdtempSync(join(tmpdir(), 'release-'));
   await writeCoordination(place);
   for (const name of readdirSync(place)) shrinkStore(join(place, name), join(folder, 'coordination', name));
+  rmSync(place, { recursive: true });
+}
+
+async function saveWork(): Promise<void> {
+  const place = mkdtempSync(join(tmpdir(), 'release-'));
+  const resetClock = setClock(0);
+  for (const form of FORMS) {
+    await writeWork(join(place, form), form);
+    shrinkStore(join(place, form), join(folder, 'work', form));
+  }
+  resetClock();
   rmSync(place, { recursive: true });
 }
 

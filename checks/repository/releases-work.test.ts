@@ -1,0 +1,98 @@
+// Tests that the tasks, permits, timers and effects which a release has left open whole, and go on.
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { connect, formatStore, startServer } from '@quorate/node';
+import { openCoordinator } from '@quorate/service';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { until } from '../harness/until.ts';
+import { quiet } from './releases/kept-coordination.ts';
+import { FORMS, HOUR_MS, kitchen, LIMIT, SERVER, setClock, startKitchen, tasksOf } from './releases/kept-work.ts';
+import { restoreStore } from './releases/shrunk-store.ts';
+
+const RELEASES = join(import.meta.dirname, 'releases');
+const [NOT_DUE_MS, DUE_MS] = [HOUR_MS / 2, 2 * HOUR_MS];
+const releases = readdirSync(RELEASES).filter((name) => existsSync(join(RELEASES, name, 'work')));
+
+describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])))('the work of %s, in a %s', (release, form) => {
+  async function open(afterMs: number) {
+    onTestFinished(setClock(afterMs));
+    const copy = mkdtempSync(join(tmpdir(), 'work-'));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    restoreStore(join(RELEASES, release, 'work', form), copy);
+    writeFileSync(join(copy, 'backup'), gunzipSync(readFileSync(join(copy, 'backup.gz'))));
+    await formatStore(join(copy, 'store'), 'kept', join(copy, 'backup'));
+    const server = await startServer({ ...SERVER, dataDir: join(copy, 'store') });
+    onTestFinished(() => server.close());
+    const servers = server.clientAddress as string;
+    const coordinator = await openCoordinator(servers, { logger: quiet });
+    onTestFinished(() => coordinator.close());
+    const client = await connect(servers);
+    onTestFinished(() => client.close());
+    const members: string[] = [];
+    for (const path of ['/quorate/queues/mails/members', '/quorate/limiters/payments/members'])
+      members.push(...(await client.getChildren(path)).children.map((name) => `${path}/${name}`));
+    /** Deletes the writer's members, as the end of its session would. */
+    const endWriter = () => Promise.all(members.map((path) => client.delete(path)));
+    return { copy, coordinator, endWriter };
+  }
+
+  test('a queue has its tasks in every state, its pause and its used ids', async () => {
+    const { copy, coordinator } = await open(NOT_DUE_MS);
+    const mails = await coordinator.queue('mails');
+    expect(await mails.counts()).toEqual({ waiting: 2, deferred: 3, running: 1, failed: 1, rejected: 1 });
+    expect(JSON.parse(await tasksOf(mails))).toMatchObject(JSON.parse(readFileSync(join(copy, 'tasks'), 'utf8')));
+    expect(await mails.isPaused()).toBe(true);
+    expect(await mails.add('again', { id: 'done' })).toEqual({ id: 'done', isNew: false });
+  });
+
+  test('every task runs, by priority and in the order of its key', async () => {
+    const { coordinator, endWriter } = await open(DUE_MS);
+    await endWriter();
+    const mails = await coordinator.queue('mails');
+    const runs: string[] = [];
+    mails.work(({ id, attempt }) => void runs.push(`${id} ${attempt}`));
+    await mails.retry('failed');
+    await mails.resume();
+    await until('the queue is empty', async () => Object.values(await mails.counts()).every((count) => count === 0));
+    expect(runs.toSorted()).toEqual(['behind 1', 'dated 1', 'delayed 1', 'failed 1', 'rejected 1', 'retried 2', 'running 1', 'urgent 1']);
+    expect(runs[0]).toBe('urgent 1');
+    expect(runs.indexOf('running 1')).toBeLessThan(runs.indexOf('behind 1'));
+  });
+
+  test.each([NOT_DUE_MS, DUE_MS])(
+    'after %i ms, a rate is used up for its span, and permits are held until their holder ends',
+    async (afterMs) => {
+      const { coordinator, endWriter } = await open(afterMs);
+      const limiter = coordinator.limiter('payments', LIMIT);
+      const isFree = async (key: string): Promise<boolean> => (await limiter.run(() => {}, { key, ifAvailable: true })).isGranted;
+      expect([await isFree('other'), await isFree('held'), await isFree('used')]).toEqual([true, false, afterMs === DUE_MS]);
+      await endWriter();
+      expect(await limiter.run(() => 'granted', { key: 'held' })).toBe('granted');
+    },
+  );
+
+  describe.each(['znodes', 'Zab'])('a machine on %s', (log) => {
+    async function openKitchen(afterMs: number) {
+      const { copy, coordinator } = await open(afterMs);
+      return log === 'Zab' ? startKitchen(join(copy, 'machine')) : coordinator.machine(kitchen);
+    }
+
+    test('has its effects, and its timers with their keys', async () => {
+      await using replica = await openKitchen(NOT_DUE_MS);
+      expect(await replica.read((pots) => [...pots])).toEqual(['rice', 'beans', 'soup']);
+      expect(replica.status).toMatchObject({ timers: 3, effects: 2 });
+      await replica.submit('finish', 'beans');
+      expect(replica.status).toMatchObject({ timers: 2, effects: 3 });
+    });
+
+    test('fires its timers, and handles all effects in order', async () => {
+      await using replica = await openKitchen(DUE_MS);
+      const ready: unknown[] = [];
+      replica.handle('ready', (pot) => void ready.push(pot));
+      await until('the last pot is ready', () => ready.includes('soup'));
+      expect(ready).toEqual(['tea', 'eggs', 'rice', 'beans', 'soup']);
+    });
+  });
+});

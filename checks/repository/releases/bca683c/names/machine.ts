@@ -1,0 +1,1 @@
+export type { ActingContext, EffectContext, MachineContents, MetricsRegistry, ReplicaOf } from '@quorate/machine';

@@ -1,0 +1,2 @@
+export type { ExaminedMachine, Where } from '@quorate/node';
+export { readMachine } from '@quorate/node';

@@ -1,0 +1,1 @@
+export type { VirtualEnsembleOptions } from '@quorate/testkit';

@@ -384,7 +384,13 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     title: 'a learner truncates its log in memory but not on disk',
     origin: 'ZOOKEEPER-2846, 1489',
     level: 'zab',
-    edits: [{ file: PEER, find: "    this.#order({ type: 'truncate', lastZxid: zxid }, { type: 'truncate', zxid });\n", replace: '' }],
+    edits: [
+      {
+        file: PEER,
+        find: "    this.#order({ type: 'truncate', lastZxid: zxid, check: this.#check }, { type: 'truncate', zxid });\n",
+        replace: '',
+      },
+    ],
   },
   {
     id: 'diff-repeats',
@@ -654,7 +660,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     origin: 'etcd’s ReadIndex',
     level: 'zab',
     rule: 21,
-    edits: [{ file: READ_BARRIER, find: 'round: this.#state.round + 1 });', replace: 'round: this.#state.round });' }],
+    edits: [{ file: READ_BARRIER, find: 'round: this.#state.round + 1 };', replace: 'round: this.#state.round };' }],
     expects: 'SyncFreshness',
     survives: 'rare: the others must elect a new leader and commit a txn within half a tick of the last answered round',
   },
@@ -738,7 +744,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LEADING,
-        find: "    if (name === 'init') this.#peer.becomeLooking();\n    else if",
+        find: "    if (name === 'init') this.#onDeadline();\n    else if",
         replace: '    if',
       },
       {

@@ -133,7 +133,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
     rule: 38,
     edits: [
       { file: SUCCESSION, find: ' || !peer.membership.mayLead(peer.sid))', replace: ')' },
-      { file: SUCCESSION, find: 'state.handOver ??= { to: undefined };', replace: 'void 0;' },
+      { file: SUCCESSION, find: ') state.handOver ??= { to: undefined };', replace: ') void 0;' },
     ],
   },
   {
@@ -142,7 +142,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
     origin: 'docs/decisions/reconfiguration.md',
     level: 'zab reconfig',
     rule: 39,
-    edits: [{ file: LEARNERS, find: 'serves && counts && marked', replace: 'serves && counts' }],
+    edits: [{ file: LEARNERS, find: ' && learner.marked', replace: '' }],
   },
   {
     id: 'reconfig-removed-disturbs',

@@ -251,9 +251,10 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SUCCESSION,
-        find: "if (state.stage !== 'DRAINING' || peer.state.lastDelivered !== peer.state.log.lastZxid) return;",
+        find: "if (state.stage !== 'DRAINING' || peer.state.lastCommitted !== peer.state.log.lastZxid) return;",
         replace: "if (state.stage !== 'DRAINING') return;",
       },
+      { file: SUCCESSION, find: 'if (peer.state.lastDelivered !== peer.state.log.lastZxid) return;', replace: '' },
     ],
   },
   {
@@ -302,7 +303,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'docs/decisions/hand-over.md',
     level: 'zab',
     rule: 27,
-    edits: [{ file: SUCCESSION, find: ' || learner.acked < peer.state.log.lastZxid) continue;', replace: ') continue;' }],
+    edits: [{ file: SUCCESSION, find: 'if (learner.acked < peer.state.log.lastZxid) continue;', replace: '' }],
   },
   {
     id: 'handover-to-blank',

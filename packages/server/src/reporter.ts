@@ -2,7 +2,7 @@
 import type { Clock } from '@quorate/ports';
 import { type EnsembleConfig, formatSessionId, Permission, parentOf, type Zxid } from '@quorate/protocol/internal';
 import type { NodeHandle } from '@quorate/tree';
-import type { Replica, Sid } from '@quorate/zab';
+import type { DiskTrouble, Replica, Sid } from '@quorate/zab';
 import { permits } from './access/acl.js';
 import type { Member } from './member.js';
 import type { AuthIds } from './messages/auth-ids.js';
@@ -50,6 +50,10 @@ export interface ServerReport extends Observation, Surroundings {
   readonly groups?: readonly (readonly (readonly [sid: Sid, weight: number])[])[] | undefined;
   /** On the leader: each server that is connected, with the txns that it has not acknowledged. */
   readonly learners?: readonly { readonly sid: Sid; readonly isSynchronized: boolean; readonly behind: number }[] | undefined;
+  /** The servers whose disks are slow; absent if none is known. */
+  readonly slowDisks?: readonly Sid[] | undefined;
+  /** The wait of this server for its own disk, if any. */
+  readonly diskTrouble?: DiskTrouble | undefined;
   readonly startedMs: number;
   readonly znodes: number;
   readonly connections: number;
@@ -136,13 +140,15 @@ export class Reporter {
   status(): ServerReport {
     const { database, front } = this.#member;
     const { lastZxid } = database;
-    const { config, learners } = this.#replica;
+    const { config, learners, slowDisks, diskTrouble } = this.#replica;
     return {
       sid: this.#sid,
       ...this.observe(),
       lastZxid,
       ...reportOfConfig(config),
       learners: learners?.map(({ sid, isSynchronized, lastZxid: has }) => ({ sid, isSynchronized, behind: txnsBetween(has, lastZxid) })),
+      slowDisks: slowDisks.length > 0 ? slowDisks : undefined,
+      diskTrouble,
       startedMs: this.#startedMs,
       znodes: database.tree.nodeCount,
       connections: front.portCount,

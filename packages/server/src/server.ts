@@ -8,6 +8,7 @@ import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
 import {
   type Config,
+  type DiskTrouble,
   type Effect,
   type FoundingOptions,
   hasQuorum,
@@ -92,6 +93,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly onEffect?: (effect: Effect) => void;
   /** Called when this server rejects a peer's message. For logs; it must not throw. */
   readonly onRejection?: ((rejection: Rejection) => void) | undefined;
+  /** Called when the storage becomes slow, hangs, or is quick again. For logs; must not throw. */
+  readonly onDiskTrouble?: ((trouble: DiskTrouble | undefined) => void) | undefined;
   /** Called when a storage or invariant failure has stopped the server. Throws when absent. */
   readonly onFailure?: (error: Error) => void;
 }
@@ -233,6 +236,7 @@ export class Server {
       },
       onEffect,
       onRejection: options.onRejection,
+      onDiskTrouble: options.onDiskTrouble,
       onFailure,
     });
     this.reporter = new Reporter(sid, this.#member, this.#replica, clock);
@@ -266,6 +270,16 @@ export class Server {
   /** The servers that could vote in a new configuration. Empty except on the serving leader. */
   get readyServers(): readonly Sid[] {
     return this.#replica.readyServers;
+  }
+
+  /** The servers whose storage is slow, as far as this one knows. It may be among them. */
+  get slowDisks(): readonly Sid[] {
+    return this.#replica.slowDisks;
+  }
+
+  /** The wait for this server's own storage; undefined if the storage is quick. */
+  get diskTrouble(): DiskTrouble | undefined {
+    return this.#replica.diskTrouble;
   }
 
   /** Why this server finds no leader; undefined if it has one, or it is too early to say. */

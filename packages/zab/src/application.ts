@@ -108,4 +108,10 @@ export interface Status {
    * false for a voter whose store is new, wiped or damaged, until a leader restores its vote.
    */
   readonly votes: boolean;
+  /**
+   * Present while this server does not serve because its storage is much slower than that of a
+   * quorum. Send its clients to another server. It still delivers txns as it stores them, and
+   * serves again once its storage is quick.
+   */
+  readonly sick?: true;
 }

@@ -1,5 +1,6 @@
 export type { Application, QuickRestart, Reconfiguration, ServerState, Status } from './application.js';
 export * from './deprecated.js';
+export type { DiskTrouble } from './disk/disk-trouble.js';
 export type { Rejection } from './driver/channels.js';
 export { MemoryNetwork } from './driver/memory-network.js';
 export { MemoryStorage } from './driver/memory-storage.js';

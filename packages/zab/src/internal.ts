@@ -1,6 +1,8 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { describeDiskTrouble } from './disk/disk-trouble.js';
 export { typeName } from './driver/arguments.js';
+export { StallableStorage } from './driver/stallable-storage.js';
 export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';
 export * from './index.js';

@@ -13,7 +13,7 @@ import type { Message, Notification } from './messages.js';
 import type { Mark, Snapshot } from './storage.js';
 
 /** The timers of the core. At most one timer of each name is pending. */
-export type TimerName = 'election' | 'finalize' | 'init' | 'mend' | 'tick';
+export type TimerName = 'disk' | 'election' | 'finalize' | 'init' | 'mend' | 'tick';
 
 /** The id of a learner channel. The driver numbers incoming channels, the core outgoing ones. */
 export type ChannelId = number;
@@ -59,6 +59,8 @@ export type Input =
   | { readonly type: 'logRead'; readonly channel: ChannelId; readonly runs: readonly Run[] | undefined }
   /** Storage: a local snapshot is durable. A restart no longer needs the log below it. */
   | { readonly type: 'snapshotSaved'; readonly zxid: Zxid }
+  /** Driver: a local snapshot makes no progress, so `snapshotSaved` may never come. */
+  | { readonly type: 'snapshotStalled' }
   /** Application: the txns up to `zxid` are of no use to a learner, which needs a snapshot. */
   | { readonly type: 'logOutdated'; readonly zxid: Zxid }
   /** Driver of a pausing leader: the core has received the application's last proposal. */

@@ -15,6 +15,8 @@ export interface Limits {
   readonly earlySnapshotChangesMin?: number;
   /** The number of steps of `QuickRestart.restoreInSteps` in one turn. */
   readonly restoreStepsPerTurn?: number;
+  /** The least age at which a write has stalled, in milliseconds; 1,500 when absent. */
+  readonly stallMsMin?: number;
 }
 
 export const DEFAULT_LIMITS: Limits = { committedLogTxns: 500, epochTxnsMax: 0xff00_0000 };

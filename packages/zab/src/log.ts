@@ -173,6 +173,13 @@ export class Log {
     assert(this.#countThrough(zxid) === end, 'a truncated log ends at the requested zxid');
   }
 
+  /** @internal Returns the number of entries above `zxid`, which the log must contain. */
+  countAbove(zxid: Zxid): number {
+    const count = this.#countThrough(zxid);
+    assert(count !== -1, 'the log contains the zxid to count from');
+    return this.#payloads.length - count;
+  }
+
   /** Returns how many of the newest `countMax` entries fit into `bytesMax`. */
   countNewest(countMax: number, bytesMax: number): number {
     const payloads = this.#payloads;

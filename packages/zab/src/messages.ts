@@ -14,6 +14,11 @@ export interface Vote {
   readonly peerEpoch: number;
 }
 
+/** Returns the vote of a server that does not stand for election. It loses to every other vote. */
+export function emptyVote(sid: Sid): Vote {
+  return { leader: sid, zxid: -1 as Zxid, peerEpoch: -1 };
+}
+
 /** An election message: the sender's state, its round, and its vote. */
 export interface Notification {
   readonly state: ServerState;

@@ -9,6 +9,7 @@
  * it ranks below every server of the later epoch.
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
+import { beginDiskState, type DiskState } from './disk/disk-watch.js';
 import { beginFounding, type FoundingState, grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
@@ -52,6 +53,7 @@ export interface PeerState {
   readonly durable: { acceptedEpoch: number; currentEpoch: number; lastZxid: Zxid; marked: boolean };
   /** The pending writes on the log lane, oldest first. */
   readonly lane: LaneOrder[];
+  readonly disk: DiskState;
   /** The highest acceptedEpoch of any learner, or `afterEpoch`. A new epoch must exceed it. */
   highestEpochSeen: number;
   /**
@@ -70,6 +72,8 @@ export interface PeerState {
   renewsIn: number;
   /** The number of elections since this server last served. It sets the back-off. */
   failedTries: number;
+  /** The number of leaderships that this server has given up for its disk since it last served. */
+  resignations: number;
   /** The number of channels that this server has opened, which is also the id of the latest. */
   channelsOpened: number;
 }
@@ -100,7 +104,12 @@ export interface MendingState {
 }
 
 /** A pending write on the log lane, with the state that it makes durable. */
-export type LaneOrder =
+export type LaneOrder = LaneWrite & {
+  /** The number of checks of the disk before this write. */
+  readonly check: number;
+};
+
+type LaneWrite =
   | { readonly type: 'append' | 'truncate' | 'mend'; readonly lastZxid: Zxid }
   | { readonly type: 'saveAcceptedEpoch' | 'saveCurrentEpoch'; readonly epoch: number }
   | { readonly type: 'installSnapshot'; readonly snapshot: Snapshot; readonly lastZxid: Zxid }
@@ -149,12 +158,14 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
       marked: mark === image.mark && grantsVote(mark),
     },
     lane: [],
+    disk: beginDiskState(),
     highestEpochSeen: 0,
     suspects: new Map(),
     apaches: new Set(),
     offersHistory: false,
     renewsIn: 0,
     failedTries: 0,
+    resignations: 0,
     channelsOpened: 0,
   };
 }

@@ -10,6 +10,7 @@
 import { assert, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from './apache-policy.js';
 import type { Status } from './application.js';
+import { DiskWatch, isSlowNotice } from './disk/disk-watch.js';
 import type { NoLeaderReasons } from './election/attendance.js';
 import { ownVote } from './election/candidates.js';
 import { Looking } from './election/looking.js';
@@ -59,6 +60,7 @@ export class Peer implements RoleHost {
   readonly limits: Limits;
   readonly founding: FoundingOptions | undefined;
   readonly state: PeerState;
+  readonly disk: DiskWatch;
   /** The pending effects. The driver performs them in order and empties the array. */
   readonly effects: Effect[] = [];
   readonly #answering: Answering;
@@ -73,6 +75,7 @@ export class Peer implements RoleHost {
     this.limits = limits;
     this.founding = founding;
     this.state = state;
+    this.disk = new DiskWatch(this);
     this.#answering = new Answering(this);
     this.#status = { state: 'LOOKING', leader: undefined, epoch: state.currentEpoch, serving: false, votes: this.votes };
   }
@@ -183,6 +186,7 @@ export class Peer implements RoleHost {
       case 'start':
         this.effects.push({ type: 'status', status: this.#status });
         this.membership.publish();
+        if (this.state.lane.length > 0) this.disk.wake();
         this.becomeLooking();
         return;
       case 'notification':
@@ -214,6 +218,7 @@ export class Peer implements RoleHost {
         this.#onCompleted(input.count);
         return;
       case 'timer':
+        if (input.name === 'disk') this.#checkDisk();
         this.role.onTimer(input.name);
         return;
       case 'propose':
@@ -247,7 +252,11 @@ export class Peer implements RoleHost {
         if (!this.#answering.onLogRead(input.channel, input.runs)) this.role.onLogRead(input.channel, input.runs);
         return;
       case 'snapshotSaved':
-        this.state.log.compact(input.zxid, this.state.log.countNewest(this.limits.committedLogTxns, COMMITTED_LOG_BYTES_MAX));
+        this.#compact(input.zxid);
+        return;
+      case 'snapshotStalled':
+        // The storage has the delivered txns, so the log in memory need not grow meanwhile.
+        this.#compact(this.state.lastDelivered);
         return;
       case 'logOutdated':
         if (input.zxid > this.state.outdatedThrough) this.state.outdatedThrough = input.zxid;
@@ -263,9 +272,25 @@ export class Peer implements RoleHost {
     }
   }
 
+  #compact(zxid: Zxid): void {
+    const { log } = this.state;
+    log.compact(zxid, log.countNewest(this.limits.committedLogTxns, COMMITTED_LOG_BYTES_MAX));
+  }
+
+  #checkDisk(): void {
+    const { role, disk, status } = this;
+    const wasSick = disk.isSick;
+    disk.check(role.diskDuty);
+    if (disk.isSick !== wasSick) this.setStatus({ ...status, serving: role instanceof Following ? role.state.serving : status.serving });
+  }
+
   #onNotification(from: Sid, notification: Notification): void {
     const { configs } = notification;
     apache.noteSender(this.state, from, notification);
+    if (isSlowNotice(from, notification)) {
+      if (from !== this.sid && !isForeign(this.state.ensembleId, configs?.ensembleId ?? '')) this.disk.noteSlowPeer(from);
+      return;
+    }
     // A suspect that has finished an election and answers is neither deaf nor mute.
     if (notification.state === 'FOLLOWING') this.state.suspects.delete(from);
     if (configs !== undefined && this.configReader !== undefined && this.role instanceof Looking) {
@@ -328,21 +353,26 @@ export class Peer implements RoleHost {
     this.setTimer('init', this.timing.syncLimit * this.timing.tickTimeMs);
   }
 
-  setStatus({ state, leader, epoch, serving }: Omit<Status, 'votes'>): void {
+  /** Reports a role's status. A sick server does not serve, unless it has to lead. */
+  setStatus({ state, leader, epoch, serving }: Omit<Status, 'votes' | 'sick'>): void {
+    if (serving) {
+      this.state.failedTries = 0;
+      this.state.resignations = 0;
+      this.state.suspects.clear();
+      this.membership.settle();
+    }
+    const { votes } = this;
+    const sick = this.disk.isSick && state !== 'LEADING';
     // A spread with an added field gives each status its own hidden class, and slows every reader.
-    const status = { state, leader, epoch, serving, votes: this.votes };
+    const status: Status = sick ? { state, leader, epoch, serving: false, votes, sick } : { state, leader, epoch, serving, votes };
     const same =
       status.state === this.#status.state &&
       status.leader === this.#status.leader &&
       status.epoch === this.#status.epoch &&
       status.serving === this.#status.serving &&
-      status.votes === this.#status.votes;
+      status.votes === this.#status.votes &&
+      status.sick === this.#status.sick;
     if (same) return;
-    if (status.serving) {
-      this.state.failedTries = 0;
-      this.state.suspects.clear();
-      this.membership.settle();
-    }
     this.#status = status;
     this.effects.push({ type: 'status', status });
   }
@@ -352,7 +382,7 @@ export class Peer implements RoleHost {
   append(run: Run): void {
     this.#cutDamage();
     this.#appendInMemory(run);
-    this.#order({ type: 'append', lastZxid: lastZxidOf(run) }, { type: 'append', run });
+    this.#order({ type: 'append', lastZxid: lastZxidOf(run), check: this.#check }, { type: 'append', run });
   }
 
   #appendInMemory(run: Run): void {
@@ -365,7 +395,7 @@ export class Peer implements RoleHost {
     this.#repair();
     this.state.log.truncate(zxid);
     this.membership.update(afterTruncate(this.membership.history, zxid));
-    this.#order({ type: 'truncate', lastZxid: zxid }, { type: 'truncate', zxid });
+    this.#order({ type: 'truncate', lastZxid: zxid, check: this.#check }, { type: 'truncate', zxid });
   }
 
   /**
@@ -378,13 +408,16 @@ export class Peer implements RoleHost {
     log.reset(snapshot.zxid);
     for (const run of runs) log.append(run);
     this.membership.update(configsOf(this.configReader, snapshot, runs));
-    this.#order({ type: 'installSnapshot', snapshot, lastZxid: log.lastZxid }, { type: 'installSnapshot', snapshot, runs });
+    this.#order(
+      { type: 'installSnapshot', snapshot, lastZxid: log.lastZxid, check: this.#check },
+      { type: 'installSnapshot', snapshot, runs },
+    );
   }
 
   saveAcceptedEpoch(epoch: number): void {
     assert(epoch > this.state.acceptedEpoch, 'acceptedEpoch ascends');
     this.state.acceptedEpoch = epoch;
-    this.#order({ type: 'saveAcceptedEpoch', epoch }, { type: 'saveAcceptedEpoch', epoch });
+    this.#order({ type: 'saveAcceptedEpoch', epoch, check: this.#check }, { type: 'saveAcceptedEpoch', epoch });
   }
 
   saveCurrentEpoch(epoch: number): void {
@@ -394,7 +427,7 @@ export class Peer implements RoleHost {
     // ensemble. This write turns a founder into a regular voter.
     if (this.participates && (this.founding !== undefined || !grantsVote(this.state.mark))) this.#renewMark();
     this.state.currentEpoch = epoch;
-    this.#order({ type: 'saveCurrentEpoch', epoch }, { type: 'saveCurrentEpoch', epoch });
+    this.#order({ type: 'saveCurrentEpoch', epoch, check: this.#check }, { type: 'saveCurrentEpoch', epoch });
   }
 
   /** Writes back the txns that a damaged store lost. The vote returns once they are durable. */
@@ -402,7 +435,7 @@ export class Peer implements RoleHost {
     const { log } = this.state;
     assert(this.state.damaged && this.state.durable.marked, 'only a damaged store that still has its mark is mended');
     for (const run of runs) this.#appendInMemory(run);
-    this.#order({ type: 'mend', lastZxid: log.lastZxid }, { type: 'mend', runs });
+    this.#order({ type: 'mend', lastZxid: log.lastZxid, check: this.#check }, { type: 'mend', runs });
   }
 
   /** Saves or removes the store's mark, which grants or revokes this server's vote. */
@@ -411,7 +444,7 @@ export class Peer implements RoleHost {
     if (mark === undefined) this.state.mending = undefined;
     else this.#cutDamage();
     this.state.mark = mark;
-    this.#order({ type: 'saveMark', mark }, { type: 'saveMark', mark });
+    this.#order({ type: 'saveMark', mark, check: this.#check }, { type: 'saveMark', mark });
   }
 
   /** The mark that this server saves once it has a leader's history. */
@@ -492,17 +525,26 @@ export class Peer implements RoleHost {
     assert(state.durable.currentEpoch <= state.currentEpoch, 'durable currentEpoch trails');
     assert(state.lastDelivered <= state.lastCommitted, 'only what is committed is delivered');
     assert(!this.#status.serving || state.lastDelivered <= state.durable.lastZxid, 'applied <= durable');
+    assert(state.lane.length === 0 || state.disk.isAwake || this.#role === undefined, 'every unfinished write is watched');
+    if (this.#role instanceof Leading) this.#role.invariants();
   }
 
   #become(role: Role): void {
     this.#role?.leave();
+    this.disk.commits.forget();
     this.#role = role;
     role.enter();
+  }
+
+  get #check(): number {
+    return this.state.disk.checks;
   }
 
   #order(pending: LaneOrder, effect: Effect): void {
     this.state.lane.push(pending);
     this.effects.push(effect);
+    // No timer may fire before the input `start`.
+    if (this.#role !== undefined) this.disk.wake();
   }
 
   #onCompleted(count: number): void {
@@ -542,6 +584,7 @@ export class Peer implements RoleHost {
     }
     if (count < lane.length) lane.splice(0, count);
     else empty(lane);
+    this.state.disk.hasCompleted = true;
     this.role.onDurable(count);
   }
 

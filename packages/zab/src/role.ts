@@ -1,5 +1,6 @@
 import type { Zxid } from '@quorate/protocol';
 import type { ServerState, Status } from './application.js';
+import type { DiskDuty, DiskWatch } from './disk/disk-watch.js';
 import type { FoundingOptions } from './founding/founding-plan.js';
 import type { ChannelId, Effect, Input, TimerName } from './io.js';
 import type { Limits } from './limits.js';
@@ -21,6 +22,8 @@ export interface Role {
   readonly name: ServerState;
   /** The vote with which this server answers a LOOKING peer. */
   readonly vote: Vote;
+  /** The facts by which the disk is judged in this role; undefined without a leader. */
+  readonly diskDuty: DiskDuty | undefined;
   enter(): void;
   onNotification(from: Sid, notification: Notification): void;
   onLearnerOpened(from: Sid, channel: ChannelId): void;
@@ -60,6 +63,7 @@ export interface RoleHost {
   readonly limits: Limits;
   readonly founding: FoundingOptions | undefined;
   readonly state: PeerState;
+  readonly disk: DiskWatch;
   readonly effects: Effect[];
   readonly role: Role;
   readonly status: Status;
@@ -75,7 +79,7 @@ export interface RoleHost {
   becomeFollowing(vote: Vote): void;
   becomeLeading(vote: Vote, early: ReadonlyMap<ChannelId, EarlyLearner>): void;
   acceptSuccessor(leader: Sid): void;
-  setStatus(status: Omit<Status, 'votes'>): void;
+  setStatus(status: Omit<Status, 'votes' | 'sick'>): void;
   suspect(sid: Sid): void;
 
   append(run: Run): void;

@@ -209,9 +209,10 @@ export class ClientFront {
   }
 
   /** Handles a status change. Must run before any other reaction to that change. */
-  onStatus({ serving, state }: Status): void {
+  onStatus({ serving, state, sick }: Status): void {
     if (this.#readOnly.onStatus(state)) this.#clients.closeBegun();
     if (serving) return this.#leaderWait.end();
+    if (sick === true) this.#leaderWait.skip();
     // During a hand-over or an epoch rollover, no other server could serve the clients either.
     if (state !== 'LOOKING') return;
     this.#leaderLost = true;

@@ -47,6 +47,13 @@ export class LeaderWait {
     this.#scheduleStep(1);
   }
 
+  /** Sends the clients away at once: the other servers can serve them, and this one cannot. */
+  skip(): void {
+    this.#timer?.cancel();
+    this.#isOver = true;
+    this.#options.onOver();
+  }
+
   /** Ends the wait: the server serves again, or has stopped. */
   end(): void {
     this.#timer?.cancel();
@@ -55,11 +62,10 @@ export class LeaderWait {
   }
 
   #scheduleStep(step: number): void {
-    const { clock, tickTimeMs, hearsQuorum, onOver } = this.#options;
+    const { clock, tickTimeMs, hearsQuorum } = this.#options;
     this.#timer = clock.setTimer(Math.max(tickTimeMs, LEADER_WAIT_MS_MIN) / STEPS, () => {
       if (step < STEPS && (step < SILENT_STEPS || hearsQuorum())) return this.#scheduleStep(step + 1);
-      this.#isOver = true;
-      onOver();
+      this.skip();
     });
   }
 }

@@ -268,7 +268,7 @@ export class Draft implements Ghosts {
         return;
       case 'setTimer':
         if (effect.name === 'election') server.timers = { ...server.timers, election: announces ? 'again' : 'paced' };
-        else server.timers = { ...server.timers, [effect.name]: true };
+        else if (effect.name !== 'disk') server.timers = { ...server.timers, [effect.name]: true };
         return;
       case 'cancelTimer':
         server.timers = { ...server.timers, [effect.name]: effect.name === 'election' ? 'off' : false };

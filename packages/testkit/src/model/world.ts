@@ -38,7 +38,7 @@ export interface ModelServer {
  * The timers that are set. `paced` is the back-off after a failed attempt: the server does not
  * announce its vote until that timer fires.
  */
-export type Timers = Readonly<Record<Exclude<TimerName, 'election'>, boolean> & { election: 'off' | 'paced' | 'again' }>;
+export type Timers = Readonly<Record<Exclude<TimerName, 'disk' | 'election'>, boolean> & { election: 'off' | 'paced' | 'again' }>;
 
 export const NO_TIMERS: Timers = { election: 'off', finalize: false, init: false, mend: false, tick: false };
 
@@ -93,11 +93,12 @@ export function fingerprintOfServer(fingerprinter: Fingerprinter, server: ModelS
   const { role, state, status } = peer;
   // Timers may fire at any time, so counters that only set their lengths are irrelevant. A learner
   // listens to only one channel, so its number is irrelevant too. A mending server asks its peers
-  // in rotation and alternates between two kinds of rounds, so its counter is periodic.
+  // in rotation and alternates between two kinds of rounds, so its counter is periodic. The
+  // model never checks a disk, so the state of those checks has no effect.
   const { mending } = state;
   const turn = 2 * Math.max(1, peer.config.voters.length - 1);
   const canonicalMending = mending && { ...mending, asked: mending.asked % turn, channel: mending.channel === undefined ? undefined : 0 };
-  const canonicalState = { ...state, channelsOpened: 0, failedTries: state.failedTries > 0, mending: canonicalMending };
+  const canonicalState = { ...state, disk: 0, channelsOpened: 0, failedTries: state.failedTries > 0, mending: canonicalMending };
   const canonicalRole = { ...role.state, channel: 0, resends: 0, announced: false };
   return fingerprinter.fingerprint(store, promised, lost, lane, timers, answers, applied, status, role.name, canonicalState, canonicalRole);
 }

@@ -1,6 +1,7 @@
 /** The options of a `Replica`. */
 import type { Clock } from '@quorate/ports';
 import type { Application, QuickRestart, Reconfiguration } from '../application.js';
+import type { DiskTrouble } from '../disk/disk-trouble.js';
 import type { FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input } from '../io.js';
 import type { Limits } from '../limits.js';
@@ -52,6 +53,11 @@ export interface ReplicaOptions {
   readonly onEffect?: ((effect: Effect) => void) | undefined;
   /** Called when this server rejects a peer's message. For logs; it must not throw. */
   readonly onRejection?: ((rejection: Rejection) => void) | undefined;
+  /**
+   * Called when the storage becomes slow or hangs, and with undefined when it is quick again. For
+   * logs; it must not throw.
+   */
+  readonly onDiskTrouble?: ((trouble: DiskTrouble | undefined) => void) | undefined;
   /** Called if a storage error or an exception stops the server. By default the error is thrown. */
   readonly onFailure?: (error: Error) => void;
 }

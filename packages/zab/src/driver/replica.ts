@@ -11,6 +11,8 @@
 import type { Clock } from '@quorate/ports';
 import { unreachable, type Zxid } from '@quorate/protocol/internal';
 import type { Application, Status } from '../application.js';
+import { checkMs } from '../disk/checks.js';
+import type { DiskTrouble } from '../disk/disk-trouble.js';
 import type { NoLeaderReasons } from '../election/attendance.js';
 import { empty } from '../empty.js';
 import type { Effect, Input } from '../io.js';
@@ -29,6 +31,7 @@ import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
+import { SnapshotWatch } from './snapshot-watch.js';
 import { Snapshotter } from './snapshotter.js';
 import { startTransport } from './start-transport.js';
 import { Timers } from './timers.js';
@@ -63,6 +66,9 @@ export class Replica {
   readonly #onInput: ReplicaOptions['onInput'];
   readonly #onEffect: ReplicaOptions['onEffect'];
   readonly #snapshots: Snapshotter;
+  readonly #snapshotWatch: SnapshotWatch;
+  /** The last argument of `onDiskTrouble`. */
+  #reportedTrouble: DiskTrouble | undefined;
   #peer: Peer | undefined;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   /** The leader role, for as long as the application has been told that it leads and serves. */
@@ -96,13 +102,19 @@ export class Replica {
     this.#guarded = new GuardedApplication(options.application, options.copyBytes ?? true);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
+    this.#snapshotWatch = new SnapshotWatch(options.clock, checkMs(this.#timing, options.limits), () => {
+      if (this.#snapshotWatch.trouble !== undefined) this.#enqueue({ type: 'snapshotStalled' });
+      this.#reportTrouble();
+    });
     this.#snapshots = new Snapshotter(options, {
       application: this.#guarded,
+      watch: this.#snapshotWatch,
       applied: () => this.#applied,
       onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
       onFailure: (error) => this.#fail(error),
     });
-    this.#timers = new Timers(options.clock, (input) => this.#enqueue(input));
+    const isWriting = (): boolean => this.#peer?.state.lane.length !== 0;
+    this.#timers = new Timers(options.clock, (input) => this.#enqueue(input), isWriting);
     this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
   }
 
@@ -122,6 +134,16 @@ export class Replica {
   /** The synchronized voters; empty without a leader. The list may be half a tick old. */
   get members(): readonly Sid[] {
     return this.#stopped ? [] : (this.#peer?.members ?? []);
+  }
+
+  /** The servers whose storage is slow, as far as this one knows. It may be among them. */
+  get slowDisks(): readonly Sid[] {
+    return this.#stopped ? [] : (this.#peer?.disk.slowDisks ?? []);
+  }
+
+  /** The wait for this server's own storage; undefined if the storage is quick. */
+  get diskTrouble(): DiskTrouble | undefined {
+    return this.#stopped ? undefined : (this.#peer?.disk.trouble ?? this.#snapshotWatch.trouble);
   }
 
   /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
@@ -318,7 +340,7 @@ export class Replica {
    * @returns false if nothing is fetched, because this server is not a synchronized learner.
    */
   renew(): boolean {
-    const role = this.#servingRole;
+    const role = this.#synchronizedRole;
     return this.#submitIf(role instanceof Following && role.state.stage === 'BROADCAST', { type: 'renew' });
   }
 
@@ -398,6 +420,11 @@ export class Replica {
 
   /** The role of a server that serves, or of a leader that has only paused. */
   get #servingRole(): Leading | Following | undefined {
+    return this.#status.sick === true ? undefined : this.#synchronizedRole;
+  }
+
+  /** Like `#servingRole`, but also the role of a learner that would serve if it were not sick. */
+  get #synchronizedRole(): Leading | Following | undefined {
     if (this.#stopped || this.#peer === undefined || this.#peer.status.state === 'LOOKING') return undefined;
     const { role } = this.#peer;
     return (role instanceof Leading && role.state.established) || (role instanceof Following && role.state.serving) ? role : undefined;
@@ -458,7 +485,15 @@ export class Replica {
     if (input.type === 'timer' && this.#timers.isCancelled(input)) return true;
     this.#onInput?.(input);
     (this.#peer as Peer).step(input);
+    if (input.type === 'timer' || input.type === 'snapshotSaved') this.#reportTrouble();
     return true;
+  }
+
+  #reportTrouble(): void {
+    const [trouble, before] = [this.diskTrouble, this.#reportedTrouble];
+    if (this.#stopped || (trouble?.operation === before?.operation && trouble?.isHung === before?.isHung)) return;
+    this.#reportedTrouble = trouble;
+    this.#options.onDiskTrouble?.(trouble);
   }
 
   /** Performs the last step's effects in order. Returns false if the turn must end now. */

@@ -84,9 +84,9 @@ export class SnapshotSchedule {
   }
 
   /** Begins a snapshot. Returns the same pieces, and measures them as the storage reads them. */
-  begin(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
+  begin(pieces: Iterable<Uint8Array>, onPiece?: () => void): Iterable<Uint8Array> {
     this.#reset();
-    return this.#measure(pieces);
+    return this.#measure(pieces, onPiece);
   }
 
   get #isDueEarly(): boolean {
@@ -106,10 +106,11 @@ export class SnapshotSchedule {
     return Math.max(LOG_BYTES, this.#snapshotBytes);
   }
 
-  *#measure(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
+  *#measure(pieces: Iterable<Uint8Array>, onPiece?: () => void): Generator<Uint8Array> {
     let bytes = 0;
     for (const piece of pieces) {
       bytes += piece.length;
+      onPiece?.();
       yield piece;
     }
     this.#snapshotBytes = bytes;

@@ -6,12 +6,14 @@ import type { Snapshot } from '../storage.js';
 import type { GuardedApplication } from './guarded-application.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotSchedule, STOP_WAIT_MS } from './snapshot-schedule.js';
+import type { SnapshotWatch } from './snapshot-watch.js';
 
 const RESTORE_STEPS_PER_TURN = 16;
 
 /** The driver, as far as snapshots need it. */
 export interface SnapshotterHost {
   readonly application: GuardedApplication;
+  readonly watch: SnapshotWatch;
   /** Returns the last txn that the application has. */
   applied(): Zxid;
   onSaved(zxid: Zxid): void;
@@ -64,6 +66,7 @@ export class Snapshotter {
 
   stop(): void {
     this.#isStopped = true;
+    this.#host.watch.end();
     this.#restoring = undefined;
     this.#releaseStoppers();
   }
@@ -91,7 +94,10 @@ export class Snapshotter {
     const { storage, quickRestart } = this.#options;
     const zxid = this.#host.applied();
     const pieces = quickRestart?.localSnapshot() ?? this.#host.application.snapshot();
-    storage.saveSnapshot(zxid, this.#schedule.begin(pieces), (error) => {
+    const { watch } = this.#host;
+    if (!this.#isStopped) watch.begin();
+    storage.saveSnapshot(zxid, this.#schedule.begin(pieces, watch.onPiece), (error) => {
+      watch.end();
       this.#isSaving = false;
       if (error !== undefined) return this.#host.onFailure(error);
       this.#host.onSaved(zxid);

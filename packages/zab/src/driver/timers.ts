@@ -2,21 +2,31 @@
 import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
 import type { Input, TimerName } from '../io.js';
 
+/**
+ * The turns of the event loop that an unfinished write gets before each check of the disk. A write
+ * takes several turns, so in a process with long turns it is slow even on a sound disk.
+ */
+const TURNS_PER_CHECK = 8;
+
 export class Timers {
   readonly #clock: Clock;
   readonly #enqueue: (input: Input) => void;
+  readonly #isWriting: () => boolean;
   readonly #timers = new Map<TimerName, Timer>();
   /** The input of each timer that has fired, until the core cancels the timer or sets it again. */
   readonly #firedTimers = new Map<TimerName, Input>();
 
-  constructor(clock: Clock, enqueue: (input: Input) => void) {
+  constructor(clock: Clock, enqueue: (input: Input) => void, isWriting: () => boolean) {
     this.#clock = clock;
     this.#enqueue = enqueue;
+    this.#isWriting = isWriting;
   }
 
   set(name: TimerName, ms: number): void {
     this.cancel(name);
+    let turnsLeft = name === 'disk' ? TURNS_PER_CHECK : 0;
     const fire = (): void => {
+      if (turnsLeft-- > 0 && this.#isWriting()) return void this.#timers.set(name, this.#clock.setTimer(0, fire));
       const input: Input = { type: 'timer', name };
       this.#timers.delete(name);
       this.#firedTimers.set(name, input);

@@ -3,6 +3,7 @@
 import { isForeign } from '../founding/ensemble-id.js';
 import { type Config, mayLead, type Sid } from '../membership/config.js';
 import type { FounderStanding, Notification } from '../messages.js';
+import type { RoleHost } from '../role.js';
 
 /** The reasons why a server finds no leader. Each voter appears in at most one list. */
 export interface NoLeaderReasons {
@@ -12,6 +13,8 @@ export interface NoLeaderReasons {
   readonly voteless: readonly Sid[];
   /** Voters whose stores belong to another ensemble. */
   readonly foreign: readonly Sid[];
+  /** Voters whose disks are slow, so that they may abstain. Absent if there are none. */
+  readonly slow?: readonly Sid[];
 }
 
 export interface AttendanceState {
@@ -37,21 +40,24 @@ export function noteHeard({ heard, timeouts }: AttendanceState, config: Config, 
 /** Returns why no leader is found; undefined if it is too early to say or nothing is wrong. */
 export function noLeaderReasonsOf(
   { timeouts, heard }: AttendanceState,
-  { config, sid, votes }: { readonly config: Config; readonly sid: Sid; readonly votes: boolean },
+  { config, sid, votes, disk }: Pick<RoleHost, 'config' | 'sid' | 'votes' | 'disk'>,
   standings: { readonly own: FounderStanding; readonly others: ReadonlyMap<Sid, FounderStanding> },
 ): NoLeaderReasons | undefined {
   if (timeouts < SILENT_TIMEOUTS_MAX) return undefined;
   const unreached: Sid[] = [];
   const voteless: Sid[] = [];
   const foreign: Sid[] = [];
+  const slow: Sid[] = [];
   for (const voter of config.voters) {
     const lastHeard = heard.get(voter);
     const standing = standings.others.get(voter);
-    if (voter === sid) {
+    if (disk.isSlowAt(voter)) slow.push(voter);
+    else if (voter === sid) {
       if (!votes) voteless.push(voter);
     } else if (standing !== undefined && isForeign(standing.ensembleId, standings.own.ensembleId)) foreign.push(voter);
     else if (lastHeard === undefined || timeouts - lastHeard.timeout >= SILENT_TIMEOUTS_MAX) unreached.push(voter);
     else if (!lastHeard.votes) voteless.push(voter);
   }
+  if (slow.length > 0) return { unreached, voteless, foreign, slow };
   return unreached.length + voteless.length + foreign.length === 0 ? undefined : { unreached, voteless, foreign };
 }

@@ -1,10 +1,9 @@
 /** Decides which servers can be elected, and whose votes count for them. */
 
-import type { Zxid } from '@quorate/protocol';
 import * as apache from '../apache-policy.js';
 import { isBelowFounders } from '../founding/founding-plan.js';
 import { hasQuorum, type Sid } from '../membership/config.js';
-import type { Vote } from '../messages.js';
+import { emptyVote, type Vote } from '../messages.js';
 import type { RoleHost } from '../role.js';
 
 /** Returns true if server `sid` can be elected, to lead or to offer its history. */
@@ -36,7 +35,15 @@ export function canElect(peer: RoleHost, { leader, zxid, peerEpoch }: Vote): boo
 export function ownVote(peer: RoleHost): Vote {
   const { sid, state, votes } = peer;
   const vote = { leader: sid, zxid: state.log.lastZxid, peerEpoch: state.currentEpoch };
-  return votes && canElect(peer, vote) ? vote : { leader: sid, zxid: -1 as Zxid, peerEpoch: -1 };
+  return votes && canElect(peer, vote) ? vote : emptyVote(sid);
+}
+
+/**
+ * Returns true for a voter that should leave an election to the others: its disk is slow, and
+ * either it is still writing or a quorum of them may be sound.
+ */
+export function shouldAbstain({ votes, disk, config }: RoleHost): boolean {
+  return votes && disk.isSlow && config.voters.length > 1 && (disk.age > 0 || disk.hasSoundQuorum());
 }
 
 /** Returns true for a voter that cannot be elected: it has no weight, or too few can follow it. */

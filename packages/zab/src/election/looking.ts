@@ -8,25 +8,31 @@
 
 import { assert } from '@quorate/protocol';
 import * as apache from '../apache-policy.js';
+import { STALL_CHECKS } from '../disk/checks.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { Founding } from '../founding/founding.js';
 import { isBelowFounders } from '../founding/founding-plan.js';
 import type { ChannelId, TimerName } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import { Mending } from '../mending/mending.js';
-import type { Message, Notification, Vote } from '../messages.js';
+import { emptyVote, type Message, type Notification, type Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
 import { type AttendanceState, beginAttendance, type NoLeaderReasons, noLeaderReasonsOf, noteHeard } from './attendance.js';
-import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote } from './candidates.js';
+import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote, shouldAbstain } from './candidates.js';
 import { compareVotes, sameLeadership, sameVote } from './vote.js';
 
 /** The number of timeouts, about a tick and a half, within which a candidate must be heard. */
 const TIMEOUTS_TO_HEAR_CANDIDATE = 4;
 
+/** The number of timeouts, about a tick and a half, that a slow server leaves to the sound ones. */
+const TIMEOUTS_TO_ABSTAIN = 4;
+
 interface LookingState {
   vote: Vote;
+  /** True while this server neither stands nor votes, because its disk is slow. */
+  abstains: boolean;
   /** The latest vote of each server in this round, whatever its state. */
   readonly received: Map<Sid, Notification>;
   /** The latest vote of each server that follows or leads, in any round. */
@@ -46,6 +52,7 @@ interface LookingState {
 
 export class Looking implements Role {
   readonly name = 'LOOKING';
+  readonly diskDuty = undefined;
   readonly #peer: RoleHost;
   readonly #mending: Mending;
   readonly #founding: Founding;
@@ -60,8 +67,10 @@ export class Looking implements Role {
 
   static begin(peer: RoleHost, lostLeader: Sid | undefined): Looking {
     peer.state.offersHistory = false;
+    const abstains = shouldAbstain(peer);
     return new Looking(peer, {
-      vote: ownVote(peer),
+      vote: abstains ? emptyVote(peer.sid) : ownVote(peer),
+      abstains,
       received: new Map(),
       decided: new Map(),
       early: new Map(),
@@ -147,7 +156,11 @@ export class Looking implements Role {
 
   /** The vote to send. A non-voter only asks who leads, so it sends a vote that cannot win. */
   get #publicVote(): Vote {
-    return this.#votes ? this.state.vote : ownVote(this.#peer);
+    return this.#votes ? this.state.vote : this.#ownVote;
+  }
+
+  get #ownVote(): Vote {
+    return this.state.abstains ? emptyVote(this.#peer.sid) : ownVote(this.#peer);
   }
 
   /** The reasons why no leader is found; undefined while it is too early to say. */
@@ -157,7 +170,7 @@ export class Looking implements Role {
   }
 
   get #votes(): boolean {
-    return this.#peer.votes;
+    return this.#peer.votes && !this.state.abstains;
   }
 
   /**
@@ -225,7 +238,7 @@ export class Looking implements Role {
     this.#peer.state.electionEpoch = electionEpoch;
     this.state.received.clear();
     this.#unfinalize();
-    const own = ownVote(this.#peer);
+    const own = this.#ownVote;
     this.state.vote = vote !== undefined && this.#isBetter(vote, own) ? vote : own;
     this.#countOwn();
     this.#announceIfVoting();
@@ -333,7 +346,7 @@ export class Looking implements Role {
    */
   #isFollowed(): boolean {
     const { sid } = this.#peer;
-    if (this.state.early.size === 0 || ownVote(this.#peer).peerEpoch < 0) return false;
+    if (this.state.early.size === 0 || this.#ownVote.peerEpoch < 0) return false;
     const followers = new Set([sid]);
     for (const { from, info } of this.state.early.values()) if (info?.type === 'FOLLOWERINFO') followers.add(from);
     return hasElectionQuorum(this.#peer, sid, followers);
@@ -368,6 +381,7 @@ export class Looking implements Role {
       this.#conclude();
       return;
     }
+    if (name === 'disk') return this.#reviewAbstention();
     if (name !== 'election') return;
     if (this.#yieldToElected()) return;
     this.#ageSuspicions();
@@ -377,6 +391,24 @@ export class Looking implements Role {
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
     this.#announce();
+  }
+
+  /**
+   * Withdraws this server's vote if a write has stalled, and casts it if the others seem to need
+   * it. A server with an unfinished write could not even promise an epoch.
+   */
+  #reviewAbstention(): void {
+    const { disk, state } = this.#peer;
+    if (!this.state.abstains) {
+      if (disk.age >= STALL_CHECKS && shouldAbstain(this.#peer)) this.#peer.becomeLooking();
+      return;
+    }
+    const isNeeded = state.lane.length === 0 && this.state.attendance.timeouts >= TIMEOUTS_TO_ABSTAIN;
+    if (shouldAbstain(this.#peer) && !isNeeded) return;
+    this.state.abstains = false;
+    this.state.resends = 0;
+    this.#beginRound(state.electionEpoch + 1);
+    this.#decide();
   }
 
   /**
@@ -398,7 +430,7 @@ export class Looking implements Role {
   #offerHistory(): void {
     if (!apache.shouldOfferHistory(this.#peer, this.state.vote, this.state.resends)) return;
     this.#peer.state.offersHistory = true;
-    this.state.vote = ownVote(this.#peer);
+    this.state.vote = this.#ownVote;
     this.#countOwn();
   }
 

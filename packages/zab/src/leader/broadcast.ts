@@ -2,7 +2,7 @@
 import { assert, COUNTER_MAX, counterOf, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import { hasSameQuorums } from '../membership/config.js';
 import type { Message } from '../messages.js';
-import { isForwarded, type Learner } from './learners.js';
+import { isForwarded, isSynchronized, type Learner } from './learners.js';
 import type { Term } from './term.js';
 
 export class Broadcast {
@@ -31,6 +31,8 @@ export class Broadcast {
   }
 
   propose(payloads: readonly Uint8Array[]): void {
+    assert(this.#term.state.stage === 'BROADCAST', 'a leader proposes only in an established epoch');
+    assert(this.hasRoomFor(payloads.length), 'the counter never overflows into the epoch');
     const run = { zxid: this.nextZxid, payloads };
     const { membership } = this.#term.peer;
     const { committed } = membership;
@@ -44,8 +46,11 @@ export class Broadcast {
   onAck(learner: Learner, zxid: Zxid): boolean {
     const { log, lastCommitted } = this.#term.peer.state;
     if (zxid > log.lastZxid) return false;
+    assert(isSynchronized(learner), 'the ACK of NEWLEADER comes first');
+    assert(zxid > learner.acked, 'each ACK counts once');
     learner.acked = zxid;
     learner.marked = true;
+    if (learner.lateChecks > 1) learner.lateChecks = 1;
     // An ACK of a committed txn cannot commit anything new.
     if (zxid > lastCommitted) this.commitAcked();
     return true;
@@ -66,6 +71,7 @@ export class Broadcast {
   }
 
   commit(zxid: Zxid): void {
+    assert(this.#term.state.established, 'only an established leader commits');
     this.#term.peer.commit(zxid);
     const message: Message = { type: 'COMMIT', zxid };
     for (const learner of this.#term.learners.all) {

@@ -6,7 +6,7 @@
  * the new epoch's history contains every txn that an earlier epoch may have committed.
  */
 
-import { EPOCH_MAX, type Zxid } from '@quorate/protocol/internal';
+import { assert, EPOCH_MAX, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { LearnerInfo } from '../role.js';
 import type { HistorySender } from './history-sender.js';
@@ -92,6 +92,7 @@ export class Establishment {
     if (!state.established && !learner.counts && peer.isNew) return;
     // A learner that connects during an epoch change is invited once the change is complete.
     if (state.established && state.stage !== 'BROADCAST' && !learner.serves) return;
+    assert(peer.state.durable.acceptedEpoch === state.epoch, 'a leader invites only after its own promise is durable');
     learner.stage = 'INVITED';
     this.#term.send(learner, { type: 'LEADERINFO', epoch: state.epoch, ensembleId: peer.state.ensembleId });
   }
@@ -138,6 +139,7 @@ export class Establishment {
       if (peer.state.offersHistory) peer.becomeLooking();
       return;
     }
+    assert(peer.state.durable.lastZxid === peer.state.log.lastZxid, 'a leader has stored the history that it establishes');
     state.stage = 'BROADCAST';
     this.#onEstablished();
     for (const learner of learners.all) if (isSynchronized(learner)) this.admit(learner);
@@ -146,6 +148,8 @@ export class Establishment {
 
   /** Tells a synchronized learner to serve. Unless it observes, quorums count it from now on. */
   admit(learner: Learner): void {
+    assert(this.#term.state.established, 'a learner serves only under an established leader');
+    assert(isSynchronized(learner), 'a learner serves only with the whole history');
     learner.serves = true;
     learner.counts ||= !learner.observes;
     this.#term.send(learner, { type: 'UPTODATE' });

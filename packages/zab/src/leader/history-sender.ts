@@ -5,7 +5,8 @@
  * behind a whole snapshot or a long log. The leader sends the last piece and starts forwarding in
  * the same step, so the learner misses no proposal or commit.
  */
-import type { Zxid } from '@quorate/protocol';
+import { assert, type Zxid } from '@quorate/protocol';
+import { STALL_CHECKS } from '../disk/checks.js';
 import type { Input } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import type { Message } from '../messages.js';
@@ -28,6 +29,7 @@ export class HistorySender {
 
   /** Starts to synchronize a learner that has reported its last zxid. */
   begin(learner: Learner): void {
+    assert(learner.stage === 'PROMISED', 'a learner gets the history only after its promise');
     learner.hasSyncPlan = false;
     learner.restores = false;
     if (learner.lastZxid < this.#peer.state.outdatedThrough) return this.#beginSnapshot(learner);
@@ -68,6 +70,8 @@ export class HistorySender {
 
   onLogRead(learner: Learner, runs: readonly Run[] | undefined): void {
     if (learner.stage !== 'LOG') return;
+    if (learner.readAge === 0) learner.readWaitChecks = Math.max(0, learner.readWaitChecks - 1);
+    learner.readAge = undefined;
     if (runs === undefined || runs.length === 0) {
       // The storage does not have these txns. Fall back to a snapshot if nothing has been sent yet.
       // Otherwise the learner has to reconnect.
@@ -87,10 +91,28 @@ export class HistorySender {
     this.#awaitRoom(learner);
   }
 
+  /**
+   * Counts a check of the disk. Returns true if the reads for a learner hang or crawl, so that it
+   * must reconnect. It then gets a snapshot, which comes from memory.
+   */
+  abandonsRead(learner: Learner): boolean {
+    const { disk, state } = this.#peer;
+    if (learner.readAge === undefined) return false;
+    disk.wake();
+    // The first check may come right after the read has begun.
+    if (++learner.readAge > 1) learner.readWaitChecks++;
+    if (learner.readWaitChecks < STALL_CHECKS) return false;
+    disk.noteSlowRead();
+    if (state.log.base > state.outdatedThrough) state.outdatedThrough = state.log.base;
+    return true;
+  }
+
   #sendNext(learner: Learner): void {
     const { log, lastCommitted } = this.#peer.state;
     if (!log.contains(learner.sent)) {
       this.#peer.effects.push({ type: 'readLog', channel: learner.channel, after: learner.sent });
+      learner.readAge = 0;
+      this.#peer.disk.wake();
       return;
     }
     // An established leader sends an observer only committed txns. In all other cases it sends the
@@ -109,12 +131,15 @@ export class HistorySender {
    * (`Leader.startForwarding`).
    */
   #startForwarding(learner: Learner): void {
+    assert(learner.hasSyncPlan, 'a history begins with DIFF, TRUNC or SNAP');
+    assert(learner.observes || learner.sent === this.#peer.state.log.lastZxid, 'a follower misses no proposal');
     this.#term.send(learner, { type: 'COMMIT', zxid: this.#peer.state.lastCommitted });
     this.#term.send(learner, { type: 'NEWLEADER', epoch: this.#term.state.epoch });
     learner.stage = 'SYNCHRONIZING';
   }
 
   #sendPlan(learner: Learner, message: Message): void {
+    assert(!learner.hasSyncPlan, 'a learner gets one plan in an epoch');
     learner.hasSyncPlan = true;
     this.#term.send(learner, message);
   }

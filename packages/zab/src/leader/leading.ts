@@ -5,6 +5,7 @@
  * - `establishment.ts` and `history-sender.ts` begin an epoch.
  * - `broadcast.ts` and `read-barrier.ts` serve writes and syncs.
  * - `succession.ts` ends an epoch without an election.
+ * - `supervision.ts` decides what to do about slow disks.
  *
  * A leader whose quorum is gone steps down in the same turn, not at its next tick. Its followers
  * are electing already, and with its vote their first round ends without a wait.
@@ -12,6 +13,7 @@
 
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
+import type { DiskDuty } from '../disk/disk-watch.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
@@ -24,9 +26,11 @@ import { followersWaitMs } from '../timing.js';
 import { Broadcast } from './broadcast.js';
 import { Establishment } from './establishment.js';
 import { HistorySender } from './history-sender.js';
+import { assertInvariants } from './invariants.js';
 import { isForwarded, isJoining, isSynchronized, type Learner, type LearnerProgress, mayPromise } from './learners.js';
 import { ReadBarrier } from './read-barrier.js';
 import { Succession } from './succession.js';
+import { Supervision } from './supervision.js';
 import { type LeaderStage, newTermState, Term, type TermState } from './term.js';
 
 export class Leading implements Role {
@@ -39,6 +43,7 @@ export class Leading implements Role {
   readonly #broadcast: Broadcast;
   readonly #barrier: ReadBarrier;
   readonly #succession: Succession;
+  readonly #supervision: Supervision;
 
   private constructor(peer: RoleHost, state: TermState) {
     this.state = state;
@@ -49,6 +54,7 @@ export class Leading implements Role {
     this.#broadcast = new Broadcast(this.#term);
     this.#barrier = new ReadBarrier(this.#term);
     this.#succession = new Succession(this.#term, this.#establishment);
+    this.#supervision = new Supervision(this.#term);
   }
 
   static begin(peer: RoleHost, elected: Vote, early: ReadonlyMap<ChannelId, EarlyLearner>): Leading {
@@ -64,8 +70,18 @@ export class Leading implements Role {
     return new Leading(peer, clonePlain(this.state));
   }
 
+  /** Names the epoch that the followers know, so that others can join while the disk is busy. */
   get vote(): Vote {
-    return establishedVote(this.state.elected, this.state.epoch);
+    const { elected, stage, epoch, historyEpoch } = this.state;
+    return establishedVote(elected, stage === 'PROMISING' ? historyEpoch : epoch);
+  }
+
+  get diskDuty(): DiskDuty {
+    return this.#supervision.duty;
+  }
+
+  invariants(): void {
+    assertInvariants(this.#term);
   }
 
   enter(): void {
@@ -208,6 +224,8 @@ export class Leading implements Role {
     this.#establishment.advance();
     this.#succession.pauseIfReconfigured();
     if (stage === 'DISCOVERY') this.#noteProgress();
+    if (stage === 'DISCOVERY' && this.state.stage === 'PROMISING') this.#scheduleHalfTick();
+    if (established && this.state.stage !== stage && this.state.stage !== 'BROADCAST') this.#succession.awaitStage();
     // Send the first heartbeat right after the first LEADERINFO. A learner that has seen a
     // heartbeat detects a silent leader sooner.
     if (!invites(stage) && invites(this.state.stage) && !established) this.#peer.setTimer('tick', 0);
@@ -332,9 +350,9 @@ export class Leading implements Role {
     return this.#term.learners.progress;
   }
 
-  /** The number of learners that have the history of this epoch. */
+  /** The number of learners that have the history of this epoch, and keep up. */
   get synchronized(): { readonly followers: number; readonly observers: number } {
-    const all = this.#term.learners.all.filter(isSynchronized);
+    const all = this.#term.learners.all.filter((learner) => this.#term.learners.isUpToDate(learner));
     const observers = all.filter((learner) => learner.observes || !this.#term.isVoter(learner)).length;
     return { followers: all.length - observers, observers };
   }
@@ -342,12 +360,38 @@ export class Leading implements Role {
   // Heartbeats and syncs
 
   onTimer(name: TimerName): void {
-    if (name === 'init') this.#peer.becomeLooking();
+    if (name === 'init') this.#onDeadline();
     else if (name === 'tick') this.#onHalfTick();
+    else if (name === 'disk') this.#onDiskCheck();
+  }
+
+  #onDeadline(): void {
+    if (this.#supervision.waitsForDisk) this.#succession.awaitStage();
+    else this.#peer.becomeLooking();
+  }
+
+  #onDiskCheck(): void {
+    if (this.#supervision.shouldResign) {
+      this.#peer.state.resignations++;
+      return this.#peer.becomeLooking();
+    }
+    if (this.#supervision.isEpochSpoiled) return this.#peer.becomeLooking();
+    for (const learner of this.#term.learners.all)
+      if (this.#history.abandonsRead(learner) || this.#supervision.isOverdue(learner)) this.#term.dismiss(learner);
+    if (this.#supervision.shouldHandOver) this.#succession.handOverToSound();
+    this.#succession.drain();
+    this.#checkQuorum();
+  }
+
+  /** Tells the learners that LEADERINFO will come. No heartbeat may precede it on a channel. */
+  #keepLearnersWaiting(): void {
+    for (const { sid, stage } of this.#term.learners.all) if (stage === 'INFORMED') this.#peer.notify(sid, 'LEADING', this.vote);
+    this.#scheduleHalfTick();
   }
 
   #onHalfTick(): void {
     const { timing } = this.#peer;
+    if (this.state.stage === 'PROMISING' && !this.state.established) return this.#keepLearnersWaiting();
     for (const learner of this.#term.learners.all) {
       learner.silentHalfTicks++;
       // A learner may stall while its application restores a snapshot. An Apache learner answers no
@@ -388,6 +432,8 @@ export class Leading implements Role {
   #onPing(learner: Learner, round: number, payload: Uint8Array): void {
     if (round > this.state.round) return this.#reject(learner, `PING answers round ${round}, but the latest is ${this.state.round}`);
     learner.round = Math.max(learner.round, round);
+    // This reply has overtaken ACKs that are long due, so neither link nor process is to blame.
+    if (learner.lateChecks > 0 && round === this.state.round) this.#peer.disk.noteSlowPeer(learner.sid);
     if (!learner.serves) return;
     if (payload.length > 0) this.#peer.effects.push({ type: 'heartbeatReceived', from: learner.sid, payload });
     this.#barrier.answer();

@@ -1,8 +1,10 @@
 /** The leader's records of its learners (the fields of class `LearnerHandler`). */
 import type { Zxid } from '@quorate/protocol';
+import type { DiskWatch } from '../disk/disk-watch.js';
 import type { ChannelId } from '../io.js';
 import { type Config, hasQuorum, quorumValue, type Sid } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
+import type { RoleHost } from '../role.js';
 
 /**
  * A learner's progress in the current epoch, as the leader sees it.
@@ -52,6 +54,12 @@ export interface Learner {
   sent: Zxid;
   /** Half ticks since its last message. */
   silentHalfTicks: number;
+  /** The checks for which it has been late without any ACK; 0 unless it lags by the stall limit. */
+  lateChecks: number;
+  /** The checks since a read of the stored log for it began; undefined if none is under way. */
+  readAge: number | undefined;
+  /** The checks that it has waited for such reads. Each quick read takes one off. */
+  readWaitChecks: number;
 }
 
 export interface LearnerProgress {
@@ -84,14 +92,16 @@ export function mayPromise({ stage, promised }: Learner): boolean {
 export class Learners {
   readonly #self: Sid;
   readonly #membership: Membership;
+  readonly #disk: DiskWatch;
   readonly #byChannel: Map<ChannelId, Learner>;
   /** The values of `#byChannel`, cached because every broadcast iterates over them. */
   #all: readonly Learner[];
   /** Scratch space for `reachedByQuorum`: one value per voter. */
   #values = new Float64Array(0);
 
-  constructor(self: Sid, membership: Membership, byChannel: Map<ChannelId, Learner>) {
-    this.#self = self;
+  constructor({ sid, membership, disk }: RoleHost, byChannel: Map<ChannelId, Learner>) {
+    this.#self = sid;
+    this.#disk = disk;
     this.#membership = membership;
     this.#byChannel = byChannel;
     this.#all = [...byChannel.values()];
@@ -131,6 +141,9 @@ export class Learners {
       restores: false,
       sent: 0 as Zxid,
       silentHalfTicks: 0,
+      lateChecks: 0,
+      readAge: undefined,
+      readWaitChecks: 0,
     };
     this.#byChannel.set(channel, learner);
     this.#all = [...this.#byChannel.values()];
@@ -143,17 +156,34 @@ export class Learners {
     return was;
   }
 
+  /** Returns true if the learner acknowledges in time, and its disk is not known to be slow. */
+  isSound({ sid, lateChecks }: Learner): boolean {
+    return lateChecks === 0 && !this.#disk.isSlowAt(sid);
+  }
+
+  /** Returns true if the learner is sound, or if no quorum of sound servers does any better. */
+  keepsUp(learner: Learner): boolean {
+    if (this.isSound(learner)) return true;
+    return learner.lateChecks === 0 && !this.quorumOf((other) => other.serves && this.isSound(other), !this.#disk.isSlow);
+  }
+
+  /** Returns true if the learner has this epoch's history, and keeps up with the quorum. */
+  isUpToDate(learner: Learner): boolean {
+    return isSynchronized(learner) && this.keepsUp(learner);
+  }
+
   /** The synchronized voters that count in quorums, including the leader. */
   get members(): readonly Sid[] {
     return [
       this.#self,
-      ...this.#all.filter((learner) => learner.counts && learner.serves && isSynchronized(learner)).map(({ sid }) => sid),
+      ...this.#all.filter((learner) => learner.counts && learner.serves && this.isUpToDate(learner)).map(({ sid }) => sid),
     ].filter((sid) => this.#membership.isVoter(sid));
   }
 
   /** The servers that could vote in a new configuration, even after a restart. */
   get ready(): readonly Sid[] {
-    return [this.#self, ...this.#all.filter(({ serves, counts, marked }) => serves && counts && marked).map(({ sid }) => sid)];
+    const ready = this.#all.filter((learner) => learner.serves && learner.counts && learner.marked && this.keepsUp(learner));
+    return [this.#self, ...ready.map(({ sid }) => sid)];
   }
 
   get progress(): LearnerProgress[] {
@@ -161,14 +191,14 @@ export class Learners {
       .filter(({ stage }) => stage !== 'OPENED')
       .map((learner) => ({
         sid: learner.sid,
-        isSynchronized: isSynchronized(learner),
+        isSynchronized: this.isUpToDate(learner),
         lastZxid: isSynchronized(learner) && !learner.observes ? learner.acked : learner.sent,
       }));
   }
 
   /** Returns true if the leader and the learners that satisfy `isCounted` form a quorum. */
-  quorumOf(isCounted: (learner: Learner) => boolean): boolean {
-    const counted = new Set([this.#self]);
+  quorumOf(isCounted: (learner: Learner) => boolean, countsLeader = true): boolean {
+    const counted = new Set(countsLeader ? [this.#self] : []);
     for (const learner of this.#all) if (learner.counts && isCounted(learner)) counted.add(learner.sid);
     return this.#membership.quorums.every((config) => hasQuorum(config, (sid) => counted.has(sid)));
   }

@@ -6,8 +6,10 @@
  * - Every txn proposed before the sync arrived is committed.
  * - A quorum has answered a heartbeat round that began after the sync arrived. This proves that no
  *   other leader had taken over by then (compare ZOOKEEPER-1675).
+ *
+ * Only the server that has asked then waits for its own disk, until it has delivered these txns.
  */
-import { hasSameItems, type Zxid } from '@quorate/protocol/internal';
+import { assert, hasSameItems, type Zxid } from '@quorate/protocol/internal';
 import type { ChannelId } from '../io.js';
 import type { Message } from '../messages.js';
 import type { RoleHost } from '../role.js';
@@ -31,6 +33,8 @@ export interface ReadBarrierState {
   round: number;
   /** The pending syncs, oldest first. Their zxids and rounds ascend, so they complete in order. */
   readonly syncs: PendingSync[];
+  /** The syncs of the leader's own application that wait only for delivery, oldest first. */
+  readonly ownSyncs: PendingSync[];
 }
 
 const NOTHING = new Uint8Array();
@@ -73,13 +77,23 @@ export class ReadBarrier {
 
   /** Queues a sync from a learner, or from the local application if `channel` is undefined. */
   begin(channel: ChannelId | undefined, tag: number): void {
-    this.#state.syncs.push({ channel, tag, zxid: this.#peer.state.log.lastZxid, round: this.#state.round + 1 });
+    const sync = { channel, tag, zxid: this.#peer.state.log.lastZxid, round: this.#state.round + 1 };
+    const before = this.#state.syncs.at(-1) ?? sync;
+    assert(before.zxid <= sync.zxid && before.round <= sync.round, 'the pending syncs ascend');
+    this.#state.syncs.push(sync);
     if (this.#confirmedRound() >= this.#state.round) this.beginRound();
     this.answer();
   }
 
-  /** Answers the completed syncs. Called after every delivery and every heartbeat reply. */
+  /** Answers the completed syncs. Called after every commit, delivery and heartbeat reply. */
   answer(): void {
+    this.#answerConfirmed();
+    const { ownSyncs } = this.#state;
+    while (ownSyncs.length > 0 && (ownSyncs[0] as PendingSync).zxid <= this.#peer.state.lastDelivered)
+      this.#peer.effects.push({ type: 'synced', tag: (ownSyncs.shift() as PendingSync).tag });
+  }
+
+  #answerConfirmed(): void {
     if (this.#state.syncs.length === 0) return;
     const confirmed = this.#confirmedRound();
     while (this.#isDone(this.#state.syncs[0], confirmed)) this.#answerOne(this.#state.syncs.shift() as PendingSync);
@@ -88,15 +102,16 @@ export class ReadBarrier {
     const newest = this.#state.syncs[this.#state.syncs.length - 1];
     if (newest === undefined || newest.round <= this.#state.round || confirmed < this.#state.round) return;
     this.beginRound();
-    this.answer();
+    this.#answerConfirmed();
   }
 
   #isDone(sync: PendingSync | undefined, confirmed: number): boolean {
-    return sync !== undefined && sync.zxid <= this.#peer.state.lastDelivered && sync.round <= confirmed;
+    return sync !== undefined && sync.zxid <= this.#peer.state.lastCommitted && sync.round <= confirmed;
   }
 
-  #answerOne({ channel, tag }: PendingSync): void {
-    if (channel === undefined) this.#peer.effects.push({ type: 'synced', tag });
+  #answerOne(sync: PendingSync): void {
+    const { channel, tag } = sync;
+    if (channel === undefined) this.#state.ownSyncs.push(sync);
     else if (this.#learners.at(channel) !== undefined) {
       this.#peer.effects.push({ type: 'sendToLearner', channel, message: { type: 'SYNC', tag } });
     }

@@ -13,7 +13,7 @@
  *   in an epoch that a quorum of other servers promised after its return. In a dynamic ensemble,
  *   this applies to every server that joins without a mark.
  */
-import type { Zxid } from '@quorate/protocol';
+import { assert, type Zxid } from '@quorate/protocol';
 import type { Sid } from '../membership/config.js';
 import type { Establishment } from './establishment.js';
 import { isJoining, type Learner } from './learners.js';
@@ -44,22 +44,35 @@ export class Succession {
 
   /** Starts to drain the pending proposals, now that the application has paused. */
   onPaused(): void {
-    const { state, peer } = this.#term;
+    const { state } = this.#term;
     if (!state.pausing || state.stage !== 'BROADCAST') return;
     state.stage = 'DRAINING';
-    // Give up after syncLimit. An election is faster than waiting longer.
-    peer.setTimer('init', peer.timing.syncLimit * peer.timing.tickTimeMs);
+    this.awaitStage();
     this.drain();
   }
 
-  /** Hands over or begins the next epoch, once every proposal has been delivered locally. */
+  /** Gives the present stage syncLimit. An election is faster than waiting longer. */
+  awaitStage(): void {
+    const { peer } = this.#term;
+    peer.setTimer('init', peer.timing.syncLimit * peer.timing.tickTimeMs);
+  }
+
+  /**
+   * Hands over once every proposal is committed, which does not need this leader's disk. Or begins
+   * the next epoch, once every proposal is delivered too.
+   */
   drain(): void {
     const { state, learners, peer } = this.#term;
-    if (state.stage !== 'DRAINING' || peer.state.lastDelivered !== peer.state.log.lastZxid) return;
+    if (state.stage !== 'DRAINING' || peer.state.lastCommitted !== peer.state.log.lastZxid) return;
+    assert(state.pausing, 'a leader that drains proposes nothing');
     // A change may have removed the requested successor, or this leader.
     if (state.reconfigured && !learners.all.some((learner) => this.#maySucceed(learner, state.handOver?.to))) state.handOver = undefined;
+    // If the requested successor has fallen sick, any other will do.
+    if (learners.all.some((learner) => learner.sid === state.handOver?.to && !learners.keepsUp(learner)))
+      state.handOver = { to: undefined };
     if (!peer.membership.mayLead(peer.sid)) state.handOver ??= { to: undefined };
     if (state.handOver !== undefined) return this.#chooseSuccessor(state.handOver.to);
+    if (peer.state.lastDelivered !== peer.state.log.lastZxid) return;
     for (const learner of learners.all) {
       if (isJoining(learner)) this.#term.dismiss(learner);
       else if (learner.serves) this.#resetForNextEpoch(learner);
@@ -90,21 +103,35 @@ export class Succession {
     this.pause();
   }
 
+  /** Hands over to a sound voter if there is one, even if this leader has already paused. */
+  handOverToSound(): void {
+    const { state, learners } = this.#term;
+    if (state.stage !== 'BROADCAST' && state.stage !== 'DRAINING') return;
+    if (!learners.all.some((learner) => this.#maySucceed(learner, undefined) && learners.isSound(learner))) return;
+    state.handOver ??= { to: undefined };
+    this.pause();
+  }
+
   /** Returns true if server `to` can take over, or any server if `to` is undefined. */
   canHandOver(to: Sid | undefined): boolean {
     const { state, learners } = this.#term;
-    return state.stage === 'BROADCAST' && learners.all.some((learner) => this.#maySucceed(learner, to));
+    return state.stage === 'BROADCAST' && learners.all.some((learner) => this.#maySucceed(learner, to) && learners.keepsUp(learner));
   }
 
   #maySucceed({ sid, serves, counts }: Learner, to: Sid | undefined): boolean {
     return serves && counts && this.#term.peer.membership.mayLead(sid) && (to === undefined || to === sid);
   }
 
-  /** Hands over to a server that has acknowledged everything. If none has, the next ACK retries. */
+  /**
+   * Hands over to a server that has acknowledged everything. If none has, the next ACK retries. A
+   * slow server is the last resort.
+   */
   #chooseSuccessor(to: Sid | undefined): void {
     const { state, learners, peer } = this.#term;
-    for (const learner of learners.all) {
-      if (!this.#maySucceed(learner, to) || learner.acked < peer.state.log.lastZxid) continue;
+    const eligible = learners.all.filter((learner) => this.#maySucceed(learner, to));
+    const sound = eligible.filter((learner) => learners.isSound(learner));
+    for (const learner of sound.length > 0 ? sound : eligible) {
+      if (learner.acked < peer.state.log.lastZxid) continue;
       state.stage = 'HANDOVER';
       state.successor = learner.sid;
       this.#term.send(learner, { type: 'HANDOVER', leader: learner.sid });

@@ -64,6 +64,7 @@ export function newTermState(elected: Vote): TermState {
     learners: new Map(),
     round: 0,
     syncs: [],
+    ownSyncs: [],
   };
 }
 
@@ -75,7 +76,7 @@ export class Term {
   constructor(peer: RoleHost, state: TermState) {
     this.peer = peer;
     this.state = state;
-    this.learners = new Learners(peer.sid, peer.membership, state.learners);
+    this.learners = new Learners(peer, state.learners);
   }
 
   send({ channel }: Learner, message: Message): void {

@@ -18,6 +18,7 @@
  */
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
+import type { DiskDuty } from '../disk/disk-watch.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { grantsVote } from '../founding/founding-plan.js';
@@ -28,8 +29,12 @@ import type { Message, Notification, Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { Role, RoleHost } from '../role.js';
 import { doubtHalfTicks, leaderWaitMs } from '../timing.js';
+import { isBacklogFull } from './backlog.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
 import { beginReplacement } from './replacement.js';
+
+/** A shorter lag hurts a learner's clients less than the loss of their connections would. */
+const LAG_CHECKS_MIN = 3;
 
 export class Following implements Role {
   readonly #peer: RoleHost;
@@ -61,12 +66,31 @@ export class Following implements Role {
     return this.state.elected.leader;
   }
 
+  get diskDuty(): DiskDuty {
+    const { serving, stage } = this.state;
+    // An observer gets only committed txns, so it cannot tell how long the quorum has taken.
+    const seesCommits = serving && this.#peer.participates;
+    return { seesCommits, mayProbe: stage === 'BROADCAST', isLeftOut: this.#isLeftOut, lagMin: LAG_CHECKS_MIN };
+  }
+
+  /** True if the leader has a sound quorum without this server. An Apache leader does not say. */
+  get #isLeftOut(): boolean {
+    const { members, leaderIsApache } = this.state;
+    const { disk, sid, votes } = this.#peer;
+    return leaderIsApache ? !votes : !members.includes(sid) && disk.hasSoundQuorum((other) => members.includes(other));
+  }
+
   enter(): void {
-    const { state, timing, participates } = this.#peer;
+    const { state, participates } = this.#peer;
     this.#peer.setStatus({ state: this.name, leader: this.#leader, epoch: state.currentEpoch, serving: false });
     this.#peer.effects.push({ type: 'openToLeader', to: this.#leader, channel: this.state.channel });
     const { acceptedEpoch, ensembleId } = state;
     this.#send({ type: participates ? 'FOLLOWERINFO' : 'OBSERVERINFO', acceptedEpoch, ensembleId });
+    this.#awaitLeader();
+  }
+
+  #awaitLeader(): void {
+    const { timing, state } = this.#peer;
     this.#peer.setTimer('init', leaderWaitMs(timing, state.failedTries));
   }
 
@@ -317,6 +341,8 @@ export class Following implements Role {
         if (durable.acceptedEpoch < current.epoch) return;
         // An adopted founding id is durable before this leader's history arrives.
         if (lane.some(({ type }) => type === 'saveMark')) return;
+        // A slow disk gets no history before it has stored its backlog.
+        if (lane.length > 0 && this.#peer.disk.isSlow) return;
         current.stage = 'SYNCHRONIZATION';
         this.#send({
           type: 'ACKEPOCH',
@@ -425,6 +451,7 @@ export class Following implements Role {
   onTimer(name: TimerName): void {
     const { timing } = this.#peer;
     if (name === 'init') this.#leaveSilentLeader();
+    else if (name === 'disk') this.#limitBacklog();
     else if (name === 'tick') {
       this.state.silentHalfTicks++;
       if (this.state.hasSeenHeartbeat && apache.mayDoubtLeader(this.state) && this.state.silentHalfTicks >= doubtHalfTicks(timing))
@@ -432,6 +459,13 @@ export class Following implements Role {
       if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();
       else this.#peer.setTimer('tick', timing.tickTimeMs / 2);
     }
+  }
+
+  /** Reconnects if a sick disk is too far behind. The leader sends no txn before ACKEPOCH. */
+  #limitBacklog(): void {
+    const { hasSyncPlan, leaderIsApache } = this.state;
+    const isSpare = this.#peer.disk.isSick && (leaderIsApache || this.#isLeftOut);
+    if (isSpare && hasSyncPlan && isBacklogFull(this.#peer.state)) this.#peer.becomeFollowing(this.vote);
   }
 
   /**
@@ -473,7 +507,10 @@ export class Following implements Role {
 
   onNotification(from: Sid, notification: Notification): void {
     if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
-    const { doubters } = this.state;
+    const { doubters, stage } = this.state;
+    // The leader is still saving its promise, and can send nothing on the channel before that.
+    if (stage === 'DISCOVERY' && from === this.#leader && notification.state === 'LEADING' && notification.isApache !== true)
+      this.#awaitLeader();
     if (doubters === undefined || from === this.#leader) return;
     doubters.add(from);
     // The leader can commit nothing without these servers, and they can elect another.

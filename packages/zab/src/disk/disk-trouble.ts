@@ -1,0 +1,17 @@
+/** A wait of a server for its own storage that an operator should know of. */
+export interface DiskTrouble {
+  /** A write to the log, the reading of the log for a learner, or the saving of a snapshot. */
+  readonly operation: 'write' | 'read' | 'snapshot';
+  /** The longest wait since the trouble began, in milliseconds. */
+  readonly waitedMs: number;
+  /** True if the server is still waiting, and has been for 10 s or five ticks, if that is more. */
+  readonly isHung: boolean;
+}
+
+/** Returns a clause such as `a write to the log has taken 1.5 s`. */
+export function describeDiskTrouble({ operation, waitedMs, isHung }: DiskTrouble): string {
+  const time = `${Math.round(waitedMs / 100) / 10} s`;
+  if (operation === 'snapshot') return `a snapshot has made no progress for ${time}`;
+  if (operation === 'read') return `reads of the log have kept another server waiting for ${time}`;
+  return isHung ? `a write to the log has not ended after ${time}` : `a write to the log has taken ${time}`;
+}

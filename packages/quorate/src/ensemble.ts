@@ -1,7 +1,7 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
 import { type CallOptions, Client, type Connector, onEnd } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
-import { checkOption, type EnsembleConfig } from '@quorate/protocol/internal';
+import { checkMs, checkOption, checkOptions, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
 import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
@@ -222,6 +222,37 @@ export class Ensemble {
     if (this.#group.options.storage !== undefined) throw new EnsembleError('OWN_STORAGE', 'the stores are your own: empty them there');
     if (place.server !== undefined) throw new EnsembleError('SERVER_UP', `server ${sid} is up: crash it first`);
     place.storage = undefined;
+  }
+
+  /**
+   * Makes the disk of a server hang, or crawl, until `healDisk`. The server runs on. A crash loses
+   * the writes that wait, and the disk is still stalled after a restart.
+   *
+   * @param sid the server; the leader when absent.
+   * @param options `flushMs` is the time of each flush. Without it, no flush ends.
+   * @returns the sid of the server, for `healDisk`.
+   * @throws TypeError; EnsembleError UNKNOWN_SERVER, CLOSED; NO_LEADER if no leader serves and no
+   * server is named.
+   *
+   * @example
+   * ensemble.stallDisk(2, { flushMs: 2_000 });
+   */
+  stallDisk(sid?: Sid, options: { readonly flushMs?: number | undefined } = {}): Sid {
+    if (typeof sid === 'object') refuse('sid', 'a number, or undefined for the leader', sid);
+    checkOptions('stallDisk', options, ['flushMs']);
+    if (options.flushMs !== undefined) checkMs('flushMs', options.flushMs);
+    const place = sid === undefined ? this.#servingLeader : this.#openPlace(sid);
+    this.#group.setFlushMs(place, options.flushMs ?? Number.POSITIVE_INFINITY);
+    return place.sid;
+  }
+
+  /**
+   * Ends a stall, and completes the writes that wait. `ready({ server })` waits until it serves.
+   *
+   * @throws EnsembleError UNKNOWN_SERVER, CLOSED.
+   */
+  healDisk(sid: Sid): void {
+    this.#group.setFlushMs(this.#openPlace(sid), 0);
   }
 
   /**

@@ -1,5 +1,5 @@
 /** One server of an ensemble, across its crashes and restarts. */
-import type { Config, MemoryStorage, Server, ServerState, Sid, Status } from '@quorate/server';
+import type { Config, MemoryStorage, Server, ServerState, Sid, StallableStorage, Status } from '@quorate/server/internal';
 
 /** The state of one server of an ensemble. */
 export interface ServerInfo {
@@ -17,6 +17,8 @@ export interface ServerInfo {
    * lost its store, until a leader has restored its data and its vote.
    */
   readonly votes: boolean;
+  /** Present while the server takes no requests because its disk trails the others. */
+  readonly sick?: true;
   /** True while the server finds no leader and only answers reads. */
   readonly readOnly: boolean;
   /**
@@ -34,6 +36,10 @@ export interface Place {
   readonly initial: Config;
   /** The default store. If it is undefined, the next start creates an empty one. */
   storage: MemoryStorage | undefined;
+  /** The store of the server's last start, as the server uses it. */
+  disk: StallableStorage | undefined;
+  /** The time of a flush: 0 unless the disk is stalled. */
+  flushMs: number;
   /** Undefined while the server is down. */
   server: Server | undefined;
   status: Status;
@@ -42,9 +48,9 @@ export interface Place {
 }
 
 export function infoOf({ sid, server, status }: Place, config: Config): ServerInfo {
-  const { leader, epoch, serving, votes } = status;
+  const { leader, epoch, serving, votes, sick } = status;
   const state = server === undefined ? 'DOWN' : status.state;
-  const info: ServerInfo = { sid, state, leader, epoch, serving, votes, readOnly: server?.isReadOnly ?? false };
+  const info: ServerInfo = { sid, state, leader, epoch, serving, votes, readOnly: server?.isReadOnly ?? false, ...(sick && { sick }) };
   if (config.version === 0) return info;
   const role = roleOf(sid, config);
   return { ...info, votes: votes && role === 'voter', role };

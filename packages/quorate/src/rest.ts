@@ -79,9 +79,9 @@ export class Rest {
     if (this.#isForbidden) return false;
     const nowMs = this.heartbeatClock.now();
     let state = '';
-    for (const { server } of this.#places()) {
+    for (const { server, flushMs } of this.#places()) {
       if (server === undefined) continue;
-      if (isBusy(server)) this.disturb();
+      if (flushMs > 0 || isBusy(server)) this.disturb();
       state += `${server.lastZxid} ${server.connectionCount},`;
     }
     if (state !== this.#seen) this.#calmSinceMs = nowMs;

@@ -11,6 +11,7 @@ import {
   MemoryStorage,
   Server,
   type Sid,
+  StallableStorage,
   type Status,
 } from '@quorate/server/internal';
 import { closedError, EnsembleError } from './ensemble-error.js';
@@ -162,7 +163,16 @@ export class ServerGroup {
   }
 
   addPlace(sid: Sid, initial: Config): Place {
-    const place: Place = { sid, initial, storage: undefined, server: undefined, status: DOWN, hasRecovered: false };
+    const place: Place = {
+      sid,
+      initial,
+      storage: undefined,
+      disk: undefined,
+      flushMs: 0,
+      server: undefined,
+      status: DOWN,
+      hasRecovered: false,
+    };
     this.places = [...this.places, place].sort((a, b) => a.sid - b.sid);
     this.highestSid = Math.max(this.highestSid, sid);
     return place;
@@ -176,12 +186,12 @@ export class ServerGroup {
 
   startServer(place: Place): void {
     const { sid } = place;
-    const { tickTimeMs = TICK_TIME_MS, transport, storage } = this.options;
+    const { tickTimeMs = TICK_TIME_MS, transport } = this.options;
     const server: Server = new Server({
       sid,
       config: place.initial,
       transport: this.network?.transport(sid) ?? (transport as NonNullable<typeof transport>)(sid),
-      storage: storage?.(sid) ?? this.#storeOf(place),
+      storage: this.#openDisk(place),
       clock: this.serverClock,
       tickTimeMs,
       initLimit: INIT_LIMIT,
@@ -258,6 +268,19 @@ export class ServerGroup {
 
   notifyWatchers(): void {
     for (const check of [...this.#watchers]) check();
+  }
+
+  setFlushMs(place: Place, flushMs: number): void {
+    place.flushMs = flushMs;
+    place.disk?.setFlushMs(flushMs);
+    this.rest?.disturb();
+    this.hold?.noteUse();
+  }
+
+  #openDisk(place: Place): StallableStorage {
+    place.disk = new StallableStorage(this.options.storage?.(place.sid) ?? this.#storeOf(place), this.serverClock);
+    place.disk.setFlushMs(place.flushMs);
+    return place.disk;
   }
 
   #storeOf(place: Place): MemoryStorage {

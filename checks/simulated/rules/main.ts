@@ -20,7 +20,7 @@ import * as own from './mutants.ts';
 
 const JOBS_MAX = 2;
 const ROOT = resolve(import.meta.dirname, '../../..');
-const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress', 'reconfiguration', 'failover'].map(
+const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress', 'reconfiguration', 'failover', 'sick-disks'].map(
   (name) => `packages/zab/test/${name}.test.ts`,
 );
 const CONDITIONS = ['@quorate/source'];

@@ -1,9 +1,11 @@
 /** Faults that no simulator finds. Each names the test that must fail. */
 import type { Mutant } from '../../harness/mutant.ts';
+import { DISK_MUTANTS } from './disk-mutants.ts';
 
 const COMMON = { origin: 'this code', level: 'server' } as const;
 
 export const MUTANTS: readonly Mutant[] = [
+  ...DISK_MUTANTS,
   {
     ...COMMON,
     id: 'frozen-holder-is-dead',

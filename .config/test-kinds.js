@@ -18,7 +18,7 @@ export const ISOLATED = [
 /** Tests that take seconds: they start programs, wait for real ensembles or simulate many runs. */
 export const LONG = [
   'checks/**/*.test.ts',
-  'packages/cli/test/{cli,heap-growth,lazy-loading,log-reader}.test.ts',
+  'packages/cli/test/{cli,heap-growth,lazy-loading,log-reader,slow-disks}.test.ts',
   'packages/log/test/{small-volume,snapshot-pace}.test.ts',
   'packages/machine/test/{codec,members,recovery,znodes}.test.ts',
   'packages/node/test/{admin,apache-files,backup,client-tls,connection-suite,early-peers,following-clients,join-ensemble,join-plans}.test.ts',

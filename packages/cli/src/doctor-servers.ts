@@ -24,8 +24,17 @@ export async function askServers(way: Reached, io: Io): Promise<Answer> {
   return { health, advice: problem === undefined ? (reached.advice ?? 'The log of the service may say more.') : `The reason: ${problem}` };
 }
 
-export function serves({ mayFail }: Health): boolean {
-  return mayFail !== null;
+/** What is wrong with running servers, and what to do about it. */
+export interface Ailment {
+  readonly verdict: 'NOT_SERVING' | 'SLOW_DISK';
+  readonly advice: string;
+}
+
+export function ailmentOf({ health: { mayFail, servers }, advice }: Answer): Ailment | undefined {
+  if (mayFail === null) return { verdict: 'NOT_SERVING', advice };
+  const slow = servers.filter(({ slowDisk }) => slowDisk !== undefined);
+  if (slow.length === 0) return undefined;
+  return { verdict: 'SLOW_DISK', advice: slow.map(({ sid, slowDisk }) => `Check the volume of server ${sid}: ${slowDisk}.`).join('\n') };
 }
 
 /** Returns the servers, and then each warning with its advice. */

@@ -14,7 +14,7 @@ import { formatZxid, NO_ZXID, type Zxid } from '@quorate/protocol';
 import { asideAdvice, fileAdvice, isUnusable } from './doctor-file.js';
 import { instanceAdvice, instanceLines } from './doctor-instance.js';
 import { machineAdvice, machineLines, machineTitle } from './doctor-machine.js';
-import { askServers, healthLines, serves } from './doctor-servers.js';
+import { type Ailment, ailmentOf, askServers, healthLines } from './doctor-servers.js';
 import { REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
 import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
@@ -31,7 +31,8 @@ ZooKeeper.
   --json                print the report as JSON
 
 ${REACH_HELP}
-Exit code: 0 if the place is sound, 1 if it is damaged or does not serve, 2 if it cannot be examined.
+Exit code: 0 if the place is sound, 1 if it is damaged, does not serve or has a slow disk, 2 if it
+cannot be examined.
 `;
 
 export const doctorOptions = {
@@ -64,12 +65,14 @@ export async function doctor(args: readonly string[], io: Io): Promise<ExitCode>
 }
 
 async function serversReport(reached: Reached, io: Io): Promise<Report> {
-  const { health, advice: trouble } = await askServers(reached, io);
-  const isSound = serves(health);
-  const verdict = isSound ? 'OK' : 'NOT_SERVING';
-  const advice = isSound ? 'The ensemble serves. To check the files of a server, run quorate doctor DIR on its machine.' : trouble;
+  const answer = await askServers(reached, io);
+  const { health } = answer;
+  const { verdict, advice } = ailmentOf(answer) ?? {
+    verdict: 'OK',
+    advice: 'The ensemble serves. To check the files of a server, run quorate doctor DIR on its machine.',
+  };
   const lines = [`${reached.label}: running servers`, ...healthLines(health), `verdict: ${verdict.replace('_', ' ')}`, advice, ''];
-  return { isSound, text: lines.join('\n'), json: { kind: 'servers', verdict, health, advice } };
+  return { isSound: verdict === 'OK', text: lines.join('\n'), json: { kind: 'servers', verdict, health, advice } };
 }
 
 async function directoryReport(
@@ -83,14 +86,14 @@ async function directoryReport(
   const examination: LiveExamination = kind === 'file' && isUnusable(read) ? { ...read, verdict: 'DAMAGED' } : read;
   const asked = (await hasHost(directory)) ? await askServers(await toHost(directory), io) : undefined;
   const health = asked?.health;
-  const isDown = examination.verdict !== 'DAMAGED' && health !== undefined && !serves(health);
-  const advice = isDown ? `The files are sound. ${asked?.advice}` : adviceFor(examination, place);
+  const ailment = examination.verdict === 'DAMAGED' || asked === undefined ? undefined : ailmentOf(asked);
+  const advice = ailment === undefined ? adviceFor(examination, place) : `The files are sound. ${ailment.advice}`;
   // One server is all that `file:` can have, so the warning about it would mislead.
   const shown = kind === 'file' ? undefined : health;
   return {
-    isSound: examination.verdict !== 'DAMAGED' && !isDown,
-    text: text(place, examination, { advice, health: shown, isDown }),
-    json: { ...plain(directory, examination, advice), place: kind, health, ...(isDown && { verdict: 'NOT_SERVING' }) },
+    isSound: examination.verdict !== 'DAMAGED' && ailment === undefined,
+    text: text(place, examination, { advice, health: shown, ailment }),
+    json: { ...plain(directory, examination, advice), place: kind, health, ...(ailment && { verdict: ailment.verdict }) },
   };
 }
 
@@ -99,7 +102,7 @@ const WORDS: Readonly<Record<Verdict, string>> = { OK: 'OK', CUT_TAIL: 'OK, cut 
 function text(
   { directory, kind: placeKind }: DirectoryPlace,
   { kind, verdict, findings, files, state, instance, machine, isInUse }: LiveExamination,
-  { advice, health, isDown }: { readonly advice: string; readonly health: Health | undefined; readonly isDown: boolean },
+  { advice, health, ailment }: { readonly advice: string; readonly health: Health | undefined; readonly ailment: Ailment | undefined },
 ): string {
   const sum = files.reduce((bytes, file) => bytes + file.bytes, 0);
   const store = placeKind === 'file' ? 'the directory of a service on file:' : 'a store of quorate';
@@ -127,7 +130,12 @@ function text(
     ...files.map(({ name, bytes }) => `             ${name} ${bytesText(bytes)}`),
   );
   if (health !== undefined) lines.push(...healthLines(health));
-  lines.push(`verdict: ${isDown ? 'NOT SERVING' : WORDS[verdict]}`, ...findings.map((finding) => `  ${findingText(finding)}`), advice, '');
+  lines.push(
+    `verdict: ${ailment?.verdict.replace('_', ' ') ?? WORDS[verdict]}`,
+    ...findings.map((finding) => `  ${findingText(finding)}`),
+    advice,
+    '',
+  );
   return lines.join('\n');
 }
 

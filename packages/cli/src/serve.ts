@@ -134,8 +134,9 @@ function reportRole(server: RunningServer, io: Io): () => void {
     reported = line;
   };
   const look = (): void => {
-    const { mode } = server.status;
+    const { mode, sick } = server.status;
     if (mode === 'read-only') report('read-only: without a quorum this server answers reads, which may be stale');
+    else if (sick === true) report('not serving: the disk is too slow');
     else if (mode === undefined && reported !== undefined) report('not serving: looking for a leader');
     if (!isWaiting) void announce();
   };

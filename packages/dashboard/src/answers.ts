@@ -43,6 +43,8 @@ export interface ServerHealth {
   readonly syncMs?: number | undefined;
   readonly connections?: number | undefined;
   readonly disk?: DiskSpace | undefined;
+  /** What is known of its disk, if that is slow or hangs. */
+  readonly slowDisk?: string | undefined;
 }
 
 export interface Warning {

@@ -48,6 +48,23 @@ test('the number follows each crash and return within two seconds, and the last 
     expect(await look()).toMatchObject({ mayFail: 2, warnings: [] });
   }));
 
+test('a server whose disk hangs does not count, and the warning names the disk', () =>
+  inVirtualTime({ servers: 3 }, async ({ ensemble, monitor, pass }) => {
+    const client = await ensemble.connect({ server: 2 });
+    const look = async (): Promise<Health> => {
+      for (let polls = 0; polls < 20; polls++) await pass(400).then(() => monitor.health());
+      return monitor.health();
+    };
+    await monitor.health();
+    ensemble.stallDisk(1);
+    await client.create('/a');
+    const health = await look();
+    expect([health.mayFail, health.servers[0]?.state]).toEqual([0, 'lagging']);
+    expect(health.warnings.at(-1)?.text).toMatch('Server 1 has a disk that is slow or hangs');
+    ensemble.healDisk(1);
+    expect(await look()).toMatchObject({ mayFail: 1, warnings: [] });
+  }));
+
 test('a leader that is cut off is not believed', () =>
   inVirtualTime({ servers: 3 }, async ({ ensemble, monitor, pass }) => {
     const old = ensemble.leader as number;

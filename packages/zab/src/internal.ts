@@ -1,6 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { describeDiskTrouble } from './disk/disk-trouble.js';
+export { describeDiskTrouble, diskObstacleOf } from './disk/disk-trouble.js';
 export { typeName } from './driver/arguments.js';
 export { StallableStorage } from './driver/stallable-storage.js';
 export { compareVotes } from './election/vote.js';

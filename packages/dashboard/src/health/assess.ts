@@ -1,5 +1,5 @@
 /** Decides the health of an ensemble from what its servers say. It reads no clock. */
-import type { Presence, ServerReport } from '@quorate/server/internal';
+import { describeDiskTrouble, type Presence, type ServerReport } from '@quorate/server/internal';
 import type { Health, ServerHealth, ServerState } from '../answers.js';
 import { mayFail } from './may-fail.js';
 import type { Reading } from './probe.js';
@@ -24,7 +24,9 @@ export function assess(readings: readonly Reading[], former: ServerReport | unde
     const reading = readingOf(readings, sid);
     const presence = current?.instances?.[sid];
     const votes = report?.voters.includes(sid) === true;
-    const state = withPresence(stateOf(sid, reading, serving), presence, serving) ?? (areUnreadDown ? 'down' : 'unknown');
+    const trouble = reading?.report?.diskTrouble;
+    const isSlow = current?.slowDisks?.includes(sid) === true;
+    const state = withPresence(withDisk(stateOf(sid, reading, serving), isSlow), presence, serving) ?? (areUnreadDown ? 'down' : 'unknown');
     return {
       sid,
       name: uniqueAt(hosts, index) ?? uniqueAt(addresses, index) ?? `Server ${sid}`,
@@ -37,6 +39,7 @@ export function assess(readings: readonly Reading[], former: ServerReport | unde
       syncMs: reading?.syncMs,
       connections: reading?.report?.connections,
       disk: reading?.report?.disks?.[sid] ?? report?.disks?.[sid],
+      slowDisk: trouble === undefined ? (isSlow ? 'its writes take too long' : undefined) : describeDiskTrouble(trouble),
     };
   });
   const up = servers.filter(({ state }) => state === 'leading' || state === 'following').map(({ sid }) => sid);
@@ -76,6 +79,11 @@ function stateOf(sid: number, reading: Reading | undefined, serving: ServerRepor
   if (reading?.state === 'serving' || learner !== undefined) return isListed ? 'lagging' : 'following';
   if (reading?.state === 'looking') return 'looking';
   return reading !== undefined || isListed || serving?.learners !== undefined ? 'down' : undefined;
+}
+
+/** Refines the state of a server with a slow disk. It runs, although it may refuse clients. */
+function withDisk(state: ServerState | undefined, isSlow: boolean): ServerState | undefined {
+  return isSlow && state !== 'leading' ? 'lagging' : state;
 }
 
 /** Refines the state that Zab knows by the greetings that the instances of a service exchange. */

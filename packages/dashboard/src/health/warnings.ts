@@ -23,7 +23,11 @@ export function warningsOf(findings: Findings): Warning[] {
   return [
     ...(serving === undefined ? [whyNoLeader(findings)] : toleranceWarnings(serving, findings)),
     ...addressWarnings(findings),
-    ...servers.flatMap((server) => [...diskWarnings(server), ...(serving === undefined ? [] : stateWarnings(server, findings))]),
+    ...servers.flatMap((server) => [
+      ...slowDiskWarnings(server),
+      ...diskWarnings(server),
+      ...(serving === undefined ? [] : stateWarnings(server, findings)),
+    ]),
   ];
 }
 
@@ -69,13 +73,19 @@ function addressWarnings({ readings, serving }: Findings): Warning[] {
     }));
 }
 
+function slowDiskWarnings({ name, slowDisk }: ServerHealth): Warning[] {
+  if (slowDisk === undefined) return [];
+  const advice = 'Check its volume, and what else uses it. The server recovers by itself once the disk is quick.';
+  return [{ text: `${name} has a disk that is slow or hangs: ${slowDisk}.`, advice }];
+}
+
 function diskWarnings({ name, disk, state }: ServerHealth): Warning[] {
   if (disk === undefined || state === 'left' || disk.free >= Math.min(FREE_BYTES_MIN, FREE_SHARE_MIN * disk.total)) return [];
   const text = `${name} has only ${Math.floor(disk.free / 2 ** 20)} MiB of disk left.`;
   return [{ text, advice: 'Free some space or enlarge the volume. A full disk stops a server.' }];
 }
 
-function stateWarnings({ name, state, votes }: ServerHealth, { readings, isService }: Findings): Warning[] {
+function stateWarnings({ name, state, votes, slowDisk }: ServerHealth, { readings, isService }: Findings): Warning[] {
   const warning = (text: string, advice: string): Warning[] => [{ text: `${name} ${text}.`, advice }];
   switch (state) {
     case 'leading':
@@ -92,6 +102,7 @@ function stateWarnings({ name, state, votes }: ServerHealth, { readings, isServi
     case 'looking':
       return warning('runs, but does not follow the leader', AWAIT_JOIN);
     case 'lagging':
+      if (slowDisk !== undefined) return [];
       return warning('lags behind', 'After a start it catches up by itself. Otherwise check its disk, load and network.');
     case 'unknown':
       return warning('is not seen from here, and is not counted', readings.some(({ address }) => address) ? ADD_ADDRESS : ASK_LEADER);

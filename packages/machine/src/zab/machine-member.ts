@@ -1,4 +1,4 @@
-import type { Sid } from '@quorate/zab';
+import type { Replica, Sid } from '@quorate/zab';
 import { checkMachine, type Machine } from '../core/definition.js';
 import { MachineError } from '../core/machine-error.js';
 import { type PendingCall, rejectCall, resolveCall } from '../core/replica/call.js';
@@ -16,7 +16,7 @@ export interface MemberStatus extends MachineStatus {
   readonly voters: readonly Sid[];
   /** True for a voter, unless its store is new or damaged and no leader has restored it yet. */
   readonly votes: boolean;
-  /** The reason why this replica is not connected; undefined if it is, or has stopped. */
+  /** The reason why this replica is not connected, or its hung write; else undefined. */
   readonly waitingFor: string | undefined;
 }
 
@@ -57,6 +57,11 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
       ...common,
       waitingFor: this.isStopped ? undefined : obstacle,
     };
+  }
+
+  /** @internal What this replica knows of slow disks. */
+  get disks(): Pick<Replica, 'sid' | 'status' | 'diskTrouble' | 'slowDisks'> {
+    return this.#log.zab;
   }
 
   /**

@@ -1,5 +1,5 @@
 import { checkBoolean, checkWhole, type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
-import type { Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
+import type { DiskTrouble, Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import { checkBackupFile } from '../operating/backup-file.js';
 import type { MachineReplicaOptions } from '../replica-options.js';
 import { isSids } from './member-changes.js';
@@ -44,6 +44,8 @@ export interface MemberHost {
   onStatus?(): void;
   /** Called if a message of another replica is rejected. */
   onRejection?(rejection: Rejection): void;
+  /** Called when the storage becomes slow or hangs, and with undefined when it is quick again. */
+  onDiskTrouble?(trouble: DiskTrouble | undefined): void;
   /** Called after the transport and the store were closed. `ended` waits for it. */
   release?(): Promise<void>;
 }

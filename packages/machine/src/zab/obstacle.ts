@@ -1,15 +1,18 @@
-import type { Replica } from '@quorate/zab';
+import { diskObstacleOf, type Replica } from '@quorate/zab/internal';
 import type { MemberHost } from './member-options.js';
 
 /** Returns the reason why a member does not serve, or undefined if it does. */
-export function obstacleOf({ status, noLeaderReasons, config }: Replica, host: MemberHost | undefined): string | undefined {
-  if (status.serving) return undefined;
+export function obstacleOf(replica: Replica, host: MemberHost | undefined): string | undefined {
+  const { status, noLeaderReasons, config } = replica;
+  const disk = diskObstacleOf(replica);
+  if (disk !== undefined || status.serving) return disk;
   if (status.leader !== undefined) return `leader ${status.leader} has not brought this replica up to date yet`;
   if (noLeaderReasons === undefined) return 'no leader is elected yet';
   const reasons = [
     ...noLeaderReasons.unreached.map((sid) => [`replica ${sid} is out of reach`, host?.whyUnreached?.(sid)].filter(Boolean).join(' ')),
     ...noLeaderReasons.foreign.map((sid) => `replica ${sid} has a store from another founding`),
     ...noLeaderReasons.voteless.map((sid) => `replica ${sid} has no vote, because its store is new or damaged`),
+    ...(noLeaderReasons.slow ?? []).map((sid) => `replica ${sid} has a disk that is slow or hangs`),
   ];
   const rule = config.version === 0 ? 'the first start needs all' : 'a leader needs a majority';
   return `${rule} of the voters ${config.voters.join(', ')}: ${reasons.join('; ')}`;

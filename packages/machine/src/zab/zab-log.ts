@@ -123,6 +123,10 @@ export class ZabLog implements ClosableLog {
         proposeNoOp: () => void this.zab.propose(NO_OP_TXN),
       },
       onRejection: (rejection) => host?.onRejection?.(rejection),
+      onDiskTrouble: (trouble) => {
+        host?.onDiskTrouble?.(trouble);
+        this.#notify();
+      },
       onFailure: (error) => {
         handler.onFailure(error);
         this.#notify();

@@ -5,13 +5,18 @@ import type { NoLeaderReasons, Sid } from '@quorate/server';
 export const WAITING_REPEAT_MS = 60_000;
 
 /** @param voters how many servers vote. */
-export function waitingText({ unreached, voteless, foreign }: NoLeaderReasons, voters: number): string {
+export function waitingText({ unreached, voteless, foreign, slow = [] }: NoLeaderReasons, voters: number): string {
   const parts: string[] = [];
   if (unreached.length > 0) parts.push(`${serversOf(unreached)} not been reached`);
   if (voteless.length > 0)
     parts.push(`${voteless.length} of ${voters} voters ${voteless.length === 1 ? 'has' : 'have'} no vote yet: ${voteless.join(', ')}`);
   if (foreign.length > 0) parts.push(`${serversOf(foreign)} a store of another ensemble`);
+  if (slow.length > 0) parts.push(slowDisksText(slow));
   return parts.join('; ');
+}
+
+export function slowDisksText(sids: readonly Sid[]): string {
+  return `${serversOf(sids)} a disk that is slow or hangs`;
 }
 
 function serversOf(sids: readonly Sid[]): string {

@@ -1,6 +1,7 @@
 /** Tells the operator what a replica does. Without a logger, troubles become process warnings. */
 import type { MachineError, MachineMember } from '@quorate/machine';
 import { realClock, type Timer } from '@quorate/ports';
+import { DiskLog } from '../logging/disk-log.js';
 import { type Logger, silent } from '../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../logging/waiting-text.js';
 
@@ -11,6 +12,10 @@ const WARNING_AFTER_MS = 10_000;
 export class MachineLog {
   readonly #name: string;
   readonly #log: Logger;
+  readonly #diskLog = new DiskLog({
+    warn: (message) => this.#warn(`reports that ${message}`),
+    info: (message) => this.#log.info({ machine: this.#name, sid: this.#member?.status.sid }, message),
+  });
   #member: MachineMember | undefined;
   #timer: Timer | undefined;
   #lastStatus = '';
@@ -36,6 +41,7 @@ export class MachineLog {
     const text = JSON.stringify(fields);
     if (text !== this.#lastStatus) this.#log.info(fields, 'status');
     this.#lastStatus = text;
+    this.#diskLog.look(this.#member.disks, realClock.now());
   }
 
   #look(): void {
@@ -47,8 +53,13 @@ export class MachineLog {
     const trouble = waitingFor === undefined ? outside : `is waiting: ${waitingFor}`;
     const nowMs = realClock.now();
     this.#warnsAtMs = trouble === undefined ? undefined : (this.#warnsAtMs ?? nowMs + WARNING_AFTER_MS);
-    if (this.#warnsAtMs === undefined || nowMs < this.#warnsAtMs) return;
+    if (trouble === undefined || this.#warnsAtMs === undefined || nowMs < this.#warnsAtMs) return;
     this.#warnsAtMs = nowMs + WAITING_REPEAT_MS;
+    this.#warn(trouble);
+  }
+
+  #warn(trouble: string): void {
+    const sid = this.#member?.status.sid;
     const message = `replica ${sid} of ${this.#name} ${trouble}`;
     if (this.#log === silent) process.emitWarning(message);
     else this.#log.warn({ machine: this.#name, sid }, message);

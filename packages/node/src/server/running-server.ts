@@ -14,7 +14,8 @@ import {
   type TokenPolicy,
   type Transport,
 } from '@quorate/server/internal';
-import { hasHandOverEnded } from '@quorate/zab/internal';
+import { diskObstacleOf, hasHandOverEnded } from '@quorate/zab/internal';
+import { DiskLog } from '../logging/disk-log.js';
 import { type Logger, loggerOf } from '../logging/logger.js';
 import { waitingText } from '../logging/waiting-text.js';
 import { sumOf } from '../net/listener-counts.js';
@@ -67,6 +68,7 @@ export class RunningServer {
   readonly #server: Server;
   readonly #view: ServerView;
   readonly #statusLog: StatusLog;
+  readonly #diskLog: DiskLog;
   readonly #waiting = new Set<() => void>();
   readonly #ports = new ServerPorts();
   #closed: Promise<void> | undefined;
@@ -76,6 +78,8 @@ export class RunningServer {
   #configVersion = 0;
   /** True if a recorded configuration has listed this server since it started. */
   #wasMember = false;
+  /** True once this server has served with its vote. */
+  #hasServed = false;
   /** Defined until the `join` option has made this server a member. */
   #joining: AbortController | undefined;
   /**
@@ -102,9 +106,13 @@ export class RunningServer {
     const subject = {
       status: () => this.status,
       // A lone server that serves has nothing to wait for until its status or its members change.
-      isPolled: () => !this.#server.status.serving || membersOf(this.config).length > 1,
-      onTick: () => this.#noteConfig(),
+      isPolled: () => !this.#server.status.serving || membersOf(this.config).length > 1 || this.#server.diskTrouble !== undefined,
+      onTick: () => {
+        this.#noteConfig();
+        this.#noteDisks();
+      },
     };
+    this.#diskLog = new DiskLog({ warn: (message) => log.warn({ sid }, message), info: (message) => log.info({ sid }, message) });
     this.#statusLog = new StatusLog(subject, log, this.#clock, tickTimeMs);
     this.#server = new Server(this.#coreOptions(transport, parts));
     const volume = config.dataDir === undefined ? undefined : new Volume(config.dataDir);
@@ -119,7 +127,7 @@ export class RunningServer {
       get ports() {
         return { client: ports.client?.current.port, secureClient: ports.secureClient?.current.port };
       },
-      isReady: () => this.#joining === undefined && isReady(this.#server, sid),
+      isReady: () => this.#joining === undefined && isReady(this.#server, sid) && diskObstacleOf(this.#server) === undefined,
       sizes: () => sizesOf(config),
       lastSnapshot: () => this.#store.lastSnapshot,
       leadingSinceMs: () => this.#leadingSinceMs,
@@ -142,7 +150,7 @@ export class RunningServer {
   }
 
   get status(): RunningStatus {
-    const { leader, epoch, serving } = this.#server.status;
+    const { leader, epoch, serving, sick } = this.#server.status;
     const { noLeaderReasons } = this.#server;
     const waitingFor = noLeaderReasons && waitingText(noLeaderReasons, this.config.voters.length);
     return {
@@ -152,6 +160,7 @@ export class RunningServer {
       epoch,
       serving,
       ...(waitingFor !== undefined && { waitingFor }),
+      ...(sick && { sick }),
       ...(this.#isRemoved && { removed: true }),
     };
   }
@@ -295,6 +304,11 @@ export class RunningServer {
         this.#config.onConfig?.(config);
       },
       onReadOnly: () => this.#onStatus(),
+      onDiskTrouble: () => {
+        this.#statusLog.poll();
+        this.#noteDisks();
+        this.#checkWaiters();
+      },
       onFailure: (error) => this.#onFailure(error),
       ...(this.#timings !== undefined && { onInput: this.#timings.onInput, onEffect: this.#timings.onEffect }),
     };
@@ -350,8 +364,13 @@ export class RunningServer {
     this.#checkWaiters();
   }
 
+  #noteDisks(): void {
+    this.#diskLog.look(this.#server, this.#clock.now());
+  }
+
   #onStatus(): void {
     this.#statusLog.poll();
+    this.#noteDisks();
     this.#noteConfig();
     const { status } = this;
     this.#log.info(status, 'status');
@@ -359,6 +378,9 @@ export class RunningServer {
     this.#statusLog.publish();
     this.#checkWaiters();
     if (!this.#server.status.votes) return this.#checkVote();
+    // These calls block, so a later status must not repeat them: the disk may hang by then.
+    if (this.#hasServed) return;
+    this.#hasServed = status.serving;
     removeInitializeFile(this.#config);
     if (status.serving && this.#config.dataDir !== undefined) removeFormerVoters(this.#config.dataDir);
   }

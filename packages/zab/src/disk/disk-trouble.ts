@@ -15,3 +15,16 @@ export function describeDiskTrouble({ operation, waitedMs, isHung }: DiskTrouble
   if (operation === 'read') return `reads of the log have kept another server waiting for ${time}`;
   return isHung ? `a write to the log has not ended after ${time}` : `a write to the log has taken ${time}`;
 }
+
+/**
+ * Returns why a server's disk keeps it from being ready, if it does. A disk that is merely slow
+ * does not, because all disks may be slow together.
+ */
+export function diskObstacleOf(server: {
+  readonly status: { readonly sick?: true };
+  readonly diskTrouble: DiskTrouble | undefined;
+}): string | undefined {
+  const { status, diskTrouble } = server;
+  if (diskTrouble?.operation !== 'write' || !(diskTrouble.isHung || status.sick === true)) return undefined;
+  return `its disk is slow: ${describeDiskTrouble(diskTrouble)}`;
+}

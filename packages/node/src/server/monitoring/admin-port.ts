@@ -9,6 +9,7 @@ import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
+import { diskObstacleOf } from '@quorate/zab/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
 import { type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
@@ -99,11 +100,16 @@ export function adminAnswerer(view: ServerView): Answerer {
   return (request) => answerAdmin(view, request, log);
 }
 
+function answerReady(view: ServerView): HttpAnswer {
+  if (view.server.isReadOnly || view.isReady()) return textAnswer(200, `${modeOf(view)}`);
+  const obstacle = diskObstacleOf(view.server);
+  return textAnswer(503, obstacle === undefined ? 'not serving' : `not serving, because ${obstacle}`);
+}
+
 function answerAdmin(view: ServerView, request: HttpRequest, log: Logger): HttpAnswer {
   const { path, headers, socket } = request;
   if (path === '/health') return textAnswer(200, 'ok');
-  if (path === '/ready')
-    return view.server.isReadOnly || view.isReady() ? textAnswer(200, `${modeOf(view)}`) : textAnswer(503, 'not serving');
+  if (path === '/ready') return answerReady(view);
   if (path === '/may-stop') return answerMayStop(view);
   if (path === '/commands' || path === '/commands/') return index();
   const asked = /^\/commands\/([a-z_]+)$/.exec(path)?.[1];

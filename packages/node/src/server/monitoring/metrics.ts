@@ -2,6 +2,7 @@
  * Prometheus metrics. Server metrics have ZooKeeper's names, and process metrics have those of
  * prom-client.
  */
+import { membersOf } from '@quorate/protocol/internal';
 import { type Answerer, textAnswer } from '../../net/http/http-port.js';
 import { type MetricFamily, type MetricRegistry, singleValue } from '../exporter/metric-registry.js';
 import { totalsOf } from '../exporter/summaries.js';
@@ -14,6 +15,7 @@ const COUNTER_NAMES: ReadonlySet<string> = new Set(SERVER_COUNTERS.map(({ name }
 export function metricsAnswerer(view: ServerView, registry: MetricRegistry): Answerer {
   registry.add(() => SERVER_COUNTERS.map(({ name, help, read }) => singleValue('counter', name, help, read(view))));
   registry.add(() => gaugesOf(view));
+  registry.add(() => diskGaugesOf(view));
   for (const [name, of] of FIRED_WATCHES)
     registry.add(() => ({
       name,
@@ -26,6 +28,20 @@ export function metricsAnswerer(view: ServerView, registry: MetricRegistry): Ans
     if (method !== 'GET' && method !== 'HEAD') return textAnswer(405, 'metrics require GET');
     return { status: 200, ...(await registry.expose()) };
   };
+}
+
+/** Returns the gauges of slow disks, which ZooKeeper does not have. */
+function diskGaugesOf({ server: { config, status, slowDisks, diskTrouble } }: ServerView): MetricFamily[] {
+  const slow = membersOf(config).map((sid) => ({ labels: { key: sid }, value: Number(slowDisks.includes(sid)) }));
+  const waits = ['write', 'read', 'snapshot'].map((operation) => ({
+    labels: { operation },
+    value: diskTrouble?.operation === operation ? diskTrouble.waitedMs : 0,
+  }));
+  return [
+    { name: 'disk_slow', help: '1 for each member whose disk is slow or hangs', type: 'gauge', values: slow },
+    { name: 'disk_stall_time', help: "the longest wait during the present trouble of this server's disk", type: 'gauge', values: waits },
+    singleValue('gauge', 'disk_sick', '1 while this server serves no clients because of its disk', Number(status.sick === true)),
+  ];
 }
 
 function gaugesOf(view: ServerView): MetricFamily[] {

@@ -57,7 +57,7 @@ const GROUPS = {
       needs: 'Linux; for --upgrade and --beside: the git history, the npm registry',
     },
     'machine-processes': {
-      shows: 'machines keep their word under kill -9, and beside the last release',
+      shows: 'machines keep their word under kill -9, and beside earlier releases',
       needs: `Linux; for --place apache: ${APACHE}`,
     },
     'coordinator-processes': {

@@ -25,7 +25,7 @@ import { benchTree } from './tree.js';
 import { benchWatches } from './watches.js';
 import { benchZab } from './zab.js';
 
-const LAST_RELEASE = '192462b';
+const LAST_RELEASE = 'bca683c';
 
 const { values, positionals } = parseArgs({
   options: {

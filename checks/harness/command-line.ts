@@ -7,6 +7,13 @@ export function whole(name: string, text: string, low: number): number {
   return number;
 }
 
+/** Parses a repeated option, whose default is all names. @throws RangeError if a name is unknown. */
+export function chosen<Name extends string>(option: string, given: readonly string[] | undefined, all: readonly Name[]): readonly Name[] {
+  const unknown = given?.find((name) => !all.includes(name as Name));
+  if (unknown !== undefined) throw new RangeError(`--${option} must be one of ${all.join(', ')}, not "${unknown}"`);
+  return all.filter((name) => given?.includes(name) ?? true);
+}
+
 /** The exit status for each signal that stops a command. */
 const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 

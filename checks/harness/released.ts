@@ -9,6 +9,11 @@ import { bundle } from './bundle.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
+/** The commit of each release. */
+export const RELEASES = { '0.1.0': 'be0d456', '0.2.0': '745a66e', '0.3.0': '192462b', '0.4.0': 'bca683c' } as const;
+
+export type Release = keyof typeof RELEASES;
+
 /** Copies the `packages` of a commit into a folder, and returns the path of the copy. */
 export function releasedPackages(commit: string, folder: string): string {
   mkdirSync(folder, { recursive: true });

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { releasedProgram } from '../../harness/released.ts';
+import { RELEASES, releasedProgram } from '../../harness/released.ts';
 import { until } from '../../harness/until.ts';
 import { Fleet, type Instance, type Launch, type Setting } from './fleet.ts';
 import { nowMs } from './journal.ts';
@@ -34,7 +34,9 @@ export async function tryDeaths(setting: Setting): Promise<void> {
 
 /** Each release hosts the other, whose holder is killed. Then scripts follow a holder of 0.3.0. */
 export async function tryDeathsBeside(setting: Setting): Promise<void> {
-  const old = { program: await releasedProgram('192462b', new URL('./instance.ts', import.meta.url), join(setting.folder, '0.3.0')) };
+  const old = {
+    program: await releasedProgram(RELEASES['0.3.0'], new URL('./instance.ts', import.meta.url), join(setting.folder, '0.3.0')),
+  };
   for (const [title, host, guest] of [
     ['of 0.3.0', {}, old],
     ['whose host is of 0.3.0', old, {}],

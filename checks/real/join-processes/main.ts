@@ -13,20 +13,20 @@
  *                     process.exit(), and in even ones they are killed
  *     --instances N   the size of the service; by default, one of three and one of five
  *     --upgrade       instead, upgrades joinEnsemble of 0.2.0 in two ways, before the updates
- *     --beside        instead, updates coordinators from 0.3.0 and back, and to 0.3.0 and back
+ *     --beside        instead, updates coordinators from a release and back, and to it and back
+ *     --release NAME  the release for --beside: 0.3.0 or 0.4.0; both by default
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
-import { command, whole } from '../../harness/command-line.ts';
-import { releasedProgram } from '../../harness/released.ts';
+import { chosen, command, whole } from '../../harness/command-line.ts';
+import { RELEASES, type Release, releasedProgram } from '../../harness/released.ts';
 import { CoordinatorService } from './coordinator-service.ts';
 import { MemberService } from './member-service.ts';
 
 const MEMBER = new URL('./member-instance.ts', import.meta.url);
 const COORDINATOR = new URL('./coordinator-instance.ts', import.meta.url);
 const CLI = new URL('../../../packages/cli/src/bin.ts', import.meta.url);
-const COMMITS = { '0.2.0': '745a66e', '0.3.0': '192462b' };
 
 interface Setting {
   readonly folder: string;
@@ -42,16 +42,20 @@ await command(() => {
       rounds: { type: 'string', default: '4' },
       instances: { type: 'string' },
       upgrade: { type: 'boolean', default: false },
+      release: { type: 'string', multiple: true },
       beside: { type: 'boolean', default: false },
     },
   });
   const [updates, rounds] = [whole('updates', values.updates, 0), whole('rounds', values.rounds, 0)];
   const sizes = values.instances === undefined ? [3, 5] : [whole('instances', values.instances, 3)];
-  const chosen = [...(values.upgrade ? [upgradeMembers] : []), ...(values.beside ? [mixCoordinators] : [])];
-  if (chosen.length === 0) chosen.push(...(updates > 0 ? [updateMembers] : []), ...(rounds > 0 ? [deployCoordinators] : []));
-  if (chosen.length === 0) throw new RangeError('--updates and --rounds cannot both be 0');
+  const mixes = chosen('release', values.release, ['0.3.0', '0.4.0']).map(
+    (release) => (setting: Setting) => mixCoordinators(setting, release),
+  );
+  const parts = [...(values.upgrade ? [upgradeMembers] : []), ...(values.beside ? mixes : [])];
+  if (parts.length === 0) parts.push(...(updates > 0 ? [updateMembers] : []), ...(rounds > 0 ? [deployCoordinators] : []));
+  if (parts.length === 0) throw new RangeError('--updates and --rounds cannot both be 0');
   return inTemporaryFolder(async (folder) => {
-    for (const part of chosen) await part({ folder, sizes, updates, rounds });
+    for (const part of parts) await part({ folder, sizes, updates, rounds });
     return true;
   });
 });
@@ -67,7 +71,7 @@ async function updateMembers({ folder, sizes, updates }: Setting): Promise<void>
 }
 
 async function upgradeMembers({ folder, sizes, updates }: Setting): Promise<void> {
-  const [current, released] = [await bundle(MEMBER, { folder }), await releasedProgram(COMMITS['0.2.0'], MEMBER, join(folder, '0.2.0'))];
+  const [current, released] = [await bundle(MEMBER, { folder }), await releasedProgram(RELEASES['0.2.0'], MEMBER, join(folder, '0.2.0'))];
   for (const size of sizes) {
     const [upgraded, replaced] = [new MemberService(folder), new MemberService(folder)];
     await upgraded.platform.startAll(released, size);
@@ -100,9 +104,9 @@ async function deployCoordinators({ folder, sizes, rounds }: Setting): Promise<v
   }
 }
 
-async function mixCoordinators({ folder, sizes }: Setting): Promise<void> {
+async function mixCoordinators({ folder, sizes }: Setting, release: Release): Promise<void> {
   const current = { name: 'this version', program: await bundle(COORDINATOR, { folder }) };
-  const released = { name: '0.3.0', program: await releasedProgram(COMMITS['0.3.0'], COORDINATOR, join(folder, '0.3.0')) };
+  const released = { name: release, program: await releasedProgram(RELEASES[release], COORDINATOR, join(folder, release)) };
   for (const size of sizes) {
     for (const founder of [released, current]) {
       const other = founder === current ? released : current;

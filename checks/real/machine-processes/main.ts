@@ -12,23 +12,16 @@
 import { parseArgs } from 'node:util';
 import { startApache } from '../../harness/apache.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
-import { command, whole } from '../../harness/command-line.ts';
+import { chosen, command, whole } from '../../harness/command-line.ts';
 import { surviveFaults } from './faults.ts';
 import { PLACES, type PlaceName } from './places.ts';
-import { loadRelease, runBesideRelease } from './release.ts';
+import { loadReleases, runBesideRelease } from './release.ts';
 import { sellSeats } from './seats.ts';
 import { stayBounded } from './size.ts';
 import { trimUnderFaults } from './trimming.ts';
 import { upgrade } from './upgrade.ts';
 
 const IN_PLACES = ['faults', 'upgrade', 'seats', 'release'] as const;
-
-/** @throws RangeError if a name is unknown. */
-function chosen<Name extends string>(option: string, given: readonly string[] | undefined, all: readonly Name[]): readonly Name[] {
-  const unknown = given?.find((name) => !all.includes(name as Name));
-  if (unknown !== undefined) throw new RangeError(`--${option} must be one of ${all.join(', ')}, not "${unknown}"`);
-  return all.filter((name) => given?.includes(name) ?? true);
-}
 
 await command(() => {
   const { values } = parseArgs({
@@ -49,7 +42,7 @@ await command(() => {
   const size = { entries: whole('entries', values.entries, 1), commands: whole('commands', values.commands, 1) };
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(new URL('./teller.ts', import.meta.url), { folder });
-    const released = checks.includes('release') ? await loadRelease(folder) : undefined;
+    const releases = checks.includes('release') ? await loadReleases(folder) : [];
     for (const place of IN_PLACES.some((name) => checks.includes(name)) ? places : []) {
       const apache = place === 'apache' ? await startApache(3) : undefined;
       const setting = { program, folder, place, servers: apache?.processes };
@@ -57,7 +50,7 @@ await command(() => {
         if (checks.includes('faults')) console.log(`${place}, ${await surviveFaults(setting, rounds)}`);
         if (checks.includes('upgrade')) console.log(`${place}, ${await upgrade(setting)}`);
         if (checks.includes('seats')) console.log(`${place}, ${await sellSeats(setting, { rounds, isShort: values.short })}`);
-        if (released !== undefined) console.log(`${place}, ${await runBesideRelease(setting, released, { isShort: values.short })}`);
+        for (const release of releases) console.log(`${place}, ${await runBesideRelease(setting, release, { isShort: values.short })}`);
       } finally {
         await apache?.close();
       }

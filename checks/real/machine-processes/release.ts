@@ -1,29 +1,36 @@
-/** Today's replicas beside those of the last release, and on the directories and znodes it left. */
+/** Today's replicas beside those of earlier releases, and on the data that those have left. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { bundle } from '../../harness/bundle.ts';
 import { foundEnsemble, PROGRAM } from '../../harness/quorate.ts';
-import { releasedProgram } from '../../harness/released.ts';
+import { RELEASES, type Release, releasedProgram } from '../../harness/released.ts';
 import type { ServerProcess } from '../../harness/server-process.ts';
 import type { Setting } from './branches.ts';
 import type { Ground } from './release/fleet.ts';
-import { SCENARIOS } from './release/scenarios.ts';
+import { FORMAT_1_SCENARIOS, FORMAT_2_SCENARIOS, type Scenario } from './release/scenarios.ts';
 
-const RELEASE = '192462b';
+interface Loaded {
+  readonly release: Release;
+  readonly released: Ground['released'];
+  readonly scenarios: readonly Scenario[];
+}
 
 /** The number of scenarios that run at once. Each of them mostly waits. */
 const AT_ONCE = 4;
 
-export async function loadRelease(folder: string): Promise<Ground['released']> {
-  const program = await releasedProgram(RELEASE, new URL('./release/library.ts', import.meta.url), join(folder, RELEASE));
-  return await import(pathToFileURL(program).href);
+export function loadReleases(folder: string): Promise<Loaded[]> {
+  const load = async (release: Release, scenarios: readonly Scenario[]): Promise<Loaded> => {
+    const program = await releasedProgram(RELEASES[release], new URL('./release/library.ts', import.meta.url), join(folder, release));
+    return { release, scenarios, released: await import(pathToFileURL(program).href) };
+  };
+  return Promise.all([load('0.3.0', FORMAT_1_SCENARIOS), load('0.4.0', FORMAT_2_SCENARIOS)]);
 }
 
-export async function runBesideRelease(setting: Setting, released: Ground['released'], { isShort = false }): Promise<string> {
+export async function runBesideRelease(setting: Setting, { release, released, scenarios }: Loaded, { isShort = false }): Promise<string> {
   const { folder, place } = setting;
-  const own = place === 'join' ? await startServer(folder) : undefined;
+  const own = place === 'join' ? await startServer(join(folder, release)) : undefined;
   const hosts = (own ?? setting.servers)?.map(({ port }) => `127.0.0.1:${port}`).join();
-  const chosen = SCENARIOS.filter(({ isEssential }) => isEssential || !isShort);
+  const chosen = scenarios.filter(({ isEssential }) => isEssential || !isShort);
   const waiting = chosen.values();
   const failures: Error[] = [];
   const work = async (): Promise<void> => {
@@ -31,8 +38,8 @@ export async function runBesideRelease(setting: Setting, released: Ground['relea
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
   await own?.[0]?.kill();
-  if (failures.length > 0) throw new AggregateError(failures, `${place}, beside ${RELEASE}: ${failures.length} scenarios have failed`);
-  return `beside ${RELEASE}: ${chosen.length} scenarios without a lost write or a false divergence`;
+  if (failures.length > 0) throw new AggregateError(failures, `${place}, beside ${release}: ${failures.length} scenarios have failed`);
+  return `beside ${release}: ${chosen.length} scenarios without a lost write or a false divergence`;
 }
 
 async function startServer(folder: string): Promise<readonly ServerProcess[]> {

@@ -1,22 +1,25 @@
 /**
- * Upgrades three processes of release 0.1.0 one at a time, under writes. A second rolling restart
+ * Upgrades three processes of a release one at a time, under writes. A second rolling restart
  * switches `reconfigEnabled` on, and a fourth server joins. It needs the git history and npm.
+ *
+ *     --release NAME   such as 0.4.0, and may be repeated; every release by default
  */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import { ask } from '../../harness/ask.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
+import { chosen, command } from '../../harness/command-line.ts';
 import { agreement, PROGRAM, SERVE } from '../../harness/quorate.ts';
-import { releasedProgram } from '../../harness/released.ts';
+import { RELEASES, type Release, releasedProgram } from '../../harness/released.ts';
 import { choosePlaces, clientLines, type Place, ServerProcess, serverLine, writeZooCfg } from '../../harness/server-process.ts';
 import { restoreStore } from './shrunk-store.ts';
 
-const RELEASE = { name: '0.1.0', commit: 'be0d456' };
 const VOTERS = [1, 2, 3];
 const WAIT_MS_MAX = 60_000;
 const WRITES_PER_STEP = 20;
@@ -56,9 +59,9 @@ async function startWriter(hosts: string) {
   };
 }
 
-await inTemporaryFolder(async (folder) => {
+async function upgrade(release: Release, folder: string): Promise<void> {
   const [released, current] = await Promise.all([
-    releasedProgram(RELEASE.commit, 'cli/src/bin.ts', join(folder, 'release')),
+    releasedProgram(RELEASES[release], 'cli/src/bin.ts', join(folder, 'release')),
     bundle(PROGRAM, { folder }),
   ]);
   const places = await choosePlaces(4, folder);
@@ -77,7 +80,8 @@ await inTemporaryFolder(async (folder) => {
     return server.start(WAIT_MS_MAX);
   };
 
-  for (const sid of VOTERS) restoreStore(join(import.meta.dirname, RELEASE.name, 'stores', String(sid)), join(folder, String(sid)));
+  const stores = join(import.meta.dirname, release === '0.1.0' ? release : RELEASES[release], 'stores');
+  for (const sid of VOTERS) restoreStore(join(stores, String(sid)), join(folder, String(sid)));
   await Promise.all(VOTERS.map((sid) => start(sid, released, [])));
   const hosts = [...servers.values()].map(({ address }) => address).join();
   const writer = await startWriter(hosts);
@@ -87,9 +91,7 @@ await inTemporaryFolder(async (folder) => {
     await start(sid, program, settings);
     await writer.progress();
     const modes = await Promise.all([...servers.values()].map(async ({ address }) => /Mode: (\w+)/.exec(await ask(address, 'srvr'))?.[1]));
-    console.log(
-      `server ${sid} restarted with ${settings[0] ?? (program === current ? 'this version' : RELEASE.name)}: ${modes.join(', ')}`,
-    );
+    console.log(`server ${sid} restarted with ${settings[0] ?? (program === current ? 'this version' : release)}: ${modes.join(', ')}`);
   };
   // In each round, the last server first restarts unchanged, so that it follows a changed leader.
   for (const sid of [1, 2]) await restart(sid, current);
@@ -113,5 +115,12 @@ await inTemporaryFolder(async (folder) => {
   await writer.client.close();
   await agreement([...servers.values()], (address) => ask(address, 'hash'), WAIT_MS_MAX);
   await Promise.all([...servers.values()].map((server) => server.kill()));
-  console.log(`one session, ${acknowledged.length} acknowledged writes, none lost; four voters have the same tree`);
+  console.log(`from ${release}: one session, ${acknowledged.length} acknowledged writes, none lost; four voters have the same tree`);
+}
+
+await command(async () => {
+  const { values } = parseArgs({ options: { release: { type: 'string', multiple: true } } });
+  for (const release of chosen('release', values.release, Object.keys(RELEASES) as Release[]))
+    await inTemporaryFolder((folder) => upgrade(release, folder));
+  return true;
 });

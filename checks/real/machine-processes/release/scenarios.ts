@@ -1,4 +1,4 @@
-/** The ways in which the release meets today's code. Each scenario has a fleet of its own. */
+/** The ways in which a release meets today's code. Each scenario has a fleet of its own. */
 import assert from 'node:assert/strict';
 import { until } from '../../../harness/until.ts';
 import { type Code, Fleet, type FleetOptions, type Ground, SIDS } from './fleet.ts';
@@ -18,7 +18,8 @@ export interface Scenario {
 const OLD: Codes = ['old', 'old', 'old'];
 const NEW: Codes = ['new', 'new', 'new'];
 
-export const SCENARIOS: readonly Scenario[] = [
+/** The scenarios for a release that knows only format 1. */
+export const FORMAT_1_SCENARIOS: readonly Scenario[] = [
   scenario('a rolling update, with a rollback in the middle', rollingUpdate, { isEssential: true }),
   scenario('a rolling update with a codec', rollingUpdate, { hasCodec: true }),
   scenario('a full rollback from formatMax: 1', fullRollback),
@@ -42,6 +43,14 @@ export const SCENARIOS: readonly Scenario[] = [
     scenario(`an old replica among new ones has another ${slips}`, divergence(['new', 'new', 'old'], slips)),
   ]),
   scenario('a hole stops only the old replica', holeInMixedGroup),
+];
+
+/** The scenarios for a release that has timers and effects. */
+export const FORMAT_2_SCENARIOS: readonly Scenario[] = [
+  scenario('a rolling update and a full rollback', thereAndBack, { isEssential: true }),
+  scenario('a rolling update and a full rollback with a codec', thereAndBack, { hasCodec: true }),
+  scenario('a snapshot opens whole', reopening()),
+  scenario('a log opens whole', reopening(), { takesSnapshots: false }),
 ];
 
 function scenario(name: string, play: Play, { isEssential = false, ...options }: FleetOptions & { isEssential?: boolean } = {}): Scenario {
@@ -81,6 +90,20 @@ async function rollingUpdate(fleet: Fleet, writers: Writers): Promise<void> {
     await assert.rejects(fleet.start(3, 'old'), { code: 'WRONG_VERSION', message: /upgrade Quorate/ });
     await fleet.start(3, 'new');
   }
+  await writers.progress();
+}
+
+/** In each direction, the first replica gets a snapshot that the other code has written. */
+async function thereAndBack(fleet: Fleet, writers: Writers): Promise<void> {
+  await fleet.startAll(OLD);
+  await fleet.outgrowLog();
+  for (const code of ['new', 'old'] as const)
+    for (const sid of SIDS) {
+      await writers.progress();
+      await fleet.stop(sid, { wipes: sid === 1 });
+      await fleet.start(sid, code);
+      if (sid === 2) await act(fleet);
+    }
   await writers.progress();
 }
 

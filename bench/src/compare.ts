@@ -6,6 +6,7 @@
  *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
  *                       Default: writes memory start
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
+ *     sick              a leader whose flushes hang or take 2 s; needs gcc
  *     weight            what a coordinator costs its process, beside an empty script
  *     --peer NAME       zookeeper (default), etcd, a commit of this repository, or the path of
  *                       another build of our command
@@ -50,6 +51,7 @@ import { compareSessions } from './compare/many-sessions.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
 import { compareRates, type RateRow } from './compare/rates.js';
 import { compareRestart } from './compare/restart.js';
+import { compareSickLeader } from './compare/sick-leader.js';
 import { compareTasks, ROWS } from './compare/tasks/compare-tasks.js';
 import { QUEUES } from './compare/tasks/entrants.js';
 import { compareWeight } from './compare/weight/compare-weight.js';
@@ -89,6 +91,7 @@ const WITH_OWN_PEERS = ['locks', 'tasks', 'weight'];
 const EVENTS: Parts = {
   start: compareStartAndKill,
   frozen: compareFreeze,
+  sick: compareSickLeader,
   sessions: compareSessions,
   idle: compareIdleness,
   million: (contest, { znodes }) => compareRestart(contest, znodes),

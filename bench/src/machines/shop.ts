@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { defineMachine, type MachineMember } from '@quorate/machine';
 import { type StartMachineOptions, startMachine } from '@quorate/node';
 import { liveBytes } from '../../../checks/harness/garbage.ts';
-import { serve } from '../../../checks/real/machine-processes/remote.ts';
+import { serve } from '../../../checks/harness/remote.ts';
 
 /** The encoded size of an order, roughly. */
 const ORDER_BYTES = 91;

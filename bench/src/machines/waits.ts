@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { Remote } from '../../../checks/real/machine-processes/remote.ts';
+import { Remote } from '../../../checks/harness/remote.ts';
 import { built } from '../compare/builds.js';
 import { median, type Report } from '../report.js';
 import type { Shop } from './shop.js';

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '../../harness/free-ports.ts';
+import { Remote } from '../../harness/remote.ts';
 import type { ServerProcess } from '../../harness/server-process.ts';
 import { until } from '../../harness/until.ts';
 import type { PlaceName } from './places.ts';
-import { Remote } from './remote.ts';
 import type { Teller } from './teller.ts';
 
 export interface Setting {

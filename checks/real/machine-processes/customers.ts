@@ -5,10 +5,10 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { randomBelow, SeededRandom } from '@quorate/ports';
+import type { Failure } from '../../harness/remote.ts';
 import { until } from '../../harness/until.ts';
 import { ACCOUNTS, OPENING_BALANCE, type Receipt, type Transfer } from './bank.ts';
 import type { Branches } from './branches.ts';
-import type { Failure } from './remote.ts';
 
 const CUSTOMERS = 24;
 /** One in this many transfers is read back, and repeated if it has an id. */

@@ -4,7 +4,7 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundle } from '../../harness/bundle.ts';
 import { freePorts } from '../../harness/free-ports.ts';
-import { Remote } from './remote.ts';
+import { Remote } from '../../harness/remote.ts';
 import type { Table } from './table.ts';
 
 const MB = 1_000_000;

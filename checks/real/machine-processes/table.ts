@@ -2,7 +2,7 @@
 import { defineMachine, type MachineMember } from '@quorate/machine';
 import { type StartMachineOptions, startMachine } from '@quorate/node';
 import { collectGarbage } from '../../harness/garbage.ts';
-import { serve } from './remote.ts';
+import { serve } from '../../harness/remote.ts';
 
 const OUTSTANDING = 1_000;
 const PULSE_MS = 5;

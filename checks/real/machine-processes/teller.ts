@@ -1,8 +1,8 @@
 /** A process with a replica of the bank. */
 import type { Machine } from '@quorate/machine';
+import { serve } from '../../harness/remote.ts';
 import { type BankState, booksOf, firstBank, secondBank, type Transfer } from './bank.ts';
 import { type Opened, PLACES, type Seat } from './places.ts';
-import { serve } from './remote.ts';
 
 type Commands = typeof firstBank.commands;
 

@@ -35,8 +35,9 @@ export class Remote<Served extends Functions> {
   #lastId = 0;
   #hasExited = false;
 
-  constructor(program: string) {
-    this.#child = fork(program, { execArgv: [], serialization: 'advanced' });
+  /** @param env variables beside those of this process. */
+  constructor(program: string, env: Readonly<Record<string, string>> = {}) {
+    this.#child = fork(program, { execArgv: [], serialization: 'advanced', env: { ...process.env, ...env } });
     process.on('exit', this.#kill);
     this.#child.on('message', (reply: Reply) => this.#waiting.get(reply[0])?.(reply));
     this.#child.once('exit', () => {
@@ -44,6 +45,10 @@ export class Remote<Served extends Functions> {
       process.off('exit', this.#kill);
       for (const [id, settle] of this.#waiting) settle([id, undefined, EXITED]);
     });
+  }
+
+  get pid(): number | undefined {
+    return this.#child.pid;
   }
 
   /** @throws an error that is a `Failure`. */

@@ -18,13 +18,13 @@ export const ISOLATED = [
 /** Tests that take seconds: they start programs, wait for real ensembles or simulate many runs. */
 export const LONG = [
   'checks/**/*.test.ts',
-  'packages/cli/test/{cli,heap-growth,lazy-loading,log-reader,slow-disks}.test.ts',
+  'packages/cli/test/{cli,heap-growth,lazy-loading,log-reader,stopping,slow-disks}.test.ts',
   'packages/log/test/{small-volume,snapshot-pace}.test.ts',
   'packages/machine/test/{codec,members,recovery,znodes}.test.ts',
   'packages/node/test/{admin,apache-files,backup,client-tls,connection-suite,early-peers,following-clients,join-ensemble,join-plans}.test.ts',
   'packages/node/test/{join-signals,link-memory,operators,peer-ensemble,peer-transport,raw-opcodes,reconfig,start-machine}.test.ts',
   'packages/node/test/{admin-access,file-disk,peer-sasl,stock-zoo-cfg,stream-link,tls-renewal,tls-trust,udp,websocket}.test.ts',
-  'packages/node/test/machine-backup.test.ts',
+  'packages/node/test/{disk-threads,machine-backup}.test.ts',
   'packages/protocol/test/totality.test.ts',
   'packages/quorate/test/{busy-process,process-end,subtree-cache}.test.ts',
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',

@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { Socket } from 'node:net';
+import threads from 'node:worker_threads';
 import { MARKS_FILE, type Mark, type MarkName, type MessageName, nowUs } from './marks.js';
 
 /** The layout of a peer's packet (packages/zab/src/wire/zookeeper/zookeeper-packet.ts). */
@@ -57,6 +58,26 @@ function watchFiles(method: string, name: 'write' | 'flush'): void {
   });
 }
 
+/** The code that records the calls of a disk thread. */
+const THREAD_PROBE = `for (const [method, name] of [['writeSync', 'write'], ['fdatasyncSync', 'flush']]) {
+  const [fs, { probe }] = [require('node:fs'), require('node:worker_threads').workerData];
+  const original = fs[method];
+  const nowUs = () => Number(process.hrtime.bigint()) / 1e3;
+  fs[method] = (...args) => {
+    const [beginUs, result] = [nowUs(), original(...args)];
+    if (args[3] !== ${NOTE_BYTES}) probe.postMessage([{ name: 'begin ' + name, atUs: beginUs }, { name: 'end ' + name, atUs: nowUs() }]);
+    return result;
+  };
+}`;
+
+threads.Worker = class extends threads.Worker {
+  constructor(code: string | URL, options?: threads.WorkerOptions) {
+    const { port1, port2: probe } = new threads.MessageChannel();
+    super(THREAD_PROBE + code, { ...options, workerData: { ...options?.workerData, probe }, transferList: [probe] });
+    port1.on('message', (made: Mark[]) => marks.push(...made)).unref();
+  }
+};
+
 watchSockets('push', (chunk) => markMessages('read', chunk));
 watchSockets('_write', (chunk) => markMessages('send', chunk));
 watchSockets('_writev', (writes) => {
@@ -67,4 +88,4 @@ for (const suffix of ['', 'Sync']) {
   watchFiles(`fdatasync${suffix}`, 'flush');
 }
 syncBuiltinESMExports();
-process.on('exit', () => fs.writeFileSync(MARKS_FILE, JSON.stringify(marks)));
+process.on('exit', () => fs.writeFileSync(MARKS_FILE, JSON.stringify(marks.sort((a, b) => a.atUs - b.atUs))));

@@ -5,7 +5,8 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
   return { id, title, origin: 'this code: crashes', level: 'server', edits };
 }
 
-const DISK = 'packages/node/src/store/file-disk.ts';
+const DISK = 'packages/node/src/store/ordered-file.ts';
+const THREAD = 'packages/node/src/store/disk-thread.ts';
 const FLUSH = `this.#unflushedBytes = 0;`;
 const RECOVERY = 'packages/log/src/recovery.ts';
 
@@ -14,22 +15,17 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
     find: FLUSH,
-    replace: `if (this.#descriptor >= 0) return void setImmediate(() => callback(null, undefined));`,
+    replace: `if (this.#descriptor >= 0) return void setImmediate(() => callback(null));`,
   }),
-  mutant('blocking-flush-left-out', 'a flush in the event loop is left out', {
-    file: DISK,
-    find: `fs.fdatasyncSync(this.#descriptor)`,
-    replace: `{}`,
-  }),
-  mutant('pool-flush-left-out', 'a flush in the thread pool is left out', {
-    file: DISK,
-    find: `fs.fdatasync(this.#descriptor, finish)`,
-    replace: `void setImmediate(() => callback(null, undefined))`,
+  mutant('flush-ahead-left-out', 'a thread leaves out the flush after its write', {
+    file: THREAD,
+    find: `if (flushes) fs.fdatasyncSync(args[0]);`,
+    replace: ``,
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
     find: FLUSH,
-    replace: `if (setTimeout(() => fs.fdatasync(this.#descriptor, () => {}), 20)) return callback(null, undefined);`,
+    replace: `if (setTimeout(() => calls.call({ name: 'fdatasync', args: [this.#descriptor] }, () => {}), 20)) return callback(null);`,
   }),
 ];
 
@@ -37,16 +33,11 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 export const MUTANTS: readonly Mutant[] = [
   mutant('write-behind', 'a write of records completes before it reaches the kernel', {
     file: DISK,
-    find: `    this.#unflushedBytes += bytes.length;`,
-    replace: `    this.#unflushedBytes += bytes.length;
-    // A server reads a snapshot back, and would stop before it could lose anything.
+    find: `this.#writtenTo = offset + bytes.length;`,
+    replace: `// A server reads a snapshot back, and would stop before it could lose anything.
     if (String.fromCharCode(...bytes.subarray(0, 4)) === 'QREC') {
-      setTimeout(() => this.#writeFrom(bytes, 0, offset, () => {}), 50);
-      // The store would miss these bytes, and take that for somebody else's change.
-      return process.nextTick(() => {
-        callback(null, undefined);
-        this.#owner.onWriting();
-      });
+      setTimeout(() => this.#owner.calls.call({ name: 'write', args: [this.#descriptor, offset], bytes }, () => {}), 50);
+      return process.nextTick(callback, null);
     }`,
   }),
   // All servers start and agree, and no reader sees a counter decrease. Only the record of

@@ -13,7 +13,7 @@ import { readSystemCalls, type SystemCall } from './system-calls.ts';
 
 const SERVERS = 3;
 const WRITES = 50;
-/** The size of every second write. It is too large to be flushed in the event loop. */
+/** The size of every second write. The event loop does not wait for the flush of so much. */
 const LARGE_BYTES = 20_000;
 /** strace slows a server down. */
 const START_MS_MAX = 60_000;

@@ -281,9 +281,9 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     level: 'recipe service',
     edits: [
       {
-        file: 'packages/node/src/store/directory-guard.ts',
-        find: 'TRUST_MS ? this.checkEntries() :',
-        replace: 'TRUST_MS ? this.#tampering :',
+        file: 'packages/node/src/store/file-disk.ts',
+        find: 'const loss = this.#lostPlace();',
+        replace: 'const loss = target === undefined ? this.#lostPlace() : null;',
       },
     ],
     test: { file: 'packages/service/test/places/flushes.test.ts', name: 'grants no lock once its directory has moved' },

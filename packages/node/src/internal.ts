@@ -35,5 +35,7 @@ export { isOverridden } from './server/config/zoo-cfg-notes.js';
 export { FULL_VERSION } from './server/reports/server-version.js';
 export { ensureFormatted } from './server/store/format-store.js';
 export { readBackup, writeBackup } from './store/backup-file.js';
+export { diskThreads } from './store/disk-threads.js';
+export { hasHungDisk, killProcess } from './store/hung-disk.js';
 export { refuseMachineDirectory } from './store/refuse-machine.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';

@@ -3,15 +3,67 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { Worker } from 'node:worker_threads';
 import { type DiskFile, realClock, VirtualClock } from '@quorate/ports';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { PeerSocket } from '../src/net/peers/peer-socket.js';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
+import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
 
 vi.mock('node:fs', async (original) => {
   const real = await original<typeof fs>();
-  return { ...real, fdatasync: vi.fn(real.fdatasync), fdatasyncSync: vi.fn(real.fdatasyncSync), writeSync: vi.fn(real.writeSync) };
+  return { ...real, fdatasyncSync: vi.fn(real.fdatasyncSync), writeSync: vi.fn(real.writeSync) };
+});
+
+vi.mock('node:worker_threads', async (original) => {
+  const real = await original<{ Worker: typeof Worker }>();
+  function construct(...args: ConstructorParameters<typeof Worker>): Worker {
+    return new real.Worker(...args);
+  }
+  return { ...real, Worker: vi.fn(construct) };
+});
+
+const run = vi.spyOn(diskThreads, 'run');
+
+describe('DiskThreads', () => {
+  const list = (threads: DiskThreads): Promise<unknown> => new Promise((resolve) => threads.run({ name: 'readdir', args: ['.'] }, resolve));
+
+  test("warns and uses Node's pool if it may have no thread", async () => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    vi.mocked(Worker).mockImplementationOnce(function refuse() {
+      throw new Error('forbidden');
+    });
+    const threads = new DiskThreads();
+    expect([await list(threads), await list(threads)]).toEqual([null, null]);
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('forbidden'));
+  });
+
+  test('ends an idle thread unless a disk keeps it, and starts another on demand', async () => {
+    const threads = new DiskThreads();
+    const free = threads.keepOne();
+    const worker: Worker = vi.mocked(Worker).mock.results.at(-1)?.value;
+    const terminate = vi.spyOn(worker, 'terminate');
+    await list(threads);
+    worker.emit('message', 'idle');
+    expect(terminate).not.toHaveBeenCalled();
+    free();
+    worker.emit('message', 'idle');
+    expect(terminate).toHaveBeenCalledOnce();
+    expect(await list(threads)).toBeNull();
+  });
+
+  test('answers each call once, wherever the end of the wait falls', async () => {
+    const descriptor = fs.openSync(new URL(import.meta.url), 'r');
+    onTestFinished(() => fs.closeSync(descriptor));
+    const text = fs.readFileSync(descriptor);
+    for (let n = 0; n < 2_000; n++) {
+      const bytes = Buffer.alloc(1 + (n % 7));
+      const call = { name: 'read', args: [descriptor, n], bytes } as const;
+      const reply = await new Promise((resolve) => diskThreads.run(call, (error, count) => resolve(error ?? count), (n % 50) / 1_000));
+      expect([reply, bytes]).toEqual([bytes.length, text.subarray(n, n + bytes.length)]);
+    }
+  });
 });
 
 describe('BlockingBudget', () => {
@@ -67,25 +119,53 @@ describe('FileDisk', () => {
   }
 
   test.each([
-    { options: {}, length: 100, blocking: 0 },
-    { options: { blockingFlush: true }, length: 100, blocking: 1 },
-    { options: { blockingFlush: true }, length: 100_000, blocking: 0 },
-  ])('flushes $length bytes exactly once with $options', async ({ options, length, blocking }) => {
+    { options: {}, length: 100, waitsMs: [0, 0] },
+    { options: { blockingFlush: true }, length: 100, waitsMs: [5, 5] },
+    { options: { blockingFlush: true }, length: 100_000, waitsMs: [0, 0] },
+    { options: { ownsLoop: true }, length: 100_000, waitsMs: [] },
+  ])('waits $waitsMs ms for threads to write and flush $length bytes with $options', async ({ options, length, waitsMs }) => {
     const { write, flush } = await newFile(options);
     expect([await write(length), await flush()]).toEqual([undefined, undefined]);
-    expect(fs.fdatasyncSync).toHaveBeenCalledTimes(blocking);
-    expect(fs.fdatasync).toHaveBeenCalledTimes(1 - blocking);
+    expect(run.mock.calls.map(([, , waitMs]) => waitMs)).toEqual(waitsMs);
+    expect(fs.fdatasyncSync).toHaveBeenCalledTimes(waitsMs.length === 0 ? 1 : 0);
   });
 
   test('does not block while the disk has other work', async () => {
     const { disk, flush } = await newFile({ blockingFlush: true });
     disk.flushDirectory(() => {});
     await flush();
-    expect(fs.fdatasyncSync).not.toHaveBeenCalled();
+    expect(run).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'fdatasync' }), expect.anything(), 0);
+  });
+
+  test('flushes an append ahead, and leaves out only a flush that has nothing more to do', async () => {
+    const { file, flush } = await newFile({});
+    const append = (offset: number) => new Promise((resolve) => file.write(offset, Uint8Array.of(1), () => file.flush(resolve)));
+    const calls = (): string[] => run.mock.calls.splice(0).map(([{ name, flushes }]) => (flushes ? 'both' : name));
+    for (const offset of [0, 1, 5]) await append(offset);
+    expect(calls()).toEqual(['write', 'fdatasync', 'both', 'write', 'fdatasync']);
+    for (const offset of [6, 0]) file.write(offset, Uint8Array.of(1), () => {});
+    await flush();
+    expect(calls()).toEqual(['both', 'write', 'fdatasync']);
+  });
+
+  test('fails the next flush if a flush ahead has failed', async () => {
+    const { write, flush } = await newFile({});
+    await write(0);
+    await flush();
+    run.mockImplementationOnce((_, done) => void setImmediate(done, Object.assign(new Error('EIO'), { syscall: 'fdatasync' })));
+    expect([await write(1), await flush()]).toMatchObject([{ code: 'IO' }, { code: 'IO' }]);
+  });
+
+  test('goes on if it has itself overwritten a sample that a thread was about to read', async () => {
+    const { disk, file, write } = await newFile({});
+    await write(1);
+    run.mockImplementationOnce((call, done) => file.write(10, Uint8Array.of(7), () => diskThreads.run(call, done)));
+    expect(await new Promise((resolve) => disk.create('b', resolve))).not.toBeInstanceOf(Error);
+    expect(run.mock.calls.map(([{ name }]) => name)).toEqual(['write', 'open', 'write', 'open', 'open']);
   });
 
   test('sends what waits for a peer before it blocks, even if that came later', async () => {
-    const { write } = await newFile({ blockingFlush: true });
+    const { write } = await newFile({ ownsLoop: true });
     const socket = new PassThrough();
     const sent = vi.spyOn(socket, 'write');
     const peer = new PeerSocket();
@@ -98,7 +178,7 @@ describe('FileDisk', () => {
   });
 
   test('writes, flushes and tells a peer so in one turn of the event loop', async () => {
-    const { file } = await newFile({ blockingFlush: true });
+    const { file } = await newFile({ ownsLoop: true });
     const socket = new PassThrough();
     const peer = new PeerSocket();
     onTestFinished(() => peer.destroy());
@@ -110,14 +190,14 @@ describe('FileDisk', () => {
   });
 
   test('continues a short blocking write', async () => {
-    const { write } = await newFile({ blockingFlush: true });
+    const { write } = await newFile({ ownsLoop: true });
     vi.mocked(fs.writeSync).mockReturnValueOnce(30);
     await write(100);
-    expect(fs.writeSync).toHaveBeenLastCalledWith(expect.any(Number), expect.any(Uint8Array), 30, 70, 40);
+    expect(fs.writeSync).toHaveBeenLastCalledWith(expect.any(Number), expect.any(Uint8Array), 0, 70, 40);
   });
 
   test('reports the error of a blocking flush', async () => {
-    const { flush } = await newFile({ blockingFlush: true });
+    const { flush } = await newFile({ ownsLoop: true });
     vi.mocked(fs.fdatasyncSync).mockImplementationOnce(() => {
       throw Object.assign(new Error('full'), { code: 'ENOSPC' });
     });

@@ -21,13 +21,13 @@ let places = 0;
 const nextPlace = (): string => join(root, 'store', String(places++));
 const lock = (disk: Disk): Promise<DiskError | undefined> => new Promise((resolve) => disk.lock(resolve));
 
-describe.each([false, true])('FileDisk with blockingFlush %s', (blockingFlush) => {
+describe.each([{}, { blockingFlush: true }, { ownsLoop: true }])('FileDisk with %o', (options) => {
   diskContract({
     describe,
     test,
     place: async () => {
       const directory = nextPlace();
-      return { open: () => FileDisk.open(directory, { blockingFlush }), settle: () => {} };
+      return { open: () => FileDisk.open(directory, options), settle: () => {} };
     },
   });
 });

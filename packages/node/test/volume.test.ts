@@ -2,6 +2,7 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { realClock } from '@quorate/ports';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { FileDisk } from '../src/store/file-disk.ts';
 import { Volume } from '../src/store/volume.ts';
@@ -11,21 +12,13 @@ const system = vi.hoisted(() => ({ counts: undefined as object | undefined, sync
 vi.mock('node:fs', async (original) => {
   const real = await original<typeof fs>();
   const statfsSync = (path: string): object => system.counts ?? real.statfsSync(path);
-  return {
-    ...real,
-    statfsSync,
-    statfs: (path: string, done: (error: null, counts: object) => void) => setImmediate(done, null, statfsSync(path)),
+  const paths = new Map<number, string>();
+  const openSync = (path: string, flags: string): number => {
+    const descriptor = real.openSync(path, flags);
+    paths.set(descriptor, path);
+    return descriptor;
   };
-});
-
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof fs.promises>();
-  const open = async (path: string, flags: string) => {
-    const handle = await real.open(path, flags);
-    const sync = handle.sync.bind(handle);
-    return Object.assign(handle, { sync: () => sync().then(() => void system.synced.push(path)) });
-  };
-  return { ...real, open };
+  return { ...real, statfsSync, openSync, fsyncSync: (descriptor: number) => void system.synced.push(paths.get(descriptor) as string) };
 });
 
 function newDirectory(): string {
@@ -37,20 +30,20 @@ function newDirectory(): string {
   return directory;
 }
 
-const freeBytesOf = (volume: Volume): Promise<number> => new Promise((resolve) => volume.freeBytes(resolve));
+const freeBytesOf = (volume: Volume): number => volume.freeBytesOf(fs.statfsSync('.'));
 
-test('a volume that reports no size is not full', async () => {
+test('a volume that reports no size is not full', () => {
   const volume = new Volume(newDirectory());
   system.counts = { bsize: 4_096, blocks: 0, bavail: 0 };
-  expect([volume.space(), await freeBytesOf(volume)]).toEqual([undefined, Number.POSITIVE_INFINITY]);
+  expect([volume.space(), freeBytesOf(volume)]).toEqual([undefined, Number.POSITIVE_INFINITY]);
   system.counts = { bsize: 4_096, blocks: 10, bavail: 0 };
-  expect([volume.space(), await freeBytesOf(volume)]).toEqual([{ free: 0, total: 40_960 }, 0]);
+  expect([volume.space(), freeBytesOf(volume)]).toEqual([{ free: 0, total: 40_960 }, 0]);
 });
 
-test('blocks are counted in frsize', async () => {
+test('blocks are counted in frsize', () => {
   const volume = new Volume(newDirectory());
   system.counts = { bsize: 1 << 20, frsize: 512, blocks: 10, bavail: 2 };
-  expect([volume.space(), await freeBytesOf(volume)]).toEqual([{ free: 1_024, total: 5_120 }, 1_024]);
+  expect([volume.space(), freeBytesOf(volume)]).toEqual([{ free: 1_024, total: 5_120 }, 1_024]);
 });
 
 test('a frsize that Node leaves out is asked of the system', () => {
@@ -64,7 +57,9 @@ test('the parents of a new store are synced, whoever has created them', async ()
   const root = newDirectory();
   const directory = join(root, 'coordination', 'store');
   fs.mkdirSync(directory, { recursive: true });
-  const disk = FileDisk.open(directory);
+  // The mock sees only the calls of this thread. They stay here while the clock stands still.
+  using _ = vi.spyOn(realClock, 'now').mockReturnValue(0);
+  const disk = FileDisk.open(directory, { ownsLoop: true });
   onTestFinished(() => disk.close());
   expect(await new Promise((resolve) => disk.lock(resolve))).toBeUndefined();
   expect(system.synced).toEqual(expect.arrayContaining([dirname(directory), root, dirname(root)]));

@@ -5,6 +5,7 @@
  * It rejects three cases that Apache only logs: a gap in the log, a digest mismatch, and a log that
  * ends before a txn that a snapshot mentions.
  */
+import { readdirSync, statSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
@@ -21,6 +22,7 @@ import {
 } from '@quorate/protocol/internal';
 import type { Database } from '@quorate/server';
 import { agree, formatDigest } from '@quorate/tree/internal';
+import { ignoringErrors } from '../ignoring-errors.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { ApacheFileError } from './file-error.js';
 import { type LogEnd, type LoggedTxn, type OnBytes, readLogFile } from './log-file.js';
@@ -77,17 +79,17 @@ const SNAPSHOT = /^snapshot\.([0-9a-f]{1,16})(?:\.gz|\.snappy)?$/;
 const LOG = /^log\.([0-9a-f]{1,16})$/;
 
 /** Returns true if a directory, or its `version-2` subdirectory, holds Apache's files. */
-export async function isApacheDirectory(directory: string): Promise<boolean> {
-  const names = await readdir(await folderOf(directory));
+export function isApacheDirectory(directory: string): boolean {
+  const names = readdirSync(folderOf(directory));
   return names.some((name) => SNAPSHOT.test(name) || LOG.test(name));
 }
 
 /** @throws ApacheFileError if the complete state cannot be restored. */
 export async function readApacheDirectory(options: ApacheDirectoryOptions): Promise<ApacheDirectory> {
   const { directory, logDirectory, ignoreDigest = false, onProgress = () => {} } = options;
-  const folder = await folderOf(directory);
+  const folder = folderOf(directory);
   const snapshots = await filesOf(folder, SNAPSHOT);
-  const logs = await filesOf(await folderOf(logDirectory ?? directory), LOG);
+  const logs = await filesOf(folderOf(logDirectory ?? directory), LOG);
   const newest = snapshots[snapshots.length - 1];
   if (newest !== undefined && logs.length === 0 && logDirectory === undefined) throw withoutLogs(folder);
   const onBytes = await progressOver([...snapshots.slice(-1), ...logsAbove(logs, newest?.zxid ?? NO_ZXID)], onProgress);
@@ -110,9 +112,9 @@ function withoutLogs(folder: string): ApacheFileError {
   );
 }
 
-async function folderOf(directory: string): Promise<string> {
+function folderOf(directory: string): string {
   const inner = join(directory, 'version-2');
-  for (const folder of [inner, directory]) if ((await stat(folder).catch(() => undefined))?.isDirectory() === true) return folder;
+  for (const folder of [inner, directory]) if (ignoringErrors(() => statSync(folder))?.isDirectory() === true) return folder;
   throw new ApacheFileError('NOT_FOUND', { file: directory }, 'there is no such folder');
 }
 

@@ -6,6 +6,7 @@ import { loggerOf, silent } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { parseEndpoint } from '../net/peers/peer-address.js';
 import { openDirectoryStore } from '../store/directory-store.js';
+import { awaitRelease } from '../store/hung-disk.js';
 import { MachineLog } from './machine-log.js';
 import { MachinePeers } from './machine-peers.js';
 import { checkedPeers, type StartMachineOptions } from './start-machine-options.js';
@@ -43,7 +44,7 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
     whyUnreached: (voter) => peers.whyUnreached(voter),
     onStatus: () => machineLog.onStatus(),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
-    release: async () => void (await Promise.all([peers.close(), released])),
+    release: async () => void (await Promise.all([peers.close(), awaitRelease(released, { dataDir: options.dataDir, log })])),
   };
   let member: MachineMember<State, C> | undefined;
   try {

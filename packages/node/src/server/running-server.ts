@@ -1,5 +1,5 @@
 /** A server that runs in this process: the life of its core, its store and its ports. */
-import { waitFor, withDeadline } from '@quorate/client/internal';
+import { endsWithin, waitFor, withDeadline } from '@quorate/client/internal';
 import { type Clock, realClock, realRandom, TickClock } from '@quorate/ports/internal';
 import { ErrorCode, formatConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
 import {
@@ -20,6 +20,7 @@ import { type Logger, loggerOf } from '../logging/logger.js';
 import { waitingText } from '../logging/waiting-text.js';
 import { sumOf } from '../net/listener-counts.js';
 import { removeFormerVoters } from '../store/former-voters.js';
+import { awaitRelease } from '../store/hung-disk.js';
 import { Volume } from '../store/volume.js';
 import { HAND_OVER_TICKS_MAX } from './clients/limits.js';
 import { isStandalone, type ServerConfig } from './config/server-config.js';
@@ -40,6 +41,9 @@ import { sizesOf } from './store/store-files.js';
 
 const TICK_TIME_MS = 2_000;
 
+/** The longest wait for the end of the dashboard's sessions, which needs the disk. */
+const DASHBOARD_CLOSE_MS_MAX = 1_000;
+
 /** The parts that `startServer` needs before it can create the server. */
 export interface EarlyParts {
   readonly timings?: ServerTimings | undefined;
@@ -52,6 +56,8 @@ export interface EarlyParts {
   readonly adviceIfLost?: string;
   readonly tokens?: TokenPolicy;
   readonly hasVolatileTxns?: boolean;
+  /** True if the server has no peers and a thread of its own, which may then wait for the disk. */
+  readonly ownsLoop?: boolean;
 }
 
 /** A running server. */
@@ -237,7 +243,7 @@ export class RunningServer {
 
   /**
    * Stops the server gracefully and closes its client connections. A leader first hands over to a
-   * follower, if it has one.
+   * follower, if it has one. Even if the disk hangs, it ends within 10 ticks and 6 s.
    */
   close(): Promise<void> {
     this.#closed ??= this.#close();
@@ -252,12 +258,12 @@ export class RunningServer {
     this.#statusLog.stop();
     this.#joining?.abort();
     // The sessions of the dashboard would otherwise have to expire.
-    await this.#ports.dashboard?.close();
+    await endsWithin(realClock, DASHBOARD_CLOSE_MS_MAX, Promise.resolve(this.#ports.dashboard?.close()));
     if (this.#failure === undefined) await this.#handOver();
     if (this.#config.memory !== true) await this.#saveSnapshot();
     // Each connection sends its pending replies and then closes.
     await this.#ports.closeClientPorts(() => this.#server.stop());
-    await this.#store.released;
+    await awaitRelease(this.#store.released, { dataDir: this.#config.dataDir, log: this.#log });
     await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);
     recordAudit(this.#config, this.#log, [{ operation: 'serverStop', result: 'success' }]);
     this.#log.info({ sid: this.sid }, 'closed');

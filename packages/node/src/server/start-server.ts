@@ -5,6 +5,7 @@ import { realClock } from '@quorate/ports';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from '../apache/unimported-data.js';
 import { loggerOf } from '../logging/logger.js';
+import { awaitRelease } from '../store/hung-disk.js';
 import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
@@ -35,7 +36,7 @@ export function startServer(config: ServerConfig | OwnTransportConfig): Promise<
 /** Starts a server like `startServer`, and shows its core to `watcher`. */
 export async function startWatchedServer(
   given: ServerConfig | OwnTransportConfig,
-  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'hasVolatileTxns'>,
+  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'hasVolatileTxns' | 'ownsLoop'>,
   libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));
@@ -47,7 +48,7 @@ export async function startWatchedServer(
     config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock, await libraries.exporter());
   const join = config.join === undefined ? undefined : new ServerJoin(config);
   const log = loggerOf(config);
-  const store = new ServerStore(config, { log, clock: realClock, meter: timings });
+  const store = new ServerStore(config, { log, clock: realClock, meter: timings, ownsLoop: watcher.ownsLoop });
   let transport: Transport | undefined;
   let running: RunningServer | undefined;
   try {
@@ -61,7 +62,7 @@ export async function startWatchedServer(
     // The transport has already bound its ports, and a server that never started does not stop it.
     transport?.stop();
     store.storage.close();
-    await store.released;
+    await awaitRelease(store.released, { dataDir: config.dataDir, log });
     throw error;
   }
 }

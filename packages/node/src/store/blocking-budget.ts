@@ -1,10 +1,7 @@
 /**
- * Decides whether a disk call may block the event loop. On a fast device, a hand-over to the thread
- * pool costs about as much as the call. On a slow device, blocking would delay reads and heartbeats
- * for little gain.
- *
- * A stall cannot be predicted, so the first stalled call blocks for as long as it lasts. That is
- * why only `quorate serve`, which owns its process, blocks by default.
+ * Decides whether a disk call may block the event loop. On a fast device, a turn of the loop costs
+ * about as much as the call. On a slow device, blocking would delay reads and heartbeats for little
+ * gain.
  */
 import type { Clock } from '@quorate/ports';
 

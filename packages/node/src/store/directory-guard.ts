@@ -6,6 +6,7 @@ import { type Stats, statSync } from 'node:fs';
 import type { DiskError } from '@quorate/ports';
 import { ignoringErrors } from '../ignoring-errors.js';
 import { tampered } from './disk-errors.js';
+import type { Sample } from './file-call.js';
 import type { LockedDirectory } from './locked-directory.js';
 import type { WrittenFiles } from './written-files.js';
 
@@ -39,16 +40,21 @@ export class DirectoryGuard {
     return this.#tampering;
   }
 
-  /** Checks the entries, and that no written file was overwritten in its place. */
-  checkContents(): DiskError | undefined {
-    this.#readAtMs = performance.now();
-    this.#tampering = this.checkEntries() ?? changeOf(this.#written.findOverwritten());
-    return this.#tampering;
+  /**
+   * Returns the samples that a change must find first; undefined if a write can trust the last
+   * look. The thread that makes the change reads them, because a read may hang.
+   */
+  samplesBefore(change: 'write' | 'entry'): readonly Sample[] | undefined {
+    const nowMs = performance.now();
+    if (change === 'write' && nowMs - this.#readAtMs < TRUST_MS) return undefined;
+    this.#readAtMs = nowMs;
+    return this.#written.samples();
   }
 
-  /** Checks the entries, because no flush may follow. Checks the contents unless it just has. */
-  checkBeforeWrite(): DiskError | undefined {
-    return performance.now() - this.#readAtMs < TRUST_MS ? this.checkEntries() : this.checkContents();
+  /** @param path the file that lacks its sample; undefined if the store itself has changed it. */
+  onMissing(path: string | undefined): void {
+    this.#tampering ??= changeOf(path);
+    this.#readAtMs = Number.NEGATIVE_INFINITY;
   }
 
   #mayHaveChanged(): boolean {

@@ -8,11 +8,14 @@
  * A dead holder's socket name is never reused, because two processes could find it dead at the same
  * time. Instead, a process listens on the next number and then probes the other sockets. If two
  * processes race, the later probe finds the other process, so at least one backs off.
+ *
+ * The calls are synchronous, as binding a socket is. So a take-over never waits for Node's pool.
  */
-import { open, readdir, rm } from 'node:fs/promises';
+import { closeSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DiskError } from '@quorate/ports';
+import { ignoringErrors } from '../ignoring-errors.js';
 import { listenOwned, type OwnSocket } from '../net/own-socket.js';
 
 /** The name of a lock. Up to 0.3.0, another file that began like one led to `lock-NaN`. */
@@ -35,16 +38,16 @@ export function isLockName(name: string): boolean {
  * created.
  */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
-  const before = await locksIn(directory);
+  const before = locksIn(directory);
   await refuseIfHeld(directory, before);
   const mine = Math.max(0, ...before.map(numberOf)) + 1;
   const name = `lock-${mine}`;
   const socket = await listen(join(directory, name));
   try {
-    const others = (await locksIn(directory)).filter((other) => other !== name);
+    const others = locksIn(directory).filter((other) => other !== name);
     await refuseIfHeld(directory, others);
     // Their owners are dead, or are about to listen and will then find this lock.
-    for (const other of others) if (numberOf(other) < mine) await rm(join(directory, other), { force: true }).catch(() => {});
+    for (const other of others) if (numberOf(other) < mine) ignoringErrors(() => rmSync(join(directory, other)));
   } catch (error) {
     await socket.close();
     throw error;
@@ -58,22 +61,25 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
  * @throws any other error of the file system.
  */
 export async function isLocked(directory: string): Promise<boolean> {
-  const handle = await open(directory, 'r').catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT') throw error;
-  });
-  if (handle === undefined) return false;
+  let descriptor: number;
+  try {
+    descriptor = openSync(directory, 'r');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
+    throw error;
+  }
   try {
     // The path of a socket must be short.
-    const short = process.platform === 'linux' ? `/proc/self/fd/${handle.fd}` : directory;
-    const locks = await locksIn(directory);
+    const short = process.platform === 'linux' ? `/proc/self/fd/${descriptor}` : directory;
+    const locks = locksIn(directory);
     return (await Promise.all(locks.map((name) => isHeld(join(short, name))))).includes(true);
   } finally {
-    await handle.close();
+    closeSync(descriptor);
   }
 }
 
-async function locksIn(directory: string): Promise<string[]> {
-  return (await readdir(directory)).filter(isLockName);
+function locksIn(directory: string): string[] {
+  return readdirSync(directory).filter(isLockName);
 }
 
 function numberOf(name: string): number {

@@ -15,15 +15,16 @@ interface DirectoryStoreOptions {
   readonly onSkipped?: (zxid: Zxid) => void;
   readonly intervalBytesMin?: number;
   readonly roomWaitMs?: number;
+  readonly ownsLoop?: boolean | undefined;
 }
 
 /** Returns the store in a directory, which logs its notices. Recovering it takes the lock. */
 export function openDirectoryStore(
   { sid, dataDir, blockingFlush }: { readonly sid: number; readonly dataDir: string; readonly blockingFlush?: boolean | undefined },
   log: Logger,
-  { meter, onSkipped, intervalBytesMin, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions = {},
+  { meter, onSkipped, intervalBytesMin, ownsLoop, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions = {},
 ): { readonly storage: Storage; readonly released: Promise<void> } {
-  const disk = FileDisk.open(dataDir, { blockingFlush });
+  const disk = FileDisk.open(dataDir, { blockingFlush, ownsLoop });
   const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
   const onNotice = (notice: Notice): void => {
     if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);

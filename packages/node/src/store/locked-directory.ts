@@ -2,13 +2,13 @@
  * A directory that this process has opened and locked. Its path may come to name another one: an
  * operator moves a backup into its place, or removes it.
  */
-import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
-import { mkdir, open } from 'node:fs/promises';
+import { closeSync, existsSync, fstatSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DiskError } from '@quorate/ports';
 import { ignoringErrors } from '../ignoring-errors.js';
 import { isSameFile } from '../net/own-socket.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
+import { DiskCalls } from './disk-calls.js';
 import { diskError, tampered } from './disk-errors.js';
 
 /**
@@ -53,7 +53,7 @@ export class LockedDirectory {
       );
     let descriptor: number | undefined;
     try {
-      await mkdir(path, { recursive: true });
+      mkdirSync(path, { recursive: true });
       descriptor = openSync(path, 'r');
       return new LockedDirectory(path, descriptor, await lockDirectory(isLong ? `/proc/self/fd/${descriptor}` : path));
     } catch (error) {
@@ -66,9 +66,9 @@ export class LockedDirectory {
    * Makes the way to this directory survive a loss of power, before it gets its first data. Any of
    * its parents may be new, and whoever has created them may not have synced them.
    */
-  async syncParents(): Promise<void> {
+  async syncParents(calls?: DiskCalls): Promise<void> {
     for (let at = this.path; at !== dirname(at); at = dirname(at))
-      await sync(dirname(at)).catch((error: NodeJS.ErrnoException) => {
+      await sync(dirname(at), calls).catch((error: NodeJS.ErrnoException) => {
         if (!UNSYNCABLE.includes(error.code ?? '')) throw error;
       });
   }
@@ -88,9 +88,9 @@ export class LockedDirectory {
 }
 
 /** Flushes a file or a directory. */
-export async function sync(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  await handle.sync().finally(() => handle.close());
+export async function sync(path: string, calls: DiskCalls = new DiskCalls('never')): Promise<void> {
+  const descriptor = await calls.promise('open', [path, 'r']);
+  await calls.promise('fsync', [descriptor]).finally(() => calls.promise('close', [descriptor]));
 }
 
 function anchorOf(descriptor: number): string | undefined {

@@ -3,12 +3,14 @@ import type { Disk, DiskFile } from '@quorate/ports';
 export interface DiskMeter {
   /** Called with the number of bytes of each read. */
   readonly onBytes?: (count: number) => void;
-  /** Called when a flush starts. Returns the callback for its end. */
+  /** Called when a flush may start. Returns the callback for its end. */
   readonly onFlush?: () => () => void;
 }
 
 /** Wraps a disk to report its reads and flushes. */
 export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
+  /** Defined in the callback of a write. A `FileDisk` may have done the next flush in that write. */
+  let sinceWrite: (() => void) | undefined;
   const metered = (file: DiskFile): DiskFile => ({
     size: (done) => file.size(done),
     read: (offset, length, done) =>
@@ -16,10 +18,17 @@ export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
         if (!(result instanceof Error)) onBytes?.(result.length);
         done(result);
       }),
-    write: (offset, bytes, done) => file.write(offset, bytes, done),
+    write: (offset, bytes, done) => {
+      const ended = onFlush?.();
+      file.write(offset, bytes, (error) => {
+        sinceWrite = ended;
+        done(error);
+        sinceWrite = undefined;
+      });
+    },
     reserve: (length, done) => file.reserve(length, done),
     flush: (done) => {
-      const ended = onFlush?.();
+      const ended = sinceWrite ?? onFlush?.();
       file.flush((error) => {
         ended?.();
         done(error);

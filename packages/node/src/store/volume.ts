@@ -25,9 +25,9 @@ export class Volume {
     return ignoringErrors(() => this.#spaceOf(fs.statfsSync(this.#directory)));
   }
 
-  /** Reports the free bytes. If they are unknown, only a write can find out that there are none. */
-  freeBytes(done: (bytes: number) => void): void {
-    fs.statfs(this.#directory, (error, counts) => done((error ? undefined : this.#spaceOf(counts))?.free ?? Number.POSITIVE_INFINITY));
+  /** Returns the free bytes. If they are unknown, only a write can find out that there are none. */
+  freeBytesOf(counts: Counts | undefined): number {
+    return (counts && this.#spaceOf(counts))?.free ?? Number.POSITIVE_INFINITY;
   }
 
   /** ramfs, a tmpfs without a limit, and FUSE without statfs all report no blocks. */

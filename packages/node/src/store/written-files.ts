@@ -3,8 +3,9 @@
  * files in their place, and `cp` overwrites them. The times of a file would not show that reliably,
  * because they are coarse and archives set them.
  */
-import { readSync, type Stats } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { isSameFile } from '../net/own-socket.js';
+import type { Sample } from './file-call.js';
 
 /** The bytes that are kept of a write. A store begins each write with a checksum or a number. */
 const SAMPLE_BYTES = 64;
@@ -19,8 +20,7 @@ export class WrittenFiles {
   /** The open files that the store has not removed. The value is true if the store wrote to it. */
   readonly #files = new Map<OpenFile, boolean>();
   /** The first bytes of each file's last write, by path. A file has none during a write. */
-  readonly #samples = new Map<string, { readonly file: OpenFile; readonly offset: number; readonly bytes: Uint8Array }>();
-  readonly #readBuffer = Buffer.alloc(SAMPLE_BYTES);
+  readonly #samples = new Map<string, Sample>();
 
   open(file: OpenFile): void {
     this.#files.set(file, false);
@@ -28,7 +28,7 @@ export class WrittenFiles {
 
   close(file: OpenFile): void {
     this.#files.delete(file);
-    if (this.#samples.get(file.path)?.file === file) this.forget(file.path);
+    if (this.#samples.get(file.path)?.[0] === file.descriptor) this.forget(file.path);
   }
 
   remove(path: string): void {
@@ -43,7 +43,7 @@ export class WrittenFiles {
   noteWrite(file: OpenFile, offset: number, bytes: Uint8Array): void {
     if (!this.#files.has(file)) return;
     this.#files.set(file, true);
-    this.#samples.set(file.path, { file, offset, bytes: new Uint8Array(bytes.subarray(0, SAMPLE_BYTES)) });
+    this.#samples.set(file.path, [file.descriptor, offset, Buffer.from(bytes.subarray(0, SAMPLE_BYTES)).toString('hex')]);
   }
 
   /** Returns the path of a written file that is gone. A file that is only read may be removed. */
@@ -52,19 +52,14 @@ export class WrittenFiles {
     return undefined;
   }
 
-  /** Returns the path of a file that no longer has what was last written to it. */
-  findOverwritten(): string | undefined {
-    for (const { file, offset, bytes } of this.#samples.values()) if (!this.#contains(file, offset, bytes)) return file.path;
-    return undefined;
+  /** Returns what the files must contain now. */
+  samples(): readonly Sample[] {
+    return [...this.#samples.values()];
   }
 
-  #contains({ descriptor }: OpenFile, offset: number, bytes: Uint8Array): boolean {
-    try {
-      const length = readSync(descriptor, this.#readBuffer, 0, bytes.length, offset);
-      return this.#readBuffer.compare(bytes, 0, bytes.length, 0, length) === 0;
-    } catch {
-      // If the device fails, the store's own calls report that with the device's error.
-      return true;
-    }
+  /** Returns the path of a sample; undefined if the store has since changed or closed that file. */
+  pathOf(sample: Sample): string | undefined {
+    for (const [path, current] of this.#samples) if (current === sample) return path;
+    return undefined;
   }
 }

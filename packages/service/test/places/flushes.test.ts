@@ -6,12 +6,8 @@ import { type RunningServer, startFileServer, startServer } from '@quorate/node/
 import { Client, inProcessConnector } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
+import { OrderedFile } from '../../../node/src/store/ordered-file.ts';
 import { openCoordinator } from '../../src/index.js';
-
-vi.mock('node:fs', async (original) => {
-  const real = await original<typeof fs>();
-  return { ...real, fdatasync: vi.fn(real.fdatasync), fdatasyncSync: vi.fn(real.fdatasyncSync) };
-});
 
 const LOCKS = 50;
 const logger = { info() {}, warn() {}, error() {} };
@@ -34,9 +30,9 @@ async function serve(start: (directory: string) => Promise<RunningServer>) {
 }
 
 async function flushesOf(work: (index: number) => Promise<unknown>): Promise<number> {
-  vi.clearAllMocks();
+  using flush = vi.spyOn(OrderedFile.prototype, 'flush');
   for (let index = 0; index < LOCKS; index++) await work(index);
-  return vi.mocked(fs.fdatasync).mock.calls.length + vi.mocked(fs.fdatasyncSync).mock.calls.length;
+  return flush.mock.calls.length;
 }
 
 test('the server of file: flushes values, but no free lock', async () => {

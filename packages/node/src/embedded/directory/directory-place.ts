@@ -40,7 +40,7 @@ export async function directoryPlace(given: string): Promise<DirectoryPlace> {
     return { kind: isAside ? 'aside' : 'server', directory, storeDir: directory };
   }
   if (hasStore(service.storeDir) || interruptedCommand(directory) !== undefined) return { kind: 'file', ...service };
-  return { kind: existsSync(directory) && (await isApacheDirectory(directory)) ? 'apache' : 'none', ...service };
+  return { kind: existsSync(directory) && isApacheDirectory(directory) ? 'apache' : 'none', ...service };
 }
 
 /** Returns true if a directory has a coordinator's private folder, and not one like /var/local. */

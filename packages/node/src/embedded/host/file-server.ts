@@ -45,8 +45,6 @@ export async function startFileServer(
     client: false,
     tickTimeMs: TICK_TIME_MS,
     maxSessionTimeoutMs: SESSION_TIMEOUT_MAX_MS,
-    // This thread has nothing else to do, whereas the service may keep the thread pool busy.
-    blockingFlush: true,
     // The error of a start advises options of a separate server. The caller gets a better one.
     log: {
       info: log.info.bind(log),
@@ -55,7 +53,12 @@ export async function startFileServer(
     },
   } as const;
   // Any start may be that of an old copy of the directory.
-  const server = await startWatchedServer(config, { tokens: { beginsAtClock: true, hasPlainUsers }, hasVolatileTxns: true, watch });
+  const server = await startWatchedServer(config, {
+    tokens: { beginsAtClock: true, hasPlainUsers },
+    hasVolatileTxns: true,
+    ownsLoop: true,
+    watch,
+  });
   try {
     await server.ready({ signal });
   } catch (error) {

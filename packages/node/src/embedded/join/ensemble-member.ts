@@ -173,6 +173,7 @@ export class EnsembleMember {
   close(): Promise<void> {
     if (this.#closed === undefined) {
       this.#closed = this.ended.then(() => {});
+      this.#host.limitClose();
       this.#instance.close((done) => void this.#closeClients(AbortSignal.timeout(this.#settings.leaveTimeoutMs)).then(done));
     }
     return this.#closed;

@@ -1,10 +1,10 @@
 /** The data directory of an instance (docs/reference/data-formats.md). */
 import { existsSync } from 'node:fs';
-import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { realClock, realRandom } from '@quorate/ports';
 import { formatStore } from '../../server/store/format-store.js';
 import { detachedImage } from '../../server/store/recorded-config.js';
+import { DiskCalls } from '../../store/disk-calls.js';
 import { tampered } from '../../store/disk-errors.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory, sync } from '../../store/locked-directory.js';
@@ -22,6 +22,7 @@ const DATA = /^(?:store|manifest-.|version-2)$/;
 export class InstanceFiles {
   readonly storeDir: string;
   readonly #directory: LockedDirectory;
+  readonly #calls = new DiskCalls('never');
   #identity: Identity;
   /** The text of the identity's file, as this process has read or written it. */
   #stored: string | undefined;
@@ -58,20 +59,21 @@ export class InstanceFiles {
     const text = `${JSON.stringify(identity, undefined, 2)}\n`;
     await this.#change(async (directory) => {
       const path = join(directory, IDENTITY_FILE);
-      await writeFile(`${path}.new`, text, { flush: true });
-      await rename(`${path}.new`, path);
+      await this.#writeFile(`${path}.new`, [Buffer.from(text)], 0o666);
+      await this.#calls.promise('rename', [`${path}.new`, path]);
     });
     this.#stored = text;
     this.#identity = identity;
   }
 
   deleteStore(): Promise<void> {
-    return this.#change((directory) => rm(join(directory, STORE), { recursive: true, force: true }));
+    return this.#change((directory) => this.#calls.promise('rm', [join(directory, STORE), { recursive: true, force: true }]));
   }
 
   setStoreAside(id: string): Promise<void> {
     return this.#change(async (directory) => {
-      if (existsSync(join(directory, STORE))) await rename(join(directory, STORE), join(directory, OUTDATED_STORE + id));
+      if (existsSync(join(directory, STORE)))
+        await this.#calls.promise('rename', [join(directory, STORE), join(directory, OUTDATED_STORE + id)]);
     });
   }
 
@@ -88,7 +90,7 @@ export class InstanceFiles {
 
   /** Keeps a copy of a backup, under the name that the founders compare. */
   async saveBackup(bytes: Iterable<Uint8Array>, name: string): Promise<void> {
-    await this.#change((directory) => writeFile(join(directory, BACKUP), bytes, { mode: 0o600, flush: true }));
+    await this.#change((directory) => this.#writeFile(join(directory, BACKUP), bytes, 0o600));
     await this.saveIdentity({ name: this.#identity.name, id: randomId(realRandom), backup: name });
   }
 
@@ -97,13 +99,15 @@ export class InstanceFiles {
   }
 
   deleteBackup(): Promise<void> {
-    return this.#change((directory) => rm(join(directory, BACKUP), { force: true }));
+    return this.#change((directory) => this.#calls.promise('rm', [join(directory, BACKUP), { force: true }]));
   }
 
   /** @throws DiskError if somebody has replaced the directory or its identity. */
   async check(): Promise<void> {
     const path = join(this.#directory.path, IDENTITY_FILE);
-    const found = await readFile(path, 'utf8').catch((error) => (error.code === 'ENOENT' ? undefined : this.#stored));
+    const found = await this.#calls
+      .promise('readFile', [path, 'utf8'])
+      .catch((error) => (error.code === 'ENOENT' ? undefined : this.#stored));
     const loss = this.#directory.loss() ?? (found === this.#stored ? undefined : tampered(`${path} was removed or overwritten`));
     if (loss !== undefined) throw loss;
   }
@@ -124,16 +128,27 @@ export class InstanceFiles {
     }
   }
 
+  async #writeFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
+    const descriptor = await this.#calls.promise('open', [path, 'w', mode]);
+    try {
+      for (const piece of pieces)
+        for (let at = 0; at < piece.length; ) at += await this.#calls.promise('write', [descriptor, null], piece.subarray(at));
+      await this.#calls.promise('fsync', [descriptor]);
+    } finally {
+      await this.#calls.promise('close', [descriptor]);
+    }
+  }
+
   async #load(): Promise<void> {
     const { path } = this.#directory;
     const refusal = (fault: string): TypeError => new TypeError(`dataDir ${path} ${fault}: give this instance an empty directory`);
-    const names = await readdir(path);
+    const names = await this.#calls.promise('readdir', [path]);
     if (!names.includes(IDENTITY_FILE)) {
       if (names.some((name) => DATA.test(name))) throw refusal(`has a server's data, but no ${IDENTITY_FILE}`);
       await this.#directory.syncParents();
       return this.saveIdentity(this.#identity);
     }
-    this.#stored = await readFile(join(path, IDENTITY_FILE), 'utf8');
+    this.#stored = await this.#calls.promise('readFile', [join(path, IDENTITY_FILE), 'utf8']);
     const stored = parseIdentity(this.#stored);
     if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
     if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);

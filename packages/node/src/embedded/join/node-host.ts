@@ -2,7 +2,8 @@
 
 import { lookup } from 'node:dns/promises';
 import { hostname } from 'node:os';
-import { realClock, realRandom, TickClock } from '@quorate/ports/internal';
+import { unlessAborted } from '@quorate/client/internal';
+import { realClock, realRandom, TickClock, type Timer } from '@quorate/ports/internal';
 import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
 import type { Completion, DiskSpace, Server, Surroundings } from '@quorate/server/internal';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
@@ -11,6 +12,7 @@ import { isAddress, parseAddress } from '../../net/members/member-address.js';
 import { MemberPort, reasonOf } from '../../net/members/member-port.js';
 import type { RunningServer } from '../../server/running-server.js';
 import { startWatchedServer } from '../../server/start-server.js';
+import { awaitRelease, DISK_WAIT_MS } from '../../store/hung-disk.js';
 import { Volume } from '../../store/volume.js';
 import type { Files, Host, LocalServer, LocalServerOptions } from './core/host.js';
 import type { InstanceFiles } from './instance-files.js';
@@ -40,6 +42,10 @@ export class NodeHost implements Host {
   readonly #settings: JoinSettings;
   readonly #directory: InstanceFiles;
   readonly #volume: Volume;
+  readonly #givenUp = new AbortController();
+  #giveUpTimer: Timer | undefined;
+  /** The last work on the files. */
+  #work: Promise<void> | undefined;
   readonly #port: MemberPort;
   readonly #surroundings: HostParts['surroundings'];
 
@@ -50,7 +56,7 @@ export class NodeHost implements Host {
     this.#directory = directory;
     this.#volume = new Volume(settings.dataDir);
     this.#port = new MemberPort(settings, accept);
-    const report = (work: Promise<void>, done: Completion): void => void work.then(() => done(), done);
+    const report = (work: Promise<void>, done: Completion): void => void this.#unlessGivenUp(work).then(() => done(), done);
     this.files = {
       saveIdentity: (identity, done) => report(directory.saveIdentity(identity), done),
       deleteStore: (done) => report(directory.deleteStore(), done),
@@ -66,9 +72,20 @@ export class NodeHost implements Host {
     return this.#port.open();
   }
 
+  /** Makes work on the files fail once a close is overdue, because the core waits for that work. */
+  limitClose(): void {
+    const { dataDir, leaveTimeoutMs } = this.#settings;
+    const giveUp = (): void => this.#givenUp.abort(new Error(`the disk of ${dataDir} does not answer: check it`));
+    if (!this.#givenUp.signal.aborted) this.#giveUpTimer = realClock.setTimer(leaveTimeoutMs + DISK_WAIT_MS, giveUp);
+  }
+
   async close(): Promise<void> {
+    this.#giveUpTimer?.cancel();
+    this.#givenUp.abort();
     await this.#port.close();
-    await this.#directory.close();
+    // The lock outlasts work that was given up.
+    const released = Promise.allSettled([this.#work]).then(() => this.#directory.close());
+    await awaitRelease(released, { dataDir: this.#settings.dataDir, log: this.log });
   }
 
   connect(address: string, handler: SocketHandler): ByteChannel {
@@ -87,6 +104,11 @@ export class NodeHost implements Host {
     this.#startServer(options).then(done, done);
   }
 
+  #unlessGivenUp(work: Promise<void>): Promise<void> {
+    this.#work = work;
+    return unlessAborted(work, { signal: this.#givenUp.signal });
+  }
+
   async #addressesOf(name: string): Promise<string[]> {
     const { listen, resolve } = this.#settings;
     const found = await (resolve?.(name) ??
@@ -96,7 +118,7 @@ export class NodeHost implements Host {
 
   async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
     const { server: chosen = {}, tickTimeMs, libraries } = this.#settings;
-    await this.#directory.check();
+    await this.#unlessGivenUp(this.#directory.check());
     const servers = membersOf(config).map((member) => ({
       ...(config.addresses?.get(member) as MemberAddress),
       sid: member,

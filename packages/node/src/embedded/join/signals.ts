@@ -6,6 +6,7 @@
  * listens, or if a listener removes itself and raises the signal again, as `signal-exit` does.
  */
 import { constants } from 'node:os';
+import { hasHungDisk, killProcess } from '../../store/hung-disk.js';
 
 interface Stoppable {
   retire(): Promise<void>;
@@ -76,5 +77,7 @@ function listenFor(signal: Signal, member: Stoppable): () => void {
 
 /** Exits as a shell reports a signal. PID 1 of a container would ignore a raised one. */
 function exit(signal: Signal): void {
+  // The service's own listeners run first.
+  if (hasHungDisk()) process.on('exit', killProcess);
   process.exit(128 + constants.signals[signal]);
 }

@@ -6,6 +6,7 @@ import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
+import { awaitRelease } from '../../store/hung-disk.js';
 import { type HostStatus, STARTING } from '../host/host-monitor.js';
 import { standBy } from '../host/standby.js';
 import { Stage, setStage } from './exit-stage.js';
@@ -14,6 +15,9 @@ import type { FromThread, ThreadData, ToThread } from './messages.js';
 import { librariesPath } from './thread-libraries.js';
 
 const RESTART_PAUSE_MS = 500;
+
+/** The longest wait for the thread of `file:` to close. It may hang in a call of the disk. */
+const FILE_CLOSE_MS_MAX = 10_000;
 
 /**
  * The time after which a guest loads the thread's code. That must not delay its start. It cannot
@@ -81,17 +85,28 @@ export class ServerThread {
     this.#standby?.abort();
   }
 
-  /** Resolves when the thread has ended. */
+  /** Resolves when the thread has ended, or its disk has been given up. */
   close(): Promise<void> {
-    this.#closed ??= new Promise((resolve) => {
-      this.#timer?.cancel();
-      this.#standby?.abort();
-      this.#opening?.reject(new Error('this instance is stopping'));
-      if (this.#worker === undefined) return resolve();
-      this.#worker.once('exit', () => resolve());
-      this.tell({ type: 'close' });
-    });
+    this.#closed ??= this.#close();
     return this.#closed;
+  }
+
+  async #close(): Promise<void> {
+    const { directory: dataDir, join, log } = this.#options;
+    const worker = this.#worker;
+    this.#timer?.cancel();
+    this.#standby?.abort();
+    this.#opening?.reject(new Error('this instance is stopping'));
+    if (worker === undefined) return;
+    const exited = new Promise((resolve) => worker.once('exit', resolve));
+    this.tell({ type: 'close' });
+    if (join === undefined) return awaitRelease(exited, { dataDir, log, ms: FILE_CLOSE_MS_MAX });
+    // A member limits its own close. But its thread cannot end before the threads of its disk.
+    await Promise.race([
+      exited,
+      new Promise<void>((resolve) => worker.on('message', ({ type }: FromThread) => type === 'closed' && resolve())),
+    ]);
+    await awaitRelease(exited, { dataDir, log });
   }
 
   /** Starts the thread, as soon as it is needed. */

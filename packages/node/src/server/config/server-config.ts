@@ -109,8 +109,8 @@ export interface ServerConfig extends ChosenOptions {
   /** False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default. */
   readonly createDataDir?: boolean | undefined;
   /**
-   * True to run small writes and their flushes in the event loop for as long as the disk is fast.
-   * Single writes complete sooner, but a disk that stalls blocks the whole process. False by
+   * True to let the event loop wait for small writes and their flushes while the disk is fast.
+   * Single writes complete sooner, and each call blocks the loop for 5 ms at most. False by
    * default; `quorate serve` sets it.
    */
   readonly blockingFlush?: boolean | undefined;

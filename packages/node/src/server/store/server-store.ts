@@ -29,6 +29,14 @@ export interface LastSnapshot {
   readonly wallMs: number;
 }
 
+interface StoreParts {
+  readonly log: Logger;
+  readonly clock: Clock;
+  /** Undefined if nothing is measured. */
+  readonly meter: StoreMeter | undefined;
+  readonly ownsLoop?: boolean | undefined;
+}
+
 export class ServerStore {
   readonly storage: Storage;
   /** Resolves when the store is closed, and another process may open its files. */
@@ -46,12 +54,9 @@ export class ServerStore {
   /** The last snapshot that was not written because the disk is nearly full. */
   #skipped: Zxid | undefined;
 
-  /** @param meter undefined if nothing is measured. */
-  constructor(
-    config: ServerConfig,
-    { log, clock, meter }: { readonly log: Logger; readonly clock: Clock; readonly meter: StoreMeter | undefined },
-  ) {
-    const { storage, released } = this.#open(config, log, meter);
+  constructor(config: ServerConfig, parts: StoreParts) {
+    const { log, clock, meter } = parts;
+    const { storage, released } = this.#open(config, parts);
     this.released = released;
     this.#config = config;
     this.#log = log;
@@ -101,14 +106,13 @@ export class ServerStore {
 
   #open(
     { dataDir, storage, blockingFlush, sid = 1 }: ServerConfig,
-    log: Logger,
-    meter: StoreMeter | undefined,
+    { log, meter, ownsLoop }: StoreParts,
   ): Pick<ServerStore, 'storage' | 'released'> {
     if (storage !== undefined) return { storage: storage(), released: Promise.resolve() };
     if (dataDir === undefined) return { storage: new MemoryStorage({ clock: realClock }), released: Promise.resolve() };
     const onSkipped = (zxid: Zxid): void => {
       this.#skipped = zxid;
     };
-    return openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped });
+    return openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped, ownsLoop });
   }
 }

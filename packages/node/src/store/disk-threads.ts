@@ -1,0 +1,97 @@
+/**
+ * The threads that make the calls of stores (docs/decisions/disk-threads.md). Node's own pool is
+ * shared by the whole process, so a service that fills it would stop its server.
+ *
+ * A thread costs about 10 MB. So another starts only if a call has to wait, and idle ones end.
+ */
+import { realClock, type Timer } from '@quorate/ports';
+import { DiskThread, type Job } from './disk-thread.js';
+import { type Callback, type CallName, callInPool, type FileCall, type FileResults } from './file-call.js';
+
+/** The limit on threads. A store has a few calls at a time, and each that hangs takes a thread. */
+const THREADS_MAX = 32;
+
+/** The time for which a call waits for a busy thread before another thread is started. */
+const GROW_AFTER_MS = 10;
+
+/** The pause after a thread has failed to start. */
+const RETRY_MS = 1_000;
+
+export class DiskThreads {
+  /** The oldest first. Calls go to the first free one, so that the others become idle. */
+  #threads: readonly DiskThread[] = [];
+  readonly #waiting: Job[] = [];
+  #timer: Timer | undefined;
+  #keepers = 0;
+  /** True if the runtime's pool makes all calls. The threads rely on how Node shares open files. */
+  #usesPool = 'bun' in process.versions || 'deno' in process.versions;
+
+  /** True while any thread works on a call. */
+  get isInCall(): boolean {
+    return this.#threads.some((thread) => thread.isInCall);
+  }
+
+  /** Makes a call. Calls back before it returns only if the call has ended within `waitMs`. */
+  run<Name extends CallName>(call: FileCall<Name>, done: Callback<FileResults[Name]>, waitMs = 0): void {
+    if (this.#usesPool) return callInPool(call, done);
+    for (const thread of this.#threads) if (thread.isFree) return thread.run({ call, done }, waitMs);
+    this.#waiting.push({ call, done });
+    if (this.#threads.length === 0) this.#grow();
+    else this.#watchWaiting(GROW_AFTER_MS);
+  }
+
+  /** Keeps one thread ready, until the returned function is called. */
+  keepOne(): () => void {
+    this.#keepers++;
+    if (this.#threads.length === 0) this.#grow();
+    return () => void this.#keepers--;
+  }
+
+  #watchWaiting(ms: number): void {
+    const oldest = this.#waiting[0];
+    if (oldest === undefined) return;
+    this.#timer ??= realClock.setTimer(ms, () => {
+      this.#timer = undefined;
+      // A reply that this event loop has not read yet is no reason for another thread.
+      if (this.#waiting[0] === oldest && this.#threads.every((thread) => thread.isInCall)) this.#grow();
+      else this.#watchWaiting(GROW_AFTER_MS);
+    });
+  }
+
+  #grow(): void {
+    if (this.#usesPool || this.#threads.length >= THREADS_MAX) return;
+    try {
+      const started = new DiskThread({
+        onFree: () => this.#dispatch(),
+        onIdle: (thread) => this.#onIdle(thread),
+        onFailure: (thread, error) => this.#onFailure(thread, error),
+      });
+      this.#threads = [...this.#threads, started];
+    } catch (error) {
+      this.#onFailure(undefined, error as Error);
+    }
+  }
+
+  #dispatch(): void {
+    for (const thread of this.#threads) if (this.#waiting.length > 0 && thread.isFree) thread.run(this.#waiting.shift() as Job);
+    this.#watchWaiting(GROW_AFTER_MS);
+  }
+
+  #onIdle(thread: DiskThread): void {
+    if (!thread.isFree || (this.#keepers > 0 && thread === this.#threads[0])) return;
+    this.#threads = this.#threads.filter((other) => other !== thread);
+    thread.end();
+  }
+
+  #onFailure(thread: DiskThread | undefined, error: Error): void {
+    this.#threads = this.#threads.filter((other) => other !== thread);
+    if (this.#threads.length > 0) return this.#watchWaiting(RETRY_MS);
+    // This is for good: if a worker opens a file itself, Node expects it to close that file too.
+    this.#usesPool = true;
+    process.emitWarning(`Quorate has no thread for its disk (${error.message}), so it shares Node's thread pool. Allow worker threads`);
+    for (const { call, done } of this.#waiting.splice(0)) callInPool(call, done);
+  }
+}
+
+/** The threads of this event loop, which all of its stores share. */
+export const diskThreads: DiskThreads = new DiskThreads();

@@ -1,0 +1,43 @@
+/**
+ * Stops without a disk that does not answer. A call of the file system cannot be cancelled, and
+ * Node joins every thread before it exits. So only a signal ends a process with a call that hangs.
+ */
+import { endsWithin } from '@quorate/client/internal';
+import { realClock } from '@quorate/ports';
+import type { Logger } from '../logging/logger.js';
+
+/** The time for which a close waits for the calls that are under way. */
+export const DISK_WAIT_MS = 2_000;
+
+/** The work that a close has left behind. Like the exit that it delays, it is the process's. */
+const unfinished = new Set<Promise<unknown>>();
+
+interface DiskWait {
+  readonly dataDir: string | undefined;
+  readonly log: Pick<Logger, 'warn'>;
+  readonly ms?: number;
+}
+
+/** Waits until a directory is released, or warns and gives up. The release then comes later. */
+export async function awaitRelease(released: Promise<unknown>, { dataDir, log, ms = DISK_WAIT_MS }: DiskWait): Promise<void> {
+  if (await endsWithin(realClock, ms, released)) return;
+  const forget = (): void => void unfinished.delete(released);
+  unfinished.add(released);
+  released.then(forget, forget);
+  log.warn(
+    { dataDir },
+    `the disk of ${dataDir} has not answered for ${ms} ms, so the close goes on without it. Until it answers, the directory stays locked, and only a kill ends this process: check the disk`,
+  );
+}
+
+/** Returns true if a close has left a call behind, for which `process.exit` would wait. */
+export function hasHungDisk(): boolean {
+  return unfinished.size > 0;
+}
+
+/** Ends this process without waiting for its threads. */
+export function killProcess(): never {
+  process.kill(process.pid, 'SIGKILL');
+  // The first process of a container ignores even that signal from itself (pid_namespaces(7)).
+  return process.abort();
+}

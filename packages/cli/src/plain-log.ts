@@ -8,15 +8,18 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set(['sid', 'dataDir']);
 
 /** Returns a logger that writes warnings to `stream`. The command itself reports a failure. */
 export function plainLog(stream: Writable): Logger {
+  let dropped = 0;
   return {
     info() {},
     warn(fields, message) {
-      const details = Object.entries(fields)
+      if (isStalled(stream)) return void dropped++;
+      const details = Object.entries({ ...fields, linesLost: dropped || undefined })
         .filter(([name, value]) => value !== undefined && !KNOWN_FIELDS.has(name))
         .map(([name, value]) => `${name}: ${textOf(value)}`);
       const line = details.length === 0 ? message : `${message} (${details.join(', ')})`;
       // A peer chooses some of the text, and must not forge lines or steer the terminal.
-      if (!isStalled(stream)) stream.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
+      stream.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
+      dropped = 0;
     },
     error() {},
   };

@@ -42,8 +42,8 @@ no preparation: it starts once all voters are reachable and all their directorie
   --join-auth-file FILE  the user:password that may reconfigure (default: $QUORATE_JOIN_AUTH)
   --join-tls           connect to those addresses by TLS, with the ssl.* stores of zoo.cfg
   --memory             keep everything in memory: it is lost with the process
-  --no-blocking-flush  always flush in the thread pool: single writes take longer, but reads and
-                       heartbeats never wait for the disk
+  --no-blocking-flush  never let the event loop wait for a flush (default: for up to 5 ms); single
+                       writes then take longer
   --host ADDRESS       address of the client port (default 127.0.0.1 without zoo.cfg)
   --port N             client port (default 2181); 0 picks a free one
   --sid N              the id of this server (default 1)
@@ -61,7 +61,8 @@ no preparation: it starts once all voters are reachable and all their directorie
   --audit              log who changes what
   --log                log to stderr, a line of JSON for each event (default: warnings, as text)
 
-Exit code: 0 after a signal, 1 on failure, 2 if the options or zoo.cfg are invalid.
+Exit code: 0 after a signal, 1 on failure, 2 if the options or zoo.cfg are invalid. A signal
+ends the process within 26 s; if its disk hangs, the process kills itself.
 `;
 
 export const serveOptions = {

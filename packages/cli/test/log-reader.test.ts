@@ -5,11 +5,12 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Writable } from 'node:stream';
+import { PassThrough, Writable } from 'node:stream';
 import { connect } from '@quorate/node';
 import { expect, onTestFinished, test } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
 import { jsonLog } from '../src/json-log.js';
+import { plainLog } from '../src/plain-log.js';
 
 test('a server outlives the reader of its log, and exits with 0 on SIGTERM', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
@@ -51,4 +52,14 @@ test('a stalled reader costs one megabyte, and later learns how many lines it mi
   const lost = 3_000 - lines.length;
   log.warn({}, 'again');
   expect(lines.at(-1)).toMatchObject({ message: 'again', linesLost: lost });
+});
+
+test('the plain log counts its lost lines too', async () => {
+  const reader = new PassThrough({ encoding: 'utf8' });
+  const log = plainLog(reader);
+  for (const message of ['x'.repeat(2 ** 21), 'lost', 'lost']) log.warn({}, message);
+  reader.read();
+  await new Promise(setImmediate);
+  for (const message of ['again', 'more']) log.warn({}, message);
+  expect(reader.read()).toBe('again (linesLost: 2)\nmore\n');
 });

@@ -33,8 +33,13 @@ export async function inTemporaryFolder<T>(task: (folder: string) => Promise<T>)
   try {
     return await task(folder);
   } finally {
-    process.off('exit', removeAtOnce);
-    await rm(folder, { recursive: true, force: true });
+    try {
+      await rm(folder, { recursive: true, force: true });
+      process.off('exit', removeAtOnce);
+    } catch {
+      // The children of a failed task may still write. The task's error must not be hidden, so the
+      // folder is left to the exit.
+    }
   }
 }
 

@@ -38,7 +38,7 @@ export class Remote<Served extends Functions> {
   /** @param env variables beside those of this process. */
   constructor(program: string, env: Readonly<Record<string, string>> = {}) {
     this.#child = fork(program, { execArgv: [], serialization: 'advanced', env: { ...process.env, ...env } });
-    process.on('exit', this.#kill);
+    process.prependListener('exit', this.#kill);
     this.#child.on('message', (reply: Reply) => this.#waiting.get(reply[0])?.(reply));
     this.#child.once('exit', () => {
       this.#hasExited = true;

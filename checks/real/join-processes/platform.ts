@@ -24,7 +24,7 @@ export class Platform {
   constructor(folder: string, onMessage: (pod: Pod, message: never) => void) {
     this.folder = mkdtempSync(join(folder, 'service-'));
     this.#onMessage = onMessage;
-    process.on('exit', () => {
+    process.prependListener('exit', () => {
       for (const { child } of this.pods) child.kill('SIGKILL');
     });
   }

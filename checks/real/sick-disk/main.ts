@@ -4,11 +4,11 @@
  * its server must serve again. The times are printed, and not judged.
  *
  *     --only NAME    the sick process; all of these by default:
- *                    leader, follower            of `quorate serve`
- *                    pool-leader, pool-follower  the same with --no-blocking-flush
- *                    join, machine               each instance of { join } or startMachine in turn
+ *                    leader, follower              of `quorate serve`
+ *                    async-leader, async-follower  the same with --no-blocking-flush
+ *                    join, machine                 each process of { join } or startMachine in turn
  *     --fault NAME   hangs, or crawls with 2 s for a flush; both by default
- *     --short        only leader and pool-leader, unless --only is given, and all at the same time
+ *     --short        only leader and async-leader, unless --only is given, and all at once
  *
  * `--only` and `--fault` may be repeated.
  */
@@ -24,13 +24,13 @@ import { tryInstances } from './instances.ts';
 import { tryServers } from './servers.ts';
 import type { Setting } from './trial.ts';
 
-const POOL = ['--no-blocking-flush'];
+const NO_BLOCKING = ['--no-blocking-flush'];
 
 const CASES = {
   leader: (setting) => tryServers(setting, 'leader', []),
-  'pool-leader': (setting) => tryServers(setting, 'leader', POOL),
+  'async-leader': (setting) => tryServers(setting, 'leader', NO_BLOCKING),
   follower: (setting) => tryServers(setting, 'follower', []),
-  'pool-follower': (setting) => tryServers(setting, 'follower', POOL),
+  'async-follower': (setting) => tryServers(setting, 'follower', NO_BLOCKING),
   join: (setting) => tryInstances(setting, 'join'),
   machine: (setting) => tryInstances(setting, 'machine'),
 } satisfies Record<string, (setting: Setting) => Promise<boolean>>;
@@ -43,9 +43,11 @@ await command(() => {
       short: { type: 'boolean', default: false },
     },
   });
-  const only = values.only ?? (values.short ? ['leader', 'pool-leader'] : undefined);
+  const only = values.only ?? (values.short ? ['leader', 'async-leader'] : undefined);
   const names = chosen('only', only, Object.keys(CASES) as (keyof typeof CASES)[]);
   const faults = chosen('fault', values.fault, Object.keys(FLUSH_MS) as Fault[]);
+  // Each instance has a listener that kills it at exit.
+  process.setMaxListeners(0);
   return inTemporaryFolder(async (folder) => {
     const disks = new SickDisks(folder);
     const [cli, instance] = await Promise.all([bundle(PROGRAM, { folder }), bundle(new URL('./instance.ts', import.meta.url), { folder })]);

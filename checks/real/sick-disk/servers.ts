@@ -6,7 +6,7 @@ import type { Client } from 'quorate';
 import { foundEnsemble } from '../../harness/quorate.ts';
 import type { ServerProcess } from '../../harness/server-process.ts';
 import { until } from '../../harness/until.ts';
-import { holdLock, OPTIONS } from './held-lock.ts';
+import { holdAtRest, holdLock, OPTIONS } from './held-lock.ts';
 import { runTrial, type Setting } from './trial.ts';
 
 export async function tryServers(setting: Setting, mode: 'leader' | 'follower', flags: readonly string[]): Promise<boolean> {
@@ -35,6 +35,7 @@ async function tryClients(setting: Setting, servers: readonly ServerProcess[], s
   await using writer = await connectAt(2);
   await using coordinator = await openCoordinator(hosts, OPTIONS);
   const lostLock = await holdLock(coordinator, 'held');
+  await using resting = await holdAtRest(hosts);
   return await runTrial(setting, {
     sick,
     calls: {
@@ -54,7 +55,7 @@ async function tryClients(setting: Setting, servers: readonly ServerProcess[], s
           (error) => [`the session of the client "${name}" was lost: ${error}`],
         ),
       );
-      return [...(await Promise.all(sessions)).flat(), ...lostLock()];
+      return [...(await Promise.all(sessions)).flat(), ...lostLock(), ...resting.losses()];
     },
   });
 }

@@ -7,7 +7,7 @@ export function whole(name: string, text: string, low: number): number {
   return number;
 }
 
-/** Parses a repeated option, whose default is all names. @throws RangeError if a name is unknown. */
+/** Parses a repeated option; the default is all names. @throws RangeError if a name is unknown. */
 export function chosen<Name extends string>(option: string, given: readonly string[] | undefined, all: readonly Name[]): readonly Name[] {
   const unknown = given?.find((name) => !all.includes(name as Name));
   if (unknown !== undefined) throw new RangeError(`--${option} must be one of ${all.join(', ')}, not "${unknown}"`);

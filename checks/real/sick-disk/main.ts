@@ -8,7 +8,7 @@
  *                    async-leader, async-follower  the same with --no-blocking-flush
  *                    join, machine                 each process of { join } or startMachine in turn
  *     --fault NAME   hangs, or crawls with 2 s for a flush; both by default
- *     --short        only leader and async-leader, unless --only is given, and all at once
+ *     --short        runs the cases at the same time, and by default only those of leader
  *
  * `--only` and `--fault` may be repeated.
  */
@@ -43,7 +43,7 @@ await command(() => {
       short: { type: 'boolean', default: false },
     },
   });
-  const only = values.only ?? (values.short ? ['leader', 'async-leader'] : undefined);
+  const only = values.only ?? (values.short ? ['leader'] : undefined);
   const names = chosen('only', only, Object.keys(CASES) as (keyof typeof CASES)[]);
   const faults = chosen('fault', values.fault, Object.keys(FLUSH_MS) as Fault[]);
   // Each instance has a listener that kills it at exit.

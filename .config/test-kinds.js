@@ -20,6 +20,7 @@ export const LONG = [
   'checks/**/*.test.ts',
   'packages/cli/test/{cli,heap-growth,lazy-loading,log-reader,stopping,slow-disks}.test.ts',
   'packages/log/test/{small-volume,snapshot-pace}.test.ts',
+  'packages/node/test/join-sick-disk.test.ts',
   'packages/machine/test/{codec,members,recovery,znodes}.test.ts',
   'packages/node/test/{admin,apache-files,backup,client-tls,connection-suite,early-peers,following-clients,join-ensemble,join-plans}.test.ts',
   'packages/node/test/{join-signals,link-memory,operators,peer-ensemble,peer-transport,raw-opcodes,reconfig,start-machine}.test.ts',

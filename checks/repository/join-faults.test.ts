@@ -1,6 +1,10 @@
 import type { Server, Storage } from '@quorate/server';
 import { picture } from '@quorate/testkit';
-import { expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Autopilot } from '../../packages/node/src/embedded/join/core/autopilot.ts';
+import type { Settled } from '../../packages/node/src/embedded/join/core/greeting.ts';
+import type { Files } from '../../packages/node/src/embedded/join/core/host.ts';
+import { presenceOf } from '../../packages/node/src/embedded/join/core/presence.ts';
 import type { ONE_AT_A_TIME } from '../simulated/join-faults/deployments.ts';
 import { CALM, drawHistory, OPERATIONS, type OperationName, play, shrink } from '../simulated/join-faults/history.ts';
 import type { Pod } from '../simulated/join-faults/pod.ts';
@@ -153,4 +157,98 @@ test('a failure shrinks to the operation that causes it, and has a picture', () 
   broken.mockRestore();
   expect([small.violation?.property, small.history.steps]).toEqual(['NoLostWrite', [['long absence', 1]]]);
   expect(picture(small.record)).toContain('/never-written');
+});
+
+describe('beside a sick disk', () => {
+  const HANGS = { call: 'flush', delayMs: Number.POSITIVE_INFINITY } as const;
+
+  function deployed(count: number) {
+    const world = new World(1, CALM);
+    const [service, random] = [new Service(world, 'p'), world.streams.stream('test')];
+    world.play(service.joined(...Array.from({ length: count }, () => service.start(random))));
+    world.clock.advance(15_000);
+    const leader = service.pods.find(({ isLeading }) => isLeading) as Pod;
+    const followers = service.pods.filter((pod) => pod !== leader && leader.instance.config.voters.includes(pod.instance.server?.sid ?? 0));
+    return { world, service, random, leader, followers: followers as [Pod, Pod, ...Pod[]] };
+  }
+
+  test('five voters become three for two sick disks, and five again after the time of doubt', () => {
+    const { world, leader, followers } = deployed(5);
+    const { instance } = leader;
+    for (const pod of followers.slice(0, 2)) pod.sicken(HANGS);
+    world.clock.advance(5_000);
+    expect(world.events.map(({ text }) => text).join()).toMatch(/demote \d \(slow disk\), demote \d \(slow disk\)/);
+    expect(presenceOf(followers[0].instance.id, instance.directory, instance.settled).problem).toBe('its disk is slow or hangs');
+    for (const pod of followers) pod.cure();
+    world.clock.advance(290_000);
+    expect(instance.config.voters).toHaveLength(3);
+    world.clock.advance(20_000);
+    expect(instance.config.voters).toHaveLength(5);
+  });
+
+  // The highest id gets the highest sid, which wins the election.
+  test.each([
+    ['follower', '0'],
+    ['leader', 'f'],
+  ])('two founders get ready although the %s cannot record the founding', (_, digit) => {
+    const world = new World(1, CALM);
+    const [service, random, volume] = [new Service(world, 'p'), world.streams.stream('test'), new Volume()];
+    const open = volume.files.bind(volume);
+    const hangsIn = (files: Files): Files => ({
+      ...files,
+      saveIdentity: (identity, done) => identity.isFounded === true || files.saveIdentity(identity, done),
+    });
+    volume.files = (clock, latencyMs) => hangsIn(open(clock, latencyMs));
+    volume.identity = { name: 'shop', id: digit.repeat(16) };
+    const sick = service.start(random, { volume });
+    world.play(service.joined(service.start(random), service.start(random)));
+    expect([sick.hasJoined, sick.waitingFor]).toEqual([false, expect.stringContaining('the disk of p1 is slow or hangs')]);
+  });
+
+  test('a spare that never reads its store is awaited only for replaceAfterMs', () => {
+    const { world, service, random, leader, followers } = deployed(3);
+    const volume = new Volume();
+    const open = volume.storage.bind(volume);
+    volume.storage = (clock, latencyMs) => ({ ...open(clock, latencyMs), recover() {} });
+    service.start(random, { volume });
+    world.clock.advance(2_000);
+    followers[0].kill();
+    const done = vi.fn();
+    leader.process.enter(() => leader.instance.awaitReady(done));
+    world.clock.advance(50_000);
+    expect(done).not.toHaveBeenCalled();
+    world.clock.advance(15_000);
+    expect(done).toHaveBeenCalledWith(true);
+  });
+
+  test('a voter is ready under a leader of 0.4.0, which counts on the sick one', () => {
+    const { world, service, leader, followers } = deployed(3);
+    const { staying, leaving } = leader.instance.settled as Settled;
+    const step = vi.spyOn(Autopilot.prototype, 'step').mockReturnValue({ staying, leaving });
+    onTestFinished(() => step.mockRestore());
+    followers[0].sicken(HANGS);
+    world.clock.advance(5_000);
+    world.play(service.ask(followers[1]));
+    expect(followers.map(({ instance }) => instance.isReady)).toEqual([false, true]);
+  });
+
+  test('the clients move on if their stand-in dies in silence', () => {
+    const { world, service, followers } = deployed(5);
+    const standIn = () => service.pods.find(({ address }) => address === followers[0].instance.standIn?.address);
+    followers[0].sicken(HANGS);
+    world.clock.advance(3_000);
+    (standIn() as Pod).kill(true);
+    world.clock.advance(3_000);
+    expect(standIn()).toBeDefined();
+  });
+
+  test('an instance without a leader names the disk, and advises no recovery', () => {
+    const { world, leader, followers } = deployed(3);
+    followers[0].sicken(HANGS);
+    world.clock.advance(3_000);
+    leader.kill();
+    world.clock.advance(20_000);
+    expect(followers[1].waitingFor).toContain(`at ${followers[0].address} is slow or hangs`);
+    expect(followers[1].waitingFor).not.toContain('recover');
+  });
 });

@@ -31,6 +31,10 @@ const functions = {
   async hold(name: string) {
     lostLock = await holdLock(coordinator, name);
   },
+  ready() {
+    const { health } = coordinator;
+    if (!health.isReady) throw new Error(health.reason);
+  },
   write: () => replica.submit('add'),
   read: () => replica.read(({ count }) => count),
   lock: () => coordinator.locks.request(String(process.pid), () => {}),

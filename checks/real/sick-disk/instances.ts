@@ -1,6 +1,6 @@
 /**
- * A sick disk under each of three instances in turn, so that the leader gets one too. Only the two
- * sound instances must go on, because an instance uses its own server.
+ * A sick disk under each of three instances in turn, so that the leader gets one too. With
+ * `{ join }` all three must go on. The callers of a sick replica of a machine have no other one.
  */
 import { join } from 'node:path';
 import { freePorts } from '../../harness/free-ports.ts';
@@ -17,14 +17,14 @@ export async function tryInstances(setting: Setting, kind: keyof typeof CALLS): 
   try {
     await Promise.all(instances.map(({ sid, remote }) => remote.call(kind, { sid, peers, dataDir: join(folder, String(sid)) })));
     for (const sick of instances) {
-      const sound = instances.filter((instance) => instance !== sick);
-      if (kind === 'join') for (const { sid, remote } of sound) await remote.call('hold', `held by ${sid} beside ${sick.sid}`);
-      const calls = sound.flatMap(({ sid, remote }) => CALLS[kind].map((call) => [`${call} at ${sid}`, () => remote.call(call)] as const));
+      const served = instances.filter((instance) => kind === 'join' || instance !== sick);
+      if (kind === 'join') for (const { sid, remote } of served) await remote.call('hold', `held by ${sid} beside ${sick.sid}`);
+      const calls = served.flatMap(({ sid, remote }) => CALLS[kind].map((call) => [`${call} at ${sid}`, () => remote.call(call)] as const));
       const hasPassed = await runTrial(setting, {
         sick: { sid: sick.sid, pid: sick.remote.pid },
         calls: Object.fromEntries(calls),
-        callSick: () => sick.remote.call('write'),
-        losses: async () => (await Promise.all(sound.map(({ remote }) => remote.call('losses')))).flat(),
+        callSick: () => sick.remote.call(kind === 'join' ? 'ready' : 'write'),
+        losses: async () => (await Promise.all(served.map(({ remote }) => remote.call('losses')))).flat(),
       });
       if (!hasPassed) return false;
     }

@@ -2,7 +2,7 @@
 import type { Random } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol';
 import { between, chance, millis, pick } from '@quorate/testkit';
-import { PROBATION_TICKS } from '../../../packages/node/src/embedded/join/core/autopilot.ts';
+import { PROBATION_TICKS } from '../../../packages/node/src/embedded/join/core/member-watch.ts';
 import { shuffled } from '../../../packages/testkit/src/world/random-streams.ts';
 import type { Pod } from './pod.ts';
 import { Service } from './service.ts';
@@ -10,7 +10,7 @@ import { Volume } from './volume.ts';
 import { type Script, Violated } from './world.ts';
 
 /** The time after which new members have taken their votes: twice their probation. */
-const SETTLING_MS = 2 * PROBATION_TICKS * 500;
+export const SETTLING_MS = 2 * PROBATION_TICKS * 500;
 
 /** The time within which a leader removes the members that have stopped. */
 const FORGETTING_MS = 70_000;
@@ -115,7 +115,7 @@ export const SEVERAL_AT_ONCE = {
     if (service.hasList) return;
     const blue = [...service.pods];
     // A member that has stopped lately may be of a release that crashes, and holds up the change.
-    yield* service.within(FORGETTING_MS, () => blue.every(({ instance }) => membersOf(instance.config).length === blue.length));
+    yield* forgetStopped(service);
     yield* service.joined(...blue.map(() => service.start(random)));
     yield SETTLING_MS;
     for (const pod of blue) pod.kill(chance(random, 200));
@@ -238,6 +238,12 @@ export function* firstDeployment(service: Service, random: Random): Script {
     service.start(random, { volume: hasData || chance(random, 500) ? crashed.volume : new Volume() });
   }
   yield* service.joined(...service.pods);
+}
+
+/** Waits until the leader has removed the members that have stopped. */
+export function* forgetStopped(service: Service): Script {
+  const { pods } = service;
+  yield* service.within(FORGETTING_MS, () => pods.every(({ instance }) => membersOf(instance.config).length === pods.length));
 }
 
 /** Stops pods one at a time. No replacement comes, so another pod is asked if it is ready. */

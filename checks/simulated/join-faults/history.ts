@@ -4,9 +4,10 @@ import { RandomStreams } from '../../../packages/testkit/src/world/random-stream
 import { firstDeployment, ONE_AT_A_TIME, type Operation, SEVERAL_AT_ONCE } from './deployments.ts';
 import { DISASTERS } from './disasters.ts';
 import { Service } from './service.ts';
+import { SICK_DISKS } from './sick-disks.ts';
 import { type Knobs, type Script, Violated, World } from './world.ts';
 
-export const OPERATIONS = { ...ONE_AT_A_TIME, ...SEVERAL_AT_ONCE, ...DISASTERS } satisfies Record<string, Operation>;
+export const OPERATIONS = { ...ONE_AT_A_TIME, ...SEVERAL_AT_ONCE, ...DISASTERS, ...SICK_DISKS } satisfies Record<string, Operation>;
 export type OperationName = keyof typeof OPERATIONS;
 
 export interface History {
@@ -43,15 +44,21 @@ const HARDEST: Partial<Record<OperationName, Partial<Knobs>>> = {
   'drained node with all pods': { instances: 3, votersMin: 1, hasList: false },
   'one volume restored from a snapshot that no term remembers': { instances: 3, votersMin: 1 },
   'loss of a majority': { instances: 5 },
+  'sick spare beside an absent voter': { instances: 3 },
+  'all disks slow': { instances: 4 },
 };
+
+/** One seed in this many has sick disks. */
+export const SICK_EVERY = 4;
 
 export function drawHistory(seed: number): History {
   const random = new RandomStreams(seed).stream('history');
-  const draw = (): OperationName => {
-    const group = pick(random, [ONE_AT_A_TIME, ONE_AT_A_TIME, SEVERAL_AT_ONCE, DISASTERS]);
+  const draw = (index: number): OperationName => {
+    const isSick = seed % SICK_EVERY === 0 && (index === 0 || chance(random, 600));
+    const group = isSick ? SICK_DISKS : pick(random, [ONE_AT_A_TIME, ONE_AT_A_TIME, SEVERAL_AT_ONCE, DISASTERS]);
     return pick(random, Object.keys(group)) as OperationName;
   };
-  const steps = Array.from({ length: between(random, 1, 3) }, (_, index) => [draw(), index] as const);
+  const steps = Array.from({ length: between(random, 1, 3) }, (_, index) => [draw(index), index] as const);
   return { seed, steps, knobs: chance(random, 700) ? Object.assign({}, ...steps.map(([name]) => HARDEST[name])) : {} };
 }
 

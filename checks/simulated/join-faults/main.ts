@@ -2,6 +2,7 @@
  * Plays histories of deployments against the shipped core of `joinEnsemble`, in virtual time.
  *
  *     --seeds N, --from N   the number of histories (200), and the first seed (1)
+ *     --sick                plays only seeds with a disk that hangs or crawls: every fourth
  *     --jobs N              the number of processes
  *     --seed N              prints one history, and writes its picture
  *     --shrink              with --seed, first makes a failure small
@@ -17,7 +18,7 @@ import { command, whole } from '../../harness/command-line.ts';
 import type { Mutant } from '../../harness/mutant.ts';
 import { StaleMutants } from '../../harness/patch.ts';
 import { serveChildren } from '../../harness/serve-children.ts';
-import { drawHistory, play, shrink } from './history.ts';
+import { drawHistory, play, SICK_EVERY, shrink } from './history.ts';
 import { MUTANTS } from './mutants.ts';
 import type { Summary } from './worker.ts';
 
@@ -31,12 +32,18 @@ await command(async () => {
       from: { type: 'string', default: '1' },
       jobs: { type: 'string', default: String(availableParallelism()) },
       seed: { type: 'string' },
+      sick: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
       mutants: { type: 'boolean', default: false },
     },
   });
   if (values.seed !== undefined) return showSeed(whole('seed', values.seed, 0), values.shrink);
-  const range = { from: whole('from', values.from, 0), count: whole('seeds', values.seeds, 1), jobs: whole('jobs', values.jobs, 1) };
+  const range = {
+    from: whole('from', values.from, 0),
+    count: whole('seeds', values.seeds, 1),
+    jobs: whole('jobs', values.jobs, 1),
+    stride: values.sick ? SICK_EVERY : 1,
+  };
   return values.mutants ? findMutants(range) : runCampaign(range);
 }, StaleMutants);
 
@@ -44,6 +51,8 @@ interface Range {
   readonly from: number;
   readonly count: number;
   readonly jobs: number;
+  /** Only the multiples of this number are played. */
+  readonly stride: number;
 }
 
 /** Prints the events of one history, and writes its picture. */
@@ -92,13 +101,18 @@ async function findMutants(range: Range): Promise<boolean> {
 }
 
 /** Plays seeds in child processes. With a mutant, it stops at the first violation. */
-function playSeeds({ from, count, jobs }: Range, mutant: Mutant | undefined, onSummary: (summary: Summary) => void): Promise<Summary[]> {
+function playSeeds(
+  { from, count, jobs, stride }: Range,
+  mutant: Mutant | undefined,
+  onSummary: (summary: Summary) => void,
+): Promise<Summary[]> {
   return inTemporaryFolder(async (folder) => {
     const summaries: Summary[] = [];
-    let [next, end] = [from, from + count];
+    let next = Math.ceil(from / stride);
+    let end = next + count;
     await serveChildren<number, Summary>(await bundle(new URL('./worker.ts', import.meta.url), { folder, mutant }), {
       jobs,
-      take: () => (next < end ? next++ : undefined),
+      take: () => (next < end ? stride * next++ : undefined),
       onOutcome(summary) {
         summaries.push(summary);
         onSummary(summary);

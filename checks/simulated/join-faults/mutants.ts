@@ -14,9 +14,9 @@ export const MUTANTS: readonly Mutant[] = [
   mutant(
     'absent-voter-counts',
     'the leader treats an absent voter as synchronized until replaceAfterMs has passed',
-    ['membership-plan', "return health === 'READY' && !isLeaving;", "return health !== 'GONE' && !isLeaving;"],
-    ['membership-plan', "if (health !== 'READY') return health === 'JOINING' ? 3 : 4;", "if (health !== 'READY' && !votes) return 4;"],
-    ['autopilot', 'staying: idsOf(isDependable)', "staying: idsOf(({ health, isLeaving }) => health === 'READY' && !isLeaving)"],
+    ['membership-plan', 'return isSynchronized(health) && !isLeaving;', "return health !== 'GONE' && !isLeaving;"],
+    ['membership-plan', "if (!isSynchronized(health)) return health === 'JOINING' ? 3 : 4;", "if (health !== 'READY' && !votes) return 4;"],
+    ['autopilot', 'staying: idsOf(stays)', "staying: idsOf(({ health, isLeaving }) => health === 'READY' && !isLeaving)"],
   ),
   mutant('no-wait-for-heir', 'a stopping voter exits although the others need its vote', [
     'autopilot',
@@ -78,5 +78,18 @@ export const MUTANTS: readonly Mutant[] = [
     'lineage',
     'abandoned?.includes(this.#ensemble) === true',
     'abandoned === null',
+  ]),
+  mutant('sick-voter-stays', 'a sick voter counts as merely slow', ['member-watch', "if (hasSickDisk) return 'SICK';", '']),
+  mutant('slow-voter-goes', 'the first disk to report a common slowness loses its vote', ['member-watch', "? 'SLOW' :", "? 'SICK' :"]),
+  mutant('vote-flaps', 'a sickness is forgotten at once', ['membership-plan', 'return votes || !wasSick;', 'return true;']),
+  mutant('sick-spare-awaited', 'nobody is ready until a sick spare has synchronized', [
+    'readiness',
+    ' && !stalled.includes(id) && !this.#isSick(id)',
+    '',
+  ]),
+  mutant('stand-in-for-ever', 'a sick instance keeps a stand-in that has stopped', [
+    'detour',
+    'if (!this.isServed) this.#search(',
+    'if (this.#standIn === undefined) this.#search(',
   ]),
 ];

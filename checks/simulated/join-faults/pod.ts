@@ -8,6 +8,7 @@ import { randomId } from '../../../packages/node/src/embedded/join/core/identity
 import { Instance } from '../../../packages/node/src/embedded/join/core/instance.ts';
 import { EXIT_TIMEOUT_MS, STEP_SHARE } from '../../../packages/node/src/embedded/threads/exit-listener.ts';
 import { HostClock, SimProcess } from '../../../packages/testkit/src/world/sim-process.ts';
+import type { Ailment } from './ailment.ts';
 import type { Station } from './network.ts';
 import type { Volume } from './volume.ts';
 import type { World } from './world.ts';
@@ -15,6 +16,9 @@ import { type Write, Writer } from './writer.ts';
 
 /** The number of txns between snapshots. It is low, so that new pods often get a snapshot. */
 const SNAPSHOT_EVERY = 60;
+
+/** The txns before a snapshot that stay in memory. They are few, so leaders read their logs. */
+const LOG_TXNS_IN_MEMORY = 5;
 
 export interface PodOptions {
   readonly name: string;
@@ -46,6 +50,7 @@ export class Pod implements Station {
   readonly #options: PodOptions;
   readonly #random: Random;
   readonly #diskMs: number;
+  #writer: Writer | undefined;
   #isClosing = false;
 
   constructor(world: World, options: PodOptions) {
@@ -80,6 +85,11 @@ export class Pod implements Station {
   get isLeading(): boolean {
     const status = this.instance.server?.status;
     return this.isAlive && status?.serving === true && status.state === 'LEADING';
+  }
+
+  /** The number of its writes that were answered, each with a sync. */
+  get calls(): number {
+    return this.#writer?.synced ?? 0;
   }
 
   accept(socket: ByteChannel): SocketHandler {
@@ -120,7 +130,19 @@ export class Pod implements Station {
     this.#world.clock.setTimer(forMs, () => this.process.resume());
   }
 
+  sicken(ailment: Ailment): void {
+    this.#world.note(this.name, `each ${ailment.call} takes ${Math.round(ailment.delayMs)} ms`, 'fault');
+    this.volume.ailment = ailment;
+  }
+
+  cure(): void {
+    this.#world.note(this.name, 'its disk is sound again', 'fault');
+    this.volume.ailment = undefined;
+  }
+
   #close(): void {
+    // The core waits for its files. It is the real host that gives up on a disk that hangs.
+    if (this.volume.ailment?.call === 'flush') this.process.setTimer(2 * this.#options.settings.leaveTimeoutMs, () => this.kill());
     if (!this.#isClosing) this.instance.close((done) => this.process.setTimer(this.#diskMs, done));
     this.#isClosing = true;
   }
@@ -149,13 +171,19 @@ export class Pod implements Station {
       tickTimeMs,
       syncLimit,
       snapshotEvery: SNAPSHOT_EVERY,
+      limits: { committedLogTxns: LOG_TXNS_IN_MEMORY },
       reconfigEnabled: true,
       clock: this.process,
       storage: this.volume.storage(this.process, this.#diskMs),
       founding: { id: randomId(this.#random).slice(0, 12), fromNothing: autocreate },
       onStatus: (status) => {
         onStatus(server);
-        this.#world.noteRole(this.name, roleOf(status), `server ${sid}, epoch ${status.epoch}`, server.lastZxid);
+        this.#world.noteRole(
+          this.name,
+          roleOf(status),
+          `server ${sid}, epoch ${status.epoch}${status.sick ? ', sick' : ''}`,
+          server.lastZxid,
+        );
       },
       onFailure: onEnd,
     });
@@ -178,7 +206,13 @@ export class Pod implements Station {
     this.hasJoined = true;
     this.#world.note(this.name, 'is ready');
     const onAcknowledged = (write: Write): void => this.#options.onAcknowledged(write, this);
-    new Writer({ name: this.name, clock: this.process, server: () => this.instance.server, fence: this.#options.fence, onAcknowledged });
+    this.#writer = new Writer({
+      name: this.name,
+      clock: this.process,
+      server: () => this.instance.server,
+      fence: this.#options.fence,
+      onAcknowledged,
+    });
   }
 
   #onEnd(error: Error | undefined): void {

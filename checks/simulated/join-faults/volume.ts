@@ -5,6 +5,7 @@ import { type Completion, MemoryStorage, type Snapshot, type Storage, type Store
 import type { Files } from '../../../packages/node/src/embedded/join/core/host.ts';
 import { type Identity, parseIdentity } from '../../../packages/node/src/embedded/join/core/identity.ts';
 import { detachedImage } from '../../../packages/node/src/server/store/recorded-config.ts';
+import { type Ailment, type DiskCall, SlowLane } from './ailment.ts';
 
 const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, runs: [], mark: undefined };
 
@@ -16,6 +17,7 @@ export class Volume {
   #identity: string | undefined;
   #store = storeOf(EMPTY);
   backup: Snapshot | undefined;
+  ailment: Ailment | undefined;
 
   get identity(): Identity | undefined {
     return this.#identity === undefined ? undefined : parseIdentity(this.#identity);
@@ -47,8 +49,9 @@ export class Volume {
   }
 
   files(process: Clock, latencyMs: number): Files {
+    const later = this.#lane('flush', process, latencyMs);
     const slowly = (change: () => void, done: Completion): void => {
-      process.setTimer(latencyMs, () => {
+      later(() => {
         change();
         process.setTimer(latencyMs, done);
       });
@@ -76,9 +79,10 @@ export class Volume {
   storage(process: Clock, latencyMs: number): Storage {
     const store = this.#store;
     let isOpen = true;
-    const later = (call: () => void): void => void process.setTimer(latencyMs, () => isOpen && call());
+    const laneOf = (kind: DiskCall) => this.#lane(kind, process, latencyMs, () => isOpen);
+    const [later, read, save] = [laneOf('flush'), laneOf('read'), laneOf('snapshot')];
     return {
-      recover: (done) => later(() => store.recover(done)),
+      recover: (done) => void process.setTimer(latencyMs, () => isOpen && store.recover(done)),
       append: (run, done) => later(() => store.append(run, done)),
       truncate: (zxid, done) => later(() => store.truncate(zxid, done)),
       saveAcceptedEpoch: (epoch, done) => later(() => store.saveAcceptedEpoch(epoch, done)),
@@ -86,12 +90,19 @@ export class Volume {
       installSnapshot: (snapshot, runs, done) => later(() => store.installSnapshot(snapshot, runs, done)),
       mend: (runs, done) => later(() => store.mend(runs, done)),
       saveMark: (mark, done) => later(() => store.saveMark(mark, done)),
-      saveSnapshot: (zxid, pieces, done) => later(() => store.saveSnapshot(zxid, pieces, done)),
-      readLog: (after, bytesMax, done) => later(() => store.readLog(after, bytesMax, done)),
+      saveSnapshot: (zxid, pieces, done) => save(() => store.saveSnapshot(zxid, pieces, done)),
+      readLog: (after, bytesMax, done) => read(() => store.readLog(after, bytesMax, done)),
       close() {
         isOpen = false;
       },
     };
+  }
+
+  /** Returns a function that performs calls of one kind, after the ailment and the latency. */
+  #lane(kind: DiskCall, process: Clock, latencyMs: number, isOpen = () => true): (call: () => void) => void {
+    const isAffected = (call: DiskCall): boolean => call === kind || (call === 'flush' && kind === 'snapshot');
+    const lane = new SlowLane(process, () => (this.ailment !== undefined && isAffected(this.ailment.call) ? this.ailment.delayMs : 0));
+    return (call) => lane.pass(() => process.setTimer(latencyMs, () => isOpen() && call()));
   }
 }
 

@@ -1,4 +1,4 @@
-/** The load of a pod: it creates one znode after another at its local server. */
+/** The load of a pod: it creates one znode after another at its local server, with a sync. */
 import type { Clock } from '@quorate/ports';
 import { CreateMode, ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage } from '@quorate/protocol';
 import type { ClientPort, Server } from '@quorate/server';
@@ -26,6 +26,8 @@ interface WriterOptions {
 export class Writer {
   readonly #options: WriterOptions;
   #port: ClientPort | undefined;
+  /** The number of writes whose sync was answered too. */
+  synced = 0;
   #count = 0;
   #fence = 0;
   /** True if the session is open, and no write is in flight. */
@@ -46,9 +48,10 @@ export class Writer {
     if (!this.#isFree) return;
     this.#isFree = false;
     this.#fence = this.#options.fence();
-    const xid = ++this.#count;
+    const xid = 2 * ++this.#count;
     const request = { type: OpCode.create, path: this.#path, data: null, acl: OPEN_ACL_UNSAFE, flags: CreateMode.PERSISTENT } as const;
     this.#port.receive({ kind: 'request', xid, request });
+    this.#port?.receive({ kind: 'request', xid: xid + 1, request: { type: OpCode.sync, path: '/' } });
   }
 
   #connect(): void {
@@ -64,8 +67,10 @@ export class Writer {
   }
 
   #onMessage(message: ServerMessage, server: Server): void {
-    this.#isFree = true;
+    const isWrite = message.kind === 'reply' && message.xid === 2 * this.#count;
+    this.#isFree = !isWrite;
     if (message.kind !== 'reply' || message.err !== ErrorCode.OK) return;
-    this.#options.onAcknowledged({ path: this.#path, token: tokenOf(spansIn(server.tree), message.zxid), fence: this.#fence });
+    if (!isWrite) this.synced++;
+    else this.#options.onAcknowledged({ path: this.#path, token: tokenOf(spansIn(server.tree), message.zxid), fence: this.#fence });
   }
 }

@@ -20,9 +20,9 @@ export const MUTANTS: readonly Mutant[] = [
     test: { file: 'checks/repository/join-faults.test.ts', name: 'a spare that answers, but cannot synchronize' },
     edits: [
       {
-        file: 'packages/node/src/embedded/join/core/autopilot.ts',
-        find: "if (directory.isPresent(id)) return 'JOINING';",
-        replace: "if (directory.isPresent(id)) return this.#server.config.voters.includes(sid) ? 'JOINING' : 'READY';",
+        file: 'packages/node/src/embedded/join/core/member-watch.ts',
+        find: "if (hasSickDisk) return 'SICK';",
+        replace: "if (!config.voters.includes(sid)) return 'READY';",
       },
     ],
   },

@@ -14,19 +14,26 @@ import { foundingConfig, holdsSid, plannedConfig } from '../src/embedded/join/co
 
 const LIMITS = { votersMin: 1, votersMax: 5 };
 const NOTHING: MembershipPlan = { admit: [], promote: [], demote: [], remove: [] };
-const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', j: 'JOINING', g: 'GONE' };
+const HEALTHS: Record<string, Health> = { r: 'READY', a: 'ABSENT', j: 'JOINING', g: 'GONE', s: 'SICK', l: 'SLOW' };
 
 /**
  * Parses members with sids from 1. Each letter gives a member's health. A capital marks a voter,
  * and `!` marks a member that is leaving. A digit is the deployment that has brought the member,
- * and `?` marks one that is not proven.
+ * `?` marks one that is not proven, and `~` one that was sick.
  */
 function parse(text: string): MemberState[] {
   return text.split(' ').map(([letter = '', ...marks], index) => {
     const lower = letter.toLowerCase();
     const health = HEALTHS[lower] as Health;
     const standing = { admitted: Number(marks.join('').match(/\d/) ?? 0), isProven: health === 'READY' && !marks.includes('?') };
-    return { sid: index + 1, votes: letter !== lower, health, isLeaving: marks.includes('!'), ...standing };
+    return {
+      sid: index + 1,
+      votes: letter !== lower,
+      health,
+      isLeaving: marks.includes('!'),
+      wasSick: health === 'SICK' || marks.includes('~'),
+      ...standing,
+    };
   });
 }
 
@@ -77,6 +84,16 @@ describe('planMembership', () => {
     ['nobody gives way while a newer member has crashed', 'R R R a1 R2 R2 r2', {}],
     ['an older member that has stopped does not matter', 'R1 R1 R1 a R2 R2 r2', { promote: [7], demote: [3] }],
     ['the newest proven spare takes a vote', 'R R A r1 r2 r3?', { promote: [5], demote: [3] }],
+    ['a spare replaces a sick voter', 'R R S r', { promote: [4], demote: [3] }],
+    ['a sick voter keeps its vote without a spare', 'R R S', {}],
+    ['a sick or slow spare gets no vote', 'R R A s l', {}],
+    ['a slow voter keeps its vote', 'R R L r', {}],
+    ['a spare that was sick displaces nobody', 'R R R1 r1~', {}],
+    ['a spare that was sick adds no voters to three', 'R R R r r~', {}],
+    ['a spare that was sick makes one voter three', 'R r r~', { promote: [2, 3] }],
+    ['a spare that was sick replaces an absent voter', 'R R A r~', { promote: [4], demote: [3] }],
+    ['a spare that was sick is the last choice', 'R R A r1~ r?', { promote: [5], demote: [3] }],
+    ['a sick spare does not keep the votes from newer members', 'R R R1 r1 s1', { promote: [4], demote: [2] }],
     ['only an observer that is gone is removed', 'R R R a j g', { remove: [6] }],
     ['absent observers are limited', `R${' a'.repeat(ABSENT_OBSERVERS_MAX + 2)}`, { remove: [2, 3] }],
     ['a change does not reuse the sid that it frees', 'R R R g', { admit: [5], remove: [4] }, { applicants: 1 }],
@@ -85,12 +102,12 @@ describe('planMembership', () => {
     expect(planMembership({ leader, members: parse(members), applicants }, { ...LIMITS, ...limits })).toEqual({ ...NOTHING, ...expected });
   });
 
-  const isDependable = ({ health, isLeaving }: MemberState): boolean => health === 'READY' && !isLeaving;
+  const isDependable = ({ health, isLeaving }: MemberState): boolean => (health === 'READY' || health === 'SLOW') && !isLeaving;
   /** Returns the number of further failures that the voters survive. */
   const toleranceOf = (voters: readonly MemberState[]): number => voters.filter(isDependable).length - Math.floor(voters.length / 2) - 1;
 
   test('a change keeps a quorum, never weakens the ensemble, and is not taken back', () => {
-    const state = fc.constantFrom(...'R R R R r r r R! r! A a A! J j G g G! R? r?'.split(' '));
+    const state = fc.constantFrom(...'R R R R r r r R! r! A a A! J j G g G! R? r? S s L l R~ r~'.split(' '));
     const member = fc.tuple(state, fc.nat(3)).map((parts) => parts.join(''));
     const others = fc.array(member, { maxLength: 10 });
     const limits = fc.record({ votersMin: fc.constantFrom(1, 3), votersMax: fc.constantFrom(3, 5, 7) });

@@ -30,13 +30,15 @@ const OUTBOX_PAUSE_BYTES = 1024 * 1024;
 /** The size of unread replies and events above which a client is disconnected. */
 export const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
 
+type ServerEnd = Pick<ClientPort, 'receive' | 'closed'>;
+
 export class InProcessConnection implements Connection {
   readonly #clock: Clock;
   readonly #handler: ConnectionHandler;
   readonly #hold: ProcessHold | undefined;
   /** Requests that the server has not answered. */
   #unanswered = 0;
-  #port: ClientPort | undefined;
+  #port: ServerEnd | undefined;
   /** True once the client has closed the connection, or was told of its end. */
   #closed = false;
   /** True once the server has closed the connection, or was told of its end. */
@@ -63,7 +65,7 @@ export class InProcessConnection implements Connection {
   }
 
   /** Connects to the server to which `accept` belongs. */
-  open(accept: (link: ClientLink) => ClientPort): void {
+  open(accept: (link: ClientLink) => ServerEnd): void {
     this.#port = accept({
       isLocal: true,
       send: (message) => this.#sendToClient(message),

@@ -1,6 +1,6 @@
 import type { Connector } from '@quorate/client';
 import { realClock } from '@quorate/ports';
-import type { Server } from '@quorate/server';
+import type { ClientLink, ClientPort } from '@quorate/server';
 import { InProcessConnection } from './in-process-connection.js';
 
 /**
@@ -8,7 +8,9 @@ import { InProcessConnection } from './in-process-connection.js';
  *
  * @param current returns the server for each new connection, or undefined while there is none.
  */
-export function inProcessConnector(current: () => Pick<Server, 'accept'> | undefined): Connector {
+export function inProcessConnector(
+  current: () => { accept(link: ClientLink): Pick<ClientPort, 'receive' | 'closed'> } | undefined,
+): Connector {
   return {
     servers: 1,
     connect(_index, handler) {

@@ -13,11 +13,7 @@ export async function hostMember(options: JoinOptions, follow: (member: Ensemble
   void client.close().catch(() => {});
   return {
     ended: member.ended,
-    accept(link) {
-      if (member.server !== undefined) return member.server.accept(link);
-      queueMicrotask(() => link.close());
-      return { receive() {}, heard() {}, closed() {} };
-    },
+    accept: (link) => member.accept(link),
     admitPlainUser: () => member.admitPlainUser(),
     retire: () => member.retire(),
     close: () => member.close(),

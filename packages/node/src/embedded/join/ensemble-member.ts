@@ -3,9 +3,11 @@
 import { type CallOptions, Client, CONNECT_TIMEOUT_MS, onEnd, waitFor, withSignals } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { membersOf } from '@quorate/protocol/internal';
-import type { Outlook, Presence, Sid, Surroundings } from '@quorate/server/internal';
+import type { ClientLink, Outlook, Presence, Sid, Surroundings } from '@quorate/server/internal';
 import { inProcessConnector } from 'quorate';
+import type { LinkPort } from '../../server/clients/stream-link.js';
 import type { RunningServer } from '../../server/running-server.js';
+import { SICK_DISK, whySick } from './core/explanations.js';
 import { Instance } from './core/instance.js';
 import { presenceOf } from './core/presence.js';
 import { idOf } from './core/roster.js';
@@ -13,7 +15,8 @@ import type { InstanceFiles } from './instance-files.js';
 import type { JoinSettings, MemberClientOptions } from './join-options.js';
 import { MemberLog } from './member-log.js';
 import { NodeHost } from './node-host.js';
-import { answerRequest } from './operator-requests.js';
+import { answerRequest, instanceConnector } from './operator-requests.js';
+import { SessionRelay } from './session-relay.js';
 import { onSignals } from './signals.js';
 
 /** The least time between two rounds of probes that the readers of reports cause. */
@@ -35,6 +38,8 @@ export class EnsembleMember {
   readonly #host: NodeHost;
   readonly #instance: Instance;
   readonly #clients = new Set<Client>();
+  /** The connections that lead to a stand-in, each with the id of that instance. */
+  readonly #relays = new Map<SessionRelay, string>();
   readonly #stopped = new AbortController();
   #closed: Promise<void> | undefined;
   /** The last reason why the instance has waited, until it is ready. */
@@ -62,6 +67,7 @@ export class EnsembleMember {
       handler: {
         onStep: (reason) => {
           log.noteWaiting(reason);
+          for (const [relay, id] of this.#relays) if (id !== this.#instance.standIn?.id) relay.closeWhenIdle();
           // A step that waits for the disk gives no reason.
           this.#reason = reason ?? (this.#instance.server?.status.serving === true ? undefined : this.#reason);
           if (this.#wasReady === this.isReady) return;
@@ -105,7 +111,7 @@ export class EnsembleMember {
 
   /**
    * The answer for a readiness probe. It is false from the loss of the leader until `ready` would
-   * resolve again, and once the member has retired or failed.
+   * resolve again, while the disk is sick, and once the member has retired or failed.
    */
   get isReady(): boolean {
     return this.#instance.isReady;
@@ -132,7 +138,7 @@ export class EnsembleMember {
   }
 
   /**
-   * Opens another session on the local server, for example after one has expired.
+   * Opens another session, for example after one has expired.
    *
    * @throws any error of `Client.connect`, or the error that stopped the member.
    */
@@ -142,7 +148,7 @@ export class EnsembleMember {
         ...(signal === undefined && { connectTimeoutMs: CONNECT_TIMEOUT_MS }),
         ...this.#settings.client,
         ...options,
-        connector: { ...inProcessConnector(() => this.server), outlook: () => this.outlook },
+        connector: { ...inProcessConnector(() => this.server && this), outlook: () => this.outlook },
         signal: either,
       }),
     );
@@ -157,6 +163,24 @@ export class EnsembleMember {
    */
   retire(): Promise<void> {
     return new Promise((resolve) => this.#instance.retire(() => resolve()));
+  }
+
+  /** @internal Gives a local client to the local server, or to the stand-in if there is one. */
+  accept(link: ClientLink): LinkPort {
+    const { standIn } = this.#instance;
+    if (standIn !== undefined) {
+      const { address, id } = standIn;
+      const relay: SessionRelay = new SessionRelay(
+        link,
+        instanceConnector({ ...this.#settings, address, id }),
+        () => void this.#relays.delete(relay),
+      );
+      this.#relays.set(relay, id);
+      return relay;
+    }
+    if (this.server !== undefined) return this.server.accept(link);
+    queueMicrotask(() => link.close());
+    return { receive() {}, heard() {}, closed() {} };
   }
 
   /** @internal Calls `listener` at each step that finds `isReady` changed. */
@@ -187,6 +211,7 @@ export class EnsembleMember {
     if (this.isReady) return undefined;
     const { aborted, reason } = this.#stopped.signal;
     if (aborted) return reason.message;
+    if (this.#instance.hasSickDisk) return whySick(this.#settings.dataDir);
     const own = `the member at ${this.#settings.listen}`;
     if (this.#instance.phase === 'RUNNING') return this.#reason ?? `${own} has no leader yet`;
     return this.#reason === undefined ? `${own} is stopping` : `${own} is stopping; ${this.#reason}`;
@@ -207,9 +232,9 @@ export class EnsembleMember {
   }
 
   get #presence(): Presence {
-    const { phase, server } = this.#instance;
+    const { phase, server, hasSickDisk } = this.#instance;
     const running = server?.status.serving === true ? 'serving' : 'waiting';
-    return { state: phase === 'RUNNING' ? running : 'stopping', host: this.#host.name };
+    return { state: phase === 'RUNNING' ? running : 'stopping', host: this.#host.name, problem: hasSickDisk ? SICK_DISK : undefined };
   }
 
   /** Probes the members. A resting instance does that too seldom for somebody who watches. */
@@ -228,6 +253,7 @@ export class EnsembleMember {
     if (error !== undefined) this.#host.log.error({ err: error }, `the member has failed: ${error.message}`);
     this.#stopped.abort(error ?? new Error('the member is closed'));
     await this.#closeClients(this.#stopped.signal);
+    for (const relay of this.#relays.keys()) relay.close();
     await this.#host.close();
     return error;
   }

@@ -19,14 +19,18 @@ import { callConnector, serveSession } from './operator-sessions.js';
 interface Request {
   readonly name: string;
   readonly request: 'backup' | 'recover' | 'session' | 'outlook';
+  /** The instance that is meant, if the caller knows it. Its address may have gone to another. */
+  readonly id?: string | undefined;
 }
+
+type Target = InstanceAccess & Pick<Request, 'id'>;
 
 interface Answer extends RecoveryAnswer, Partial<Pick<Outlook, 'problem' | 'report'>> {
   /** The zxid of the backup that follows. */
   readonly backup?: string;
 }
 
-const REQUEST: Shape<Request> = { name: isString, request: oneOf('backup', 'recover', 'session', 'outlook') };
+const REQUEST: Shape<Request> = { name: isString, request: oneOf('backup', 'recover', 'session', 'outlook'), id: optional(isString) };
 
 const ANSWER: Shape<Answer> = {
   refusal: optional(isString),
@@ -56,6 +60,7 @@ export function answerRequest(text: string, call: InstanceCall, { name, instance
   const { server } = instance;
   if (request === undefined) call.close();
   else if (request.name !== name) answer({ refusal: `it belongs to the service "${name}"` });
+  else if ((request.id ?? instance.id) !== instance.id) answer({ refusal: 'another instance has its address' });
   else if (request.request === 'recover') instance.recover(answer);
   else if (request.request === 'outlook') answer(outlook());
   else if (request.request === 'session') openSession(instance, call);
@@ -74,7 +79,7 @@ function openSession({ server }: Instance, call: InstanceCall): void {
 }
 
 /** Returns a connector to the server of an instance. */
-export function instanceConnector(access: InstanceAccess): Connector {
+export function instanceConnector(access: Target): Connector {
   return callConnector(async (handler, signal) => (await ask({ ...access, signal }, 'session', handler))[1]);
 }
 
@@ -110,9 +115,9 @@ function stream(pieces: Generator<Uint8Array>, call: InstanceCall): void {
  * @param rest receives the bytes after the answer. Without it, the answer ends the connection.
  * @throws Error if the instance cannot be reached or refuses; the reason of `signal`.
  */
-export function ask(access: InstanceAccess, request: Request['request'], rest?: ByteChannelHandler): Promise<[Answer, InstanceCall]> {
+export function ask(access: Target, request: Request['request'], rest?: ByteChannelHandler): Promise<[Answer, InstanceCall]> {
   checkAccess(access);
-  const { name, address, signal } = access;
+  const { name, address, id, signal } = access;
   signal?.throwIfAborted();
   const { connect } = memberSockets(access);
   const what = request === 'outlook' ? 'the call' : request;
@@ -132,7 +137,7 @@ export function ask(access: InstanceAccess, request: Request['request'], rest?: 
         resolve([answer, call]);
       },
     });
-    call.say({ name, request } satisfies Request);
+    call.say({ name, request, id } satisfies Request);
     return () => {
       if (!isAnswered) call.close();
     };

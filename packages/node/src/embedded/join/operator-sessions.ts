@@ -1,6 +1,7 @@
 /**
- * ZooKeeper's client protocol at the port of an instance, for `quorate shell` and `ui`. It follows
- * an operator's request, so it needs the secret or certificate of a member. ACLs still apply.
+ * ZooKeeper's client protocol at the port of an instance, for `quorate shell` and `ui`, and for the
+ * clients of a sick instance. It follows a request, so it needs the secret or certificate of a
+ * member. ACLs still apply.
  */
 import { Duplex } from 'node:stream';
 import { type Connection, type ConnectionHandler, type Connector, RESPONSE_BYTES_MAX, ServerMessageReader } from '@quorate/client/internal';

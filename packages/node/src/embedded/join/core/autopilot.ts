@@ -1,39 +1,24 @@
-/** The leader's part: observes the members, and carries out what `planMembership` decides. */
-import { ErrorCode, membersOf } from '@quorate/protocol/internal';
+/** The leader's part: carries out what `planMembership` decides. */
+import { ErrorCode } from '@quorate/protocol/internal';
 import { type Config, hasQuorum, type Server, type Sid } from '@quorate/server';
 import { isChangeComplete } from '@quorate/zab/internal';
-import type { Directory } from './directory.js';
 import type { Phase, Settled } from './greeting.js';
-import type { Host, Settings } from './host.js';
-import type { Identity } from './identity.js';
+import { MemberWatch, type WatchOptions } from './member-watch.js';
 import {
-  type Health,
   hasDependableQuorum,
   isDependable,
   type MemberState,
   type MembershipPlan,
   planMembership,
+  slowSparesDue,
 } from './membership-plan.js';
 import { idOf, plannedConfig, sidOf } from './roster.js';
 
-/** The ticks for which a member must stay synchronized before it displaces a healthy voter. */
-export const PROBATION_TICKS = 10;
-
-interface AutopilotOptions {
-  readonly identity: Identity;
-  readonly directory: Directory;
-  readonly host: Host;
-  readonly settings: Settings;
-}
-
-/** One leadership of one server. Each new leader measures absences from zero. */
+/** One leadership of one server. */
 export class Autopilot {
   readonly #server: Server;
-  readonly #options: AutopilotOptions;
-  /** The time since which each member has not been synchronized. */
-  readonly #absentSinceMs = new Map<Sid, number>();
-  /** The time since which each of the other members has been synchronized. */
-  readonly #readySinceMs = new Map<Sid, number>();
+  readonly #options: WatchOptions;
+  readonly #watch: MemberWatch;
   /** The voters that were absent or leaving at the last step; undefined before the first step. */
   #doubtful: readonly Sid[] | undefined;
   #pausedUntilMs = 0;
@@ -44,17 +29,20 @@ export class Autopilot {
   /** The last plan that was logged without being carried out. */
   #withheld = '';
 
-  constructor(server: Server, options: AutopilotOptions) {
+  constructor(server: Server, options: WatchOptions) {
     this.#server = server;
     this.#options = options;
+    this.#watch = new MemberWatch(server, options);
   }
 
   /** Proposes the next change if one is due. Returns the settled members if none is. */
-  step(phase: Phase): Settled | undefined {
+  step(phase: Phase, hasSickDisk: boolean): Settled | undefined {
     if (this.#isChanging) return undefined;
     const { directory, host, settings } = this.#options;
     const { config, sid: leader } = this.#server;
-    const members = this.#observe(config, phase);
+    const members = this.#watch.observe(phase);
+    // Zab hands over if its own writes hang, but it does not see those of the identity.
+    if (hasSickDisk && this.#server.diskTrouble?.operation !== 'write' && this.#handOver(members)) return undefined;
     const isPaused = this.#isPaused(members);
     const applicants = directory.sameEnsemble
       .filter((other) => other.admission === undefined && other.phase === 'RUNNING' && sidOf(config, other.id) === undefined)
@@ -70,7 +58,7 @@ export class Autopilot {
     // A refusal is transient, and the next step plans again.
     if (this.#server.reconfigure(next) !== ErrorCode.OK) return undefined;
     this.#proposed = { epoch: this.#server.status.epoch, version: config.version };
-    host.log.info({ sid: leader, ...plan }, `changing the members: ${describe(plan, members)}`);
+    host.log.info({ sid: leader, ...plan }, `changing the members: ${describe(plan, members, this.#server.slowDisks)}`);
     return undefined;
   }
 
@@ -79,42 +67,6 @@ export class Autopilot {
     const { status, config, lastZxid } = this.#server;
     if (!status.serving || !isChangeComplete(status.epoch - 1, lastZxid)) return true;
     return this.#proposed?.epoch === status.epoch && this.#proposed.version === config.version;
-  }
-
-  #observe(config: Config, ownPhase: Phase): MemberState[] {
-    const { directory, host, identity, settings } = this.#options;
-    const nowMs = host.clock.now();
-    const sids = membersOf(config);
-    const { readyServers } = this.#server;
-    const absent = sids.filter((sid) => !readyServers.includes(sid));
-    for (const sid of this.#absentSinceMs.keys()) if (!absent.includes(sid)) this.#absentSinceMs.delete(sid);
-    for (const sid of absent) {
-      if (this.#absentSinceMs.has(sid)) continue;
-      this.#absentSinceMs.set(sid, nowMs);
-      directory.probeInstance(idOf(config, sid));
-    }
-    for (const sid of this.#readySinceMs.keys()) if (!readyServers.includes(sid)) this.#readySinceMs.delete(sid);
-    for (const sid of readyServers) if (!this.#readySinceMs.has(sid)) this.#readySinceMs.set(sid, nowMs);
-    return sids.map((sid) => {
-      const id = idOf(config, sid);
-      const known = sid === this.#server.sid ? { admission: identity.admission, phase: ownPhase } : directory.greetingOf(id);
-      return {
-        sid,
-        votes: config.voters.includes(sid),
-        health: this.#healthOf(sid, id),
-        isLeaving: (known?.phase ?? 'RUNNING') !== 'RUNNING',
-        admitted: known?.admission?.version ?? 0,
-        isProven: nowMs - (this.#readySinceMs.get(sid) ?? nowMs) >= PROBATION_TICKS * settings.tickTimeMs,
-      };
-    });
-  }
-
-  #healthOf(sid: Sid, id: string): Health {
-    const { directory, host, settings } = this.#options;
-    const sinceMs = this.#absentSinceMs.get(sid);
-    if (sinceMs === undefined) return 'READY';
-    if (directory.isPresent(id)) return 'JOINING';
-    return host.clock.now() - sinceMs >= settings.replaceAfterMs ? 'GONE' : 'ABSENT';
   }
 
   /**
@@ -155,7 +107,7 @@ export class Autopilot {
     const { host, settings } = this.#options;
     if (settings.autopilot) return plan;
     const rest = { ...plan, admit: [] };
-    const text = describe(rest, members);
+    const text = describe(rest, members, this.#server.slowDisks);
     if (text !== '' && text !== this.#withheld) host.log.warn({ sid: this.#server.sid, ...rest }, `autopilot is off, and would ${text}`);
     this.#withheld = text;
     return { admit: plan.admit, promote: [], demote: [], remove: [] };
@@ -171,7 +123,14 @@ export class Autopilot {
     const hasFuture = phase === 'RUNNING' || this.#options.directory.expectsOthers;
     const needsLeavers = hasFuture && !hasDependableQuorum(members.filter(({ votes }) => votes));
     const idsOf = (isMeant: (member: MemberState) => boolean): string[] => members.filter(isMeant).map(({ sid }) => idOf(config, sid));
-    return { staying: idsOf(isDependable), leaving: idsOf(({ isLeaving, votes }) => isLeaving && !(votes && needsLeavers)) };
+    const { settings } = this.#options;
+    const passedOver = settings.autopilot ? slowSparesDue({ leader: this.#server.sid, members, applicants: 0 }, settings) : [];
+    const stays = (member: MemberState): boolean => isDependable(member) && !passedOver.includes(member.sid);
+    return {
+      staying: idsOf(stays),
+      leaving: idsOf(({ isLeaving, votes }) => isLeaving && !(votes && needsLeavers)),
+      stalled: idsOf(({ sid, health }) => health === 'SICK' || passedOver.includes(sid) || this.#watch.isOverdue(sid)),
+    };
   }
 }
 
@@ -186,9 +145,10 @@ function replacesVoters({ promote, demote }: MembershipPlan, members: readonly M
 }
 
 /** Describes a plan: `promote 4, demote 2 (absent)`. */
-function describe({ admit, promote, demote, remove }: MembershipPlan, members: readonly MemberState[]): string {
-  const reasonOf = ({ health, isLeaving }: MemberState): string => {
+function describe({ admit, promote, demote, remove }: MembershipPlan, members: readonly MemberState[], slowDisks: readonly Sid[]): string {
+  const reasonOf = ({ sid, health, isLeaving }: MemberState): string => {
     if (isLeaving) return 'leaving';
+    if (health === 'SICK' || health === 'SLOW' || (health === 'JOINING' && slowDisks.includes(sid))) return 'slow disk';
     return { READY: promote.length > 0 ? 'older' : 'surplus', JOINING: 'not synchronized', ABSENT: 'absent', GONE: 'gone' }[health];
   };
   return [

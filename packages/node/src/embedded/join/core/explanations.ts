@@ -10,13 +10,23 @@ const FULL_BELOW_BYTES = 2 ** 20;
 /** The number of silent addresses that are named. */
 const SILENT_MAX = 4;
 
+export const SICK_DISK = 'its disk is slow or hangs';
+
+/** Has no times, because each new text is logged. The server's own warning has them. */
+export function whySick(dataDir: string): string {
+  return `the disk of ${dataDir} is slow or hangs: check its volume, or replace this instance`;
+}
+
 /** Explains why a server does not serve, with the address and the trouble of each voter. */
-export function whyNoLeader(
-  { sid: own, status, noLeaderReasons }: Server,
-  config: Config,
-  directory: Directory,
-  isFounded: boolean,
-): string {
+export function whyNoLeader(server: Server, config: Config, directory: Directory, isFounded: boolean): string {
+  const { sid: own, slowDisks } = server;
+  const slow = slowDisks.filter((sid) => sid === own || config.voters.includes(sid));
+  // A slow voter is not lost, so it is no reason to advise a recovery.
+  const disks = slow.map((sid) => `the disk of ${sid === own ? 'this instance' : nameOf(sid, config, directory)} is slow or hangs`);
+  return [...disks, describeElection(server, config, directory, isFounded)].join('; ');
+}
+
+function describeElection({ sid: own, status, noLeaderReasons }: Server, config: Config, directory: Directory, isFounded: boolean): string {
   if (status.leader !== undefined && status.leader !== own) return `copying the data from ${nameOf(status.leader, config, directory)}`;
   if (status.leader === own) return 'this instance leads, and waits for a quorum to synchronize';
   const troubles = config.voters.flatMap((sid) => {

@@ -12,6 +12,8 @@ export interface Settled {
   readonly staying: readonly string[];
   /** The ids of the leaving members that may stop. */
   readonly leaving: readonly string[];
+  /** The ids of the members that are too slow for anybody to wait for. Absent before 0.5.0. */
+  readonly stalled?: readonly string[] | undefined;
 }
 
 export interface Greeting extends Identity {
@@ -36,6 +38,8 @@ export interface ProcessState {
   /** Absent if no server runs. */
   readonly server?: ServerState | undefined;
   readonly disk?: DiskSpace | undefined;
+  /** True if a write hangs, or the server is sick. */
+  readonly hasSickDisk?: boolean | undefined;
   /** The name of the sender's machine. */
   readonly host?: string | undefined;
   /** True if all clients of its server read the spans of fencing tokens. */
@@ -59,13 +63,14 @@ const GREETING: Shape<Greeting> = {
   address: isAddress,
   phase: oneOf('RUNNING', 'LEAVING', 'CLOSING'),
   contacts: listOf(isAddress),
-  settled: optional(recordOf<Settled>({ staying: listOf(isId), leaving: listOf(isId) })),
+  settled: optional(recordOf<Settled>({ staying: listOf(isId), leaving: listOf(isId), stalled: optional(listOf(isId)) })),
   opensChannel: optional(isBoolean),
   process: optional(
     recordOf<ProcessState>({
       startedMs: Number.isSafeInteger,
       sequence: isCount,
       committed: isCount,
+      hasSickDisk: optional(isBoolean),
       host: optional(isString),
       readsSpans: optional(isBoolean),
       disk: optional(recordOf<DiskSpace>({ free: Number.isFinite, total: Number.isFinite })),

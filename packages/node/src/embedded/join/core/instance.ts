@@ -9,9 +9,10 @@ import { formatZxid, membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Server } from '@quorate/server';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
 import { CALL_TIMEOUT_MS, InstanceCall } from './call.js';
+import { Detour } from './detour.js';
 import type { Directory } from './directory.js';
 import { costOfLoss, nameOf } from './explanations.js';
-import { type Phase, parseGreeting, type Settled } from './greeting.js';
+import { type Greeting, type Phase, parseGreeting, type Settled } from './greeting.js';
 import { type Host, type Settings, STEPS_PER_TICK } from './host.js';
 import type { Identity } from './identity.js';
 import { Membership } from './membership.js';
@@ -64,12 +65,13 @@ export class Instance {
   readonly #handler: InstanceHandler;
   readonly #membership: Membership;
   readonly #waits: Waits;
+  readonly #detour: Detour;
   /** The question behind `isReady`; undefined while the answer is yes. */
   #confirmation: Confirmation | undefined;
   #wasReady = false;
   /** The latest reason why a confirmation is incomplete. */
   #doubt: string | undefined;
-  /** The time of the first step since which the server has not served; undefined if it serves. */
+  /** The time of the first step since which nobody has served this instance's clients. */
   #leaderlessSinceMs: number | undefined;
   #stepsSinceRefresh = 0;
   #skippedRounds = 0;
@@ -92,6 +94,7 @@ export class Instance {
       onFailure: (error) => this.#end(error),
     });
     this.#confirmation = new Confirmation(this.directory);
+    this.#detour = new Detour({ host, settings, directory: this.directory });
   }
 
   get id(): string {
@@ -120,8 +123,19 @@ export class Instance {
     return this.#isEnding ? undefined : this.#membership.member?.server;
   }
 
-  /** True from a confirmation until the server loses its leader, or the instance begins to stop. */
+  /** The instance that serves the clients of this one, because of a slow disk. */
+  get standIn(): Greeting | undefined {
+    return this.#isEnding ? undefined : this.#detour.standIn;
+  }
+
+  /** True if a write hangs, or the server is sick. */
+  get hasSickDisk(): boolean {
+    return this.#membership.hasSickDisk;
+  }
+
+  /** True from a confirmation until the leader is lost, the disk is sick, or the instance stops. */
   get isReady(): boolean {
+    if (this.hasSickDisk) return false;
     return this.#confirmation === undefined && this.#isStaying && this.server !== undefined && this.server.status.state !== 'LOOKING';
   }
 
@@ -210,7 +224,9 @@ export class Instance {
       const reason = this.#membership.step();
       if (this.#isEnding) return;
       this.#doubt = undefined;
-      this.#leaderlessSinceMs = this.server?.status.serving ? undefined : (this.#leaderlessSinceMs ?? this.#host.clock.now());
+      this.#detour.step(this.server, this.config);
+      const isServed = this.server?.status.serving === true || this.#detour.isServed;
+      this.#leaderlessSinceMs = isServed ? undefined : (this.#leaderlessSinceMs ?? this.#host.clock.now());
       this.#keepReady();
       this.#waits.check();
       this.#isResting = reason === undefined && this.#mayRest;
@@ -264,7 +280,7 @@ export class Instance {
 
   #confirms(confirmation: Confirmation): boolean {
     const { member, isCurrent, config } = this.#membership;
-    if (member?.server === undefined || !isCurrent) {
+    if (member?.server === undefined || !isCurrent || this.hasSickDisk) {
       confirmation.restart();
       return false;
     }
@@ -301,6 +317,8 @@ export class Instance {
 
   /** True if the leader can do without this instance, and plans no further change. */
   get #isReleased(): boolean {
+    // A sick server gets no verdict, but its stand-in shows that the others do without it.
+    if (this.hasSickDisk && this.#detour.isServed) return true;
     return this.#membership.member?.settled?.leaving.includes(this.id) === true;
   }
 

@@ -90,11 +90,11 @@ export class LocalMember {
     });
   }
 
-  step(phase: Phase): void {
+  step(phase: Phase, hasSickDisk: boolean): void {
     const { server } = this;
     if (server?.status.state === 'LEADING') this.#autopilot ??= new Autopilot(server, this.#options);
     else this.#autopilot = undefined;
-    this.#verdict = this.#autopilot?.step(phase);
+    this.#verdict = this.#autopilot?.step(phase, hasSickDisk);
   }
 
   close(done: () => void): void {

@@ -6,6 +6,7 @@
  * - The voters change only if a quorum of the new ones is synchronized and stays.
  * - The voters grow only if all of them are synchronized and stay.
  * - The newest members get a majority of the votes, once they have proven themselves.
+ * - A member that was sick lately gains a vote only if the ensemble needs it.
  * - A member enters and exits as an observer, and a sid is reused only by a later change.
  */
 
@@ -22,11 +23,13 @@ export const ABSENT_OBSERVERS_MAX = 32;
  * A member's state, as the leader sees it.
  *
  * - READY: it is synchronized and could vote.
+ * - SLOW: it serves, but its disk is slow. It keeps a vote, and gains none.
+ * - SICK: its disk hangs, or is much slower than those of a quorum.
  * - JOINING: its process replies, but it is not synchronized.
  * - ABSENT: its process does not reply, but is expected back.
  * - GONE: its process does not reply, and it has not been synchronized for too long.
  */
-export type Health = 'READY' | 'JOINING' | 'ABSENT' | 'GONE';
+export type Health = 'READY' | 'SLOW' | 'SICK' | 'JOINING' | 'ABSENT' | 'GONE';
 
 export interface MemberState {
   readonly sid: Sid;
@@ -36,8 +39,10 @@ export interface MemberState {
   readonly isLeaving: boolean;
   /** The version of the configuration that has admitted it. A newer member has a higher one. */
   readonly admitted: number;
-  /** True if it has been synchronized for a while without a break. */
+  /** True if it has been synchronized for a while without a break, and with a quick disk. */
   readonly isProven: boolean;
+  /** True if it is sick, or has been lately. */
+  readonly wasSick: boolean;
 }
 
 export interface Situation {
@@ -68,21 +73,29 @@ export function planMembership(situation: Situation, limits: VoterLimits): Membe
   const sidsOf = (isMeant: (member: MemberState) => boolean): Sid[] => members.filter(isMeant).map(({ sid }) => sid);
   const absent = sidsOf(({ votes, health }) => !votes && health === 'ABSENT');
   return {
-    admit: freeSids(members).slice(0, applicants),
+    admit: applicants === 0 ? [] : freeSids(members).slice(0, applicants),
     promote: sidsOf((member) => !member.votes && voters.includes(member)),
     demote: sidsOf((member) => member.votes && !voters.includes(member)),
     remove: [...sidsOf(({ votes, health }) => !votes && health === 'GONE'), ...absent.slice(0, -ABSENT_OBSERVERS_MAX)],
   };
 }
 
+/** Returns the spares that would get a vote if their disks were quick. They are not ready. */
+export function slowSparesDue(situation: Situation, limits: VoterLimits): Sid[] {
+  const slow = situation.members.filter(({ votes, health }) => !votes && health === 'SLOW').map(({ sid }) => sid);
+  if (slow.length === 0) return [];
+  const members = situation.members.map((member): MemberState => (slow.includes(member.sid) ? { ...member, health: 'READY' } : member));
+  return planMembership({ ...situation, members }, limits).promote.filter((sid) => slow.includes(sid));
+}
+
 function chooseVoters({ leader, members }: Situation, limits: VoterLimits): readonly MemberState[] {
   const voters = members.filter(({ votes }) => votes);
-  const spares = members.filter((member) => !member.votes && isDependable(member));
+  const spares = members.filter((member) => !member.votes && isDependable(member) && member.health !== 'SLOW');
   const candidates = [...voters, ...spares].sort((a, b) => rankOf(a, leader) - rankOf(b, leader) || byMerit(a, b));
   const chosen = candidates.slice(0, countVoters(voters, candidates, limits));
   if (!hasDependableQuorum(chosen)) return voters;
   const isSettled = chosen.length === voters.length && chosen.every((member) => member.votes && isDependable(member));
-  return isSettled ? withNewestMajority(chosen, { leader, members }) : chosen;
+  return isSettled ? withNewestMajority(chosen, { leader, members: members.filter(isTrusted) }) : chosen;
 }
 
 /**
@@ -107,7 +120,8 @@ function withNewestMajority(voters: readonly MemberState[], { leader, members }:
 function countVoters(voters: readonly MemberState[], candidates: readonly MemberState[], { votersMin, votersMax }: VoterLimits): number {
   const dependable = candidates.filter(isDependable).length;
   const strongest = oddAtMost(Math.min(dependable, votersMax));
-  if (strongest >= voters.length) return voters.every(isDependable) ? strongest : voters.length;
+  const wanted = Math.max(VOTERS_TOLERANT, oddAtMost(candidates.filter(isTrusted).length));
+  if (strongest >= voters.length) return voters.every(isDependable) ? Math.min(strongest, wanted) : voters.length;
   // A voter that restarts keeps its vote, because its directory counts again when it returns.
   const awaitsOne = voters.length === strongest + 2 && dependable === strongest + 1 && candidates[dependable]?.health !== 'GONE';
   if (awaitsOne && voters.length <= votersMax) return voters.length;
@@ -117,7 +131,16 @@ function countVoters(voters: readonly MemberState[], candidates: readonly Member
 }
 
 export function isDependable({ health, isLeaving }: MemberState): boolean {
-  return health === 'READY' && !isLeaving;
+  return isSynchronized(health) && !isLeaving;
+}
+
+export function isSynchronized(health: Health | undefined): boolean {
+  return health === 'READY' || health === 'SLOW';
+}
+
+/** Returns false for a spare whose disk may fail again. Its vote would move back and forth. */
+function isTrusted({ votes, wasSick }: MemberState): boolean {
+  return votes || !wasSick;
 }
 
 export function hasDependableQuorum(voters: readonly MemberState[]): boolean {
@@ -128,14 +151,14 @@ export function hasDependableQuorum(voters: readonly MemberState[]): boolean {
 function rankOf({ sid, votes, health, isLeaving }: MemberState, leader: Sid): number {
   if (health === 'GONE') return 6;
   if (isLeaving) return 5;
-  if (health !== 'READY') return health === 'JOINING' ? 3 : 4;
+  if (!isSynchronized(health)) return health === 'JOINING' ? 3 : 4;
   if (!votes) return 2;
   return sid === leader ? 0 : 1;
 }
 
-/** Orders candidates of one rank: the proven ones first, and of those the newest. */
+/** Orders candidates of one rank: by a sound past, then the proven ones, and then the newest. */
 function byMerit(a: MemberState, b: MemberState): number {
-  return Number(b.isProven) - Number(a.isProven) || b.admitted - a.admitted || a.sid - b.sid;
+  return Number(a.wasSick) - Number(b.wasSick) || Number(b.isProven) - Number(a.isProven) || b.admitted - a.admitted || a.sid - b.sid;
 }
 
 export function oddAtMost(count: number): number {

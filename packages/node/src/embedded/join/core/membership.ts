@@ -4,13 +4,13 @@
  */
 import { epochOf, formatConfig, parseConfig, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
-import { readConfig } from '@quorate/zab/internal';
+import { diskObstacleOf, readConfig } from '@quorate/zab/internal';
 import { Directory } from './directory.js';
 import { Enrollment } from './enrollment.js';
-import { whyNoLeader } from './explanations.js';
+import { whyNoLeader, whySick } from './explanations.js';
 import { ForkGuard } from './fork-guard.js';
 import type { Greeting, Phase } from './greeting.js';
-import type { Host, Settings } from './host.js';
+import { type Host, type Settings, STEPS_PER_TICK } from './host.js';
 import type { Identity } from './identity.js';
 import { IdentityFile, type Task } from './identity-file.js';
 import { Lineage, yieldsToTwin } from './lineage.js';
@@ -21,6 +21,9 @@ import { TOKENS_ANEW, TokenUsers } from './token-users.js';
 
 /** The configuration of an instance that knows none. Every real one is newer. */
 const NO_CONFIG: Config = { version: -1, voters: [] };
+
+/** The time after which work on the instance's own files counts as hung, as a write of Zab does. */
+const FILES_HUNG_MS = 10_000;
 
 interface MembershipOptions {
   readonly identity: Identity;
@@ -44,6 +47,10 @@ export class Membership {
   readonly #forks: ForkGuard;
   readonly #startedMs: number;
   #greetingCount = 0;
+  /** The steps for which the running task has lasted. A paused process takes none. */
+  #busySteps = 0;
+  /** The value of `hasSickDisk` that the other instances were last told. */
+  #hadSickDisk = false;
   /** The identity that the other instances were last told. */
   #published: Identity;
   /** The newest committed configuration, from the local server or from another instance. */
@@ -85,6 +92,12 @@ export class Membership {
     return this.#file.isBusy;
   }
 
+  get hasSickDisk(): boolean {
+    const server = this.member?.server;
+    if (server !== undefined && diskObstacleOf(server) !== undefined) return true;
+    return (this.#busySteps / STEPS_PER_TICK) * this.#options.settings.tickTimeMs >= FILES_HUNG_MS;
+  }
+
   /** True if the server serves, no later epoch is known, and a restart would remember all that. */
   get isCurrent(): boolean {
     const status = this.member?.server?.status;
@@ -111,28 +124,38 @@ export class Membership {
         server: member?.state,
         readsSpans: this.tokenUsers.readsSpans,
         disk: this.#options.host.disk?.(),
+        hasSickDisk: this.hasSickDisk,
         host: this.#options.host.name,
       },
     };
   }
 
-  /** Takes the next step. Returns the reason why the server does not serve, if there is one. */
+  /** Takes the next step. Returns the reason why the instance cannot be ready, if there is one. */
   step(): string | undefined {
+    this.#busySteps = this.#file.isBusy ? this.#busySteps + 1 : 0;
+    const reason = this.#stepMember();
+    const { hasSickDisk } = this;
+    if (hasSickDisk !== this.#hadSickDisk) this.directory.refresh();
+    this.#hadSickDisk = hasSickDisk;
+    return hasSickDisk ? whySick(this.#options.settings.dataDir) : reason;
+  }
+
+  /** Stops the server. No task may be running. */
+  close(done: () => void): void {
+    this.#stopServer(() => done());
+  }
+
+  #stepMember(): string | undefined {
     const reason = this.#file.isBusy ? undefined : this.#advance();
     const server = this.member?.server;
     if (server === undefined) return reason;
     this.#forks.observe(server);
     this.#forks.step(server);
     this.tokenUsers.review(this.config);
-    this.member?.step(this.phase);
+    this.member?.step(this.phase, this.hasSickDisk);
     return (
       reason ?? (server.status.serving ? undefined : whyNoLeader(server, this.config, this.directory, this.identity.isFounded === true))
     );
-  }
-
-  /** Stops the server. No task may be running. */
-  close(done: () => void): void {
-    this.#stopServer(() => done());
   }
 
   /** Begins the first task that is due. Returns the reason if the instance has to wait. */

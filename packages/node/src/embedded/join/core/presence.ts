@@ -1,7 +1,7 @@
 /** Tells people what has become of each member. It affects no decision. */
 import type { Presence } from '@quorate/server/internal';
 import type { Directory } from './directory.js';
-import { absenceOf } from './explanations.js';
+import { absenceOf, SICK_DISK } from './explanations.js';
 import type { Settled } from './greeting.js';
 
 /**
@@ -11,7 +11,7 @@ import type { Settled } from './greeting.js';
  */
 export function presenceOf(id: string, directory: Directory, settled: Settled | undefined): Presence {
   const greeting = directory.greetingOf(id);
-  const { host, server } = greeting?.process ?? {};
+  const { host, server, hasSickDisk } = greeting?.process ?? {};
   const isStaying = settled?.staying.includes(id) === true;
   const isLeaving = greeting === undefined ? settled?.leaving.includes(id) === true : greeting.phase !== 'RUNNING';
   if (!directory.isPresent(id)) {
@@ -20,7 +20,9 @@ export function presenceOf(id: string, directory: Directory, settled: Settled | 
   }
   if (isLeaving) return { state: 'stopping', host };
   const serves = greeting?.process === undefined ? isStaying : server?.epoch !== undefined;
-  return { state: serves ? 'serving' : 'waiting', host, problem: server?.votes === false ? NO_VOTE : undefined };
+  const state = serves ? 'serving' : 'waiting';
+  if (hasSickDisk === true) return { state, host, problem: SICK_DISK };
+  return { state, host, problem: server?.votes === false ? NO_VOTE : undefined };
 }
 
 const NO_VOTE = 'its store is new, lost or damaged, or is still being read';

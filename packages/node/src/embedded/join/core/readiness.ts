@@ -7,6 +7,7 @@
  */
 import type { Config, Server } from '@quorate/server';
 import type { Directory } from './directory.js';
+import { SICK_DISK } from './explanations.js';
 import type { Greeting, Settled } from './greeting.js';
 import { idOf } from './roster.js';
 
@@ -45,20 +46,23 @@ export class Confirmation {
     const staying = settled?.staying ?? [];
     // A leader of an earlier release reports a spare as settled while a voter is absent.
     const isVoteDue = view.autopilot && leader !== undefined && leader.process === undefined && !voters.includes(id);
-    if (!staying.includes(id) || (isVoteDue && !voters.every((voter) => staying.includes(voter)))) {
+    if (settled === undefined || !staying.includes(id) || (isVoteDue && !voters.every((voter) => staying.includes(voter)))) {
       this.restart();
       if (leader !== undefined) this.#directory.probeInstance(leader.id);
+      if (settled?.stalled?.includes(id) === true) return 'the leader finds the disk of this instance too slow: check its volume';
       if (!staying.includes(id)) return 'the leader has not yet settled who votes';
       return 'a voter is absent, and the leader runs an earlier release, which replaces it only after replaceAfterMs';
     }
-    const spare = view.autopilot ? this.#awaitedSpare(voters, staying) : undefined;
+    const spare = view.autopilot ? this.#awaitedSpare(voters, settled) : undefined;
     if (spare !== undefined) {
       this.restart();
       for (const other of [spare.id, leader?.id ?? '']) this.#directory.probeInstance(other);
       return `a voter is absent, and the spare at ${spare.address} is not synchronized yet`;
     }
     const witnesses = [...voters.filter((voter) => voter !== id && staying.includes(voter)), ...(leader === undefined ? [] : [leader.id])];
-    const doubted = witnesses.filter((witness) => !this.#confirms(witness, server.status.epoch));
+    // A leader before 0.5.0 never stops counting on a sick voter. Only a spare waits for that vote.
+    const skipsSick = settled.stalled === undefined && voters.includes(id);
+    const doubted = witnesses.filter((witness) => (this.#isSick(witness) ? !skipsSick : !this.#confirms(witness, server.status.epoch)));
     const [first] = doubted;
     if (first === undefined) return undefined;
     for (const witness of [...doubted, leader?.id ?? '']) this.#directory.probeInstance(witness);
@@ -67,14 +71,20 @@ export class Confirmation {
   }
 
   /** Returns a running spare that the leader lacks, if an absence has used up the tolerance. */
-  #awaitedSpare(voters: readonly string[], staying: readonly string[]): Greeting | undefined {
+  #awaitedSpare(voters: readonly string[], { staying, stalled = [] }: Settled): Greeting | undefined {
     const running = voters.filter((voter) => staying.includes(voter)).length;
     if (running === voters.length || running - 1 > voters.length / 2) return undefined;
-    return this.#directory.sameEnsemble.find(({ id, phase }) => phase === 'RUNNING' && !voters.includes(id) && !staying.includes(id));
+    const spares = this.#directory.sameEnsemble.filter(({ id, phase }) => phase === 'RUNNING' && !voters.includes(id));
+    return spares.find(({ id }) => !staying.includes(id) && !stalled.includes(id) && !this.#isSick(id));
+  }
+
+  #isSick(id: string): boolean {
+    return this.#directory.greetingOf(id)?.process?.hasSickDisk === true;
   }
 
   #doubtAbout(id: string): string {
     if (!this.#directory.isPresent(id)) return this.#directory.absenceOf(id);
+    if (this.#isSick(id)) return SICK_DISK;
     return this.#directory.hasAnsweredSince(id, this.#staleProbes) ? 'it does not serve, or is stopping' : 'no reply yet';
   }
 

@@ -9,7 +9,7 @@ export interface DiskMeter {
 
 /** Wraps a disk to report its reads and flushes. */
 export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
-  /** Defined in the callback of a write. A `FileDisk` may have done the next flush in that write. */
+  /** Defined in a write's callback. A `FileDisk` may have done the next flush in that write. */
   let sinceWrite: (() => void) | undefined;
   const metered = (file: DiskFile): DiskFile => ({
     size: (done) => file.size(done),

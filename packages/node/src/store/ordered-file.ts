@@ -29,8 +29,8 @@ interface FileOwner {
  * A file that runs one call at a time, so that calls take effect in order.
  *
  * A log appends and flushes in turns, and each trip to a thread costs about a quarter of a fast
- * flush. So a write that continues the last flushed one is *flushed ahead*, in the same trip. If the
- * caller then asks for a flush at once, nothing is left to do.
+ * flush. So a write that continues the last flushed one is *flushed ahead*, in the same trip. If
+ * the caller then asks for a flush at once, nothing is left to do.
  */
 export class OrderedFile implements DiskFile {
   readonly #descriptor: number;

@@ -2,11 +2,10 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type RunningServer, startFileServer, startServer } from '@quorate/node/internal';
+import { OrderedFile, type RunningServer, startFileServer, startServer } from '@quorate/node/internal';
 import { Client, inProcessConnector } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
-import { OrderedFile } from '../../../node/src/store/ordered-file.ts';
 import { openCoordinator } from '../../src/index.js';
 
 const LOCKS = 50;

@@ -186,6 +186,16 @@ describe('beside a sick disk', () => {
     expect(instance.config.voters).toHaveLength(5);
   });
 
+  test('the slowest of several slow disks keeps its vote, and its instance is ready', () => {
+    const { world, service, leader, followers } = deployed(4);
+    const { voters } = leader.instance.config;
+    for (const pod of service.pods) pod.sicken({ call: 'flush', delayMs: pod === followers[0] ? 1_600 : 550 });
+    world.clock.advance(20_000);
+    expect(leader.instance.server?.readyServers).toHaveLength(3);
+    expect(leader.instance.config.voters).toEqual(voters);
+    world.play(service.ask(followers[0]));
+  });
+
   // The highest id gets the highest sid, which wins the election.
   test.each([
     ['follower', '0'],

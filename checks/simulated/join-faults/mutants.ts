@@ -80,7 +80,6 @@ export const MUTANTS: readonly Mutant[] = [
     'abandoned === null',
   ]),
   mutant('sick-voter-stays', 'a sick voter counts as merely slow', ['member-watch', "if (hasSickDisk) return 'SICK';", '']),
-  mutant('slow-voter-goes', 'the first disk to report a common slowness loses its vote', ['member-watch', "? 'SLOW' :", "? 'SICK' :"]),
   mutant('vote-flaps', 'a sickness is forgotten at once', ['membership-plan', 'return votes || !wasSick;', 'return true;']),
   mutant('sick-spare-awaited', 'nobody is ready until a sick spare has synchronized', [
     'readiness',

@@ -123,8 +123,9 @@ export const SICK_DISKS = {
     const leader = yield* leaderOf(service);
     const state = (): string => `epoch ${leader.instance.server?.status.epoch}, voters ${leader.instance.config.voters}`;
     const [before, writes] = [state(), service.promised.size];
-    const ailment = { call: 'flush', delayMs: millis(random, 500, 3_000) } as const;
-    for (const pod of service.pods) pod.sicken(ailment);
+    // Near the stall limit, some of these disks count as slow and others do not.
+    const delayMs = millis(random, 400, pick(random, [700, 1_500]));
+    for (const pod of service.pods) pod.sicken({ call: 'flush', delayMs: delayMs * pick(random, [1, 1, 2]) });
     const isUpset = ({ instance }: Pod): boolean => !instance.isReady || instance.standIn !== undefined;
     if (yield* service.within(4 * REACTION_MS, () => state() !== before || service.pods.some(isUpset)))
       throw new Violated('SlowTogether', `${before} became ${state()}; not ready: ${service.pods.filter(isUpset).map(({ name }) => name)}`);

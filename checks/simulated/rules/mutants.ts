@@ -15,6 +15,13 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     ...COMMON,
+    id: 'slow-voter-goes',
+    title: 'a voter loses its vote as soon as its disk is slow',
+    test: { file: 'checks/repository/join-faults.test.ts', name: 'the slowest of several slow disks' },
+    edits: [{ file: 'packages/node/src/embedded/join/core/member-watch.ts', find: "? 'SLOW' :", replace: "? 'SICK' :" }],
+  },
+  {
+    ...COMMON,
     id: 'answering-spare-is-ready',
     title: 'a spare counts as synchronized as soon as it answers',
     test: { file: 'checks/repository/join-faults.test.ts', name: 'a spare that answers, but cannot synchronize' },

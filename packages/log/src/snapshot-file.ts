@@ -62,8 +62,10 @@ export function* writeSnapshot(
   } finally {
     file.close();
   }
-  if (!(yield* readChunks(disk, { id, zxid }, { pace })))
-    throw new DiskError('IO', `${name} does not read as it was written`, { file: name });
+  if (yield* readChunks(disk, { id, zxid }, { pace })) return;
+  // If somebody has replaced the directory, a flush fails with that deeper cause.
+  yield* wait<void>((done) => disk.flushDirectory(done));
+  throw new DiskError('IO', `${name} does not read as it was written`, { file: name });
 }
 
 /** Repeats a call for as long as the disk is full and room can be made. Never pass a flush. */

@@ -78,8 +78,7 @@ describe.each([false, true])('a server with blockingFlush %s', (blockingFlush) =
 
     replace(directory, copy);
     await expect(client.setData('/flag', 'lost')).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
-    // A snapshot that is being read back may be the first to miss its file.
-    expect((await server.ended)?.message).toMatch(new RegExp(`${words.source}|does not read as it was written`));
+    expect((await server.ended)?.message).toMatch(words);
     expect(filesOf(directory)).toMatchObject(filesOf(copy));
     expect(String((await (await serve(directory)).client.getData('/flag')).data)).toBe('of the copy');
   });

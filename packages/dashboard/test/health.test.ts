@@ -191,6 +191,12 @@ test('a local server is down only if its process says so, and then with its reas
   expect([statesOf(health), health.warnings]).toMatchObject(['unknown down unknown', [{ advice: 'Process 7 does not answer.' }]]);
 });
 
+test('a local server shows its own report, even if its sessions are at another server', () => {
+  const { report } = instance(UP);
+  const elsewhere: Reading = { sid: 3, state: 'serving', report: report && { ...report, sid: 3 } };
+  expect(withOutlook(elsewhere, { service: 'shop', isRunning: true, problem: undefined, report })).toMatchObject({ sid: 2, report });
+});
+
 test('the open health has the states of the instances, and none of their hosts or addresses', () => {
   const { report } = instance(UP, { instances: { 3: { state: 'absent', host: 'canary', problem: 'it may be at canary' } }, ...TWO });
   const server = { sid: 2, reporter: { status: () => report } } as Parameters<typeof localProbes>[0];

@@ -75,7 +75,8 @@ export function withOutlook(seen: Reading, outlook: Outlook): Reading {
   const { report, problem, isRunning } = outlook;
   const known = { ...seen, sid: report?.sid ?? seen.sid, isLocal: true, outlook };
   if (!isRunning) return { ...known, report: undefined, state: 'unreachable', problem };
-  if (seen.state === 'serving') return known;
+  // The sessions of an instance with a sick disk are at another server.
+  if (seen.state === 'serving' && (seen.report?.sid ?? known.sid) === known.sid) return known;
   // A server whose `sync` has no answer has lost its quorum, although it does not know that yet.
   const state = report?.leader !== undefined && seen.state !== 'silent' ? 'serving' : 'looking';
   return { ...known, report, state, problem: undefined };

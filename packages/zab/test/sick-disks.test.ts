@@ -345,3 +345,11 @@ test('an idle server does not check its disk', () => {
   ensemble.clock.advance(60_000);
   expect(checks).toBe(0);
 });
+
+test('a write that takes a few long turns of the event loop is not blamed on the disk', () => {
+  const ensemble = new TimedEnsemble();
+  ensemble.server(3).turnMs = 150;
+  ensemble.stall(3, 4 * 150);
+  ensemble.write(60_000);
+  expect([ensemble.elected, ensemble.server(3).troubles]).toEqual([[], []]);
+});

@@ -19,6 +19,8 @@ export interface TimedServer {
   readonly synced: number[];
   readonly troubles: (DiskTrouble | undefined)[];
   restores: number;
+  /** The length of a turn of its event loop. No timer of its replica fires sooner. */
+  turnMs: number;
 }
 
 export class TimedEnsemble {
@@ -57,7 +59,12 @@ export class TimedEnsemble {
     const replica = new Replica({
       ...this.#options,
       sid,
-      clock,
+      clock: {
+        now: () => clock.now(),
+        wallNow: () => clock.wallNow(),
+        defer: (task) => clock.defer(task),
+        setTimer: (ms, callback) => clock.setTimer(Math.max(ms, server.turnMs), callback),
+      },
       transport,
       storage: disk,
       copyBytes: false,
@@ -73,7 +80,7 @@ export class TimedEnsemble {
         },
       },
     });
-    const server: TimedServer = { replica, disk, synced: [], troubles: [], restores: 0 };
+    const server: TimedServer = { replica, disk, synced: [], troubles: [], restores: 0, turnMs: 0 };
     this.#servers.set(sid, server);
     disk.setFlushMs(flushMs);
     replica.start();

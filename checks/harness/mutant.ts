@@ -2,8 +2,8 @@
 import type { Level } from '@quorate/testkit';
 
 /**
- * The simulation level or the scenario that runs a mutant. `reconfig` changes the members, and
- * `founding` begins with new stores.
+ * The simulation level or the scenario that runs a mutant. `reconfig` changes the members,
+ * `founding` begins with new stores, and `sick` lets disks hang or crawl for good.
  */
 export type MutantLevel =
   | Level
@@ -11,7 +11,7 @@ export type MutantLevel =
   | 'lives with options'
   | `tasks ${'faults' | 'lives'}`
   | `machine ${'zab' | 'client'}`
-  | `${Level} ${'reconfig' | 'founding'}`
+  | `${Level} ${'reconfig' | 'founding' | 'sick'}`
   | `${'recipe' | 'gone-back'} ${string}`;
 
 /** One change of one file. */

@@ -5,6 +5,7 @@
  *     --runs 2000       the number of schedules for each of the two places; 200 by default
  *     --first N         the seed of the first schedule; 1 by default
  *     --only zab        one place, `zab` or `client`
+ *     --sick            one disk hangs or crawls for good, and the other replicas must go on
  *     --picture FILE    writes the picture of a failed run, or else of the last one
  *     --no-shrink       reports a failed run as it is
  *
@@ -15,6 +16,7 @@ import { parseArgs } from 'node:util';
 import type { MachineRun } from '@quorate/testkit/fast-check';
 import { command, whole } from '../../harness/command-line.ts';
 import { runSeed } from './seeds.ts';
+import { runSickSeed } from './sick-seeds.ts';
 
 /** The number of runs from which every kind of event is expected, and every rare kind. */
 const RUNS_FOR_COVERAGE = 20;
@@ -63,20 +65,21 @@ interface Campaign {
   readonly runs: number;
   readonly picture: string | undefined;
   readonly shrinks: boolean;
+  readonly sick: boolean;
 }
 
-async function runCampaign({ through, first, runs, picture, shrinks }: Campaign): Promise<boolean> {
+async function runCampaign({ through, first, runs, picture, shrinks, sick }: Campaign): Promise<boolean> {
   const kinds = Object.entries(EVENTS[through]).map(([name, pattern]) => ({ name, pattern, runs: 0 }));
   const succeeded = new Map<string, number>();
   let applied = 0;
   let run: MachineRun | undefined;
   for (let seed = first; seed < first + runs; seed++) {
-    const outcome = await runSeed(through, seed);
+    const outcome = await (sick ? runSickSeed : runSeed)(through, seed);
     run = outcome.run;
     if (outcome.violation !== undefined) {
       const failure = shrinks ? await outcome.shrink() : undefined;
       console.log(failure?.message ?? `"${outcome.violation.property}" was violated: ${outcome.violation.message}`);
-      console.log(`\nTo repeat it: npm run check machine-faults -- --only ${through} --first ${seed} --runs 1`);
+      console.log(`\nTo repeat it: npm run check machine-faults -- --only ${through} --first ${seed} --runs 1${sick ? ' --sick' : ''}`);
       if (picture !== undefined) writeFileSync(picture, (failure?.run ?? run).html);
       return false;
     }
@@ -85,7 +88,10 @@ async function runCampaign({ through, first, runs, picture, shrinks }: Campaign)
     for (const kind of kinds) if (run.record.events.some(({ text }) => kind.pattern.test(text))) kind.runs++;
   }
   if (picture !== undefined) writeFileSync(picture, run?.html ?? '');
-  console.log(`${through}: ${runs} schedules with ${applied} commands, and no violation. Runs with`);
+  console.log(`${through}: ${runs} schedules with ${applied} commands, and no violation.`);
+  // The kinds of events are those of the mixed faults.
+  if (sick) return true;
+  console.log('Runs with');
   for (const kind of kinds) console.log(`${String(kind.runs).padStart(8)} ${kind.name}`);
   console.log(`Successes: ${[...succeeded].map(([name, count]) => `${count} ${name}`).join(', ')}`);
   const unseen = kinds
@@ -103,6 +109,7 @@ await command(async () => {
       runs: { type: 'string', default: '200' },
       first: { type: 'string', default: '1' },
       only: { type: 'string' },
+      sick: { type: 'boolean', default: false },
       picture: { type: 'string' },
       'no-shrink': { type: 'boolean', default: false },
     },
@@ -113,6 +120,7 @@ await command(async () => {
     runs: whole('runs', values.runs, 1),
     first: whole('first', values.first, 0),
     picture: values.picture,
+    sick: values.sick,
     shrinks: !values['no-shrink'],
   };
   for (const through of places) if (!(await runCampaign({ ...settings, through }))) return false;

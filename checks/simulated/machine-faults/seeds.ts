@@ -85,7 +85,7 @@ export async function runSeed(through: Place, seed: number): Promise<Outcome> {
   };
 }
 
-function asViolation(error: unknown): ViolationError {
+export function asViolation(error: unknown): ViolationError {
   if (error instanceof ViolationError) return error;
   throw error;
 }

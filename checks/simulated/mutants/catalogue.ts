@@ -14,6 +14,7 @@ import { RECIPE_MUTANTS } from './recipe-mutants.ts';
 import { RECONFIG_MUTANTS } from './reconfig-mutants.ts';
 import { SERVER_MUTANTS } from './server-mutants.ts';
 import { SERVICE_MUTANTS } from './service-mutants.ts';
+import { SICKNESS_MUTANTS } from './sickness-mutants.ts';
 import { SUCCESSION_MUTANTS } from './succession-mutants.ts';
 import { TASK_MUTANTS } from './task-mutants.ts';
 
@@ -29,6 +30,7 @@ export const SECTIONS: readonly Section[] = [
   { name: 'J. The life of a service', mutants: [...SERVICE_MUTANTS, ...JOB_OPTION_MUTANTS] },
   { name: 'K. Replicated state machines', mutants: MACHINE_MUTANTS },
   { name: 'L. Queues and limits', mutants: TASK_MUTANTS },
+  { name: 'M. Sick disks', mutants: SICKNESS_MUTANTS },
 ];
 
 export const MUTANTS: readonly Mutant[] = SECTIONS.flatMap(({ mutants }) => mutants);

@@ -32,7 +32,7 @@ async function violationOf(seed: number): Promise<Violation | undefined> {
   if (goingBack !== undefined) return violationWithSeed(goingBack, seed);
   const scenario = allScenarios.find(({ name }) => level === `recipe ${name}`);
   const [system, option] = level.split(' ');
-  const knobs = { reconfigures: option === 'reconfig', founds: option === 'founding' };
+  const knobs = option === 'sick' ? { sickens: true } : { reconfigures: option === 'reconfig', founds: option === 'founding' };
   if (scenario === undefined) return simulate({ seed, level: system as Level, knobs, eventsKept: 1 }).violation;
   return (await runSimulated(scenario, { seed, turn, eventsKept: 1 })).violation;
 }

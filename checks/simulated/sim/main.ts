@@ -21,6 +21,7 @@ Simulation:
   --clients N       the number of clients
   --run-ms N        the duration of faults and load in each seed, in virtual milliseconds
   --log-disks       run the real store on every simulated disk
+  --sick            let disks hang or crawl for good, instead of the random faults
   --reconfig all    change the members in all seeds, or in none (default: some, every third seed)
   --founding all    begin with new stores in all seeds, or in none (default: some, every fourth seed)
   --faults 3,7      inject only the faults with these numbers
@@ -78,6 +79,7 @@ function readOptions(): Options | undefined {
       'run-ms': { type: 'string' },
       clients: { type: 'string' },
       'log-disks': { type: 'boolean', default: false },
+      sick: { type: 'boolean', default: false },
       reconfig: { type: 'string', default: 'some' },
       founding: { type: 'string', default: 'some' },
       faults: { type: 'string' },
@@ -107,6 +109,7 @@ function readOptions(): Options | undefined {
     runMs: optionalWhole('run-ms', values['run-ms'], 1),
     clients: optionalWhole('clients', values.clients, 1),
     logDisks: values['log-disks'],
+    sick: values.sick,
     reconfig: share('reconfig', values.reconfig),
     founding: share('founding', values.founding),
     onlyFaults: values.faults?.split(',').map((number) => whole('faults', number, 0)),
@@ -198,9 +201,11 @@ async function runMany(options: Options): Promise<boolean> {
   return report(tally, options, total);
 }
 
-function report(tally: Tally, { jobs, level, reconfig, founding }: Options, total: string): boolean {
+function report(tally: Tally, { jobs, level, sick, reconfig, founding }: Options, total: string): boolean {
   const conditions = conditionsOf(level, { reconfigures: reconfig !== 'none', founds: founding !== 'none' });
   console.log(`${tally.progress(total)} | ${jobs} processes | ${tally.perCore(jobs)}`);
+  // The conditions below are those of the random faults.
+  if (sick === true) return tally.failures.length === 0;
   console.log(
     `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. Conditions reached:`,
   );

@@ -12,6 +12,8 @@ export interface SeedOptions {
   readonly clients: number | undefined;
   /** True if every simulated disk runs the real store of @quorate/log. */
   readonly logDisks: boolean;
+  /** True if disks fall sick for good, instead of the random faults. */
+  readonly sick?: boolean;
   /** The seeds in which the members change. */
   readonly reconfig: Share;
   /** The seeds in which the servers begin with new stores. */
@@ -57,7 +59,7 @@ export function foundsByDefault(seed: number): boolean {
 
 export function simulationOf(
   seed: number,
-  { level, servers, runMs, clients, logDisks, reconfig, founding, onlyFaults }: SeedOptions,
+  { level, servers, runMs, clients, logDisks, sick, reconfig, founding, onlyFaults }: SeedOptions,
 ): SimulationOptions {
   const reconfigures = reconfig === 'some' ? reconfiguresByDefault(seed) : reconfig === 'all';
   const founds = founding === 'some' ? foundsByDefault(seed) : founding === 'all';
@@ -70,8 +72,7 @@ export function simulationOf(
       ...(runMs !== undefined && { runMs }),
       ...(clients !== undefined && { clients }),
       ...(logDisks && { logDisks }),
-      ...(reconfigures && { reconfigures }),
-      ...(founds && { founds }),
+      ...(sick === true ? { sickens: true } : { ...(reconfigures && { reconfigures }), ...(founds && { founds }) }),
     },
   };
 }

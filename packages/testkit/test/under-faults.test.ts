@@ -142,6 +142,26 @@ describe('a configuration', () => {
   });
 });
 
+test('drawn stalls find a program that needs quick disks, and are shrunk to one', async () => {
+  const play = ({ spawn, now, fail }: Stage) =>
+    spawn('a', async ({ client, over, pause }) => {
+      for (; !over.aborted; await pause(200)) {
+        const fromMs = now();
+        await client.setData('/', '').catch(() => {});
+        if (now() - fromMs > 200) fail('quick', 'a write has waited');
+      }
+    });
+  const { run } = await failureOf(underFaults(faultSchedules({ only: ['stallDisk'], faultsMax: 2 }), { play, seed }));
+  expect(run.schedule).toMatchObject([{ type: 'stallDisk' }]);
+  expect(run.html).toContain('stalled flush');
+  const isDrawn = (stallsDisks: boolean) =>
+    fc
+      .sample(faultSchedules({ stallsDisks }), { seed })
+      .flat()
+      .some(({ type }) => type === 'stallDisk');
+  expect([isDrawn(false), isDrawn(true)]).toEqual([false, true]);
+});
+
 describe('a program that writes at 1,500 ms', () => {
   const atMs = 1400;
   const forMs = 1000;
@@ -157,6 +177,9 @@ describe('a program that writes at 1,500 ms', () => {
     ['partition', [{ atMs, type: 'partition', servers: ['leader'] }], { epoch: 2 }],
     ['cut', cuts, { epoch: 2 }],
     ['slowDisk', onAll({ type: 'slowDisk', factor: 1000, forMs }), { isLate: true }],
+    ['a stall of all disks', onAll({ type: 'stallDisk', forMs }), { isLate: true, epoch: 1 }],
+    ['no hang of one disk', [{ atMs: 1, type: 'stallDisk', server: 3 }], { isLate: false, exists: true }],
+    ['no stall of reads', onAll({ type: 'stallDisk', operation: 'read' }), { isLate: false, epoch: 1 }],
     ['fullDisk', onAll({ type: 'fullDisk', forMs }), { isLate: true, isLost: true }],
     [
       'a full disk during a pause',

@@ -471,7 +471,7 @@ describe('the checkers of Zab', () => {
       script.append(2, run(1, 1));
       script.toLearner(1, channel, { type: 'HANDOVER', leader: 2 });
     });
-    it('the leader has delivered everything', () => {
+    it('the leader has committed everything', () => {
       const [channel = 0] = script.establish(1, 1, 2);
       script.store(2, script.propose(1, run(1, 1)));
       script.toLearner(1, channel, { type: 'HANDOVER', leader: 2 });

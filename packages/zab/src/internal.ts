@@ -1,6 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { describeDiskTrouble, diskObstacleOf } from './disk/disk-trouble.js';
+export { isSlowNotice } from './disk/disk-watch.js';
 export { typeName } from './driver/arguments.js';
 export { StallableStorage } from './driver/stallable-storage.js';
 export { compareVotes } from './election/vote.js';

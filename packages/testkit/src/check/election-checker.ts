@@ -5,7 +5,7 @@
  *   not unsafe, because discovery then fails, but it wastes an election.
  * - VoteHonesty: a server votes only if the store on its disk is undamaged and marked.
  */
-import { type ChannelId, compareVotes, hasQuorum, type Notification, type Sid, type Status } from '@quorate/zab/internal';
+import { type ChannelId, compareVotes, hasQuorum, isSlowNotice, type Notification, type Sid, type Status } from '@quorate/zab/internal';
 import { isEligible } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
 import type { ReferenceHistory } from './reference-history.js';
@@ -22,6 +22,12 @@ class Election {
   said: Notification | undefined;
   /** True if this server changed its vote after its finalizeWait began. */
   voteChanged = false;
+  /** True if this server had a vote when the election began. */
+  readonly votes: boolean;
+
+  constructor(votes: boolean) {
+    this.votes = votes;
+  }
 }
 
 export class ElectionChecker {
@@ -31,6 +37,8 @@ export class ElectionChecker {
   readonly #rounds = new Map<Sid, ReadonlySet<number>>();
   /** The last vote that each server announced, in this election or an earlier one. */
   readonly #lastSaid = new Map<Sid, Notification>();
+  /** The servers that have reported a slow disk since their start, and so may abstain. */
+  readonly #slow = new Set<Sid>();
 
   constructor(reference: ReferenceHistory) {
     this.#reference = reference;
@@ -62,6 +70,7 @@ export class ElectionChecker {
 
   onSaid(sid: Sid, notification: Notification): void {
     const election = this.#elections.get(sid);
+    if (isSlowNotice(sid, notification)) this.#slow.add(sid);
     if (notification.state === 'FOLLOWING' || notification.state === 'LEADING') this.#checkRound(sid, notification.electionEpoch);
     if (election === undefined || notification.state !== 'LOOKING') return;
     const { said } = election;
@@ -93,11 +102,14 @@ export class ElectionChecker {
   onStatus(sid: Sid, { state, leader, votes }: Status): void {
     const election = this.#elections.get(sid);
     if (state === 'LOOKING') {
-      this.#elections.set(sid, new Election());
+      // The end of a sickness changes the status, but begins no election.
+      if (election?.votes !== votes) this.#elections.set(sid, new Election(votes));
       this.#rounds.delete(sid);
     } else if (election !== undefined) {
       this.#elections.delete(sid);
       if (leader === sid && votes && this.#isFollowed(election, sid)) return;
+      // A server that abstains finds its leader as an observer does.
+      if (leader !== sid && this.#slow.has(sid) && this.#isElected(election, sid, leader as Sid, false)) return;
       const joined = this.#isJoined(election, sid, leader as Sid, votes);
       // A server that briefly joined a leader of an earlier round is back in the round that it had
       // announced, and its vote still stands.
@@ -110,6 +122,7 @@ export class ElectionChecker {
   }
 
   onDown(sid: Sid): void {
+    this.#slow.delete(sid);
     this.#lastSaid.delete(sid);
     this.#elections.delete(sid);
     this.#rounds.delete(sid);

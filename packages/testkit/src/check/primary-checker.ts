@@ -22,6 +22,8 @@ export class PrimaryChecker {
 
   /** The servers whose promise counts, by epoch. */
   readonly #promised = new Map<number, Set<Sid>>();
+  /** The last COMMIT of each leader. Its own disk may not have that txn yet. */
+  readonly #commitSent = new Map<Sid, Zxid>();
   /** The latest epoch that each leader established. */
   readonly #lastEpochOf = new Map<Sid, number>();
   /** The epoch of each leader's last LEADERINFO. */
@@ -62,18 +64,23 @@ export class PrimaryChecker {
     this.#invitedTo.set(leader, epoch);
   }
 
-  /** Checks that the leader has applied everything, and its successor has it all and can vote. */
+  onCommitSent(leader: Sid, zxid: Zxid): void {
+    this.#commitSent.set(leader, zxid);
+  }
+
+  /** Checks that the leader has committed everything, and its successor has it all and can vote. */
   onHandOver(leader: Sid, successor: Sid): void {
     const { ordered, delivered } = this.#reference.server(leader);
+    const committed = Math.max(delivered.zxid, this.#commitSent.get(leader) ?? 0) as Zxid;
     const { flushed, marked } = this.#reference.server(successor);
     const regained = this.#regaining.get(successor);
     const counts =
       (marked && (ordered.change?.config ?? this.#reference.config).voters.includes(successor)) ||
       (regained !== undefined && regained === this.#invitedTo.get(leader));
-    if (ordered !== delivered || !holds(flushed, ordered) || !counts)
+    if (committed !== ordered.zxid || !holds(flushed, ordered) || !counts)
       this.#reference.fail(
         'HandOverComplete',
-        `leader ${leader} handed over to server ${successor}${counts ? '' : ', which has no vote,'} too early: it had proposed up to ${nameTxn(ordered.zxid)} and applied up to ${formatZxid(delivered.zxid)}, and the successor's disk ends at ${formatZxid(flushed.zxid)}`,
+        `leader ${leader} handed over to server ${successor}${counts ? '' : ', which has no vote,'} too early: it had proposed up to ${nameTxn(ordered.zxid)} and committed up to ${formatZxid(committed)}, and the successor's disk ends at ${formatZxid(flushed.zxid)}`,
         27,
       );
   }

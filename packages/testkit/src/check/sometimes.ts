@@ -43,6 +43,7 @@ const ENSEMBLE_CONDITIONS = [
   'clock drifts',
   'wall clock jumps',
   'slow disk',
+  'stalled disk',
   'disk full',
   'disk wiped',
   'disk rots',

@@ -189,6 +189,8 @@ export class ZabChecker {
       case 'TRUNC':
       case 'SNAP':
         return this.#primary.onSynchronize(sid);
+      case 'COMMIT':
+        return this.#primary.onCommitSent(sid, message.zxid);
       case 'HANDOVER': {
         const { learners, dead } = this.reference.server(sid);
         if (learners.get(channel) === message.leader && !dead.has(channel)) this.#primary.onHandOver(sid, message.leader);

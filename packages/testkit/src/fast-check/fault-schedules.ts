@@ -15,6 +15,8 @@ export interface FaultSchedulesOptions {
   readonly losesDisks?: boolean | undefined;
   /** True to draw `restoreStore` and `replaceStore` too, in the same way; false if absent. */
   readonly goesBack?: boolean | undefined;
+  /** True to draw `stallDisk` too, in the same way; false if absent. */
+  readonly stallsDisks?: boolean | undefined;
   /** The types of faults to draw; all others if absent. */
   readonly only?: readonly Fault['type'][] | undefined;
   /** The types of faults to leave out. */
@@ -27,32 +29,45 @@ export interface FaultSchedulesOptions {
  * @throws TypeError for an invalid option.
  */
 export function faultSchedules(options: FaultSchedulesOptions = {}): fc.Arbitrary<FaultSchedule> {
-  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, losesDisks = false, goesBack = false, only, except = [] } = options;
-  checkNames('faultSchedules', options, ['servers', 'faultsMax', 'withinMs', 'losesDisks', 'goesBack', 'only', 'except']);
+  const { servers = SERVERS, faultsMax = 8, withinMs = RUN_MS, only, except = [] } = options;
+  const { losesDisks = false, goesBack = false, stallsDisks = false } = options;
+  checkNames('faultSchedules', options, ['servers', 'faultsMax', 'withinMs', 'losesDisks', 'goesBack', 'stallsDisks', 'only', 'except']);
   checkWhole('servers', servers, 1, SERVERS_MAX);
   checkWhole('faultsMax', faultsMax, 1, 1000);
   checkWhole('withinMs', withinMs, 0, 1e9);
   checkBoolean('losesDisks', losesDisks);
   checkBoolean('goesBack', goesBack);
+  checkBoolean('stallsDisks', stallsDisks);
   for (const type of [...(only ?? []), ...except]) checkFaultType(type, 'each item of only and except');
   const fields = fieldsByType(servers);
-  const all = (Object.keys(fields) as Fault['type'][]).filter((type) => (losesWrites(type) ? goesBack : losesDisks || type !== 'loseDisk'));
+  const asked: Partial<Record<Fault['type'], boolean>> = { loseDisk: losesDisks, stallDisk: stallsDisks };
+  const all = (Object.keys(fields) as Fault['type'][]).filter((type) => (losesWrites(type) ? goesBack : (asked[type] ?? true)));
   const types = (only ?? all).filter((type) => !except.includes(type));
   checkOption(types.length > 0, 'the number of fault types that only and except leave', '1 or more', 0);
   const faults = types.map((type) => ({
     weight: WEIGHTS[type] ?? 1,
-    arbitrary: fc.record(
-      { atMs: fc.nat(withinMs), type: fc.constant(type), ...fields[type] },
-      { noNullPrototype: true },
-    ) as fc.Arbitrary<Fault>,
+    arbitrary: fc
+      .record({ atMs: fc.nat(withinMs), type: fc.constant(type), ...fields[type] }, { noNullPrototype: true })
+      .map(withoutAbsent) as fc.Arbitrary<Fault>,
   }));
   return fc
     .array(fc.oneof(...faults), { maxLength: faultsMax, size: 'max' })
     .map((schedule) => schedule.toSorted((a, b) => a.atMs - b.atMs));
 }
 
+function withoutAbsent(fault: object): object {
+  return Object.fromEntries(Object.entries(fault).filter(([, value]) => value !== undefined));
+}
+
 /** The faults that leave a program with outdated beliefs are drawn more often than the others. */
-const WEIGHTS: Partial<Record<Fault['type'], number>> = { partition: 3, loseDisk: 2, restoreStore: 4, pauseProgram: 4, isolateProgram: 4 };
+const WEIGHTS: Partial<Record<Fault['type'], number>> = {
+  partition: 3,
+  stallDisk: 4,
+  loseDisk: 2,
+  restoreStore: 4,
+  pauseProgram: 4,
+  isolateProgram: 4,
+};
 
 type Fields<F> = { readonly [K in Exclude<keyof F, 'atMs' | 'type'>]: fc.Arbitrary<F[K]> };
 
@@ -74,6 +89,12 @@ function fieldsByType(servers: number): { readonly [F in Fault as F['type']]: Fi
     partition: { servers: fc.uniqueArray(server, { minLength: 1, maxLength: Math.max(1, servers >> 1) }), forMs },
     cut: { from: server, to: server, forMs },
     slowDisk: { server, factor: fc.constantFrom(10, 100, 1000), forMs },
+    stallDisk: {
+      server,
+      operation: fc.constantFrom(undefined, undefined, 'read', 'snapshot'),
+      delayMs: fc.constantFrom(undefined, undefined, 30, 300, 3_000),
+      forMs: fc.oneof(fc.constant(undefined), forMs),
+    },
     fullDisk: { server, forMs },
     loseDisk: { server, forMs },
     restoreStore: { backMs: mostlyBrief, forMs: mostlyBrief },

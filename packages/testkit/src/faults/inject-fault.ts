@@ -10,11 +10,13 @@ import type { SimWorld } from '../sim-world.js';
 import type { Part } from '../world/disk-content.js';
 import type { DiskBackup } from '../world/server-disk.js';
 import type { Route } from '../world/sim-network.js';
+import type { DiskOperation } from '../world/stall.js';
 
 /** A fault that lasts until it is ended. */
 export type LastingFault =
   | { readonly type: 'crash' | 'pause' | 'fullDisk'; readonly server: Sid }
   | { readonly type: 'slowDisk'; readonly server: Sid; readonly factor: number }
+  | { readonly type: 'stallDisk'; readonly server: Sid; readonly operation: DiskOperation; readonly delayMs: number }
   | { readonly type: 'clockRate'; readonly server: Sid; readonly rate: number }
   /** With `resets`, some streams across the cut are reset after a random delay. */
   | { readonly type: 'cutLinks'; readonly routes: readonly Route[]; readonly resets?: boolean }
@@ -68,6 +70,8 @@ export function injectFault({ ensemble, network }: SimWorld, fault: LastingFault
       return override(ensemble.disk(fault.server), 'isFull', true, false);
     case 'slowDisk':
       return override(ensemble.disk(fault.server).flushes, 'slowness', fault.factor, 1);
+    case 'stallDisk':
+      return ensemble.disk(fault.server).stalls[fault.operation].begin(fault.delayMs);
     case 'failFlush':
       ensemble.disk(fault.server).failure = 'EIO: i/o error, fsync';
       return;

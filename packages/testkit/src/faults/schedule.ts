@@ -27,6 +27,17 @@ export type ServerFault =
   | { readonly type: 'cut'; readonly from: ServerTarget; readonly to: ServerTarget; readonly forMs?: number }
   /** Each flush takes `factor` times as long. */
   | { readonly type: 'slowDisk'; readonly server: ServerTarget; readonly factor: number; readonly forMs?: number }
+  /**
+   * Each flush, read of the log or snapshot hangs, while the server runs on. With `delayMs`, it
+   * takes that much longer instead. `operation` is 'flush' if absent.
+   */
+  | {
+      readonly type: 'stallDisk';
+      readonly server: ServerTarget;
+      readonly operation?: 'flush' | 'read' | 'snapshot';
+      readonly delayMs?: number;
+      readonly forMs?: number;
+    }
   /** The server stops at its next write, and restarts when there is space again. */
   | { readonly type: 'fullDisk'; readonly server: ServerTarget; readonly forMs?: number }
   /**

@@ -10,6 +10,7 @@ import { between, chance, millis, pick, STREAMS } from '../world/random-streams.
 import { bothWays, hostOf, oneWay, type Route } from '../world/sim-network.js';
 import { accountsOf } from './checked-server.js';
 import { ClientWire } from './client-wire.js';
+import { ClientWitness } from './client-witness.js';
 import { ForeignClient } from './foreign-client.js';
 import type { Load } from './load.js';
 import { SimClient } from './sim-client.js';
@@ -66,7 +67,12 @@ export class ClientLoad implements Load {
 
   start(): void {
     for (const client of this.#clients) client.start();
-    this.#scheduleFault();
+    // Some faults of clients cut the links between servers.
+    if (this.#world.knobs.sickens !== true) this.#scheduleFault();
+  }
+
+  witnessAt(home: Sid): ClientWitness {
+    return new ClientWitness(this.#wire, { id: this.#world.knobs.clients + 1 + home, home });
   }
 
   settle(): void {

@@ -3,11 +3,12 @@
 import type { Random } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import type { ReferenceHistory } from '../check/reference-history.js';
+import { type ReferenceHistory, sameBytes } from '../check/reference-history.js';
 import type { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import type { SimEnsemble } from '../world/sim-ensemble.js';
 import type { LedgerServer } from './ledger.js';
+import { LedgerWitness } from './ledger-witness.js';
 import type { Load } from './load.js';
 
 export class LedgerLoad implements Load {
@@ -47,6 +48,21 @@ export class LedgerLoad implements Load {
     ask();
   }
 
+  witnessAt(sid: Sid): LedgerWitness {
+    return new LedgerWitness(this.#world, sid, {
+      write: ({ replica }) => {
+        const payload = this.#nextPayload();
+        const { length } = this.#reference.committed;
+        replica.request(payload);
+        return () => this.#reference.committed.slice(length).some((entry) => sameBytes(entry.payload, payload));
+      },
+      sync: (server) => {
+        const tag = this.#sync(server);
+        return () => !this.#syncs.has(tag);
+      },
+    });
+  }
+
   finish(): void {}
 
   /**
@@ -75,7 +91,7 @@ export class LedgerLoad implements Load {
     const sid = pick(this.#random, this.#ensemble.sids);
     const server = this.#ensemble.server(sid);
     if (server === undefined || !server.status.serving || this.#ensemble.isPaused(sid)) return;
-    if (chance(this.#random, 150)) return this.#sync(server);
+    if (chance(this.#random, 150)) return void this.#sync(server);
     const { replica } = server;
     const count = between(this.#random, 1, 4);
     for (let i = 0; i < count; i++) {
@@ -90,10 +106,12 @@ export class LedgerLoad implements Load {
     return sid !== leader && status?.state === 'LEADING' && status.serving && !this.#ensemble.isPaused(sid);
   }
 
-  #sync({ replica }: LedgerServer): void {
+  /** Returns the tag of the sync. */
+  #sync({ replica }: LedgerServer): number {
     const tag = ++this.#count;
     this.#syncs.set(tag, this.#reference.committed.length);
     replica.sync(tag);
+    return tag;
   }
 
   #nextPayload(): Uint8Array {

@@ -57,6 +57,10 @@ export class LedgerServer implements SimServer, Application {
     return this.replica.status;
   }
 
+  get members(): readonly Sid[] {
+    return this.replica.members;
+  }
+
   get reconfigurer(): this {
     return this;
   }

@@ -1,3 +1,6 @@
+import type { Sid } from '@quorate/zab';
+import type { Witness } from './witness.js';
+
 /** The workload of a simulation. */
 export interface Load {
   /** The time that the load may need to find a server that serves; 0 if absent. */
@@ -8,6 +11,8 @@ export interface Load {
   settle(): void;
   /** Retries one write after the faults have ended, and calls `done` when it is acknowledged. */
   probe(done: () => void): void;
+  /** Starts a witness at this server. */
+  witnessAt(sid: Sid): Witness;
   /** Runs the checks that are possible only at the end of the run. */
   finish(): void;
 }

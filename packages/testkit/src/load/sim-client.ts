@@ -1,16 +1,16 @@
 /** A simulated client: the real `ClientMachine`, with its workload and its faults. */
 
-import { Call, ClientMachine, type SessionIdentity } from '@quorate/client/internal';
+import { ClientMachine, type SessionIdentity } from '@quorate/client/internal';
 import type { Random } from '@quorate/ports';
-import { type AuthRequest, type ErrorName, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
+import { type AuthRequest, OpCode, type ReplyMessage, type Request } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { ANN, BOB, type Identity } from '../check/identities.js';
-import type { Verdict } from '../check/verdict.js';
 import type { SimWorld } from '../sim-world.js';
 import { between, chance, millis, pick } from '../world/random-streams.js';
 import { SimProcess } from '../world/sim-process.js';
 import type { ClientEnd, ClientWire } from './client-wire.js';
 import { Operations } from './operations.js';
+import { SimCall } from './sim-call.js';
 import type { TreeSketch } from './tree-sketch.js';
 
 /** The number of pending requests at which a client stops sending more. */
@@ -212,37 +212,5 @@ export class SimClient {
       this.#options.sketch.heard(request, reply);
       if (request.type === OpCode.sync) this.submit({ type: OpCode.getData, path: request.path, watch: false }, () => {});
     });
-  }
-}
-
-function ignoreEvent(): void {}
-
-/** A call that checks that it gets only one outcome, and no "had no effect" once it was sent. */
-class SimCall extends Call {
-  readonly #verdict: Verdict;
-  readonly #done: (reply: ReplyMessage | undefined) => void;
-  #outcomes = 0;
-
-  constructor(request: Request, verdict: Verdict, done: (reply: ReplyMessage | undefined) => void) {
-    // The watcher does nothing; the client registers the watch for it.
-    super(request, request.type === OpCode.addWatch || ('watch' in request && request.watch) ? ignoreEvent : undefined);
-    this.#verdict = verdict;
-    this.#done = done;
-  }
-
-  override onReply(reply: ReplyMessage): void {
-    this.#countOutcome();
-    this.#done(reply);
-  }
-
-  override onFailure(code: ErrorName): void {
-    this.#countOutcome();
-    if (code !== 'CONNECTION_LOSS' && this.xid !== 0)
-      this.#verdict.fail('KnownOutcome', `request ${this.xid} was sent, but failed with ${code}, which promises that it had no effect`);
-    this.#done(undefined);
-  }
-
-  #countOutcome(): void {
-    if (++this.#outcomes > 1) this.#verdict.fail('KnownOutcome', `request ${this.xid} completed twice`);
   }
 }

@@ -1,6 +1,7 @@
 /** Validation of schedules. Without it, a misspelt fault would do nothing and a test would pass. */
 import { checkNames } from '@quorate/protocol/internal';
 import { type Fault, type FaultSchedule, literal } from '../faults/schedule.js';
+import { DISK_OPERATIONS } from '../world/stall.js';
 
 /** The fields of each fault, besides `atMs` and `type`. A question mark makes a field optional. */
 const FIELDS = {
@@ -10,6 +11,7 @@ const FIELDS = {
   partition: ['servers', 'forMs?'],
   cut: ['from', 'to', 'forMs?'],
   slowDisk: ['server', 'factor', 'forMs?'],
+  stallDisk: ['server', 'operation?', 'delayMs?', 'forMs?'],
   fullDisk: ['server', 'forMs?'],
   loseDisk: ['server', 'forMs?'],
   restoreStore: ['backMs', 'forMs?'],
@@ -61,6 +63,11 @@ function rulesFor(servers: number): Record<Field, Rule> {
     backMs: time,
     forMs: time,
     'forMs?': [time[0], (value) => value === undefined || isAtLeast(0, value)],
+    'delayMs?': ['1 or more milliseconds, or absent for a hang', (value) => value === undefined || isAtLeast(1, value)],
+    'operation?': [
+      `one of ${DISK_OPERATIONS.join(', ')}`,
+      (value) => value === undefined || DISK_OPERATIONS.some((name) => name === value),
+    ],
     server,
     from: server,
     to: server,

@@ -57,6 +57,8 @@ export const SERVERS_MAX = 9;
 export const RUN_MS = 5_000;
 const TICK_TIME_MS = 100;
 const SESSION_TIMEOUT_MS = 2_000;
+/** The stall limit that is to this session timeout as the two defaults are to each other. */
+const STALL_MS = 300;
 
 /** The rules of the options that every kind of run has. */
 export const RUN_OPTION_RULES: Readonly<Record<string, OptionRule>> = {
@@ -134,7 +136,7 @@ export function steadyKnobs(schedule: FaultSchedule, { servers = SERVERS, runMs 
     sweepEveryTicks: 10,
     // A short log makes the leader send snapshots, which a transport has to carry as well.
     snapshotEvery: 20,
-    limits: { committedLogTxns: 10 },
+    limits: { committedLogTxns: 10, ...(schedule.some(({ type }) => type === 'stallDisk') && { stallMsMin: STALL_MS }) },
     latencyMinMs: 1,
     latencyMaxMs: 1,
     latencySpikePermille: 0,

@@ -7,6 +7,7 @@ import type { ProgramRunner } from '../scenario/program-runner.js';
 import type { FaultSource, ScenarioSimulator } from '../scenario/scenario-simulator.js';
 import type { DiskBackup } from '../world/server-disk.js';
 import { bothWays, oneWay, type Route } from '../world/sim-network.js';
+import { describeStall, HANGS } from '../world/stall.js';
 
 export class SchedulePlayer implements FaultSource {
   /** The schedule, in which the index of a program is replaced by its name once that is known. */
@@ -76,6 +77,11 @@ export class SchedulePlayer implements FaultSource {
       case 'slowDisk':
         if (disk.flushes.slowness !== 1) return;
         return void this.#beginOutage(`the disk of S${server} is ${fault.factor} times slower`, { ...fault, server }, fault.forMs);
+      case 'stallDisk': {
+        const { type, operation = 'flush', delayMs = HANGS, forMs } = fault;
+        if (disk.stalls[operation].isOn) return;
+        return void this.#beginOutage(describeStall(server, operation, delayMs), { type, server, operation, delayMs }, forMs, restart);
+      }
       case 'fullDisk':
         if (disk.isFull) return;
         return void this.#beginOutage(`the disk of S${server} is full`, { type: 'fullDisk', server }, fault.forMs, restart);

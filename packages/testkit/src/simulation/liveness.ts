@@ -63,7 +63,7 @@ export function chooseCore(ensemble: SimEnsemble<SimServer>, random: Random | un
   return core.sort((a, b) => a - b);
 }
 
-interface LivenessParts {
+export interface LivenessParts {
   readonly tasks: TaskRunner;
   readonly load: Load;
   readonly reference: ReferenceHistory;
@@ -147,6 +147,8 @@ export class Liveness {
     if (!this.#runUntil(() => this.#sameZxid(), boundMs))
       return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms`);
     this.#compareStates();
+    // The other seeds try the rest, with ticks that are much shorter.
+    if (this.#world.knobs.sickens === true) return;
     this.#checkLeaderIsStable();
     if (this.#healthy.length < this.#ensemble.inService.length) return;
     this.#checkFailOvers();

@@ -22,8 +22,10 @@ import { type ServerContext, SimEnsemble, type SimServer } from '../world/sim-en
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
 import { EnsembleRecorder } from './ensemble-recorder.js';
-import { chooseCore, Liveness } from './liveness.js';
+import { chooseCore, Liveness, type LivenessParts } from './liveness.js';
 import { seedAsTest } from './seed-as-test.js';
+import { sickKnobs } from './sick-scenes.js';
+import { Sickness } from './sickness.js';
 import { TaskRunner } from './task-runner.js';
 
 /** The system under test: Zab alone with a ledger as its application, or servers and clients. */
@@ -99,7 +101,8 @@ class Simulation extends SimWorld {
 
   constructor(options: SimulationOptions) {
     const { seed, servers, level } = options;
-    const knobs: Knobs = { ...drawKnobs(seed, { servers }), ...options.knobs };
+    const drawn = drawKnobs(seed, { servers });
+    const knobs: Knobs = { ...(options.knobs?.sickens === true ? sickKnobs(drawn) : drawn), ...options.knobs };
     super(seed, knobs, options.eventsKept);
     this.#options = options;
     const configIn = level === 'zab' ? configInLedgerTxn : configInServerTxn;
@@ -143,6 +146,7 @@ class Simulation extends SimWorld {
   #safetyPhase(): void {
     for (const sid of this.ensemble.sids) this.ensemble.start(sid);
     this.#load.start();
+    if (this.knobs.sickens === true) return new Sickness(this, this.#parts).run();
     this.#faults.start();
     this.#availability.start();
     this.#tasks.runUntil(this.knobs.runMs);
@@ -153,13 +157,13 @@ class Simulation extends SimWorld {
     this.#options.onLiveness?.();
     const core = chooseCore(this.ensemble, this.knobs.coreOnly ? this.streams.stream('core') : undefined);
     this.#faults.end(core ?? this.ensemble.inService);
-    const liveness = new Liveness(
-      this,
-      { tasks: this.#tasks, load: this.#load, reference: this.#checker.reference },
-      core ?? this.ensemble.inService,
-    );
+    const liveness = new Liveness(this, this.#parts, core ?? this.ensemble.inService);
     if (core === undefined) liveness.stayDown();
     else liveness.run();
+  }
+
+  get #parts(): LivenessParts {
+    return { tasks: this.#tasks, load: this.#load, reference: this.#checker.reference };
   }
 
   #zabLevel(): SystemUnderTest {

@@ -58,6 +58,7 @@ export class FaultSpans {
     if (others.length > 0 && others.every((other) => link(sid, other).slowness > 1)) faults.push('slow links');
     if (disk.isFull) faults.push('disk full');
     if (disk.flushes.slowness > 1) faults.push('slow disk');
+    for (const [operation, { isOn }] of Object.entries(disk.stalls)) if (isOn) faults.push(`stalled ${operation}`);
     return faults.join(', ');
   }
 }

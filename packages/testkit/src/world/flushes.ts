@@ -3,6 +3,7 @@
 import type { Random, Timer, VirtualClock } from '@quorate/ports';
 import type { Knobs } from './knobs.js';
 import { chance, millis } from './random-streams.js';
+import { Stall } from './stall.js';
 
 export interface FlushTimes {
   readonly clock: VirtualClock;
@@ -24,12 +25,14 @@ const SLOW = 4;
 export class Flushes {
   /** The factor on the normal duration. */
   slowness = 1;
+  readonly stall: Stall;
   readonly #times: FlushTimes;
   readonly #works = new Set<Work>();
   #isHealed = false;
 
   constructor(times: FlushTimes) {
     this.#times = times;
+    this.stall = new Stall(times.clock);
   }
 
   /** True if the disk is slowed down, or a slow operation is still in progress. */
@@ -66,7 +69,7 @@ export class Flushes {
     work.isSlow = flushMs > this.#times.knobs.flushMaxMs * SLOW;
     work.timer = this.#times.clock.setTimer(flushMs * work.flushes, () => {
       this.#works.delete(work);
-      work.task();
+      this.stall.pass(work.task);
     });
   }
 

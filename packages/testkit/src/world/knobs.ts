@@ -14,6 +14,8 @@ export interface Knobs {
   readonly reconfigures?: boolean;
   /** True if the voters begin with new stores and must found the ensemble; false if absent. */
   readonly founds?: boolean;
+  /** True if disks fall sick for good, instead of the random faults; false if absent. */
+  readonly sickens?: boolean;
   readonly tickTimeMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -122,6 +124,8 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
       ...(chance(limits, 500) && { epochTxnsMax: between(limits, 20, 400) }),
       ...(chance(restart, 500) && { earlySnapshotChangesMin: between(restart, 1, 20) }),
       ...(chance(restart, 500) && { restoreStepsPerTurn: 1 }),
+      // The default suits real ticks. Here it would outlast most faults.
+      stallMsMin: pick(streams.stream('knobs: stall'), [2, 3]) * tickTimeMs,
     },
     latencyMinMs: 0.125,
     latencyMaxMs,

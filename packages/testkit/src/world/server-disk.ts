@@ -11,6 +11,7 @@ import type { Mark, Sid, Snapshot, Storage, StoredImage } from '@quorate/zab/int
 import type { DiskOrder, Part } from './disk-content.js';
 import { Flushes, type FlushTimes } from './flushes.js';
 import type { SimProcess } from './sim-process.js';
+import { type DiskOperation, Stall } from './stall.js';
 
 /** The orders and snapshots that were pending at a crash. `torn` is true for a partial write. */
 export interface PowerLoss {
@@ -56,6 +57,7 @@ export interface DiskBackup {
 
 export abstract class ServerDisk {
   readonly flushes: Flushes;
+  readonly stalls: Readonly<Record<DiskOperation, Stall>>;
   /** True if writes that need more space fail. */
   isFull = false;
   /** The error of the next flush. */
@@ -69,6 +71,12 @@ export abstract class ServerDisk {
   constructor(options: ServerDiskOptions) {
     this.options = options;
     this.flushes = new Flushes(options);
+    this.stalls = { flush: this.flushes.stall, read: new Stall(options.clock), snapshot: new Stall(options.clock) };
+  }
+
+  /** True if the disk may keep a server waiting. */
+  get isSlow(): boolean {
+    return this.flushes.isSlow || this.stalls.flush.isOn || this.stalls.read.isOn;
   }
 
   abstract readonly hasSnapshot: boolean;
@@ -96,8 +104,16 @@ export abstract class ServerDisk {
       const loss = { ...this.losePower(), snapshots: this.saving.size };
       this.options.observer.onPowerLost?.(this.options.sid, loss);
       this.saving.clear();
+      for (const stall of Object.values(this.stalls)) stall.drop();
     };
-    return { ...this.openStore(process), close };
+    const store = this.openStore(process);
+    const answer = (stall: Stall, done: () => void): void => (stall.isOn ? stall.pass(() => process.enter(done)) : done());
+    return {
+      ...store,
+      readLog: (after, bytesMax, done) => store.readLog(after, bytesMax, (result) => answer(this.stalls.read, () => done(result))),
+      saveSnapshot: (zxid, pieces, done) => store.saveSnapshot(zxid, pieces, (error) => answer(this.stalls.snapshot, () => done(error))),
+      close,
+    };
   }
 
   /** Ends failures, slowness and lack of space, including for pending operations. */
@@ -105,6 +121,7 @@ export abstract class ServerDisk {
     this.failure = undefined;
     this.isFull = false;
     this.flushes.heal();
+    for (const stall of Object.values(this.stalls)) stall.end();
   }
 
   protected supersedeSnapshots({ type }: DiskOrder): void {

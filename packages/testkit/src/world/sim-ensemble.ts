@@ -32,6 +32,8 @@ export interface SimServer {
   readonly status: Status;
   /** The last txn that the state machine has applied. */
   readonly lastZxid: Zxid;
+  /** The voters that it takes for synchronized. */
+  readonly members?: readonly Sid[];
   /** The means to change the members, as on `Server`. Absent if they are fixed. */
   readonly reconfigurer?: { readonly config: Config; reconfigure(config: Config): number };
   start(): void;
@@ -300,7 +302,7 @@ export class SimEnsemble<S extends SimServer> {
   isSound(sid: Sid): boolean {
     const { disk, clock } = this.#host(sid);
     const channelsAreLegal = !this.#options.knobs.framed || this.#faultRate.permille === 0;
-    return channelsAreLegal && disk.counts && !disk.flushes.isSlow && !disk.isFull && clock.rate === 1;
+    return channelsAreLegal && disk.counts && !disk.isSlow && !disk.isFull && clock.rate === 1;
   }
 
   /** Ends the disk and clock faults of a server, and resumes it if it is paused. */

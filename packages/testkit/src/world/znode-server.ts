@@ -43,6 +43,10 @@ export class ZnodeServer implements SimServer {
     return this.server.status;
   }
 
+  get members(): readonly Sid[] {
+    return this.server.members;
+  }
+
   get lastZxid(): Zxid {
     return this.server.lastZxid;
   }

@@ -3,6 +3,7 @@
 import type { Sid } from '@quorate/zab';
 import type { Part } from '../../world/disk-content.js';
 import { between, chance, millis, pick, shuffled } from '../../world/random-streams.js';
+import { DISK_OPERATIONS, describeStall, HANGS } from '../../world/stall.js';
 import type { FaultContext } from './fault-context.js';
 
 /** Fails one flush. The server stops with an error, and its disk is left as after a crash. */
@@ -35,6 +36,7 @@ function restartIfStopped(context: FaultContext, sid: number, afterMs: number): 
 
 export function slowDisk(context: FaultContext): void {
   const { random } = context;
+  if (chance(random, 500)) return stallDisk(context);
   const sids = chance(random, 200) ? context.sids : [context.victim()];
   const factor = pick(random, [5, 20, 100]);
   context.seen('slow disk');
@@ -43,6 +45,17 @@ export function slowDisk(context: FaultContext): void {
   context.later(context.outageMs(), () => {
     for (const end of ends) end();
   });
+}
+
+/** Makes one kind of operation of one disk hang or crawl for a while. */
+function stallDisk(context: FaultContext): void {
+  const { random } = context;
+  const server = context.victim();
+  const operation = pick(random, ['flush', 'flush', ...DISK_OPERATIONS] as const);
+  const delayMs = pick(random, [100, 1_000, HANGS, HANGS]);
+  context.seen('stalled disk');
+  context.note(describeStall(server, operation, delayMs));
+  context.begin({ type: 'stallDisk', server, operation, delayMs }, millis(random, 500, 8_000));
 }
 
 /** Restarts a server with an empty disk. */

@@ -71,12 +71,13 @@ for (;;) {
   if (fits) cells[${Cell.RESULT}] = result;
   if (!fits || Atomics.compareExchange(cells, ${Cell.STATE}, ${State.AWAITED}, ${State.ANSWERED}) !== ${State.AWAITED}) {
     Atomics.store(cells, ${Cell.STATE}, ${State.FREE});
-    parentPort.postMessage(reply);
+    parentPort.postMessage(fits ? result : reply);
   }
   Atomics.notify(cells, ${Cell.STATE});
 }`;
 
-type Message = 'ready' | 'idle' | { readonly error?: CallError; readonly result?: unknown };
+/** A number is a RESULT. It is much cheaper to send than an object. */
+type Message = 'ready' | 'idle' | number | { readonly error?: CallError; readonly result?: unknown };
 
 export interface Job {
   readonly call: FileCall;
@@ -141,7 +142,7 @@ export class DiskThread {
     cells[Cell.TEXT_BYTES] = this.#text.write(JSON.stringify([name, args, length, samples, flushes]));
     Atomics.store(cells, Cell.STATE, waitMs > 0 ? State.AWAITED : State.LEFT);
     Atomics.notify(cells, Cell.STATE);
-    if (waitMs > 0 && this.#awaitAnswer(waitMs)) this.#finish(null, cells[Cell.RESULT] === -1 ? undefined : cells[Cell.RESULT]);
+    if (waitMs > 0 && this.#awaitAnswer(waitMs)) this.#finish(null, cells[Cell.RESULT]);
     else this.#worker.ref();
   }
 
@@ -160,6 +161,7 @@ export class DiskThread {
     if (message === 'idle') return this.#handler.onIdle(this);
     // A thread without a job must not keep the process alive.
     this.#worker.unref();
+    if (typeof message === 'number') return this.#finish(null, message);
     if (message !== 'ready')
       return this.#finish(message.error ? Object.assign(new Error(message.error.message), message.error) : null, message.result);
     this.#isStarting = false;
@@ -172,6 +174,6 @@ export class DiskThread {
     if (call.name === 'read' && error === null) call.bytes?.set(this.#data.subarray(0, result as number));
     this.#job = undefined;
     this.#handler.onFree();
-    done(error, result as never);
+    done(error, (result === -1 ? undefined : result) as never);
   }
 }

@@ -58,10 +58,11 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
   {
     ...COMMON,
     id: 'sick-server-wins',
-    title: 'a server whose flush hangs wins every election',
+    title: 'a server whose flush hangs wins every election, and does not step down',
     rule: 49,
     edits: [
       { file: 'packages/zab/src/election/candidates.ts', find: 'config.voters.length > 1 &&', replace: 'config.voters.length < 0 &&' },
+      { file: 'packages/zab/src/leader/supervision.ts', find: 'if (age < STALL_CHECKS ||', replace: 'if (age < Infinity ||' },
     ],
   },
   {
@@ -69,6 +70,8 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     id: 'slow-disks-depose',
     title: 'a leader is sick although all disks are as slow',
     rule: 52,
-    edits: [{ file: 'packages/zab/src/disk/commit-times.ts', find: 'PACE_FACTOR = 8', replace: 'PACE_FACTOR = 0' }],
+    edits: [
+      { file: 'packages/zab/src/disk/disk-watch.ts', find: 'this.commits.lagOf(this.#peer.state.durable.lastZxid)', replace: 'Infinity' },
+    ],
   },
 ];

@@ -94,6 +94,13 @@ export const DISK_MUTANTS: readonly Mutant[] = [
   },
   {
     ...COMMON,
+    id: 'lag-is-absolute',
+    title: 'a server is sick although the quorum is as slow',
+    rule: 52,
+    edits: [{ file: 'packages/zab/src/disk/commit-times.ts', find: 'PACE_FACTOR = 8', replace: 'PACE_FACTOR = 0' }],
+  },
+  {
+    ...COMMON,
     id: 'followers-not-kept',
     title: 'followers leave the only possible leader while it saves its promise',
     rule: 52,

@@ -61,12 +61,16 @@ const SCENES: readonly SickScene[] = [
   {
     name: 'the follower with the best vote hangs, and the leader restarts',
     owes: 'outage',
-    play({ stall, crash, restart, wait, random, leader, followers }) {
-      stall(followers.at(-1) as Sid, { delayMs: Infinity });
+    play({ stall, crash, restart, handOver, wait, random, leader, followers }) {
+      // Among equal logs the greatest sid wins, so that server must not be the one that restarts.
+      const next = followers[0] as Sid;
+      handOver(next);
+      wait(1_000);
+      stall(Math.max(leader, ...followers), { delayMs: Infinity });
       wait(millis(random, 0, 4_000));
-      crash(leader);
-      wait(millis(random, 2_000, 12_000));
-      restart(leader);
+      crash(next);
+      wait(millis(random, 0, 12_000));
+      restart(next);
     },
   },
   {

@@ -56,7 +56,11 @@ function standstillOf({ record, schedule }: MachineRun, sickLane: string | undef
     (call) => !results.some(({ lane, atMs }) => lane === call.lane && atMs >= call.atMs && atMs <= call.atMs + CALL_MS_MAX),
   );
   const unread = submits.find((call) => !reads.some(({ lane }) => lane === call.lane));
-  const missing = [/^applies .* from the timer/, /^handles held/, /^handles refunded/].find((pattern) => matching(pattern).length === 0);
+  // A replica calls its handlers in turn, so the kit's slow calls can keep one name waiting.
+  const lastSteps = new Map(matching(/^(handles|fails to handle|has handled)/).map(({ lane, text }) => [lane, text]));
+  const isHandling = [...lastSteps.values()].some((text) => !text.startsWith('has handled'));
+  const effects = isHandling ? [/^handles/] : [/^handles held/, /^handles refunded/];
+  const missing = [/^applies .* from the timer/, ...effects].find((pattern) => matching(pattern).length === 0);
   const message =
     (late && `the command of ${late.lane} at ${late.atMs} ms has waited`) ??
     (unread && `${unread.lane} has answered no read`) ??

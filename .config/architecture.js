@@ -109,7 +109,7 @@ export const folders = {
   'testkit/src/suites': ['storage', 'transport'],
   'dashboard/src': ['tree', 'coordination', 'health', 'http'],
   'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
-  'node/src/net': ['tls', 'http', 'peers', 'members'],
+  'node/src/net': ['local', 'tls', 'http', 'peers', 'members'],
   'node/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
   'node/src/embedded': ['join', 'directory', 'host', 'threads', 'places'],
   'service/src': ['cron', 'coordinator', 'telemetry'],

@@ -11,7 +11,7 @@ export { digestMd5Acceptor, digestMd5Initiator } from './sasl/digest-md5.js';
 export { JaasFile, readJaas } from './sasl/jaas-file.js';
 export { defaultRealm } from './sasl/kerberos-settings.js';
 export { CLIENT_PORT_NAMES, saslAcceptor, saslInitiator } from './sasl/mechanisms.js';
-export { unixConnector } from './socket-connection.js';
+export { streamConnector } from './socket-connection.js';
 export { connectBy } from './tcp-connector.js';
 export { identityOf, renewed, type TlsPart, withCurrentTls } from './tls-files.js';
 export { tlsOptionsOf } from './tls-options.js';

@@ -1,5 +1,5 @@
-/** A client's connection over one socket: TCP, TLS or Unix. */
-import { connect as connectSocket, type Socket } from 'node:net';
+/** A client's connection over one socket: TCP, TLS or local. */
+import type { Duplex } from 'node:stream';
 import { type Connection, type ConnectionHandler, type Connector, RESPONSE_BYTES_MAX, ServerMessageReader } from '@quorate/client/internal';
 import { type ClientMessage, encodeClientMessage, writeClientMessage } from '@quorate/protocol/internal';
 import { FrameWriter } from './frame-writer.js';
@@ -8,7 +8,7 @@ export class SocketConnection implements Connection {
   host: string | undefined;
   readonly #reader: ServerMessageReader;
   /** Undefined until the server's address is known. */
-  #socket: Socket | undefined;
+  #socket: Duplex | undefined;
   #writer: FrameWriter | undefined;
   /** Undefined once the client has closed the connection or has been notified of its end. */
   #handler: ConnectionHandler | undefined;
@@ -27,7 +27,7 @@ export class SocketConnection implements Connection {
    *
    * @param opened the event after which the socket is writable.
    */
-  carry(socket: Socket, opened: 'connect' | 'secureConnect'): void {
+  carry(socket: Duplex, opened: 'connect' | 'secureConnect'): void {
     this.#socket = socket;
     this.#writer = new FrameWriter(socket);
     let reason: Error | undefined;
@@ -63,7 +63,7 @@ export class SocketConnection implements Connection {
   close(): void {
     this.#handler = undefined;
     this.#writer?.flush();
-    this.#socket?.destroySoon();
+    this.#socket?.end(() => this.#socket?.destroy());
   }
 
   /** Closes the connection immediately and drops unsent bytes. */
@@ -82,13 +82,13 @@ export class SocketConnection implements Connection {
   }
 }
 
-/** Creates a connector to a server on this machine that listens on a Unix socket. */
-export function unixConnector(path: string): Connector {
+/** Creates a connector to one server. `open` returns a stream that emits `connect`. */
+export function streamConnector(open: () => Duplex): Connector {
   return {
     servers: 1,
     connect(_index, handler) {
       const connection = new SocketConnection(handler, RESPONSE_BYTES_MAX);
-      connection.carry(connectSocket({ path }), 'connect');
+      connection.carry(open(), 'connect');
       return connection;
     },
   };

@@ -30,6 +30,7 @@ export { examineDirectory, type LiveExamination } from './examine-directory.js';
 export * from './index.js';
 export { shellWord } from './logging/shell-word.js';
 export { listenAt } from './net/listen-port.js';
+export { connectLocal } from './net/local/local-socket.js';
 export { readJavaSettings } from './server/config/zoo-cfg.js';
 export { isOverridden } from './server/config/zoo-cfg-notes.js';
 export { FULL_VERSION } from './server/reports/server-version.js';

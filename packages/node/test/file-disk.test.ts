@@ -41,17 +41,6 @@ describe('FileDisk', () => {
     disk.close();
   });
 
-  test.each([
-    ['darwin', 'long'.repeat(30), 'choose a shorter one'],
-    ['win32', 'short', 'use WSL'],
-  ])('on %s, refuses a directory that it cannot lock, and says what to do', async (platform, name, advice) => {
-    const real = process.platform;
-    onTestFinished(() => void Object.defineProperty(process, 'platform', { value: real }));
-    Object.defineProperty(process, 'platform', { value: platform });
-    expect(await lock(FileDisk.open(join(root, platform, name)))).toMatchObject({ code: 'IO', message: expect.stringContaining(advice) });
-    expect(readdirSync(root)).not.toContain(platform);
-  });
-
   test('grants the lock to at most one of several concurrent callers', async () => {
     for (let round = 0; round < 20; round++) {
       const directory = nextPlace();

@@ -12,11 +12,11 @@
  * The calls are synchronous, as binding a socket is. So a take-over never waits for Node's pool.
  */
 import { closeSync, openSync, readdirSync, rmSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DiskError } from '@quorate/ports';
 import { ignoringErrors } from '../ignoring-errors.js';
-import { listenOwned, type OwnSocket } from '../net/own-socket.js';
+import { connectLocal, listenLocal, type OwnSocket } from '../net/local/local-socket.js';
+import { anchorOf } from '../system.js';
 
 /** The name of a lock. Up to 0.3.0, another file that began like one led to `lock-NaN`. */
 const LOCK = /^lock-(?:(\d{1,15})|NaN)$/;
@@ -33,7 +33,6 @@ export function isLockName(name: string): boolean {
 }
 
 /**
- * @param directory a path of at most 90 bytes, so that the socket's path fits.
  * @throws DiskError LOCKED if another process holds the lock, or IO if the socket cannot be
  * created.
  */
@@ -69,8 +68,7 @@ export async function isLocked(directory: string): Promise<boolean> {
     throw error;
   }
   try {
-    // The path of a socket must be short.
-    const short = process.platform === 'linux' ? `/proc/self/fd/${descriptor}` : directory;
+    const short = anchorOf(descriptor) ?? directory;
     const locks = locksIn(directory);
     return (await Promise.all(locks.map((name) => isHeld(join(short, name))))).includes(true);
   } finally {
@@ -96,7 +94,7 @@ async function refuseIfHeld(directory: string, names: readonly string[]): Promis
 /** Probes a lock. It counts as held unless the error proves that nothing is listening. */
 function isHeld(path: string): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect(path);
+    const socket = connectLocal(path);
     socket.once('connect', () => {
       socket.destroy();
       resolve(true);
@@ -106,12 +104,8 @@ function isHeld(path: string): Promise<boolean> {
 }
 
 async function listen(path: string): Promise<OwnSocket> {
-  const server = createServer((socket) => socket.destroy());
   try {
-    const socket = await listenOwned(server, path);
-    // The lock must not keep the process alive.
-    server.unref();
-    return socket;
+    return await listenLocal(path, (socket) => socket.destroy(), { keepsAlive: false });
   } catch (error) {
     const cause = error as NodeJS.ErrnoException;
     if (cause.code === 'EADDRINUSE') throw new DiskError('LOCKED', `another process is about to use this directory: ${path}`);

@@ -2,6 +2,7 @@
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Answered, Disk, DiskError, DiskFile, Finished } from '@quorate/ports';
+import { fileIdOf } from '../system.js';
 import { DirectoryGuard } from './directory-guard.js';
 import { isLockName } from './directory-lock.js';
 import { type Blocking, DiskCalls } from './disk-calls.js';
@@ -119,8 +120,7 @@ export class FileDisk implements Disk {
    * callback alive, and with it everything that a start has read.
    */
   #adopt(name: string, descriptor: number): OrderedFile {
-    const { dev, ino } = fs.fstatSync(descriptor);
-    const opened: OpenFile = { path: join(this.#directory, name), descriptor, dev, ino };
+    const opened: OpenFile = { path: join(this.#directory, name), descriptor, id: fileIdOf(descriptor) };
     const file = new OrderedFile(descriptor, {
       call: (done, begin) => this.#call(name, done, begin),
       calls: this.#calls,

@@ -2,19 +2,15 @@
  * A directory that this process has opened and locked. Its path may come to name another one: an
  * operator moves a backup into its place, or removes it.
  */
-import { closeSync, existsSync, fstatSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DiskError } from '@quorate/ports';
-import { ignoringErrors } from '../ignoring-errors.js';
-import { isSameFile } from '../net/own-socket.js';
+import { anchorOf, fileIdOf, isSameFile, system } from '../system.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
 import { DiskCalls } from './disk-calls.js';
 import { diskError, tampered } from './disk-errors.js';
 
-/**
- * The longest directory path that leaves room for a socket name. On Linux, longer paths are reached
- * through `/proc/self/fd`. Other systems refuse them.
- */
+/** The longest path that leaves room for a socket's name. For a longer one, the anchor is used. */
 const SOCKET_DIRECTORY_BYTES_MAX = 90;
 
 /** The errors of a parent that this process may not read, or whose file system has no sync. */
@@ -42,20 +38,12 @@ export class LockedDirectory {
    * @throws DiskError LOCKED if another process has it, or another code if it cannot be used.
    */
   static async open(path: string): Promise<LockedDirectory> {
-    const bytes = Buffer.byteLength(path);
-    const isLong = bytes > SOCKET_DIRECTORY_BYTES_MAX;
-    if (process.platform === 'win32')
-      throw new DiskError('IO', `cannot lock ${path} without Unix sockets: on Windows, use WSL or keep the data in memory`);
-    if (isLong && process.platform !== 'linux')
-      throw new DiskError(
-        'IO',
-        `cannot lock ${path}: the path has ${bytes} bytes, and this system allows ${SOCKET_DIRECTORY_BYTES_MAX}; choose a shorter one, or a symbolic link`,
-      );
+    const isLong = Buffer.byteLength(path) > SOCKET_DIRECTORY_BYTES_MAX;
     let descriptor: number | undefined;
     try {
       mkdirSync(path, { recursive: true });
-      descriptor = openSync(path, 'r');
-      return new LockedDirectory(path, descriptor, await lockDirectory(isLong ? `/proc/self/fd/${descriptor}` : path));
+      descriptor = openSync(path, system().flushFlags);
+      return new LockedDirectory(path, descriptor, await lockDirectory(isLong ? (anchorOf(descriptor) ?? path) : path));
     } catch (error) {
       if (descriptor !== undefined) closeSync(descriptor);
       throw diskError(error as Error);
@@ -76,7 +64,7 @@ export class LockedDirectory {
   /** Returns an error if the path no longer leads to this lock, so that others may use it. */
   loss(): DiskError | undefined {
     if (this.#lock.isIn(this.path)) return undefined;
-    const isThere = isSameFile(this.path, fstatSync(this.descriptor));
+    const isThere = isSameFile(this.path, fileIdOf(this.descriptor));
     return tampered(isThere ? `the lock in ${this.path} was deleted` : `${this.path}: the directory was removed or replaced`);
   }
 
@@ -89,12 +77,6 @@ export class LockedDirectory {
 
 /** Flushes a file or a directory. */
 export async function sync(path: string, calls: DiskCalls = new DiskCalls('never')): Promise<void> {
-  const descriptor = await calls.promise('open', [path, 'r']);
+  const descriptor = await calls.promise('open', [path, system().flushFlags]);
   await calls.promise('fsync', [descriptor]).finally(() => calls.promise('close', [descriptor]));
-}
-
-function anchorOf(descriptor: number): string | undefined {
-  const path = `/proc/self/fd/${descriptor}`;
-  // A runtime may forbid /proc.
-  return process.platform === 'linux' && ignoringErrors(() => existsSync(path)) ? path : undefined;
 }

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import type { DiskSpace } from '@quorate/server/internal';
 import { ignoringErrors } from '../ignoring-errors.js';
+import { system } from '../system.js';
 
 /** The greatest `bsize` that is surely the unit of the counts, and not a size for transfers. */
 const PLAIN_BLOCK_BYTES_MAX = 4_096;
@@ -39,7 +40,7 @@ export class Volume {
 
   /** Asks `stat` for `f_frsize`. On the virtiofs of Docker Desktop, `f_bsize` is 256 times that. */
   #askForUnit(): number | undefined {
-    if (process.platform !== 'linux') return undefined;
+    if (!system().isLinux) return undefined;
     const args = ['-f', '-c', '%S', '--', this.#directory];
     return ignoringErrors(() => Number(execFileSync('stat', args, { stdio: 'pipe', timeout: STAT_TIMEOUT_MS })));
   }

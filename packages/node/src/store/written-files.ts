@@ -3,15 +3,15 @@
  * files in their place, and `cp` overwrites them. The times of a file would not show that reliably,
  * because they are coarse and archives set them.
  */
-import type { Stats } from 'node:fs';
-import { isSameFile } from '../net/own-socket.js';
+import { isSameFile } from '../system.js';
 import type { Sample } from './file-call.js';
 
 /** The bytes that are kept of a write. A store begins each write with a checksum or a number. */
 const SAMPLE_BYTES = 64;
 
 /** An open file, and the path that leads to it. */
-export interface OpenFile extends Pick<Stats, 'dev' | 'ino'> {
+export interface OpenFile {
+  readonly id: string;
   readonly path: string;
   readonly descriptor: number;
 }
@@ -48,7 +48,7 @@ export class WrittenFiles {
 
   /** Returns the path of a written file that is gone. A file that is only read may be removed. */
   findMoved(): string | undefined {
-    for (const [file, isWritten] of this.#files) if (isWritten && !isSameFile(file.path, file)) return file.path;
+    for (const [file, isWritten] of this.#files) if (isWritten && !isSameFile(file.path, file.id)) return file.path;
     return undefined;
   }
 

@@ -2,8 +2,8 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from '@quorate/client';
-import { unixConnector } from '@quorate/connect/internal';
-import { formatStore, type JoinOptions, localConnector, startServer } from '@quorate/node/internal';
+import { streamConnector } from '@quorate/connect/internal';
+import { connectLocal, formatStore, type JoinOptions, localConnector, startServer } from '@quorate/node/internal';
 import { TOKENS_PATH } from '@quorate/server/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
@@ -42,7 +42,10 @@ async function tokensOfOneRun(where: Where, options?: CoordinatorOptions): Promi
 
 /** Takes a token as a process of 0.3.0 does: the zxid of a write over the machine's socket. */
 async function plainToken(directory: string): Promise<number> {
-  await using client = await Client.connect({ connector: unixConnector(join(directory, 'local', 'clients')), sessionTimeoutMs: 30_000 });
+  await using client = await Client.connect({
+    connector: streamConnector(() => connectLocal(join(directory, 'local', 'clients'))),
+    sessionTimeoutMs: 30_000,
+  });
   return (await client.setData('/quorate', '')).mzxid;
 }
 

@@ -3,8 +3,9 @@ import { chmodSync, closeSync, mkdirSync, openSync, rmSync, statSync } from 'nod
 import { dirname, join } from 'node:path';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory } from '../../store/locked-directory.js';
+import { anchorOf, system } from '../../system.js';
 
-/** The longest path of a folder that leaves room for a socket's name, on Linux and on macOS. */
+/** The longest path that leaves room for a socket's name. For a longer one, the anchor is used. */
 const PATH_BYTES_MAX = 90;
 
 /** The name of the folder. */
@@ -29,17 +30,14 @@ export class SocketDirectory {
   /**
    * Creates the folder if it is missing. The paths of the sockets are valid until `close`.
    *
-   * @throws TypeError if this system or this user cannot use it; any error of the file system.
+   * @throws TypeError if this user cannot use it; any error of the file system.
    */
   constructor(directory: string, { isVisitor = false }: SocketOptions = {}) {
-    if (process.platform === 'win32') throw new TypeError('file: and join need Unix sockets: on Windows, use WSL or a connect string');
     this.path = join(directory, SOCKETS);
     const isLong = Buffer.byteLength(this.path) > PATH_BYTES_MAX;
-    if (isLong && process.platform !== 'linux')
-      throw new TypeError(`${this.path} is too long for a socket: choose a directory that keeps it within ${PATH_BYTES_MAX} bytes`);
     if (!isVisitor) makePrivate(this.path);
     this.#descriptor = isLong ? openSync(this.path, 'r') : undefined;
-    this.#short = isLong ? `/proc/self/fd/${this.#descriptor}` : this.path;
+    this.#short = this.#descriptor === undefined ? this.path : (anchorOf(this.#descriptor) ?? this.path);
     this.clients = this.pathOf('clients');
     this.reports = this.pathOf('reports');
     this.guest = this.pathOf('guest');
@@ -76,6 +74,7 @@ export class SocketDirectory {
 
 function makePrivate(path: string): void {
   mkdirSync(path, { recursive: true, mode: 0o700 });
+  if (!system().hasModes) return;
   const { uid, mode } = statSync(path);
   if (uid !== process.geteuid?.())
     throw new TypeError(`${path} belongs to user ${uid}: run all processes as that user, or choose another directory`);

@@ -2,9 +2,9 @@
  * Runs the server of `file:` for a command while the service is stopped. It gives way as soon as a
  * process of the service stands by, so no service depends on a terminal. Sessions survive that.
  */
-import { createServer, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { silent } from '../../logging/logger.js';
-import { listenOwned } from '../../net/own-socket.js';
+import { listenLocal } from '../../net/local/local-socket.js';
 import { listenUnix } from '../../server/clients/listen-unix.js';
 import { type HostLock, takeHostLock } from '../directory/host-lock.js';
 import { hostFile } from './file-host.js';
@@ -52,9 +52,6 @@ async function serve(directory: string, lock: HostLock, signal: AbortSignal, onO
 }
 
 async function listen(path: string, onSocket: (socket: Socket) => void): Promise<AsyncDisposable> {
-  const own = await listenOwned(
-    createServer((socket) => onSocket(socket.on('error', () => {}))),
-    path,
-  );
+  const own = await listenLocal(path, (socket) => onSocket(socket.on('error', () => {})));
   return { [Symbol.asyncDispose]: () => own.close() };
 }

@@ -5,13 +5,13 @@
  * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
  * the lock from a living host, so there are never two servers on one store.
  */
-import { createServer, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onAbort } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { REST_MS } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
-import { listenOwned, type OwnSocket } from '../../net/own-socket.js';
+import { listenLocal, type OwnSocket } from '../../net/local/local-socket.js';
 import { listenUnix } from '../../server/clients/listen-unix.js';
 import type { LockedDirectory } from '../../store/locked-directory.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
@@ -142,17 +142,17 @@ export class HostCandidate {
       const loss = lock.loss() ?? (reports?.isAt() === false ? new Error(`the sockets in ${lock.path} were deleted`) : undefined);
       if (loss !== undefined) end?.(loss);
     };
-    const reporter = createServer((socket) => {
+    const onGuest = (socket: Socket): void => {
       others.add(socket);
       // The guests behind this one move up.
       socket.on('error', () => {}).on('close', () => others.delete(socket) && this.#report?.());
       socket.resume();
       this.#report?.();
-    });
+    };
     this.#report = report;
     const stopListening = onAbort(signal, () => end?.());
     try {
-      reports = await listenOwned(reporter, sockets.reports);
+      reports = await listenLocal(sockets.reports, onGuest);
       report();
       const hosted = await start(signal, (member) => this.#follow(member));
       this.#hosted = hosted;

@@ -1,6 +1,6 @@
 /** A guest's connection to the host. It ends however the host ends. */
-import { connect } from 'node:net';
 import { onAbort } from '@quorate/client/internal';
+import { connectLocal } from '../../net/local/local-socket.js';
 import type { HostMonitor, HostReport } from './host-monitor.js';
 
 /** The limit on the length of a report. */
@@ -14,7 +14,7 @@ const LINE_LENGTH_MAX = 2 ** 24;
  */
 export async function followHost(path: string, monitor: HostMonitor, signal: AbortSignal): Promise<HostReport | undefined> {
   if (signal.aborted) return undefined;
-  const socket = connect({ path }).setEncoding('utf8');
+  const socket = connectLocal(path).setEncoding('utf8');
   const stopListening = onAbort(signal, () => socket.destroy());
   let last: HostReport | undefined;
   let rest = '';

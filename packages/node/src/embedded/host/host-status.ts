@@ -1,7 +1,7 @@
 /** Lets a command know what a server's own process knows, even while it takes no client. */
-import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Outlook } from '@quorate/server/internal';
+import { connectLocal } from '../../net/local/local-socket.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
 import { isBoolean, isString, optional, parsed, recordOf } from '../join/core/shape.js';
 import type { HostStatus } from './host-monitor.js';
@@ -60,11 +60,12 @@ export async function hostOutlook(directory: string, service: string | undefined
 
 /** Returns undefined if nobody listens. */
 function firstReport(path: string): Promise<HostStatus | undefined> {
-  const socket = connect({ path, timeout: SILENT_MS });
+  const socket = connectLocal(path);
   const problem = 'the process that runs the server does not answer: if it is stopped, continue it or end it';
   return new Promise<HostStatus | undefined>((resolve) => {
     socket.on('error', () => {}).on('close', () => resolve(undefined));
-    socket.on('timeout', () => resolve({ isServing: false, problem }));
+    const timer = setTimeout(resolve, SILENT_MS, { isServing: false, problem });
+    socket.on('close', () => clearTimeout(timer));
     const lines = createInterface({ input: socket }).on('error', () => {});
     lines.once('line', (line) => resolve(parsed<HostStatus>(line, STATUS)));
   }).finally(() => socket.destroy());

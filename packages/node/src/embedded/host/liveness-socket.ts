@@ -4,11 +4,13 @@
  *
  * A note beside it says which file it is, because a copy of a socket looks like a dead one.
  */
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { connect, createServer, type Socket } from 'node:net';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import type { ProbeEnd } from '@quorate/server/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
-import { listenOwned } from '../../net/own-socket.js';
+import { connectLocal, listenLocal } from '../../net/local/local-socket.js';
+import { fileIdOf, isSameFile, processExists, system } from '../../system.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
 import { isCount, isString, parsed } from '../join/core/shape.js';
 
@@ -36,11 +38,11 @@ export async function openLivenessSocket(directory: string, session: bigint): Pr
   const sockets = new SocketDirectory(directory);
   const path = sockets.pathOf(nameOf(session));
   const probes = new Set<Socket>();
-  const server = createServer((socket) => {
+  const onProbe = (socket: Socket): void => {
     probes.add(socket.on('error', () => {}).on('close', () => probes.delete(socket)));
     socket.resume().unref();
-  }).unref();
-  const own = await listenOwned(server, path).catch((error) => {
+  };
+  const own = await listenLocal(path, onProbe, { keepsAlive: false }).catch((error) => {
     sockets.close();
     throw error;
   });
@@ -51,7 +53,7 @@ export async function openLivenessSocket(directory: string, session: bigint): Pr
     sockets.close();
   };
   try {
-    writeFileSync(`${path}.json`, JSON.stringify({ format: FORMAT, pid: process.pid, file: fileAt(path) } satisfies SocketNote));
+    writeFileSync(`${path}.json`, JSON.stringify({ format: FORMAT, pid: process.pid, file: fileIdOf(path) } satisfies SocketNote));
   } catch (error) {
     withdraw();
     throw error;
@@ -66,7 +68,7 @@ export class LivenessProbe {
   readonly ended: Promise<ProbeEnd>;
   /** Resolves when the connection stands, or after `ended`. */
   readonly answered: Promise<unknown>;
-  readonly #socket: Socket | undefined;
+  readonly #socket: Duplex | undefined;
 
   constructor(sockets: SocketDirectory, session: bigint) {
     const path = sockets.pathOf(nameOf(session));
@@ -75,7 +77,7 @@ export class LivenessProbe {
       this.answered = this.ended = Promise.resolve({ wasRefused: false, isOriginal: false, mayBeBusy: false });
       return;
     }
-    const socket = connect(path).resume();
+    const socket = connectLocal(path).resume();
     let wasRefused = false;
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
       wasRefused = code === 'ECONNREFUSED';
@@ -84,9 +86,8 @@ export class LivenessProbe {
     this.#socket = socket;
     this.ended = new Promise((resolve) => socket.on('close', resolve)).then(() => ({
       wasRefused,
-      isOriginal: ignoringErrors(() => fileAt(path)) === note.file,
-      // If the queue of a socket is full, Linux says EAGAIN, but macOS says ECONNREFUSED.
-      mayBeBusy: process.platform !== 'linux' && exists(note.pid),
+      isOriginal: isSameFile(path, note.file),
+      mayBeBusy: system().refusesWhenBusy && processExists(note.pid),
     }));
     this.answered = Promise.race([this.ended, new Promise((resolve) => socket.on('connect', resolve))]);
   }
@@ -108,19 +109,6 @@ export function removeLivenessSockets(sockets: SocketDirectory, open: Iterable<b
 /** A socket's name may have 12 bytes. The first byte of an id is the same for all sessions. */
 function nameOf(session: bigint): string {
   return `s${BigInt.asUintN(56, session).toString(36).padStart(11, '0')}`;
-}
-
-function fileAt(path: string): string {
-  const { dev, ino } = statSync(path, { bigint: true });
-  return `${dev}:${ino}`;
-}
-
-function exists(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
-  }
 }
 
 function removeQuietly(path: string): void {

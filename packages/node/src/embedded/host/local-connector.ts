@@ -1,8 +1,9 @@
 /** Connects to the server of this computer, whichever process runs it. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
-import { unixConnector } from '@quorate/connect/internal';
+import { streamConnector } from '@quorate/connect/internal';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
+import { connectLocal } from '../../net/local/local-socket.js';
 import { SocketDirectory, type SocketOptions } from '../directory/socket-directory.js';
 import { asSpanReader } from './plain-users.js';
 
@@ -64,7 +65,7 @@ class RedialingConnection implements Connection {
     try {
       const sockets = new SocketDirectory(this.#directory, this.#options);
       this.#sockets = sockets;
-      this.#connection = unixConnector(sockets.clients).connect(0, {
+      this.#connection = streamConnector(() => connectLocal(sockets.clients)).connect(0, {
         onOpen: () => {
           sockets.close();
           this.#dialsLeft = 0;

@@ -14,6 +14,7 @@ import {
 import { ZooKeeperError } from '@quorate/protocol';
 import { safeLogger } from '../../logging/safe-logger.js';
 import { Volume } from '../../store/volume.js';
+import { system } from '../../system.js';
 import { openLivenessSocket } from '../host/liveness-socket.js';
 import { localConnector } from '../host/local-connector.js';
 import type { JoinOptions } from '../join/join-options.js';
@@ -76,8 +77,8 @@ class LocalPlace implements Place {
       log,
       resolve: async () => (await this.#join?.resolve?.(String(this.#join.members))) ?? [],
     });
-    // Only on Linux does the host notice the end of a worker thread whose process lives on.
-    if (!isMainThread && process.platform !== 'linux') this.#thread.keep();
+    // On macOS, the host cannot tell the end of a worker thread whose process lives on.
+    if (!isMainThread && system().refusesWhenBusy) this.#thread.keep();
     for (const [index, current] of join?.renewals.entries() ?? []) this.#forwardRenewals(index, current);
     const sessions = () => [...this.#clients].map(({ session }) => session);
     this.#ignoreExit = timeoutMs === 0 ? undefined : leaveOnExit({ timeoutMs, abortUser, stage, log, sessions, thread: this.#thread });

@@ -7,12 +7,13 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { linkSync, rmSync, type Stats, statSync } from 'node:fs';
+import { linkSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { dirname, join } from 'node:path';
-import { ignoringErrors } from '../ignoring-errors.js';
-import { closeServer } from './listen-port.js';
+import { ignoringErrors } from '../../ignoring-errors.js';
+import { fileIdOf, isSameFile } from '../../system.js';
+import { closeServer } from '../listen-port.js';
+import { bindUnix } from './short-path.js';
 
 export interface OwnSocket {
   /** Returns true if this socket is at a path; by default, at the one that it was given. */
@@ -30,17 +31,17 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   const passing = join(dirname(path), `.${randomBytes(4).toString('hex')}`);
   // A failed accept must not end the process.
   server.on('error', () => {});
-  await listen(server, passing);
-  let own: Stats;
+  await bindUnix(server, passing);
+  let own: string;
   try {
-    own = statSync(passing);
+    own = fileIdOf(passing);
     linkSync(passing, path);
     rmSync(passing, { force: true });
   } catch {
     // The path exists, which binding reports too, or the file system cannot link sockets.
     await closeServer(server);
-    await listen(server, path);
-    own = statSync(path);
+    await bindUnix(server, path);
+    own = fileIdOf(path);
   }
   // A socket that is bound keeps its inode, so no other file can get that number.
   const isAt = (where = path): boolean => isSameFile(where, own);
@@ -52,15 +53,4 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
       return closeServer(server);
     },
   };
-}
-
-/** Returns true if a path still leads to a file. */
-export function isSameFile(path: string, { dev, ino }: Pick<Stats, 'dev' | 'ino'>): boolean {
-  const found = ignoringErrors(() => statSync(path));
-  return found?.ino === ino && found.dev === dev;
-}
-
-async function listen(server: Server, path: string): Promise<void> {
-  // Workers of node:cluster would share the socket.
-  await once(server.listen({ path, exclusive: true }), 'listening');
 }

@@ -1,0 +1,30 @@
+/**
+ * The sockets by which the processes of one computer meet. Each is a file in a directory, on any
+ * system and at a path of any length. The system closes it when its process or its thread ends.
+ */
+import { createServer, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { listenOwned, type OwnSocket } from './own-socket.js';
+import { connectUnix } from './short-path.js';
+
+export type { OwnSocket };
+
+/**
+ * Listens at a path that does not exist yet.
+ *
+ * @param options.keepsAlive false if the listener must not keep the process alive.
+ * @throws the error of the operating system, with the code EADDRINUSE if the path exists.
+ */
+export function listenLocal(path: string, onSocket: (socket: Socket) => void, { keepsAlive = true } = {}): Promise<OwnSocket> {
+  const server = createServer(onSocket);
+  return listenOwned(keepsAlive ? server : server.unref(), path);
+}
+
+/**
+ * Connects to a path. The stream emits `connect` even if the listener's event loop is blocked. It
+ * fails with ENOENT if the file is missing, and with ECONNREFUSED if the file is a copy or this
+ * system knows of no listener.
+ */
+export function connectLocal(path: string): Duplex {
+  return connectUnix(path);
+}

@@ -5,7 +5,7 @@
  * Host names and SRV records are resolved again for every connection, and their servers are tried
  * in turn.
  */
-import { connect as connectSocket, isIP } from 'node:net';
+import { connect as connectSocket, isIP, type Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls, createSecureContext } from 'node:tls';
 import {
   type CallOptions,
@@ -138,7 +138,9 @@ interface TcpConnector extends Connector {
 }
 
 /** The connection that receives a new socket, or the error if none can be opened. */
-export type Carrier = Pick<SocketConnection, 'host' | 'isClosed' | 'carry' | 'fail'>;
+export interface Carrier extends Pick<SocketConnection, 'host' | 'isClosed' | 'fail'> {
+  carry(socket: Socket, opened: 'connect' | 'secureConnect'): void;
+}
 
 export function isTcpConnector(connector: Connector): connector is TcpConnector {
   return 'target' in connector;

@@ -183,7 +183,7 @@ group('the state', () => {
   });
 
   test("keeps Buffers that overlap, and nothing else of Node's pool", () => {
-    const pool = Buffer.alloc(Buffer.poolSize, 'secret');
+    const pool = Buffer.alloc(8_192, 'secret');
     const packet = pool.subarray(100, 110).fill(1);
     const value = { head: packet.subarray(0, 4), packet, view: new DataView(pool.buffer, 100, 10) };
     expect(bytesOf(value).includes('secret')).toBe(false);

@@ -2,6 +2,7 @@
 
 export * from './index.js';
 export { bindContext, inRootContext } from './platform/async-context.js';
+export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { type PlatformFile, type PlatformFiles, platformFiles } from './platform/files.js';
 export { allowManyListeners } from './platform/many-listeners.js';

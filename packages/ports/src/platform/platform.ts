@@ -12,7 +12,11 @@ interface Platform {
   /** Exists in Node, Bun and Deno, not in browsers. */
   readonly process?: { getBuiltinModule?(name: string): unknown; emitWarning?(message: string): void; readonly nextTick?: unknown };
   /** Exists in Node, Bun and Deno, not in browsers. */
-  readonly Buffer?: { readonly poolSize: number; from(buffer: ArrayBuffer, byteOffset?: number, length?: number): Uint8Array };
+  readonly Buffer?: {
+    readonly poolSize: number;
+    allocUnsafe(size: number): Uint8Array;
+    from(buffer: ArrayBuffer, byteOffset?: number, length?: number): Uint8Array;
+  };
   /** Exists from Node 24 on. */
   readonly Float16Array?: Float32ArrayConstructor;
 }

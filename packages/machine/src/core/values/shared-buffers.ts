@@ -1,11 +1,16 @@
 /**
  * Binary data in a snapshot. As with `structuredClone`, a view keeps its whole buffer, and views of
- * one buffer go on sharing it. The exception is the pool from which Node cuts small `Buffer`s. It
- * holds other data of the process, so only the bytes within views are kept.
+ * one buffer go on sharing it. In two cases only the bytes within the view are kept, because the
+ * others may be any memory of the process:
+ *
+ * - The view is a `Buffer`. Node and its libraries cut those from memory that they have not
+ *   cleared, or that they use for others too.
+ * - The buffer is a pool, from which the runtime cuts small `Buffer`s.
  */
-import { platformValues } from '@quorate/ports/internal';
+import { bufferPools } from '@quorate/ports/internal';
 import { BINARY_TYPES, lengthOf, makeBinary, type Span, spanOf, typeOfView } from './binary-types.js';
 import { ObjectNumbers } from './object-numbers.js';
+import { NO_BYTES, type Range, StoredRanges } from './stored-ranges.js';
 import { tagOf } from './value-types.js';
 
 /**
@@ -16,6 +21,7 @@ import { tagOf } from './value-types.js';
  * @param maxByteLength null unless the buffer is resizable.
  * @param start the place in the buffer of the bytes that follow.
  * @param count the number of these bytes.
+ * @param isPool true for the first view of a pool that its length does not give away.
  */
 export type ViewLayout = readonly [
   type: number,
@@ -26,6 +32,7 @@ export type ViewLayout = readonly [
   maxByteLength: number | null,
   start: number,
   count: number,
+  isPool?: true,
 ];
 
 /** About the size of a layout. */
@@ -41,8 +48,22 @@ interface Resizable extends ArrayBuffer {
 /** The largest size of an element of a view. */
 const ELEMENT_BYTES_MAX = 8;
 
+/**
+ * The length of a pool in Node 20, which cannot tell a pool from another buffer of that length. So
+ * that replicas agree, every runtime takes such a buffer for a pool.
+ */
+const POOL_BYTES = 8 * 1024;
+
+/** A `Buffer` within a larger pool, to which Node 20 would have given a buffer of its own. */
+interface Block extends Span {
+  readonly number: number;
+}
+
 export class SharedBuffers {
   readonly #owners = new ObjectNumbers();
+  /** The buffers whose first view has not brought all of their bytes. */
+  readonly #partial = new Map<ArrayBuffer, StoredRanges>();
+  readonly #blocks = new Map<ArrayBuffer, readonly Block[]>();
   readonly #sharesPool: boolean;
 
   /** @param sharesPool false if the bytes must not depend on where Node has placed a `Buffer`. */
@@ -57,13 +78,41 @@ export class SharedBuffers {
     if (!(buffer instanceof ArrayBuffer) && tagOf(buffer) === 'SharedArrayBuffer') return undefined;
     const bufferLength = lengthOf(buffer);
     const isResizable = buffer.resizable === true;
-    const mayBePool = bufferLength === platformValues.poolBytes() && !isResizable;
-    if (mayBePool && !this.#sharesPool && type === 'Buffer' && byteLength < bufferLength) return undefined;
+    const isPart = byteLength < bufferLength;
+    const isPool = !isResizable && (bufferLength === POOL_BYTES || (isPart && bufferPools.has(buffer, bufferLength)));
+    if (isPool && isPart && !this.#sharesPool) {
+      const layout = this.#layoutInBlock(type, span, number);
+      if (layout !== undefined || type === 'Buffer') return layout;
+    }
     const owner = this.#owners.find(buffer) ?? this.#owners.claim(buffer, undefined, number, new Uint8Array(buffer)) ?? null;
-    if (owner === null && byteLength === bufferLength && !isResizable) return undefined;
+    if (owner === null && !isPart && !isResizable) return undefined;
     const length = isResizable && type !== 'ArrayBuffer' && followsBuffer(value, type, span) ? null : byteLength;
-    const [start, count] = mayBePool ? [byteOffset, byteLength] : [0, owner === null ? bufferLength : 0];
-    return [BINARY_TYPES.indexOf(type), byteOffset, length, owner, bufferLength, isResizable ? buffer.maxByteLength : null, start, count];
+    const kept: Range = isPool || (type === 'Buffer' && !isResizable) ? [byteOffset, byteLength] : [0, bufferLength];
+    const [start, count] = isPool && bufferLength === POOL_BYTES ? kept : this.#newPartOf(kept, buffer, owner === null);
+    const maxByteLength = isResizable ? buffer.maxByteLength : null;
+    const layout = [BINARY_TYPES.indexOf(type), byteOffset, length, owner, bufferLength, maxByteLength, start, count] as const;
+    return isPool && owner === null && bufferLength !== POOL_BYTES ? [...layout, true] : layout;
+  }
+
+  /** Returns the part of a range that the earlier views of its buffer have not brought. */
+  #newPartOf(range: Range, buffer: ArrayBuffer, isFirstView: boolean): Range {
+    const [start, count] = range;
+    if (isFirstView && count === lengthOf(buffer)) return range;
+    if (isFirstView) this.#partial.set(buffer, new StoredRanges());
+    return this.#partial.get(buffer)?.add(start, start + count) ?? NO_BYTES;
+  }
+
+  /** Returns the layout of a view within an earlier block. Remembers a view that is a block. */
+  #layoutInBlock(type: string, span: Span, number: number): ViewLayout | undefined {
+    const { buffer, byteOffset, byteLength } = span;
+    if (lengthOf(buffer) === POOL_BYTES) return undefined;
+    const blocks = this.#blocks.get(buffer) ?? [];
+    const block = blocks.find((each) => each.byteOffset <= byteOffset && byteOffset + byteLength <= each.byteOffset + each.byteLength);
+    if (block !== undefined)
+      return [BINARY_TYPES.indexOf(type), byteOffset - block.byteOffset, byteLength, block.number, block.byteLength, null, ...NO_BYTES];
+    const isBlock = type === 'Buffer' && byteLength >= POOL_BYTES / 2 && byteLength !== POOL_BYTES && byteOffset % ELEMENT_BYTES_MAX === 0;
+    if (isBlock) this.#blocks.set(buffer, [...blocks, { ...span, number }]);
+    return undefined;
   }
 }
 
@@ -83,11 +132,12 @@ export function bytesAfter([, , , , , , start, count]: ViewLayout, buffer: Array
  * @param objectOf returns the object with a number.
  */
 export function makeView(layout: ViewLayout, objectOf: (number: number) => object): { readonly view: object; readonly target: Uint8Array } {
-  const [type, byteOffset, byteLength, owner, bufferLength, maxByteLength] = layout;
+  const [type, byteOffset, byteLength, owner, bufferLength, maxByteLength, , , isPool] = layout;
   const buffer =
     owner === null
       ? (Reflect.construct(ArrayBuffer, [bufferLength, { maxByteLength: maxByteLength ?? undefined }]) as ArrayBuffer)
       : bufferOf(objectOf(owner));
+  if (isPool) bufferPools.add(buffer);
   const view = makeBinary(BINARY_TYPES[type] as string, buffer, byteOffset, byteLength ?? undefined);
   return { view, target: bytesAfter(layout, buffer) };
 }

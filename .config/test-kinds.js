@@ -31,6 +31,7 @@ export const LONG = [
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',
   'packages/server/test/{sizes,random-faults}.test.ts',
   'packages/service/test/{dashboard,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
+  'packages/service/test/places/permissions.test.ts',
   'packages/session/test/session-tracker.test.ts',
   'packages/testkit/test/{*-suite,*under-faults,model,simulation,sim-byte-transport}.test.ts',
   'packages/tree/test/{replay,shapes}.test.ts',

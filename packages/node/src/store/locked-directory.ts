@@ -5,6 +5,7 @@
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DiskError } from '@quorate/ports';
+import { checkPermissions } from '../permissions.js';
 import { anchorOf, fileIdOf, isSameFile, system } from '../system.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
 import { DiskCalls } from './disk-calls.js';
@@ -39,6 +40,7 @@ export class LockedDirectory {
    */
   static async open(path: string): Promise<LockedDirectory> {
     const isLong = Buffer.byteLength(path) > SOCKET_DIRECTORY_BYTES_MAX;
+    checkPermissions(path);
     let descriptor: number | undefined;
     try {
       mkdirSync(path, { recursive: true });

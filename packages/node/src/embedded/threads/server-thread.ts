@@ -6,6 +6,7 @@ import { Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
+import { checkPermissions, type Scope } from '../../permissions.js';
 import { awaitRelease } from '../../store/hung-disk.js';
 import { type HostStatus, STARTING } from '../host/host-monitor.js';
 import { standBy } from '../host/standby.js';
@@ -135,6 +136,7 @@ export class ServerThread {
 
   #start(code: string): void {
     const { directory, join, minFencingToken, stage } = this.#options;
+    checkPermissions(directory, scopesOf(this.#options));
     const workerData: ThreadData = {
       directory,
       join,
@@ -206,4 +208,10 @@ export class ServerThread {
     this.#options.log.error({ err, directory: this.#options.directory }, `${this.problem}; it is started again`);
     this.#timer = realClock.setTimer(RESTART_PAUSE_MS, () => void this.#run());
   }
+}
+
+/** Returns the permissions that the thread uses, besides those for its directory. */
+function scopesOf({ join }: ServerThreadOptions): readonly Scope[] {
+  const { accept, login } = join?.options.server?.peerSasl ?? {};
+  return accept?.mechanism === 'GSSAPI' || login?.mechanism === 'GSSAPI' ? ['worker', 'net', 'addon'] : ['worker', 'net'];
 }

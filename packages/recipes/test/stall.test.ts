@@ -66,13 +66,20 @@ describe('a signal after a stall', () => {
   it.each<[string, (signal: AbortSignal) => unknown]>([
     ['reason', (signal) => Promise.reject(signal.reason)],
     ['throwIfAborted', (signal) => signal.throwIfAborted()],
-    ['AbortSignal.any', (signal) => AbortSignal.any([signal]).throwIfAborted()],
     ['fetch', (signal) => fetch('data:,', { signal })],
     ['timers/promises', (signal) => sleep(0, undefined, { signal }).catch(({ cause }) => Promise.reject(cause))],
   ])('shows its reason to %s', async (_, use) => {
     const { signal } = await place.settled(new Lock(place.client, '/a').acquire());
     stall(place.client.sessionTimeoutMs);
     await expect(async () => use(signal)).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
+  });
+
+  it('aborts a signal that is derived afterwards, at the latest when it is read', async () => {
+    const { signal } = await place.settled(new Lock(place.client, '/a').acquire());
+    stall(place.client.sessionTimeoutMs);
+    const derived = AbortSignal.any([signal]);
+    expect(signal.aborted).toBe(true);
+    expect(derived.reason).toMatchObject({ code: 'CONNECTION_LOSS' });
   });
 
   it('aborts a derived signal when it is read', async () => {

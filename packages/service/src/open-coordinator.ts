@@ -99,7 +99,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
     const { clock } = sessions;
     const state = () => ({ ...locks.counts, isReady: coordinator.health.isReady });
     const metrics: PromMetrics | undefined = metricsModule && new metricsModule.PromMetrics(registry as Registry, clock, state);
-    const telemetry = new Tracing(sessions, metrics);
+    const telemetry = new Tracing(sessions, metrics, logger);
     const schedules = new Schedules();
     const context: Context = {
       sessions,

@@ -1,21 +1,24 @@
-/** Finds out whether the abort of a signal reaches anybody. */
+/**
+ * Finds out whether the abort of a signal reaches anybody.
+ *
+ * No documented function shows the signals of `AbortSignal.any` that follow a signal. So this file
+ * tries out what such a follower changes in its source. If it changes nothing that can be seen,
+ * every signal counts as followed.
+ */
 import { getEventListeners } from 'node:events';
 
-/**
- * Returns a function that is false only if the signal certainly has no listener, and no signal of
- * `AbortSignal.any` that follows it.
- *
- * @param signal a new signal.
- */
-export function listenerProbe(signal: AbortSignal): () => boolean {
-  const keys = Reflect.ownKeys(signal).length;
-  return () => !SHOWS_FOLLOWERS || Reflect.ownKeys(signal).length !== keys || getEventListeners(signal, 'abort').length > 0;
+/** The properties that are undefined in a signal until it gets a follower. */
+const FOLLOWER_KEYS = ((): readonly PropertyKey[] => {
+  const [alone, followed] = [new AbortController().signal, new AbortController().signal];
+  AbortSignal.any?.([followed]);
+  return Reflect.ownKeys(followed).filter((key) => isSet(followed, key) && !isSet(alone, key));
+})();
+
+/** Returns false only if a signal certainly has no listener and no follower. */
+export function mayHaveListeners(signal: AbortSignal): boolean {
+  return FOLLOWER_KEYS.length === 0 || FOLLOWER_KEYS.some((key) => isSet(signal, key)) || getEventListeners(signal, 'abort').length > 0;
 }
 
-/** True if `AbortSignal.any` adds a property to its sources, as in Node. No standard says so. */
-const SHOWS_FOLLOWERS = ((): boolean => {
-  const { signal } = new AbortController();
-  const keys = Reflect.ownKeys(signal).length;
-  AbortSignal.any?.([signal]);
-  return Reflect.ownKeys(signal).length > keys;
-})();
+function isSet(signal: AbortSignal, key: PropertyKey): boolean {
+  return Reflect.get(signal, key) !== undefined;
+}

@@ -1,8 +1,9 @@
 import { context, SpanKind, trace } from '@opentelemetry/api';
 import { InMemorySpanExporter, NodeTracerProvider, type ReadableSpan, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-node';
 import { Registry } from 'prom-client';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
+import { openCoordinator } from '../src/index.js';
 import { openQueue } from './support/queues.js';
 import { World } from './support/world.js';
 
@@ -233,4 +234,22 @@ test('a limiter has the calls of this instance, and their waits', async () => {
       'quorate_limiter_wait_seconds_sum{name="l",outcome="error"} 3',
     ]),
   );
+});
+
+test('an SDK whose active span cannot be found causes one warning, and the work goes on', async () => {
+  const spans = startTracing();
+  context.disable();
+  const warnings: string[] = [];
+  const logger = { info() {}, error() {}, warn: (_: object, message: string) => void warnings.push(message) };
+  await using coordinator = await openCoordinator('memory', { logger });
+  expect(await coordinator.locks.request('a', () => 1)).toBe(1);
+  expect(spans().map(({ name }) => name)).toEqual(['quorate lock.wait', 'quorate lock.hold']);
+  expect(warnings).toEqual([expect.stringContaining('register a context manager')]);
+});
+
+test.each([{ trace: {} }, { trace: { getTracer() {} }, context: {} }])('an unknown form of the global is ignored: %o', async (api) => {
+  vi.stubGlobal(Symbol.for('opentelemetry.js.api.1'), api);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  await using coordinator = await openCoordinator('memory');
+  expect(await coordinator.locks.request('a', () => 1)).toBe(1);
 });

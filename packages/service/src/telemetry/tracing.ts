@@ -4,9 +4,13 @@
  * All copies of `@opentelemetry/api` 1.x in a process find the SDK through one global. This file
  * reads that global instead of importing the package, so it needs no setup, works in a bundle, and
  * costs nothing in a service that does not trace.
+ *
+ * Neither that global nor the key of the active span is documented. So a global of another form is
+ * ignored, and the first span of a coordinator tries the key.
  */
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';
+import type { ClientLogger } from '@quorate/client';
 import type { Activity, ObservedTask, Telemetry } from '../coordinator/context.js';
 import type { AddedTask } from '../coordinator/queues/task-submitter.js';
 import { fieldOf } from '../coordinator/runs/failure.js';
@@ -48,6 +52,8 @@ const spansOfCalls = new WeakMap<TracedCall, Span>();
 export class Tracing implements Telemetry {
   readonly #sessions: Sessions;
   readonly #metrics: PromMetrics | undefined;
+  readonly #logger: ClientLogger;
+  #hasTriedKey = false;
   #isSubscribed = false;
   #isClosed = false;
   readonly #subscribers = {
@@ -56,8 +62,9 @@ export class Tracing implements Telemetry {
   } as TracingChannelSubscribers<TracedCall>;
 
   /** @param sessions the calls of its current client get spans. */
-  constructor(sessions: Sessions, metrics: PromMetrics | undefined) {
+  constructor(sessions: Sessions, metrics: PromMetrics | undefined, logger: ClientLogger) {
     this.#sessions = sessions;
+    this.#logger = logger;
     this.#metrics = metrics;
   }
 
@@ -90,6 +97,7 @@ export class Tracing implements Telemetry {
     this.#isSubscribed = true;
     const options = optionsOf(activity, name?.slice(0, NAME_LENGTH_MAX), task);
     return sdk.trace.getTracer(TRACER).startActiveSpan(`quorate ${activity}`, options, async (span) => {
+      if (!this.#hasTriedKey) this.#tryKey(sdk);
       try {
         const result = await work();
         if (activity === 'queue.add') span.setAttribute('messaging.message.id', (result as AddedTask).id);
@@ -103,6 +111,14 @@ export class Tracing implements Telemetry {
         span.end();
       }
     });
+  }
+
+  /** Warns if no span is found although one is active. */
+  #tryKey({ context }: Sdk): void {
+    this.#hasTriedKey = true;
+    if (context?.active().getValue(SPAN) !== undefined) return;
+    const fact = "OpenTelemetry's active span cannot be found, so calls get no spans and tasks get no links";
+    this.#logger.warn({}, `${fact}: register a context manager, or upgrade Quorate if there is one`);
   }
 
   /** Starts the span of a call. Calls in the background have no parent, and get none. */
@@ -154,5 +170,6 @@ function endCall(call: TracedCall): void {
 
 function currentSdk(): Sdk | undefined {
   const api = (globalThis as { [API]?: Partial<Sdk> })[API];
-  return api?.trace && (api as Sdk);
+  if (typeof api?.trace?.getTracer !== 'function') return undefined;
+  return api.context === undefined || typeof api.context.active === 'function' ? (api as Sdk) : undefined;
 }

@@ -2,7 +2,7 @@
 import { checkedController } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
 import { RecipeError } from '@quorate/recipes';
-import { listenerProbe } from '../../signal-listeners.js';
+import { mayHaveListeners } from '../../signal-listeners.js';
 import { isCausedBy, type Task } from '../tasks.js';
 
 /** The time that a task gets to end after its timeout. Then nothing waits for it any more. */
@@ -58,9 +58,8 @@ export class Attempt {
       () => task.check(),
       () => (this.#isAware = true),
     );
-    const mayHaveListeners = listenerProbe(controller.signal);
     task.follow((reason) => {
-      this.#isAware ||= mayHaveListeners();
+      this.#isAware ||= mayHaveListeners(controller.signal);
       controller.abort(reason);
     });
     if (!task.wasAborted) onSignal?.();

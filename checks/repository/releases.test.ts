@@ -8,6 +8,7 @@ import { connect, formatStore, startServer } from '@quorate/node';
 import { openCoordinator } from '@quorate/service';
 import type { Client } from 'quorate';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { IS_LINUX } from '../harness/system.ts';
 import { contentOf } from './releases/content.ts';
 import { helpOf, outputOf } from './releases/help.ts';
 import { anything, ENTRIES, ledger, quiet, SETTINGS, startLedger, ZNODES } from './releases/kept-coordination.ts';
@@ -42,14 +43,18 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
   /** Returns those kinds of directories that this release has. */
   const kept = (...kinds: string[]): string[] => kinds.filter((kind) => existsSync(join(folder, kind)));
 
-  test.each(kept('stores', 'reconfigured'))('%s: servers open whole, with the sessions that were alive', async (kind) => {
-    const reconfigEnabled = kind === 'reconfigured';
-    const running = await startServers(restored(kind), { reconfigEnabled });
-    onTestFinished(async () => void (await Promise.all(running.map((server) => server.close()))));
-    await using client = await connect(running.map(({ clientAddress }) => clientAddress).join(), { followEnsemble: false });
-    await expectWhole(client, kind);
-    expect((await client.config()).version > 0).toBe(reconfigEnabled);
-  });
+  // The reconfigured stores have recorded addresses in 127.0.28.0/24.
+  test.each(IS_LINUX ? kept('stores', 'reconfigured') : kept('stores'))(
+    '%s: servers open whole, with the sessions that were alive',
+    async (kind) => {
+      const reconfigEnabled = kind === 'reconfigured';
+      const running = await startServers(restored(kind), { reconfigEnabled });
+      onTestFinished(async () => void (await Promise.all(running.map((server) => server.close()))));
+      await using client = await connect(running.map(({ clientAddress }) => clientAddress).join(), { followEnsemble: false });
+      await expectWhole(client, kind);
+      expect((await client.config()).version > 0).toBe(reconfigEnabled);
+    },
+  );
 
   test.each(kept('instances'))('%s: a service opens whole at new addresses, with the same voters', async (kind) => {
     const instances = await new KeptService(restored(kind)).start([2, 3, 4]);
@@ -81,16 +86,21 @@ describe.each(releases.map(({ name }) => name))('compatibility with %s', (releas
 
   test('programs print what they printed', () => {
     const programs = join(folder, 'programs');
-    const { stdout, stderr } = spawnSync(process.execPath, [...fromSource, join(root, 'checks/repository/run-programs.ts'), programs], {
-      cwd: mkdtempSync(join(place, 'programs-')),
-      encoding: 'utf8',
-    });
-    const expected = readdirSync(programs)
+    const names = readdirSync(programs)
       .sort()
-      .flatMap((name) => {
-        const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
-        return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
-      });
+      .filter((name) => IS_LINUX || !readFileSync(join(programs, name), 'utf8').includes('127.0.28.'));
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      [...fromSource, join(root, 'checks/repository/run-programs.ts'), programs, ...names],
+      {
+        cwd: mkdtempSync(join(place, 'programs-')),
+        encoding: 'utf8',
+      },
+    );
+    const expected = names.flatMap((name) => {
+      const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
+      return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
+    });
     // One program pauses a job, which is logged.
     expect(stderr.replace(/^Quorate: the job "cleanup" is paused.*\n/m, '')).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);

@@ -1,10 +1,10 @@
-/** Runs the programs of a folder in sequence, and prints the name of each before its output. */
+/** Runs the named programs of a folder, or all, and prints the name of each before its output. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const folder = process.argv[2] as string;
-for (const name of readdirSync(folder).sort()) {
+const [folder = '', ...names] = process.argv.slice(2);
+for (const name of names.length > 0 ? names : readdirSync(folder).sort()) {
   console.log(`=== ${name}`);
   await import(pathToFileURL(join(folder, name)).href);
 }

@@ -40,7 +40,7 @@ describe.concurrent('the commands for an ensemble inside a service', () => {
     const { code, text } = await run('recover', service.address(1), ...ACCESS);
     expect([code, text]).toEqual([
       0,
-      expect.stringMatching(/history of 127.0.0.2:\d+, which ends at txn 0x\w+\ngiven up: voter .*are lost/),
+      expect.stringMatching(`history of ${service.address(2)}, which ends at txn 0x\\w+\ngiven up: voter .*are lost`),
     ]);
     await survivors;
     await service.start([3]);

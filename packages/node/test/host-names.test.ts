@@ -8,6 +8,7 @@ import fc from 'fast-check';
 import { Ensemble } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { IS_LINUX } from '../../../checks/harness/system.ts';
 import { connect, type Listener, listen, type ServerConfig, startServer } from '../src/index.js';
 import { ownNameKnown } from '../src/net/peers/own-name.js';
 
@@ -82,7 +83,7 @@ describe('a name with several addresses', () => {
     );
   });
 
-  test('leads to the address that listens, and is resolved again', async () => {
+  test.runIf(IS_LINUX)('leads to the address that listens, and is resolved again', async () => {
     const { port } = await served('127.0.0.3');
     names.set('zk', ['127.0.0.2', '127.0.0.3', '127.0.0.4']);
     const client = await connected(`zk:${port}`);
@@ -95,14 +96,14 @@ describe('a name with several addresses', () => {
 });
 
 test('SRV records lead to the servers', async () => {
-  const { port } = await served('127.0.0.3');
-  names.set('zk-1.example', ['127.0.0.3']);
+  const { port } = await served('127.0.0.1');
+  names.set('zk-1.example', ['127.0.0.1']);
   services.set('_zookeeper._tcp.example', [
     { name: 'zk-0.example', port: 1, priority: 1, weight: 1 },
     { name: 'zk-1.example', port, priority: 1, weight: 1 },
   ]);
   const client = await connected('dns-srv://_zookeeper._tcp.example/at');
-  expect(Buffer.from((await client.getData('/')).data).toString()).toBe('127.0.0.3');
+  expect(Buffer.from((await client.getData('/')).data).toString()).toBe('127.0.0.1');
   await expect(connect('dns-srv://one.example,two.example')).rejects.toThrow('a service stands for all servers');
 });
 

@@ -5,18 +5,19 @@ import { join } from 'node:path';
 import { VirtualClock } from '@quorate/ports';
 import { ErrorCode } from '@quorate/protocol';
 import { describe, expect, test, vi } from 'vitest';
+import { IS_LINUX } from '../../../checks/harness/system.ts';
 import { settingsOf } from '../src/embedded/join/join-options.js';
 import { MemberLog } from '../src/embedded/join/member-log.js';
 import type { JoinOptions, RunningServer } from '../src/index.js';
 import { silent } from '../src/logging/logger.js';
 import { CertificateAuthority } from './support/client-certificates.js';
-import { Service } from './support/service.js';
+import { type InstanceOptions, Service } from './support/service.js';
 
 const SECRET = '0123456789abcdef'.repeat(2);
 const FOUNDING = /founding an ensemble/;
 
 /** Starts instances, and writes the znode that `expectData` reads. */
-async function founded(hosts: readonly number[], options?: Partial<JoinOptions>): Promise<Service> {
+async function founded(hosts: readonly number[], options?: InstanceOptions): Promise<Service> {
   const service = await Service.create(options);
   await service.start(hosts);
   await service.at(1).client.create('/data', 'kept');
@@ -30,10 +31,6 @@ async function expectData(service: Service, host: number): Promise<void> {
   expect(service.logged(FOUNDING)).toHaveLength(1);
 }
 
-function resolvingTo(...hosts: number[]): Partial<JoinOptions> {
-  return { resolve: async () => hosts.map((host) => `127.0.0.${host}`) };
-}
-
 describe.concurrent('founding', () => {
   test('does not happen while the name fails to resolve', async () => {
     await using service = await Service.create({ founders: 1, resolve: () => Promise.reject(new Error('SERVFAIL')) });
@@ -42,19 +39,19 @@ describe.concurrent('founding', () => {
     expect(service.logged(FOUNDING)).toEqual([]);
   });
 
-  test("uses the system's resolver by default", async () => {
+  test.runIf(IS_LINUX)("uses the system's resolver by default", async () => {
     await using service = await founded([1], { founders: 1, members: 'localhost', resolve: undefined });
-    await service.start([2]);
+    await service.start([2], { listen: `127.0.0.2:${service.port(1)}` });
     await expectData(service, 2);
   });
 
   test('two ensembles stay apart, and a new instance joins neither', async () => {
-    const visible = ['127.0.0.2'];
-    await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
-    await service.start([2], { resolve: async () => visible });
+    const visible = [2];
+    await using service = await founded([1], { founders: 1, sees: [1] });
+    await service.start([2], { sees: visible });
     void service.start([3], { members: [1, 2].map((host) => service.address(host)) });
     await service.logs(/^3: waiting: the instances belong to different ensembles/);
-    visible.push('127.0.0.1');
+    visible.push(1);
     await service.logs(/^1: an instance of this service belongs to another ensemble/);
     expect(await service.at(2).client.exists('/data')).toBeFalsy();
   });
@@ -81,7 +78,7 @@ describe.concurrent('scaling', () => {
 
 describe.concurrent('an instance returns', () => {
   test('without the only store, and is advised no option of a separate server', async () => {
-    await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
+    await using service = await founded([1], { founders: 1, sees: [1] });
     await service.stop(1);
     rmSync(join(service.dataDir(1), 'store'), { recursive: true });
     await expect(service.start([1])).rejects.toThrow(/says more\. This instance was the only voter: .* quorate restore$/);
@@ -105,7 +102,9 @@ describe.concurrent('readiness', () => {
     expect(member.isReady).toBe(true);
     await Promise.all([service.crash(2), service.crash(3)]);
     await service.logs(
-      /^1: waiting: no quorum of the 3 voters: .*voter \d at 127.0.0.2:\d+ does not reply \(ECONNREFUSED\).*quorate recover/,
+      new RegExp(
+        `^1: waiting: no quorum of the 3 voters: .*voter \\d at ${service.address(2)} does not reply \\(ECONNREFUSED\\).*quorate recover`,
+      ),
     );
     expect(member.isReady).toBe(false);
     await expect(member.ready({ signal: AbortSignal.timeout(100) })).rejects.toMatchObject({ name: 'TimeoutError' });
@@ -145,7 +144,7 @@ describe.concurrent('readiness', () => {
 
 describe.concurrent('admission', () => {
   async function expectOnlyInsiders(inside: Partial<JoinOptions>, outsiders: readonly Partial<JoinOptions>[]): Promise<void> {
-    await using service = await Service.create({ founders: 1, ...resolvingTo(1) });
+    await using service = await Service.create({ founders: 1, sees: [1] });
     await service.start([1], inside);
     for (const [index, outside] of outsiders.entries()) {
       void service.start([index + 3], outside);
@@ -170,7 +169,7 @@ describe.concurrent('admission', () => {
   test('a malformed greeting closes only its connection', async () => {
     await using service = await founded([1], { founders: 1 });
     for (const bytes of ['GET / HTTP/1.1\r\n\r\n', '\0\0\0\0', '\0\0\0\x04null', '\0\0\0\x0f{"name":"shop"}', '\0\0', '\0\0\0\x09{']) {
-      const socket = connect(service.port, '127.0.0.1').end(bytes).resume();
+      const socket = connect(service.port(1), '127.0.0.1').end(bytes).resume();
       await once(socket, 'close');
       expect(socket.bytesRead).toBe(0);
     }
@@ -227,7 +226,7 @@ function longScenarios(): void {
     await service.logs(/only 2 of 3 founders/);
     service.dns.add(4);
     const third = service.start([3]);
-    await service.logs(/^3: .*no reply from 127.0.0.4:\d+ \(ECONNREFUSED\)/);
+    await service.logs(new RegExp(`^3: .*no reply from ${service.address(4)} \\(ECONNREFUSED\\)`));
     expect(service.logged(FOUNDING)).toEqual([]);
     await Promise.all([first, third, service.start([4])]);
     expect(service.logged(FOUNDING)).toHaveLength(1);
@@ -235,17 +234,17 @@ function longScenarios(): void {
 
   test('founding happens once if DNS shows different instances to each', async () => {
     await using service = await Service.create();
-    await Promise.all([service.start([1, 2], resolvingTo(1, 2, 3)), service.start([3, 4, 5], resolvingTo(3, 4, 5))]);
+    await Promise.all([service.start([1, 2], { sees: [1, 2, 3] }), service.start([3, 4, 5], { sees: [3, 4, 5] })]);
     await service.hasMembers([1, 2, 3, 4, 5]);
     expect(service.logged(FOUNDING)).toHaveLength(1);
   });
 
   test('founding does not happen among new instances that cannot find the old ones, without autocreate', async () => {
-    await using service = await founded([1], { founders: 1, ...resolvingTo(1) });
-    const visible = ['127.0.0.2', '127.0.0.3'];
-    const later = service.start([2, 3], { autocreate: false, resolve: async () => visible });
+    await using service = await founded([1], { founders: 1, sees: [1] });
+    const visible = [2, 3];
+    const later = service.start([2, 3], { autocreate: false, sees: visible });
     await service.logs(/autocreate is false/);
-    visible.push(service.address(1));
+    visible.push(1);
     await later;
     await expectData(service, 3);
   });

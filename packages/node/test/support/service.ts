@@ -1,4 +1,4 @@
-/** The instances of a service in this process. Instance N listens on 127.0.0.N. */
+/** The instances of a service in this process. They are numbered from 1. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,30 +7,40 @@ import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { type EnsembleMember, type JoinedEnsemble, type JoinOptions, joinEnsemble } from '../../src/index.js';
 
 const WAIT_MS_MAX = 120_000;
+const INSTANCES_MAX = 13;
+
+export interface InstanceOptions extends Partial<JoinOptions> {
+  /** The instances to which the name resolves for this one; by default those of `dns`. */
+  readonly sees?: readonly number[];
+}
 
 export class Service implements AsyncDisposable {
   /** The instances to which the service's name resolves. */
   readonly dns = new Set<number>();
   readonly lines: string[] = [];
-  readonly port: number;
-  readonly #options: Partial<JoinOptions>;
+  readonly #ports: readonly number[];
+  readonly #options: InstanceOptions;
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-join-'));
   readonly #running = new Map<number, JoinedEnsemble>();
   readonly #starts: Promise<JoinedEnsemble>[] = [];
   readonly #ended = new AbortController();
   readonly #timer = setTimeout(() => this.#ended.abort(new Error(`timed out after:\n${this.lines.slice(-60).join('\n')}`)), WAIT_MS_MAX);
 
-  private constructor(port: number, options: Partial<JoinOptions>) {
-    this.port = port;
+  private constructor(ports: readonly number[], options: InstanceOptions) {
+    this.#ports = ports;
     this.#options = options;
   }
 
-  static async create(options: Partial<JoinOptions> = {}): Promise<Service> {
-    return new Service((await freePorts(1))[0] as number, options);
+  static async create(options: InstanceOptions = {}): Promise<Service> {
+    return new Service(await freePorts(INSTANCES_MAX), options);
+  }
+
+  port(host: number): number {
+    return this.#ports[host - 1] as number;
   }
 
   address(host: number): string {
-    return `127.0.0.${host}:${this.port}`;
+    return `127.0.0.1:${this.port(host)}`;
   }
 
   dataDir(host: number): string {
@@ -38,7 +48,7 @@ export class Service implements AsyncDisposable {
   }
 
   /** Starts instances, and waits until all have joined. The caller may ignore the promise. */
-  start(hosts: readonly number[], options: Partial<JoinOptions> = {}): Promise<unknown> {
+  start(hosts: readonly number[], options: InstanceOptions = {}): Promise<unknown> {
     const starts = hosts.map((host) => this.#start(host, options));
     this.#starts.push(...starts);
     const all = Promise.all(starts);
@@ -107,7 +117,8 @@ export class Service implements AsyncDisposable {
     return member;
   }
 
-  async #start(host: number, options: Partial<JoinOptions>): Promise<JoinedEnsemble> {
+  async #start(host: number, own: InstanceOptions): Promise<JoinedEnsemble> {
+    const { sees = this.dns, ...options } = { ...this.#options, ...own };
     const write = (fields: object, message: string): void => void this.lines.push(`${host}: ${message} ${JSON.stringify(fields)}`);
     this.dns.add(host);
     const joined = await joinEnsemble({
@@ -115,14 +126,13 @@ export class Service implements AsyncDisposable {
       dataDir: this.dataDir(host),
       listen: this.address(host),
       members: 'shop.test',
-      resolve: async () => [...this.dns].map((each) => `127.0.0.${each}`),
+      resolve: async () => [...sees].map((each) => this.address(each)),
       // The long limits tolerate a busy machine.
       server: { tickTimeMs: 250, initLimit: 60, syncLimit: 60, maxSessionTimeoutMs: 60_000 },
       client: { sessionTimeoutMs: 60_000 },
       handleSigterm: false,
       log: { info: write, warn: write, error: write },
       signal: this.#ended.signal,
-      ...this.#options,
       ...options,
     });
     this.#running.set(host, joined);

@@ -23,6 +23,10 @@ const APACHE = 'zookeeper default-jre-headless';
 const GROUPS = {
   'While you work': {
     changed: { shows: 'the tests nearest to your change still pass' },
+    platforms: {
+      shows: 'the tests pass on the oldest and the newest Node, and with the branches for macOS',
+      needs: 'for --node: the npm registry; for --macos: Linux, iproute2, root or user namespaces',
+    },
   },
   'Simulated, in virtual time': {
     sim: { shows: 'the guarantees hold under random faults', hasHelp: true },

@@ -8,7 +8,8 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { createRequire } from 'node:module';
 
 const CACHE = new URL('../node_modules/.cache/from-source/', import.meta.url);
-const { version } = createRequire(import.meta.url)('esbuild/package.json');
+const require = createRequire(import.meta.url);
+const { version } = require('esbuild/package.json');
 const TYPESCRIPT = /^file:.*\.m?ts$/;
 
 /** @type {import('esbuild').TransformOptions} */
@@ -34,20 +35,19 @@ export function resolve(specifier, context, next) {
 }
 
 /** @type {import('node:module').LoadHook} */
-export async function load(url, context, next) {
-  return TYPESCRIPT.test(url) ? { format: 'module', source: await compile(url), shortCircuit: true } : next(url, context);
+export function load(url, context, next) {
+  return TYPESCRIPT.test(url) ? { format: 'module', source: compile(url), shortCircuit: true } : next(url, context);
 }
 
 /** @param {string} url */
-async function compile(url) {
+function compile(url) {
   const source = readFileSync(new URL(url));
   const options = { ...OPTIONS, sourcefile: url };
   const key = createHash('sha256').update(version).update(JSON.stringify(options)).update(source);
   const cached = new URL(key.digest('hex'), CACHE);
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
 
-  const { transform } = await import('esbuild');
-  const { code } = await transform(source, options);
+  const { code } = require('esbuild').transformSync(source, options);
   // Rename, so that another process never reads half a file.
   const draft = new URL(randomUUID(), CACHE);
   mkdirSync(CACHE, { recursive: true });

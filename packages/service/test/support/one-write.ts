@@ -10,7 +10,7 @@ const KERBEROS = { peerSasl: { accept: { mechanism: 'GSSAPI' }, required: false 
 
 async function open(): Promise<{ close(): Promise<unknown> }> {
   if (place === 'server') {
-    const server = await startServer({ dataDir, createDataDir: true, client: { port: 0 }, logger });
+    const server = await startServer({ dataDir, createDataDir: true, autocreate: true, client: { port: 0 }, logger });
     await server.ready();
     return server;
   }

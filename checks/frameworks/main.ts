@@ -4,6 +4,7 @@
  * - `next`, `vite`: runs the apps of docs/service/frameworks.md, and saves their jobs ten times.
  * - `timers`: takes locks under the fake timers of Jest and Vitest.
  * - `paths`: opens directories with paths of many lengths on Node, Bun and Deno.
+ * - `deno`: runs `file:` with the permissions that the manual names, and exits without `close`.
  *
  * `--only NAME` runs one of them.
  */
@@ -14,6 +15,7 @@ import { parseArgs } from 'node:util';
 import { run } from '../../scripts/run.ts';
 import { command } from '../harness/command-line.ts';
 import { install } from '../packages/project.ts';
+import { tryDeno } from './deno.ts';
 import { tryFakeTimers } from './fake-timers.ts';
 import { tryPathLengths } from './path-lengths.ts';
 import { tryNext, tryVite } from './reloading.ts';
@@ -28,6 +30,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   vite: { dependencies: { vite: '8' }, run: tryVite },
   timers: { dependencies: { jest: '30', vitest: '4' }, run: tryFakeTimers },
   paths: { dependencies: { bun: '1', deno: '2' }, run: tryPathLengths },
+  deno: { dependencies: { deno: '2' }, run: tryDeno },
 };
 
 await command(async () => {

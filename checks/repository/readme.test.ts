@@ -39,7 +39,12 @@ const PAUSE_WARNING = 'Quorate: the job "cleanup" is paused: call its resume() t
 function run(folder: string, programs: readonly { readonly name: string; readonly code: string }[]): Map<string, string[]> {
   mkdirSync(join(place, folder), { recursive: true });
   for (const { name, code } of programs) writeFileSync(join(place, folder, name), `${code}\nexport {};\n`);
-  const flags = ['--import', join(root, 'scripts/from-source.mjs'), join(root, 'checks/repository/run-programs.ts'), join(place, folder)];
+  const flags = [
+    '--import',
+    new URL('../../scripts/from-source.mjs', import.meta.url).href,
+    join(root, 'checks/repository/run-programs.ts'),
+    join(place, folder),
+  ];
   const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: place, encoding: 'utf8', timeout: 170_000 });
   expect(stderr.replace(PAUSE_WARNING, '')).toBe('');
   const printed = stdout.split(/^=== /m).slice(1);

@@ -19,7 +19,7 @@ const root = resolve(import.meta.dirname, '../..');
 const place = mkdtempSync(join(tmpdir(), 'releases-'));
 afterAll(() => rmSync(place, { recursive: true }));
 
-const fromSource = ['--import', join(root, 'scripts/from-source.mjs')];
+const fromSource = ['--import', new URL('../../scripts/from-source.mjs', import.meta.url).href];
 const releases = readdirSync(join(root, 'checks/repository/releases'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
 
 describe.each(releases.map(({ name }) => name))('compatibility with %s', (release) => {

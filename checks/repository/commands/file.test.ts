@@ -24,6 +24,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { silent } from '../../../packages/node/src/logging/logger.ts';
 import { completed, recovered, withStore } from '../../../packages/node/src/store/store-calls.ts';
 import { fetched } from '../../harness/http.ts';
+import { IS_POSIX } from '../../harness/system.ts';
 import { Command, run } from './command.ts';
 
 const start = (directory: string) => startFileServer(directory, silent, new AbortController().signal);
@@ -95,7 +96,7 @@ describe('a stopped directory', () => {
       expect((await run('backup', place, join(root, 'backup'))).code).toBe(0);
     }
     expect(filesOf(directory)).toEqual(before);
-    expect(statSync(join(root, 'backup')).mode & 0o777).toBe(0o600);
+    if (IS_POSIX) expect(statSync(join(root, 'backup')).mode & 0o777).toBe(0o600);
     for (const place of spellings) expect(await flagOf(place)).toBe('setting 19.\n');
     expect((await run('doctor', join(directory, 'store'))).text).toContain('on file:');
   });
@@ -120,7 +121,7 @@ describe('a stopped directory', () => {
     await expect.poll(async () => (await fetched(`${url}api/znode?path=/flag`)).status, { timeout: 60_000 }).toBe(200);
   });
 
-  test("is not taken for a service's if a server merely has its data in a folder named store", async () => {
+  test.runIf(IS_POSIX)("is not taken for a service's if a server merely has its data in a folder named store", async () => {
     const directory = await stopped();
     chmodSync(join(directory, 'local'), 0o755);
     expect((await run('doctor', join(directory, 'store'))).text).toContain('quorate serve --data');
@@ -128,7 +129,7 @@ describe('a stopped directory', () => {
     expect(statSync(join(directory, 'local')).mode & 0o777).toBe(0o755);
   });
 
-  test('gets no file from root that its user cannot use', async () => {
+  test.runIf(IS_POSIX)('gets no file from root that its user cannot use', async () => {
     const root = newRoot();
     const directory = await damaged();
     const uid = process.getuid?.() || 4321;

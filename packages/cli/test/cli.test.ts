@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { type Acceptor, listen, openEnsemble, type RunningServer, readZooCfg, startServer } from '@quorate/node';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { main } from '../src/index.js';
 
 const closers: (() => unknown)[] = [];
@@ -65,8 +66,8 @@ describe('quorate', () => {
     [['serve'], 2, 'quorate: where should the data be stored? Give --data DIR; or --memory, to lose everything with the process'],
     [['serve', '--data', '/no/such'], 2, 'quorate: there is no directory /no/such: make one, or give another by --data DIR'],
     [['serve', '--data', ''], 2, 'quorate: where should the data be stored?'],
-    [['serve', '--data', '/dev/null'], 2, 'quorate: /dev/null is not a directory: make one, or give another by --data DIR'],
-    [['serve', '--data', `/${'x'.repeat(300)}`], 2, 'cannot be used (ENAMETOOLONG: name too long, '],
+    [['serve', '--data', process.execPath], 2, `quorate: ${process.execPath} is not a directory: make one, or give another by --data DIR`],
+    [['serve', '--data', `/${'x'.repeat(300)}`], 2, IS_POSIX ? 'cannot be used (ENAMETOOLONG: name too long, ' : 'x'.repeat(300)],
     [
       ['format', '--data', '/no/such', '--name', 'x'],
       2,
@@ -108,7 +109,7 @@ describe('quorate', () => {
   });
 });
 
-describe('quorate completion', () => {
+describe.runIf(IS_POSIX)('quorate completion', () => {
   /** Returns what bash proposes for the last word. */
   async function proposed(...words: readonly string[]): Promise<readonly string[]> {
     const { out } = await run(['completion', 'bash']);

@@ -9,10 +9,11 @@ import { PassThrough, Writable } from 'node:stream';
 import { connect } from '@quorate/node';
 import { expect, onTestFinished, test } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { jsonLog } from '../src/json-log.js';
 import { plainLog } from '../src/plain-log.js';
 
-test('a server outlives the reader of its log, and exits with 0 on SIGTERM', async () => {
+test.runIf(IS_POSIX)('a server outlives the reader of its log, and exits with 0 on SIGTERM', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-cli-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const bin = await bundle(new URL('../src/bin.ts', import.meta.url), { folder });

@@ -10,6 +10,7 @@ import { ask } from '../../../checks/harness/ask.ts';
 import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { HangingCalls } from '../../../checks/harness/hanging-calls.ts';
+import { IS_LINUX, IS_POSIX } from '../../../checks/harness/system.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-stopping-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -27,7 +28,7 @@ async function fillLog(address: string): Promise<void> {
   for (let n = 0; n < 100; n++) await client.create(`/${n}${'p'.repeat(30_000)}`);
 }
 
-test.concurrent('a stop that does not end is cut short', async ({ expect }) => {
+test.runIf(IS_POSIX).concurrent('a stop that does not end is cut short', async ({ expect }) => {
   await using disk = new HangingCalls();
   disk.hang('fsync');
   // A server that joins reads its store before anything can close it.
@@ -45,21 +46,24 @@ test.concurrent('a stop that does not end is cut short', async ({ expect }) => {
   expect(await server.ended).toBe('SIGKILL');
 });
 
-test.concurrent.for(['fdatasync', 'write', 'read'] as const)('a server answers and stops while its %s hangs', async (call, { expect }) => {
-  await using disk = new HangingCalls();
-  const server = await serve(disk);
-  const givenUp = new AbortController();
-  disk.hang(call);
-  connect(server.address, { signal: givenUp.signal }).catch(() => {});
-  await disk.hit(call);
-  givenUp.abort();
-  expect(await ask(server.address, 'srvr')).toMatch(/zookeeper/i);
-  server.child.kill('SIGTERM');
-  await server.says(/has not answered .* check the disk/);
-  expect(await server.ended).toBe('SIGKILL');
-});
+test.runIf(IS_POSIX).concurrent.for(['fdatasync', 'write', 'read'] as const)(
+  'a server answers and stops while its %s hangs',
+  async (call, { expect }) => {
+    await using disk = new HangingCalls();
+    const server = await serve(disk);
+    const givenUp = new AbortController();
+    disk.hang(call);
+    connect(server.address, { signal: givenUp.signal }).catch(() => {});
+    await disk.hit(call);
+    givenUp.abort();
+    expect(await ask(server.address, 'srvr')).toMatch(/zookeeper/i);
+    server.child.kill('SIGTERM');
+    await server.says(/has not answered .* check the disk/);
+    expect(await server.ended).toBe('SIGKILL');
+  },
+);
 
-test.concurrent('a server serves and exits with 0 while nobody reads its pipe', async ({ expect }) => {
+test.runIf(IS_POSIX).concurrent('a server serves and exits with 0 while nobody reads its pipe', async ({ expect }) => {
   await using disk = new HangingCalls();
   const server = await serve(disk, '--log', '--audit');
   server.child.stderr.pause();
@@ -68,14 +72,11 @@ test.concurrent('a server serves and exits with 0 while nobody reads its pipe', 
   expect(await server.ended).toBe(0);
 });
 
-test.concurrent('a server serves and stops while its terminal is paused', async ({ expect, onTestFinished }) => {
+test.runIf(IS_LINUX).concurrent('a server serves and stops while its terminal is paused', async ({ expect, onTestFinished }) => {
   const [port] = await freePorts(1);
   const pidFile = join(folder, 'pid');
   const command = `read go; echo $$ >${pidFile}; exec ${process.execPath} ${bin} serve --memory --port ${port} --log --audit`;
-  const terminal = spawn(
-    'script',
-    process.platform === 'linux' ? ['-qec', command, '/dev/null'] : ['-q', '/dev/null', 'sh', '-c', command],
-  );
+  const terminal = spawn('script', ['-qec', command, '/dev/null']);
   onTestFinished(() => void terminal.kill('SIGKILL'));
   // This is Ctrl-S.
   terminal.stdin.write('\x13\n');

@@ -6,6 +6,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { HangingCalls, type Patient } from '../../../checks/harness/hanging-calls.ts';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { InstanceFiles } from '../src/embedded/join/instance-files.js';
 import { isLocked } from '../src/store/directory-lock.js';
 import { Service } from './support/service.js';
@@ -33,13 +34,13 @@ async function obey({ child, says }: Patient, ...commands: string[]): Promise<vo
 const storeOf = ({ dataDir }: HangingCalls, kind: string): string => (kind.startsWith('start') ? dataDir : join(dataDir, 'store'));
 const hasSnapshot = (store: string): boolean => readdirSync(store).some((name) => name.startsWith('snapshot'));
 
-test.each(KINDS)('%s starts, writes and closes while the thread pool is full', async (kind) => {
+test.runIf(IS_POSIX).each(KINDS)('%s starts, writes and closes while the thread pool is full', async (kind) => {
   await using disk = new HangingCalls();
   await service(disk, kind, 'fillPool', 'start', 'writeMuch', 'close');
   expect([hasSnapshot(storeOf(disk, kind)), await isLocked(storeOf(disk, kind))]).toEqual([true, false]);
 });
 
-test('a guest takes over while its thread pool is full', async () => {
+test.runIf(IS_POSIX)('a guest takes over while its thread pool is full', async () => {
   await using disk = new HangingCalls();
   const host = await service(disk, 'file', 'start');
   const guest = await service(disk, 'file', 'start', 'fillPool');
@@ -48,7 +49,7 @@ test('a guest takes over while its thread pool is full', async () => {
   expect(hasSnapshot(storeOf(disk, 'file'))).toBe(true);
 });
 
-test.each(['file', 'startServer'])('the log of %s goes on while the flush of a snapshot hangs', async (kind) => {
+test.runIf(IS_POSIX).each(['file', 'startServer'])('the log of %s goes on while the flush of a snapshot hangs', async (kind) => {
   await using disk = new HangingCalls();
   const patient = await service(disk, kind, 'start');
   disk.hang('snapshot');
@@ -56,28 +57,34 @@ test.each(['file', 'startServer'])('the log of %s goes on while the flush of a s
   await expect(patient.says(/has not answered/)).resolves.toBeDefined();
 });
 
-test.concurrent.for(KINDS)('%s closes while its flush hangs, and keeps the lock until the flush ends', async (kind, { expect }) => {
-  await using disk = new HangingCalls();
-  const patient = await service(disk, kind, 'start');
-  disk.hang('fdatasync');
-  await obey(patient, 'beginWrite');
-  await disk.hit('fdatasync');
-  await obey(patient, 'close');
-  await patient.says(/has not answered .* check the disk/);
-  expect(await isLocked(storeOf(disk, kind))).toBe(true);
-  disk.heal('fdatasync');
-  await expect.poll(() => isLocked(storeOf(disk, kind)), PATIENT).toBe(false);
-});
+test.runIf(IS_POSIX).concurrent.for(KINDS)(
+  '%s closes while its flush hangs, and keeps the lock until the flush ends',
+  async (kind, { expect }) => {
+    await using disk = new HangingCalls();
+    const patient = await service(disk, kind, 'start');
+    disk.hang('fdatasync');
+    await obey(patient, 'beginWrite');
+    await disk.hit('fdatasync');
+    await obey(patient, 'close');
+    await patient.says(/has not answered .* check the disk/);
+    expect(await isLocked(storeOf(disk, kind))).toBe(true);
+    disk.heal('fdatasync');
+    await expect.poll(() => isLocked(storeOf(disk, kind)), PATIENT).toBe(false);
+  },
+);
 
-test.concurrent.for(['join', 'joinEnsemble'])('SIGTERM ends a service with %s whose flush hangs', async (kind, { expect }) => {
-  await using disk = new HangingCalls();
-  const patient = await service(disk, kind, 'start');
-  disk.hang('fdatasync');
-  await obey(patient, 'beginWrite');
-  await disk.hit('fdatasync');
-  patient.child.kill('SIGTERM');
-  expect(await patient.ended).toBe('SIGKILL');
-});
+test.runIf(IS_POSIX).concurrent.for(['join', 'joinEnsemble'])(
+  'SIGTERM ends a service with %s whose flush hangs',
+  async (kind, { expect }) => {
+    await using disk = new HangingCalls();
+    const patient = await service(disk, kind, 'start');
+    disk.hang('fdatasync');
+    await obey(patient, 'beginWrite');
+    await disk.hit('fdatasync');
+    patient.child.kill('SIGTERM');
+    expect(await patient.ended).toBe('SIGKILL');
+  },
+);
 
 test('a member closes while the write of its identity hangs, and keeps the lock until that ends', async () => {
   await using shop = await Service.create({ founders: 1, leaveTimeoutMs: 100 });

@@ -12,6 +12,7 @@ import { type Disk, DiskError, type DiskFile, realClock } from '@quorate/ports';
 import { diskContract, storageContract } from '@quorate/testkit';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { isLocked } from '../src/store/directory-lock.js';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-disk-'));
@@ -75,7 +76,7 @@ describe('FileDisk', () => {
     return holder;
   }
 
-  test('leaves the lock to a frozen process, however often it is asked for', async () => {
+  test.runIf(IS_POSIX)('leaves the lock to a frozen process, however often it is asked for', async () => {
     const directory = nextPlace();
     const holder = await lockInChild(directory);
     holder.kill('SIGSTOP');

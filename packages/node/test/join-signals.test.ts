@@ -2,11 +2,12 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 
 const PROGRAM = new URL('support/signalled-service.ts', import.meta.url);
 const FROM_SOURCE = ['--import', new URL('../../../scripts/from-source.mjs', import.meta.url).href];
 
-test.concurrent.each<[NodeJS.Signals, string, string, number | string]>([
+test.runIf(IS_POSIX).concurrent.each<[NodeJS.Signals, string, string, number | string]>([
   ['SIGTERM', 'no listener', 'closed closed', 143],
   ['SIGINT', 'no listener', 'closed closed', 130],
   ['SIGTERM', 'a listener like signal-exit', 'retire retire closed closed', 143],

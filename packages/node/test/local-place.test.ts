@@ -10,6 +10,7 @@ import { Client, CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { HostMonitor, SILENT_MS } from '../src/embedded/host/host-monitor.js';
 import { openLivenessSocket } from '../src/embedded/host/liveness-socket.js';
 import { takeoverDelayMs } from '../src/embedded/host/standby.js';
@@ -49,7 +50,7 @@ test('a session survives the death of the hosting thread, and the close of the n
   const directory = join(newDirectory(), 'long'.repeat(40));
   const first = await open(`file:${directory}`);
   const second = await open(`file:${directory}`);
-  for (const name of ['local', 'store']) expect(statSync(join(directory, name)).mode & 0o777).toBe(0o700);
+  if (IS_POSIX) for (const name of ['local', 'store']) expect(statSync(join(directory, name)).mode & 0o777).toBe(0o700);
   const client = await first.place.connect(SESSION);
   await client.create('/mine', '', { mode: CreateMode.EPHEMERAL });
 

@@ -8,6 +8,7 @@ import { MemoryNetwork, MemoryStorage } from '@quorate/zab';
 import { Ensemble } from 'quorate';
 import { describe, expect, test, vi } from 'vitest';
 import { MachineSite, QUIET } from '../../../checks/harness/machine-site.ts';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { readMachine, type StartMachineOptions } from '../src/index.js';
 
 const WAIT = { timeout: 20_000 };
@@ -86,7 +87,7 @@ describe.concurrent('a backup', () => {
     while (!progress.isDone) progress.sold = await replica.submit('sell');
     await backup;
     expect((await readMachine(shop, site.path('a'))).state.sold).toBeLessThan(progress.sold);
-    expect(statSync(site.path('a')).mode & 0o777).toBe(0o600);
+    if (IS_POSIX) expect(statSync(site.path('a')).mode & 0o777).toBe(0o600);
   });
 
   test('has the commands that its replica has yet to receive', async () => {

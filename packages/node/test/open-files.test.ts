@@ -2,9 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
+import { IS_LINUX, IS_POSIX } from '../../../checks/harness/system.ts';
 import { isBeyond, openFilesMax, openForClients } from '../src/server/clients/open-files.js';
 
-test.runIf(process.platform === 'linux')('the limit matches ulimit -n', () => {
+test.runIf(IS_LINUX)('the limit matches ulimit -n', () => {
   const said = execFileSync('sh', ['-c', 'ulimit -n'], { encoding: 'utf8' }).trim();
   expect(openFilesMax()).toBe(said === 'unlimited' ? Number.POSITIVE_INFINITY : Number(said));
 });
@@ -13,7 +14,7 @@ test('256 descriptors or a quarter are reserved, whichever is less', () => {
   expect([20_000, 1_024, 100, Number.POSITIVE_INFINITY].map(openForClients)).toEqual([19_744, 768, 75, Number.POSITIVE_INFINITY]);
 });
 
-test('every open socket has its own descriptor number', async () => {
+test.runIf(IS_POSIX)('every open socket has its own descriptor number', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const accepted: Socket[] = [];

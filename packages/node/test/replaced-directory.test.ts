@@ -8,6 +8,7 @@ import { FileDisk, type RunningServer, startServer } from '@quorate/node';
 import { DiskError, type DiskFile } from '@quorate/ports';
 import { inProcessConnector } from 'quorate';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { InstanceFiles } from '../src/embedded/join/instance-files.ts';
 
 function newDirectory(): string {
@@ -67,7 +68,7 @@ async function serve(dataDir: string, blockingFlush = false): Promise<{ server: 
 }
 
 describe.each([false, true])('a server with blockingFlush %s', (blockingFlush) => {
-  test.each(REPLACEMENTS)('acknowledges nothing after %s, and leaves the copy whole', async (_, replace, words) => {
+  test.runIf(IS_POSIX).each(REPLACEMENTS)('acknowledges nothing after %s, and leaves the copy whole', async (_, replace, words) => {
     const [directory, copy] = [newDirectory(), newDirectory()];
     const first = await serve(directory);
     await first.client.create('/flag', 'of the copy');
@@ -149,7 +150,7 @@ describe('a FileDisk', () => {
     await expect(call((done) => disk.flushDirectory(done))).resolves.toBeUndefined();
   });
 
-  test('goes on after a backup program has read, linked or touched its files', async () => {
+  test.runIf(IS_POSIX)('goes on after a backup program has read, linked or touched its files', async () => {
     const directory = newDirectory();
     const disk = await locked(directory);
     const file = await call<DiskFile>((done) => disk.create('a', done));
@@ -177,7 +178,7 @@ describe('a FileDisk', () => {
   );
 });
 
-test.each(REPLACEMENTS)('an instance changes nothing after %s', async (_, replace, words) => {
+test.runIf(IS_POSIX).each(REPLACEMENTS)('an instance changes nothing after %s', async (_, replace, words) => {
   const [dataDir, copy] = [newDirectory(), newDirectory()];
   await InstanceFiles.open({ name: 'shop', dataDir: copy }).then((other) => other.close());
   mkdirSync(join(copy, 'store'));

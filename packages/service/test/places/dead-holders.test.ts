@@ -8,6 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';
+import { IS_POSIX } from '../../../../checks/harness/system.ts';
 import { until } from '../../../../checks/harness/until.ts';
 import { type Coordinator, openCoordinator } from '../../src/index.js';
 
@@ -97,7 +98,7 @@ test('the lock of a worker thread passes on when the thread is terminated', asyn
   expect(await take(host)).toBe('taken');
 });
 
-test('a frozen process keeps its lock across changes of the host, until it is killed', async () => {
+test.runIf(IS_POSIX)('a frozen process keeps its lock across changes of the host, until it is killed', async () => {
   const directory = newDirectory();
   const host = await open(directory);
   const { child, kill } = await hold(directory);
@@ -110,7 +111,7 @@ test('a frozen process keeps its lock across changes of the host, until it is ki
   expect(await take(next)).toBe('taken');
 });
 
-test.each<[string, (path: string) => void]>([
+test.runIf(IS_POSIX).each<[string, (path: string) => void]>([
   ['removed', (path) => rmSync(path)],
   [
     'replaced by a copy',

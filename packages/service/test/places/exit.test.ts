@@ -9,6 +9,7 @@ import type { Client } from 'quorate';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { IS_POSIX } from '../../../../checks/harness/system.ts';
 import { until } from '../../../../checks/harness/until.ts';
 import { openCoordinator } from '../../src/open-coordinator.js';
 import type { Plan } from '../support/exiting-service.js';
@@ -96,7 +97,7 @@ test.concurrent.each<[Plan['ending'], string, number, Partial<Plan>?]>([
   else await until('the host has freed the lock', host.isFree);
 });
 
-test.concurrent('the next host ends the session of a guest that has exited without a host', async () => {
+test.runIf(IS_POSIX).concurrent('the next host ends the session of a guest that has exited without a host', async () => {
   const where = `file:${newDirectory()}`;
   const host = start({ wheres: [where], ending: 'an exit at SIGTERM', options: { root: '/other' } });
   await host.holds();
@@ -118,7 +119,7 @@ test.concurrent.each<[string, Partial<Plan>, string[], boolean]>([
   expect(await (await open(where)).isFree()).toBe(isFree);
 });
 
-test.concurrent('two of three voters exit in one process, and the third goes on without their locks', async () => {
+test.runIf(IS_POSIX).concurrent('two of three voters exit in one process, and the third goes on without their locks', async () => {
   const [staying, ...leaving] = await memberOptions(3);
   const service = start({ wheres: leaving.map((join) => ({ join })), ending: 'an exit at SIGTERM' });
   const { client, member } = await joined(staying as JoinOptions);
@@ -140,14 +141,14 @@ async function startNeeded(plan: Omit<Plan, 'wheres'>) {
   return service;
 }
 
-test.concurrent('an exit gives up after exitTimeoutMs, and says so', async () => {
+test.runIf(IS_POSIX).concurrent('an exit gives up after exitTimeoutMs, and says so', async () => {
   const { child, ended } = await startNeeded({ ending: 'an exit at SIGTERM', options: { exitTimeoutMs: 300 } });
   child.kill('SIGTERM');
   const gaveUp = expect.stringMatching(/exits after 300 ms/);
   expect(await ended).toEqual({ code: 7, lines: ['holds', ABORTED, ABORTED, gaveUp, gaveUp] });
 });
 
-test.concurrent('a second Ctrl-C does not wait for the hand-over', async () => {
+test.runIf(IS_POSIX).concurrent('a second Ctrl-C does not wait for the hand-over', async () => {
   const { child, ended } = await startNeeded({ ending: 'the default action of a signal', options: { closeTimeoutMs: 600_000 } });
   const presses = setInterval(() => child.kill('SIGINT'), 100);
   child.on('exit', () => clearInterval(presses));

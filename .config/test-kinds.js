@@ -12,6 +12,7 @@ export const ISOLATED = [
   'packages/ports/test/real-clock.test.ts',
   'packages/node/test/{blocking-flush,local-place,slow-addresses,start-memory,volume}.test.ts',
   'packages/service/test/places/{dead-holders,development,exit,fencing,flushes,libraries}.test.ts',
+  'packages/node/test/{local-socket,windows-files}.test.ts',
   'packages/tree/test/memory.test.ts',
 ];
 

@@ -95,6 +95,7 @@ const GROUPS = {
   'What is shipped': {
     packages: { shows: 'the packed packages install and work', needs: 'npm run build, the npm registry' },
     frameworks: { shows: 'a coordinator works in Next.js, Vite, Jest, Vitest, Bun and Deno', needs: 'Linux, the npm registry' },
+    windows: { shows: 'the tarball works with Node for Windows, under Wine', needs: 'Linux on x64, the npm registry, wine wine64' },
     upgrade: {
       shows: 'a rolling restart from an earlier release loses no write and no session',
       needs: 'the git history, the npm registry',

@@ -1,7 +1,7 @@
 /** Parses the place that a command is given. It may be whatever `openCoordinator` takes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DirectoryPlace, directoryOf, directoryPlace, type InstanceAccess } from '@quorate/node/internal';
+import { type DirectoryPlace, directoryOf, directoryPlace, type InstanceAccess, looksLikePath } from '@quorate/node/internal';
 import { checkDirectory } from './given-directory.js';
 import { type Io, UsageError } from './io.js';
 
@@ -79,7 +79,7 @@ export async function existingDirectory(directory: string): Promise<DirectoryPla
 }
 
 function isDirectory(text: string, bareName: PlaceRules['bareName']): boolean {
-  if (/^[./~]/.test(text)) return true;
+  if (looksLikePath(text) || text.includes('\\')) return true;
   // A folder may be named after a host, so only that of a service takes the name from it.
   if (bareName === 'host') return existsSync(text.endsWith('/') ? text : join(text, 'store'));
   return existsSync(text) || !/^[^/]*[:,]|^memory$/i.test(text);

@@ -2,7 +2,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { fileWord, readBackup, restoreDirectory, shellWord } from '@quorate/node/internal';
+import { fileWord, readBackup, restoreDirectory, shellWord, system } from '@quorate/node/internal';
 import { formatZxid } from '@quorate/protocol';
 import { asOwnerOf, ownerOf } from './as-owner.js';
 import { checkDirectory } from './given-directory.js';
@@ -39,7 +39,7 @@ export async function restore(args: readonly string[], io: Io): Promise<ExitCode
   }
   const next = name === undefined ? `start the service on ${fileWord(directory)}` : 'start this instance before the others';
   io.stdout.write(`${directory} has the backup of txn ${formatZxid(backup.zxid)}: ${next}\n`);
-  if (ownerOf(directory).uid === 0)
+  if (system().hasModes && ownerOf(directory).uid === 0)
     io.stdout.write(`it belongs to root. If the service runs as another user: chown -R USER: ${shellWord(directory)}\n`);
   return ExitCode.OK;
 }

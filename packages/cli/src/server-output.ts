@@ -4,12 +4,15 @@
  */
 import { fstatSync, write } from 'node:fs';
 import { Writable } from 'node:stream';
+import { system } from '@quorate/node/internal';
 import type { Io } from './io.js';
 
 /** The pause before the next write to a terminal that is full. */
 const RETRY_MS = 50;
 
 export function serverOutput(): Pick<Io, 'stdout' | 'stderr'> {
+  // A console of Windows needs Node's own stream, and `fstat` may fail for an inherited handle.
+  if (!system().hasPlainOutput) return process;
   const [out, err] = [fstatSync(1), fstatSync(2)];
   const stdout = outputOf(process.stdout);
   // Lines for one file share a queue, so that they keep their order.
@@ -18,7 +21,7 @@ export function serverOutput(): Pick<Io, 'stdout' | 'stderr'> {
 
 function outputOf(stream: Writable & { readonly fd: number }): Writable {
   const stats = fstatSync(stream.fd);
-  return stats.isFIFO() || stats.isSocket() || process.platform === 'win32' ? stream : new PoolOutput(stream.fd);
+  return stats.isFIFO() || stats.isSocket() ? stream : new PoolOutput(stream.fd);
 }
 
 /** Returns true if a thread is writing to the stream. `process.exit` would wait for it. */

@@ -41,3 +41,4 @@ export { hasHungDisk, killProcess } from './store/hung-disk.js';
 export { OrderedFile } from './store/ordered-file.js';
 export { refuseMachineDirectory } from './store/refuse-machine.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';
+export { looksLikePath, system } from './system.js';

@@ -1,8 +1,9 @@
 /**
  * What differs between Linux, macOS and Windows. No other file of this package asks for the system.
- * The rules of Windows follow libuv's `src/win/fs.c` and `src/win/pipe.c`.
+ * The rules of Windows follow libuv's `src/win/fs.c` and `src/win/pipe.c`. Those for open files
+ * stand with `onceClosed` in the package `ports`, because the backups of machines need them too.
  */
-import { existsSync, fstatSync, statSync } from 'node:fs';
+import { existsSync, fstatSync, statSync, unlinkSync } from 'node:fs';
 import { ignoringErrors } from './ignoring-errors.js';
 
 interface System {
@@ -14,10 +15,18 @@ interface System {
   readonly refusesWhenBusy: boolean;
   /** False if files have access lists instead of owners and modes. Node cannot see those lists. */
   readonly hasModes: boolean;
-  /** False if `stat` and `fstat` may name different devices for one file. */
+  /** False if `stat` and `fstat` may name different devices for one file (libuv#4698). */
   readonly hasDeviceNumbers: boolean;
   /** The flags that open a file or a directory for a flush. */
   readonly flushFlags: 'r' | 'r+';
+  /** The errors by which a file system says that it flushes no directories. */
+  readonly noDirectoryFlush: readonly unknown[];
+  /** False if `rmSync` may crash or do nothing for a path that is not ASCII (nodejs/node#61067). */
+  readonly hasSoundRmSync: boolean;
+  /** False if a backslash separates folders, and shells have only double quotes in common. */
+  readonly hasPosixShell: boolean;
+  /** True if the descriptors of stdout and stderr can be used like those of files. */
+  readonly hasPlainOutput: boolean;
 }
 
 const LINUX: System = {
@@ -27,6 +36,10 @@ const LINUX: System = {
   hasModes: true,
   hasDeviceNumbers: true,
   flushFlags: 'r',
+  noDirectoryFlush: [],
+  hasSoundRmSync: true,
+  hasPosixShell: true,
+  hasPlainOutput: true,
 };
 
 const MACOS: System = { ...LINUX, isLinux: false, refusesWhenBusy: true };
@@ -39,6 +52,11 @@ const WINDOWS: System = {
   hasDeviceNumbers: false,
   // `fs__sync_impl` calls FlushFileBuffers, which needs the right to write.
   flushFlags: 'r+',
+  // Microsoft documents that call only for files. libuv turns ERROR_INVALID_FUNCTION into EISDIR.
+  noDirectoryFlush: ['EISDIR', 'EINVAL', 'ENOTSUP', 'EPERM', 'EBUSY'],
+  hasSoundRmSync: false,
+  hasPosixShell: false,
+  hasPlainOutput: false,
 };
 
 /** Returns the rules of this system. Any other Unix gets those of macOS, which assume less. */
@@ -54,7 +72,7 @@ export function anchorOf(descriptor: number): string | undefined {
   return system().isLinux && ignoringErrors(() => existsSync(path)) ? path : undefined;
 }
 
-/** Returns the device and the inode of a path or a descriptor. NTFS uses all 64 bits of an inode. */
+/** Returns the device and the inode of a path or a descriptor. An inode of NTFS has 64 bits. */
 export function fileIdOf(file: string | number): string {
   const { dev, ino } = typeof file === 'string' ? statSync(file, { bigint: true }) : fstatSync(file, { bigint: true });
   return `${system().hasDeviceNumbers ? dev : 0}:${ino}`;
@@ -63,6 +81,20 @@ export function fileIdOf(file: string | number): string {
 /** Returns true if a path still leads to the file with an id of `fileIdOf`. */
 export function isSameFile(path: string, id: string): boolean {
   return ignoringErrors(() => fileIdOf(path)) === id;
+}
+
+/** Removes a file if it exists, without `rmSync`. */
+export function removeFile(path: string): void {
+  try {
+    unlinkSync(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+  }
+}
+
+/** Returns true if a text begins like a path of any system, and so names no host. */
+export function looksLikePath(text: string): boolean {
+  return /^(?:[./~\\]|[a-z]:[/\\])/i.test(text);
 }
 
 /** Returns false if no process has this pid. Windows too takes the signal 0 as a mere question. */

@@ -7,6 +7,7 @@ export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { type PlatformFile, type PlatformFiles, platformFiles } from './platform/files.js';
 export { allowManyListeners } from './platform/many-listeners.js';
 export { nextTick } from './platform/next-tick.js';
+export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
 export { platformValues } from './platform/platform-values.js';
 export { platformWarning } from './platform/platform-warning.js';
 export { macrotask } from './platform/real-clock.js';

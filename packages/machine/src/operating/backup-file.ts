@@ -7,7 +7,7 @@
  *     bytes   a snapshot of the machine
  *     int     CRC-32 of everything before it
  */
-import { type Clock, type PlatformFile, type PlatformFiles, platformFiles, realRandom } from '@quorate/ports/internal';
+import { type Clock, onceClosed, type PlatformFile, type PlatformFiles, platformFiles, realRandom } from '@quorate/ports/internal';
 import { CRC32_START, crc32Of, crc32OfBytes } from '@quorate/protocol/internal';
 import { type Machine, versionsOf } from '../core/definition.js';
 import { badCall, isMachineError, MachineError, messageOf } from '../core/machine-error.js';
@@ -48,8 +48,8 @@ export function checkBackupFile(file: unknown, what: string): void {
 }
 
 /**
- * Writes a backup that only this user can read. The file is replaced once the new one is flushed,
- * and has been read back.
+ * Writes a backup. On Unix, only this user can read it. The file is replaced once the new one is
+ * flushed, and has been read back.
  *
  * @throws MachineError if the replica stops; the signal's reason; an Error about the file.
  */
@@ -62,7 +62,7 @@ export async function writeBackup(file: string, writing: Writing): Promise<void>
     if ((await fs.stat(target).catch(() => undefined))?.isFile() === false) throw new Error('it is not a regular file');
     await withFile(fs.open(partial, 'wx', 0o600), (handle) => writeContents(handle, writing));
     await withFile(fs.open(partial, 'r'), (handle) => readContents(handle, () => writing.signal?.throwIfAborted()));
-    await fs.rename(partial, target);
+    await onceClosed(() => fs.rename(partial, target));
     await flushDirectory(path.dirname(target));
   } catch (cause) {
     await fs.rm(partial, { force: true }).catch(() => {});
@@ -169,12 +169,15 @@ async function readAt(handle: PlatformFile, at: number, length: number): Promise
   return bytes;
 }
 
-/** Makes a rename durable, except on Windows and on file systems that flush no directories. */
+/** Makes a rename durable, except on file systems that flush no directories. */
 async function flushDirectory(directory: string): Promise<void> {
-  try {
-    await withFile(files().fs.open(directory, 'r'), (handle) => handle.sync());
-  } catch (error) {
-    if (!['EPERM', 'EACCES', 'EISDIR', 'EINVAL', 'ENOTSUP'].includes(Object(error).code)) throw error;
+  // Unix opens a directory only for reading, and Windows flushes only what is open for writing.
+  for (const flags of ['r', 'r+']) {
+    try {
+      return await withFile(files().fs.open(directory, flags), (handle) => handle.sync());
+    } catch (error) {
+      if (!['EPERM', 'EACCES', 'EBUSY', 'EISDIR', 'EINVAL', 'ENOTSUP'].includes(Object(error).code)) throw error;
+    }
   }
 }
 

@@ -8,6 +8,8 @@ const CODES: Readonly<Record<string, DiskErrorCode>> = {
   EDQUOT: 'NO_SPACE',
   EACCES: 'FORBIDDEN',
   EPERM: 'FORBIDDEN',
+  // A file that another program keeps to itself must not count as damaged.
+  EBUSY: 'FORBIDDEN',
   EROFS: 'FORBIDDEN',
 };
 

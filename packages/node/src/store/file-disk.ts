@@ -1,8 +1,10 @@
 /** A directory of the file system as a `Disk`. */
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
+import { callbackify, promisify } from 'node:util';
 import type { Answered, Disk, DiskError, DiskFile, Finished } from '@quorate/ports';
-import { fileIdOf } from '../system.js';
+import { mayBeOpenElsewhere, onceClosed } from '@quorate/ports/internal';
+import { fileIdOf, system } from '../system.js';
 import { DirectoryGuard } from './directory-guard.js';
 import { isLockName } from './directory-lock.js';
 import { type Blocking, DiskCalls } from './disk-calls.js';
@@ -100,13 +102,13 @@ export class FileDisk implements Disk {
   }
 
   create(name: string, done: Answered<DiskFile>): void {
-    this.#call<DiskFile>(name, done, (callback) =>
+    this.#callByName<DiskFile>(name, done, (callback) =>
       this.#change({ name: 'open', args: [join(this.#anchor, name), 'wx+'] }, {}, this.#adopting(name, callback)),
     );
   }
 
   open(name: string, done: Answered<DiskFile>): void {
-    this.#call<DiskFile>(name, done, (callback) =>
+    this.#callByName<DiskFile>(name, done, (callback) =>
       this.#calls.call({ name: 'open', args: [join(this.#anchor, name), 'r+'] }, this.#adopting(name, callback)),
     );
   }
@@ -151,7 +153,7 @@ export class FileDisk implements Disk {
   }
 
   remove(name: string, done: Finished): void {
-    this.#call<undefined>(name, done as Answered<undefined>, (callback) =>
+    this.#callByName<undefined>(name, done as Answered<undefined>, (callback) =>
       this.#change(
         { name: 'unlink', args: [join(this.#anchor, name)] },
         { weight: weightOf(name), removed: join(this.#directory, name) },
@@ -162,7 +164,9 @@ export class FileDisk implements Disk {
 
   flushDirectory(done: Finished): void {
     this.#call<undefined>(undefined, done as Answered<undefined>, (callback) =>
-      this.#calls.call({ name: 'fsync', args: [this.#locked?.descriptor] }, (error) => callback(error ?? this.#lostPlace())),
+      this.#calls.call({ name: 'fsync', args: [this.#locked?.descriptor] }, (error) =>
+        callback(error && !system().noDirectoryFlush.includes(error.code) ? error : this.#lostPlace()),
+      ),
     );
   }
 
@@ -217,6 +221,16 @@ export class FileDisk implements Disk {
       this.#guard?.onMissing(missing[0] === target?.descriptor ? target.path : this.#written.pathOf(missing));
       this.#change(call, change, callback);
     });
+  }
+
+  /** Runs a call that opens, creates or removes a file, which another program may have open. */
+  #callByName<T>(name: string, done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void {
+    this.#call<T>(name, done, (callback) =>
+      begin((error, result) => {
+        if (!mayBeOpenElsewhere(error)) return callback(error, result);
+        callbackify(() => onceClosed(() => (this.#closed ? undefined : promisify(begin)())))(callback);
+      }),
+    );
   }
 
   /**

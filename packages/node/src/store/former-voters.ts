@@ -1,6 +1,7 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Sid } from '@quorate/server';
+import { removeFile } from '../system.js';
 
 /** The file with the voters that restored or imported data had, until its server has a vote. */
 const FORMER_VOTERS_FILE = 'former-voters';
@@ -12,7 +13,7 @@ export function saveFormerVoters(dataDir: string, voters: readonly Sid[]): void 
 }
 
 export function removeFormerVoters(dataDir: string): void {
-  rmSync(join(dataDir, FORMER_VOTERS_FILE), { force: true });
+  removeFile(join(dataDir, FORMER_VOTERS_FILE));
 }
 
 export function readFormerVoters(dataDir: string): Sid[] {

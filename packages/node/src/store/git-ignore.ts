@@ -5,9 +5,10 @@
  * Only a folder without foreign files is ignored. So if a project has files in the directory, its
  * parts are ignored instead.
  */
-import { type Dirent, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type Dirent, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { ignoringErrors } from '../ignoring-errors.js';
+import { removeFile, system } from '../system.js';
 import { isStoreFile } from './pinned-disk.js';
 
 const FILE = '.gitignore';
@@ -19,21 +20,30 @@ const TEXT = '# Written by Quorate, and removed if this folder gets other files.
 const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged|outdated)-store-.+)$/;
 
 /** The files that are neither sockets nor those of a store, and those that a system adds. */
-const FILES = /^(?:instance\.json|backup|former-voters|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|lost\+found)(?:\.new)?$/;
+const FILES =
+  /^(?:instance\.json|backup|former-voters|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|desktop\.ini|lost\+found)(?:\.new)?$/;
+
+/** The names of the sockets. On Windows they are plain files. */
+const SOCKETS = /^(?:clients|reports|guest|lock-\d+|s[0-9a-z]{11})$/;
 
 /** Never throws: a directory that cannot be written fails with a better error elsewhere. */
 export function ignoreInGit(directory: string): void {
   const entries = entriesOf(directory);
   const parts = entries.filter((entry) => entry.isDirectory() && PARTS.test(entry.name));
-  const ownParts = parts.filter(({ name }) => entriesOf(join(directory, name)).every(isOwnFile));
+  const ownParts = parts.filter(({ name }) => hasOnlyOwnFiles(join(directory, name)));
   // A project may still be empty.
   const isProject = join(process.cwd(), sep).startsWith(join(resolve(directory), sep));
   if (setIgnored(directory, !isProject && entries.every((entry) => ownParts.includes(entry) || isOwnFile(entry)))) return;
   for (const part of parts) setIgnored(join(directory, part.name), ownParts.includes(part));
 }
 
+export function hasOnlyOwnFiles(folder: string): boolean {
+  return entriesOf(folder).every(isOwnFile);
+}
+
 function isOwnFile(entry: Dirent): boolean {
   if (entry.isDirectory()) return entry.name === 'lost+found';
+  if (!system().hasSocketFiles && SOCKETS.test(entry.name)) return true;
   return entry.isSocket() || isStoreFile(entry.name) || FILES.test(entry.name);
 }
 
@@ -48,7 +58,7 @@ function setIgnored(folder: string, isIgnored: boolean): boolean {
     const found = entriesOf(folder).some(({ name }) => name === FILE) ? readFileSync(path, 'utf8') : undefined;
     // A crash or a full disk may have left the file empty.
     if (isIgnored && !found) writeFileSync(path, TEXT);
-    if (!isIgnored && found === TEXT) rmSync(path);
+    if (!isIgnored && found === TEXT) removeFile(path);
     return isIgnored && (!found || found === TEXT);
   } catch {
     return false;

@@ -4,7 +4,7 @@
  */
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { DiskError } from '@quorate/ports';
+import type { DiskError } from '@quorate/ports';
 import { checkPermissions } from '../permissions.js';
 import { anchorOf, fileIdOf, isSameFile, system } from '../system.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
@@ -77,8 +77,12 @@ export class LockedDirectory {
   }
 }
 
-/** Flushes a file or a directory. */
+/** Flushes a directory. */
 export async function sync(path: string, calls: DiskCalls = new DiskCalls('never')): Promise<void> {
-  const descriptor = await calls.promise('open', [path, system().flushFlags]);
-  await calls.promise('fsync', [descriptor]).finally(() => calls.promise('close', [descriptor]));
+  try {
+    const descriptor = await calls.promise('open', [path, system().flushFlags]);
+    await calls.promise('fsync', [descriptor]).finally(() => calls.promise('close', [descriptor]));
+  } catch (error) {
+    if (!system().noDirectoryFlush.includes((error as NodeJS.ErrnoException).code)) throw error;
+  }
 }

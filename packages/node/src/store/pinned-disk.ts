@@ -11,6 +11,7 @@ import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Answered, type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import { mayBeOpenElsewhere } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { readAt } from './read-at.js';
 
@@ -102,6 +103,8 @@ function unlessMissing<T>(access: () => T): T | DiskError | undefined {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EIO') return new DiskError('IO', message);
+    // A removed file may keep its name. The error matters only if the store still needs the file.
+    if (mayBeOpenElsewhere(error)) return new DiskError('FORBIDDEN', message);
     if (code === 'ENOENT') return undefined;
     throw error;
   }

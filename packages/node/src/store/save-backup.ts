@@ -1,9 +1,10 @@
 /** Writes the file of a backup, which is replaced only by a whole one. */
 import { statSync } from 'node:fs';
-import { open, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { open, rm, writeFile } from 'node:fs/promises';
+import { dirname, resolve, sep } from 'node:path';
 import { formatZxid } from '@quorate/protocol';
 import { readBackup } from './backup-file.js';
+import { move } from './directory-entries.js';
 import { sync } from './locked-directory.js';
 
 /** @throws TypeError if a backup cannot take the place of this path. */
@@ -11,12 +12,12 @@ export function checkBackupPath(file: string): void {
   const folder = dirname(resolve(file));
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new TypeError(`there is no directory ${folder} for the backup: make it, or name another file`);
-  if (file.endsWith('/') || statSync(file, { throwIfNoEntry: false })?.isFile() === false)
+  if (file.endsWith('/') || file.endsWith(sep) || statSync(file, { throwIfNoEntry: false })?.isFile() === false)
     throw new TypeError(`${file} is not a regular file: name the file of the backup, like shop.backup`);
 }
 
 /**
- * Writes and verifies a backup that only this user can read.
+ * Writes and verifies a backup. On Unix, only this user can read it.
  *
  * @returns the zxid of the backup.
  * @throws TypeError if the bytes are no whole backup; any error of the file system.
@@ -31,11 +32,12 @@ export async function saveBackup(
     // A file that somebody has put there would keep its owner and its mode.
     await rm(partial, { force: true });
     const handle = await open(partial, 'wx', 0o600);
-    await writeFile(handle, bytes, { signal }).finally(() => handle.close());
+    await writeFile(handle, bytes, { signal })
+      .then(() => handle.sync())
+      .finally(() => handle.close());
     signal?.throwIfAborted();
     const { zxid } = readBackup(partial);
-    await sync(partial);
-    await rename(partial, file);
+    await move(partial, file);
     await sync(dirname(file));
     return formatZxid(zxid);
   } finally {

@@ -10,7 +10,12 @@ interface Platform {
   /** Exists in Node, Bun and Deno, not in browsers. */
   setImmediate?(task: () => void): unknown;
   /** Exists in Node, Bun and Deno, not in browsers. */
-  readonly process?: { getBuiltinModule?(name: string): unknown; emitWarning?(message: string): void; readonly nextTick?: unknown };
+  readonly process?: {
+    readonly platform?: string;
+    getBuiltinModule?(name: string): unknown;
+    emitWarning?(message: string): void;
+    readonly nextTick?: unknown;
+  };
   /** Exists in Node, Bun and Deno, not in browsers. */
   readonly Buffer?: {
     readonly poolSize: number;

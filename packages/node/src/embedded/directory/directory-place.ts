@@ -2,7 +2,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isApacheDirectory } from '../../apache/directory.js';
+import { hasOnlyOwnFiles } from '../../store/git-ignore.js';
 import { isStoreFile } from '../../store/pinned-disk.js';
+import { system } from '../../system.js';
 import { IDENTITY_FILE, OUTDATED_STORE, STORE } from '../join/instance-files.js';
 import { SOCKETS } from './socket-directory.js';
 
@@ -46,7 +48,7 @@ export async function directoryPlace(given: string): Promise<DirectoryPlace> {
 /** Returns true if a directory has a coordinator's private folder, and not one like /var/local. */
 export function hasSocketFolder(directory: string): boolean {
   const folder = join(directory, SOCKETS);
-  return existsSync(folder) && (statSync(folder).mode & 0o777) === 0o700;
+  return existsSync(folder) && (system().hasModes ? (statSync(folder).mode & 0o777) === 0o700 : hasOnlyOwnFiles(folder));
 }
 
 export function hasStore(folder: string): boolean {

@@ -2,11 +2,12 @@
  * Gives the directory of `file:` a new store. The store is built beside the old one, and takes its
  * place only when it is whole. So a command that is killed leaves no half of a store in use.
  */
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Snapshot } from '@quorate/server';
 import { formatStore } from '../../server/store/format-store.js';
 import { backupBytesOf } from '../../store/backup-file.js';
+import { move, removeFolder } from '../../store/directory-entries.js';
 import { removeFormerVoters } from '../../store/former-voters.js';
 import { sync } from '../../store/locked-directory.js';
 import { STORE } from '../join/instance-files.js';
@@ -23,7 +24,7 @@ interface NextStoreOptions {
 /** The caller must hold the host's lock. */
 export async function installStore(directory: string, data: Snapshot, { command, makeWay }: NextStoreOptions): Promise<void> {
   const next = join(directory, NEXT_STORE[command]);
-  await rm(next, { recursive: true, force: true });
+  await removeFolder(next);
   await mkdir(next, { mode: 0o700 });
   await sync(directory);
   await formatStore(next, ENSEMBLE_NAME, backupBytesOf(data));
@@ -31,7 +32,7 @@ export async function installStore(directory: string, data: Snapshot, { command,
   removeFormerVoters(next);
   await sync(next);
   await makeWay();
-  await rename(next, join(directory, STORE));
-  for (const stale of Object.values(NEXT_STORE)) await rm(join(directory, stale), { recursive: true, force: true });
+  await move(next, join(directory, STORE));
+  for (const stale of Object.values(NEXT_STORE)) await removeFolder(join(directory, stale));
   await sync(directory);
 }

@@ -4,9 +4,9 @@
  * If the process is killed between the two renames, the directory has no store. Its server then
  * refuses to start, and the next recovery begins by taking the original back.
  */
-import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Zxid } from '@quorate/protocol';
+import { move, removeFolder } from '../../store/directory-entries.js';
 import { sync } from '../../store/locked-directory.js';
 import { readStore } from '../../store/read-store.js';
 import { membersIn } from '../../store/stored-database.js';
@@ -50,11 +50,11 @@ export async function recoverFile(directory: string, onOffer: (offer: RecoveryOf
   const store = join(directory, STORE);
   onOffer(offer);
   if (interruptedCommand(directory) === 'recover') {
-    await rm(store, { recursive: true, force: true });
-    await rename(offer.original, store);
+    await removeFolder(store);
+    await move(offer.original, store);
     await sync(directory);
   }
-  const makeWay = () => rename(store, offer.original).then(() => sync(directory));
+  const makeWay = () => move(store, offer.original).then(() => sync(directory));
   await installStore(directory, { zxid: database.lastZxid, pieces: [...database.snapshot()] }, { command: 'recover', makeWay });
   return true;
 }

@@ -1,8 +1,8 @@
 /** Puts a backup into the directory of a service. It never replaces data. */
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { shellWord } from '../../logging/shell-word.js';
 import type { Backup } from '../../store/backup-file.js';
+import { removeFolder } from '../../store/directory-entries.js';
 import { isLocked } from '../../store/directory-lock.js';
 import { refuseMachineDirectory } from '../../store/refuse-machine.js';
 import { restoreInstance } from '../join/ensemble-backup.js';
@@ -22,7 +22,7 @@ export async function restoreDirectory(backup: Backup, directory: string, name: 
   await checkTarget(directory, name);
   if (name !== undefined) return await restoreInstance(backup, { name, dataDir: directory });
   const store = join(directory, STORE);
-  await installStore(directory, backup, { command: 'restore', makeWay: () => rm(store, { recursive: true, force: true }) });
+  await installStore(directory, backup, { command: 'restore', makeWay: () => removeFolder(store) });
 }
 
 async function checkTarget(given: string, name: string | undefined): Promise<void> {

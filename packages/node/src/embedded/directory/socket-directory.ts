@@ -1,9 +1,10 @@
-/** The folder in which the processes of a computer meet. Only their user can enter it. */
-import { chmodSync, closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
+/** The folder in which the processes of a computer meet. On Unix, only their user can enter it. */
+import { chmodSync, closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { onceClosed } from '@quorate/ports/internal';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory } from '../../store/locked-directory.js';
-import { anchorOf, system } from '../../system.js';
+import { anchorOf, removeFile, system } from '../../system.js';
 
 /** The longest path that leaves room for a socket's name. For a longer one, the anchor is used. */
 const PATH_BYTES_MAX = 90;
@@ -57,7 +58,7 @@ export class SocketDirectory {
     let lock: LockedDirectory | undefined;
     try {
       lock = await LockedDirectory.open(this.path);
-      for (const path of [this.clients, this.reports, this.guest]) rmSync(path, { force: true });
+      for (const path of [this.clients, this.reports, this.guest]) await onceClosed(() => removeFile(path));
       return lock;
     } catch (error) {
       await lock?.release();

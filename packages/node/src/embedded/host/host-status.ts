@@ -1,7 +1,7 @@
 /** Lets a command know what a server's own process knows, even while it takes no client. */
 import { createInterface } from 'node:readline';
 import type { Outlook } from '@quorate/server/internal';
-import { connectLocal } from '../../net/local/local-socket.js';
+import { connectLocal, FOREIGN_PIPE } from '../../net/local/local-socket.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
 import { isBoolean, isString, optional, parsed, recordOf } from '../join/core/shape.js';
 import type { HostStatus } from './host-monitor.js';
@@ -63,7 +63,11 @@ function firstReport(path: string): Promise<HostStatus | undefined> {
   const socket = connectLocal(path);
   const problem = 'the process that runs the server does not answer: if it is stopped, continue it or end it';
   return new Promise<HostStatus | undefined>((resolve) => {
-    socket.on('error', () => {}).on('close', () => resolve(undefined));
+    socket.on(
+      'error',
+      ({ code, message }: NodeJS.ErrnoException) => code === FOREIGN_PIPE && resolve({ isServing: false, problem: message }),
+    );
+    socket.on('close', () => resolve(undefined));
     const timer = setTimeout(resolve, SILENT_MS, { isServing: false, problem });
     socket.on('close', () => clearTimeout(timer));
     const lines = createInterface({ input: socket }).on('error', () => {});

@@ -1,7 +1,8 @@
 /** The file in which a host of `file:` tells the next one which sessions it has not heard. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { SilenceRecord } from '@quorate/server/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
+import { removeFile } from '../../system.js';
 import { isCount, listOf, parsed, recordOf } from '../join/core/shape.js';
 
 const FORMAT = 1;
@@ -32,7 +33,7 @@ export function readSilences(path: string): SilenceRecord | undefined {
  * @throws the error of the file system if the old record stays.
  */
 export function storeSilences(path: string, record: SilenceRecord): void {
-  rmSync(path, { force: true });
+  removeFile(path);
   const silences = record.silences.map(([session, silentMs]) => ({ session: String(session), silentMs }));
   if (silences.length > 0)
     ignoringErrors(() => writeFileSync(path, JSON.stringify({ format: FORMAT, ...record, silences } satisfies StoredSilences)));

@@ -2,13 +2,16 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { realClock, realRandom } from '@quorate/ports';
+import { onceClosed } from '@quorate/ports/internal';
 import { formatStore } from '../../server/store/format-store.js';
 import { detachedImage } from '../../server/store/recorded-config.js';
+import { removeFolder } from '../../store/directory-entries.js';
 import { DiskCalls } from '../../store/disk-calls.js';
 import { tampered } from '../../store/disk-errors.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory, sync } from '../../store/locked-directory.js';
 import { completed, fillStore, recovered, withStore } from '../../store/store-calls.js';
+import { system } from '../../system.js';
 import { type Identity, parseIdentity, randomId } from './core/identity.js';
 
 export const IDENTITY_FILE = 'instance.json';
@@ -60,20 +63,19 @@ export class InstanceFiles {
     await this.#change(async (directory) => {
       const path = join(directory, IDENTITY_FILE);
       await this.#writeFile(`${path}.new`, [Buffer.from(text)], 0o666);
-      await this.#calls.promise('rename', [`${path}.new`, path]);
+      await this.#move(`${path}.new`, path);
     });
     this.#stored = text;
     this.#identity = identity;
   }
 
   deleteStore(): Promise<void> {
-    return this.#change((directory) => this.#calls.promise('rm', [join(directory, STORE), { recursive: true, force: true }]));
+    return this.#change((directory) => this.#remove(join(directory, STORE)));
   }
 
   setStoreAside(id: string): Promise<void> {
     return this.#change(async (directory) => {
-      if (existsSync(join(directory, STORE)))
-        await this.#calls.promise('rename', [join(directory, STORE), join(directory, OUTDATED_STORE + id)]);
+      if (existsSync(join(directory, STORE))) await this.#move(join(directory, STORE), join(directory, OUTDATED_STORE + id));
     });
   }
 
@@ -99,7 +101,7 @@ export class InstanceFiles {
   }
 
   deleteBackup(): Promise<void> {
-    return this.#change((directory) => this.#calls.promise('rm', [join(directory, BACKUP), { force: true }]));
+    return this.#change((directory) => this.#remove(join(directory, BACKUP)));
   }
 
   /** @throws DiskError if somebody has replaced the directory or its identity. */
@@ -128,8 +130,16 @@ export class InstanceFiles {
     }
   }
 
+  #move(from: string, to: string): Promise<void> {
+    return onceClosed(() => this.#calls.promise('rename', [from, to]));
+  }
+
+  #remove(path: string): Promise<void> {
+    return system().hasSoundRmSync ? this.#calls.promise('rm', [path, { recursive: true, force: true }]) : removeFolder(path);
+  }
+
   async #writeFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
-    const descriptor = await this.#calls.promise('open', [path, 'w', mode]);
+    const descriptor = await onceClosed(() => this.#calls.promise('open', [path, 'w', mode]));
     try {
       for (const piece of pieces)
         for (let at = 0; at < piece.length; ) at += await this.#calls.promise('write', [descriptor, null], piece.subarray(at));

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ignoringErrors } from '../../ignoring-errors.js';
+import { system } from '../../system.js';
 
 /**
  * Returns the absolute path. Only `file:///…` is a URL, in which `%20` means a blank.
@@ -11,11 +12,13 @@ import { ignoringErrors } from '../../ignoring-errors.js';
 export function directoryOf(text: string): string {
   const path = text.slice('file:'.length).trim();
   if (/^file:\/\/(?:localhost)?\/./i.test(text)) return resolve(pathOfUrl(text));
+  // On Windows, a program that puts `file://` before a path writes `file://C:\data`.
+  if (!system().hasPosixShell && /^\/\/?[a-z]:[/\\]/i.test(path)) return resolve(path.replace(/^\/+/, ''));
   // `file://./data` is no valid URL, but it is common and has only one meaning.
   if (/^\/\/\.\.?\//.test(path)) return resolve(path.slice('//'.length));
   if (path === '' || path.startsWith('//') || path.includes('\0'))
     throw new TypeError(`'${text}' names no directory: write 'file:./coordination' or 'file:/var/lib/coordination'`);
-  if (/^~(?:\/|$)/.test(path)) throw new TypeError(`'${text}': only a shell knows ~, so write the whole path of the directory`);
+  if (/^~(?:[/\\]|$)/.test(path)) throw new TypeError(`'${text}': only a shell knows ~, so write the whole path of the directory`);
   return resolve(path);
 }
 

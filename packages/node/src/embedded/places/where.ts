@@ -2,6 +2,7 @@
 import type { Client } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import { checkBoolean, checkNames } from '@quorate/protocol/internal';
+import { looksLikePath } from '../../system.js';
 import type { JoinOptions } from '../join/join-options.js';
 import { directoryOf } from './file-url.js';
 
@@ -76,7 +77,7 @@ function parseText(text: string): ParsedWhere {
   if (/^memory:\d/.test(text)) return { kind: 'memory', address: text };
   if (/^memory[:/]|^file$/i.test(text)) throw wrong(`'${text}'`);
   if (/^file:/i.test(text)) return { kind: 'file', directory: directoryOf(text) };
-  if (/^[./~]/.test(text)) throw new TypeError(`'${text}' looks like a directory: write 'file:${text}'`);
+  if (looksLikePath(text)) throw new TypeError(`'${text}' looks like a directory: write 'file:${text}'`);
   if (text.startsWith('{')) throw wrong('JSON in a string: parse it first');
   return { kind: 'servers', servers: checkServers({ connect: text }) };
 }

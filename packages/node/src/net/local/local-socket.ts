@@ -4,10 +4,13 @@
  */
 import { createServer, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { system } from '../../system.js';
+import { listenOnPipe } from './own-pipe.js';
 import { listenOwned, type OwnSocket } from './own-socket.js';
+import { FOREIGN_PIPE, PipeConnection } from './pipe-connection.js';
 import { connectUnix } from './short-path.js';
 
-export type { OwnSocket };
+export { FOREIGN_PIPE, type OwnSocket };
 
 /**
  * Listens at a path that does not exist yet.
@@ -16,6 +19,7 @@ export type { OwnSocket };
  * @throws the error of the operating system, with the code EADDRINUSE if the path exists.
  */
 export function listenLocal(path: string, onSocket: (socket: Socket) => void, { keepsAlive = true } = {}): Promise<OwnSocket> {
+  if (!system().hasSocketFiles) return listenOnPipe(path, onSocket, keepsAlive);
   const server = createServer(onSocket);
   return listenOwned(keepsAlive ? server : server.unref(), path);
 }
@@ -26,5 +30,5 @@ export function listenLocal(path: string, onSocket: (socket: Socket) => void, { 
  * system knows of no listener.
  */
 export function connectLocal(path: string): Duplex {
-  return connectUnix(path);
+  return system().hasSocketFiles ? connectUnix(path) : new PipeConnection(path);
 }

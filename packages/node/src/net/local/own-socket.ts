@@ -7,7 +7,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { linkSync, rmSync } from 'node:fs';
+import { linkSync, unlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { dirname, join } from 'node:path';
 import { ignoringErrors } from '../../ignoring-errors.js';
@@ -36,10 +36,12 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   try {
     own = fileIdOf(passing);
     linkSync(passing, path);
-    rmSync(passing, { force: true });
+    ignoringErrors(() => unlinkSync(passing));
   } catch {
     // The path exists, which binding reports too, or the file system cannot link sockets.
     await closeServer(server);
+    // Node cannot remove a name that it has bound by a short path.
+    ignoringErrors(() => unlinkSync(passing));
     await bindUnix(server, path);
     own = fileIdOf(path);
   }
@@ -49,7 +51,7 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
     isAt,
     close() {
       // If this fails, the next owner of the directory removes the dead socket.
-      if (isAt()) ignoringErrors(() => rmSync(path));
+      if (isAt()) ignoringErrors(() => unlinkSync(path));
       return closeServer(server);
     },
   };

@@ -1,8 +1,9 @@
 /** Decides whether an empty store may found an ensemble. */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '@quorate/ports';
 import type { FoundingOptions } from '@quorate/server/internal';
+import { removeFile } from '../../system.js';
 import { ensembleConfigOf } from '../config/ensemble-config.js';
 import type { ServerConfig } from '../config/server-config.js';
 
@@ -30,5 +31,5 @@ export function foundingOf(config: ServerConfig, random: Random): FoundingOption
 
 /** Removes the `initialize` file once the directory is no longer empty. */
 export function removeInitializeFile({ dataDir }: ServerConfig): void {
-  if (dataDir !== undefined) rmSync(join(dataDir, INITIALIZE_FILE), { force: true });
+  if (dataDir !== undefined) removeFile(join(dataDir, INITIALIZE_FILE));
 }

@@ -41,11 +41,19 @@ export async function tryNext(folder: string): Promise<void> {
     await using app = await serve('start');
     await app.check('');
   }
-  await using app = await serve('dev');
-  await saveOften(app, join(folder, 'lib/jobs.js'));
+  {
+    await using app = await serve('dev');
+    await saveOften(app, join(folder, 'lib/jobs.js'));
+  }
+  writeFileSync(join(folder, 'next.config.mjs'), "export default { output: 'standalone' };");
   // Tailwind reads the project again, which now has sockets.
   await run(folder, process.execPath, next, 'build');
-  console.log(`Next.js builds and starts. After ${SAVES} saves it has one coordinator and one thread, and only the newest code runs.`);
+  await using app = await App.start(folder, [join(folder, '.next/standalone/server.js')], '/');
+  await app.check(` ${SAVES}`);
+  assert(!existsSync(join(folder, '.next/standalone/coordination')), 'the standalone server keeps its store outside the build');
+  console.log(
+    `Next.js builds and starts, also standalone. After ${SAVES} saves it has one coordinator and one thread, and only the newest code runs.`,
+  );
 }
 
 export async function tryVite(folder: string): Promise<void> {
@@ -92,7 +100,8 @@ class App implements AsyncDisposable {
     this.#url = url;
     const probe = join(folder, 'node_modules/probe.cjs');
     writeFileSync(probe, PROBE);
-    const env = { ...process.env, REPORT_AT: '* * * * * *', NODE_OPTIONS: `--require=${probe}` };
+    const { hostname, port } = new URL(url);
+    const env = { ...process.env, HOSTNAME: hostname, PORT: port, REPORT_AT: '* * * * * *', NODE_OPTIONS: `--require=${probe}` };
     const child = spawn(process.execPath, command, { cwd: folder, env, detached: true });
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (this.#output += text));
     this.#kill = () => void (child.exitCode === null && process.kill(-(child.pid as number), 'SIGKILL'));

@@ -3,8 +3,9 @@ import { describeDamage, LogStorage, type Notice } from '@quorate/log';
 import { type Disk, realClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Storage } from '@quorate/server';
-import type { Logger } from '../logging/logger.js';
+import { type Logger, silent } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
+import { buildFolderWarning } from './build-folder.js';
 import { FileDisk } from './file-disk.js';
 
 /** The time for which a server with a full disk waits for commits that let it free its log. */
@@ -24,6 +25,9 @@ export function openDirectoryStore(
   log: Logger,
   { meter, onSkipped, intervalBytesMin, ownsLoop, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions = {},
 ): { readonly storage: Storage; readonly released: Promise<void> } {
+  const warning = buildFolderWarning(dataDir);
+  if (warning !== undefined && log === silent) process.emitWarning(`Quorate: ${warning}`);
+  else if (warning !== undefined) log.warn({ sid, dataDir }, warning);
   const disk = FileDisk.open(dataDir, { blockingFlush, ownsLoop });
   const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
   const onNotice = (notice: Notice): void => {

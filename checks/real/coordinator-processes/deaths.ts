@@ -57,9 +57,22 @@ export async function tryDeathsBeside(setting: Setting): Promise<void> {
   console.log('The second script after kill -9 of a holder of 0.3.0 found its lock free.');
 }
 
-async function kill(setting: Setting, isHost: boolean): Promise<number> {
+/** Processes of 0.4.0 and of this version share a directory, and notice each other's deaths. */
+export async function tryMixedDeaths(setting: Setting): Promise<void> {
+  const program = await releasedProgram(RELEASES['0.4.0'], new URL('./instance.ts', import.meta.url), join(setting.folder, '0.4.0'));
+  const versions = Object.entries<Launch>({ '0.4.0': { program }, 'this version': {} });
+  for (const [hostName, host] of versions)
+    for (const [guestName, guest] of versions) {
+      const [hostMs, guestMs] = [await kill(setting, true, { host, guest }), await kill(setting, false, { host, guest })];
+      console.log(
+        `After kill -9, a lock passed on in ${hostMs} ms from a host of ${hostName}, and in ${guestMs} ms from its guest of ${guestName}.`,
+      );
+    }
+}
+
+async function kill(setting: Setting, isHost: boolean, launches: { host?: Launch; guest?: Launch } = {}): Promise<number> {
   using fleet = new Fleet(setting);
-  const [host, guest] = [await start(fleet, LONG_SESSION), await start(fleet, LONG_SESSION)];
+  const [host, guest] = [await start(fleet, LONG_SESSION, launches.host), await start(fleet, LONG_SESSION, launches.guest)];
   assert.equal(fleet.journal.lastPid('hosts'), host.pid);
   return await (isHost ? passOn(fleet, host, guest, 'SIGKILL') : passOn(fleet, guest, host, 'SIGKILL'));
 }

@@ -2,7 +2,7 @@
  * A service with `openCoordinator`, in real processes.
  *
  *     --only NAME   one of everywhere, pm2, cluster, watch, blocked, hand-over, deaths, tasks,
- *                   and deaths-beside, which builds 0.3.0
+ *                   deaths-beside, which builds 0.3.0, and deaths-mixed, which builds 0.4.0
  *     --place NAME  the place for tasks: memory, file, join, quorate or apache; each if absent
  *     --tasks N     their number; 100,000 on `file:` and 4,000 elsewhere if absent
  *     --short       runs everywhere, pm2 and a shorter block at the same time, and then deaths,
@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command, whole } from '../../harness/command-line.ts';
 import { tryBlocking } from './blocked.ts';
-import { tryDeaths, tryDeathsBeside } from './deaths.ts';
+import { tryDeaths, tryDeathsBeside, tryMixedDeaths } from './deaths.ts';
 import { tryEverywhere } from './everywhere.ts';
 import type { Setting } from './fleet.ts';
 import { tryHandOver } from './hand-over.ts';
@@ -37,6 +37,7 @@ const SCENARIOS: Readonly<Record<string, (setting: Setting, choices: Choices) =>
   deaths: tryDeaths,
   tasks: tryTasksInPlaces,
   'deaths-beside': tryDeathsBeside,
+  'deaths-mixed': tryMixedDeaths,
 };
 
 await command(async () => {

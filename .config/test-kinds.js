@@ -10,7 +10,7 @@ export const PROSE = [
 export const ISOLATED = [
   'checks/repository/commands/coordinators.test.ts',
   'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,local-place,slow-addresses,start-memory,volume}.test.ts',
+  'packages/node/test/{blocking-flush,local-place,other-side,slow-addresses,start-memory,volume}.test.ts',
   'packages/service/test/places/{dead-holders,development,exit,fencing,flushes,libraries}.test.ts',
   'packages/node/test/{local-socket,windows-files}.test.ts',
   'packages/tree/test/memory.test.ts',

@@ -69,6 +69,7 @@ const GROUPS = {
       shows: 'one service works in every place and under process managers',
       needs: `Linux, the npm registry, ${APACHE}`,
     },
+    mounts: { shows: 'two sides of a mount never write one directory', needs: 'Linux, bindfs, mergerfs, fuse3, the right to mount' },
     'server-guide': { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },
   },
   "Beside Apache ZooKeeper and other makers' clients": {

@@ -11,7 +11,7 @@ export const MUTANTS: readonly Mutant[] = [
     id: 'frozen-holder-is-dead',
     title: 'a process takes the lock of a frozen one, whose queue of connections is full',
     test: { file: 'packages/node/test/file-disk.test.ts', name: 'leaves the lock to a frozen process' },
-    edits: [{ file: 'packages/node/src/store/directory-lock.ts', find: "['ECONNREFUSED', ", replace: "['EAGAIN', 'ECONNREFUSED', " }],
+    edits: [{ file: 'packages/node/src/store/lock/holder-state.ts', find: "['ECONNREFUSED', ", replace: "['EAGAIN', 'ECONNREFUSED', " }],
   },
   {
     ...COMMON,

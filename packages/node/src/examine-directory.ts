@@ -14,8 +14,9 @@ import { directoryPlace, hasStore } from './embedded/directory/directory-place.j
 import { type ExaminedInstance, readInstanceDirectory } from './embedded/join/examine-instance.js';
 import { type ExaminedMachine, examineMachineStore } from './machines/examine-machine.js';
 import { recordedConfigs } from './server/store/recorded-config.js';
-import { isLocked, isLockName } from './store/directory-lock.js';
+import { isLocked } from './store/directory-lock.js';
 import type { ExaminedContents, ExaminedState } from './store/examined-state.js';
+import { isLockName } from './store/lock/lock-names.js';
 import { readStore } from './store/read-store.js';
 import { databaseOf, TxnError } from './store/stored-database.js';
 import type { OnProgress } from './store/work-progress.js';

@@ -3,7 +3,8 @@
  * The rules of Windows follow libuv's `src/win/fs.c` and `src/win/pipe.c`. Those for open files
  * stand with `onceClosed` in the package `ports`, because the backups of machines need them too.
  */
-import { existsSync, fstatSync, statSync, unlinkSync } from 'node:fs';
+import { existsSync, fstatSync, linkSync, realpathSync, statSync, unlinkSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { ignoringErrors } from './ignoring-errors.js';
 
 interface System {
@@ -95,6 +96,15 @@ export function removeFile(path: string): void {
 /** Returns true if a text begins like a path of any system, and so names no host. */
 export function looksLikePath(text: string): boolean {
   return /^(?:[./~\\]|[a-z]:[/\\])/i.test(text);
+}
+
+/**
+ * Makes Linux ask the other side of a mount about a name, however long it may cache the answer. It
+ * does so before it creates a link (LOOKUP_EXCL in `fuse_dentry_revalidate`). The call changes
+ * nothing, because Linux never links a directory.
+ */
+export function lookUpAgain(path: string): void {
+  if (system().isLinux) ignoringErrors(() => linkSync(realpathSync.native(dirname(path)), path));
 }
 
 /** Returns false if no process has this pid. Windows too takes the signal 0 as a mere question. */

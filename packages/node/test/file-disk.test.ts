@@ -67,6 +67,8 @@ describe('FileDisk', () => {
     expect(readFileSync(join(directory, 'a'))).toHaveLength(0);
   });
 
+  const socketsIn = (directory: string): string[] => readdirSync(directory).filter((name) => name.startsWith('lock-'));
+
   async function lockInChild(directory: string): Promise<ChildProcess> {
     const program = await bundle(new URL('support/lock-holder.ts', import.meta.url), { folder: root });
     const holder = spawn(process.execPath, [program, directory], { stdio: ['pipe', 'pipe', 'inherit'] });
@@ -83,7 +85,7 @@ describe('FileDisk', () => {
     // The kernel accepts probes for the frozen process, until its queue is full.
     const expectLocked = async (): Promise<void> => {
       expect(await lock(FileDisk.open(directory))).toMatchObject({ code: 'LOCKED' });
-      expect([await isLocked(directory), readdirSync(directory)]).toEqual([true, ['lock-1']]);
+      expect([await isLocked(directory), socketsIn(directory)]).toEqual([true, ['lock-1']]);
     };
     await expectLocked();
     for (let isFull = false; !isFull; ) {
@@ -106,7 +108,7 @@ describe('FileDisk', () => {
     expect(await lock(disk)).toMatchObject({ code: 'LOCKED' });
     holder.kill('SIGKILL');
     await once(holder, 'exit');
-    expect(readdirSync(directory)).toEqual(['lock-1']);
+    expect(socketsIn(directory)).toEqual(['lock-1']);
     const next = FileDisk.open(directory);
     expect(await lock(next)).toBeUndefined();
     next.close();

@@ -17,7 +17,7 @@ function newDirectory(): string {
   return directory;
 }
 
-const isLock = (path: string): boolean => /lock-\d+$/.test(path);
+const isLock = (path: string): boolean => /lock-\d+(?:\.held[\w.]+)?$/.test(path);
 
 function filesOf(directory: string): Record<string, string> {
   const names = readdirSync(directory).filter((name) => statSync(join(directory, name)).isFile());

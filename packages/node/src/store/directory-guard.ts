@@ -7,6 +7,7 @@ import type { DiskError } from '@quorate/ports';
 import { ignoringErrors } from '../ignoring-errors.js';
 import { tampered } from './disk-errors.js';
 import type { Sample } from './file-call.js';
+import { LOCK_TRUST_MS } from './lock/shut-out.js';
 import type { LockedDirectory } from './locked-directory.js';
 import type { WrittenFiles } from './written-files.js';
 
@@ -27,6 +28,9 @@ export class DirectoryGuard {
   #distinctFromMs = 0;
   /** True if the entries were found intact after that time. */
   #isSettled = false;
+  /** The start of the last look that no cache could mislead, by both clocks. */
+  #sureAtMs = Number.NEGATIVE_INFINITY;
+  #sureAtWallMs = Number.NEGATIVE_INFINITY;
 
   constructor(directory: LockedDirectory, written: WrittenFiles) {
     this.#directory = directory;
@@ -35,9 +39,20 @@ export class DirectoryGuard {
 
   /** Returns an error if the directory, its lock or a written file is no longer in its place. */
   checkEntries(): DiskError | undefined {
-    if (this.#tampering === undefined && this.#mayHaveChanged())
-      this.#tampering = this.#directory.loss() ?? changeOf(this.#written.findMoved());
+    if (this.#tampering !== undefined) return this.#tampering;
+    const [nowMs, wallMs, { isDirect }] = [performance.now(), Date.now(), this.#directory];
+    const looksAtAll = this.#mayHaveChanged(nowMs) || (!isDirect && this.#isStale());
+    if (looksAtAll) this.#tampering = this.#directory.loss() ?? changeOf(this.#written.findMoved());
+    if (this.#tampering === undefined && (looksAtAll || isDirect)) {
+      this.#sureAtMs = nowMs;
+      this.#sureAtWallMs = wallMs;
+    }
     return this.#tampering;
+  }
+
+  /** Looks again if the last look is so old that another process may have taken over since. */
+  checkIfStale(): DiskError | undefined {
+    return this.#isStale() ? this.checkEntries() : undefined;
   }
 
   /**
@@ -57,8 +72,12 @@ export class DirectoryGuard {
     this.#readAtMs = Number.NEGATIVE_INFINITY;
   }
 
-  #mayHaveChanged(): boolean {
-    const nowMs = performance.now();
+  /** The monotonic clock stands still while a computer sleeps. */
+  #isStale(): boolean {
+    return Math.max(performance.now() - this.#sureAtMs, Date.now() - this.#sureAtWallMs) > LOCK_TRUST_MS;
+  }
+
+  #mayHaveChanged(nowMs: number): boolean {
     const [before, found] = [this.#seen, ignoringErrors(() => statSync(this.#directory.path))];
     if (found === undefined || found.ctimeMs !== before?.ctimeMs || found.ino !== before.ino) {
       this.#seen = found;

@@ -6,11 +6,11 @@ import type { Answered, Disk, DiskError, DiskFile, Finished } from '@quorate/por
 import { mayBeOpenElsewhere, onceClosed } from '@quorate/ports/internal';
 import { fileIdOf, system } from '../system.js';
 import { DirectoryGuard } from './directory-guard.js';
-import { isLockName } from './directory-lock.js';
 import { type Blocking, DiskCalls } from './disk-calls.js';
 import { diskError } from './disk-errors.js';
 import { diskThreads } from './disk-threads.js';
 import type { Callback, CallName, FileCall, FileResults, Sample } from './file-call.js';
+import { isLockName } from './lock/lock-names.js';
 import { LockedDirectory } from './locked-directory.js';
 import { OrderedFile } from './ordered-file.js';
 import { Volume } from './volume.js';
@@ -244,7 +244,8 @@ export class FileDisk implements Disk {
       this.#outstanding--;
       if (this.#closed) this.#releaseIfIdle();
       else if (error) done(diskError(error, { file: name, message: error.message.replaceAll(this.#anchor, () => this.#directory) }));
-      else done(result as T);
+      // A change or a flush has no result. This process may have been frozen since its check.
+      else done((result ?? this.#guard?.checkIfStale()) as T | DiskError);
     });
   }
 }

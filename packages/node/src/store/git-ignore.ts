@@ -9,6 +9,7 @@ import { type Dirent, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { ignoringErrors } from '../ignoring-errors.js';
 import { removeFile, system } from '../system.js';
+import { isLockName } from './lock/lock-names.js';
 import { isStoreFile } from './pinned-disk.js';
 
 const FILE = '.gitignore';
@@ -44,7 +45,7 @@ export function hasOnlyOwnFiles(folder: string): boolean {
 function isOwnFile(entry: Dirent): boolean {
   if (entry.isDirectory()) return entry.name === 'lost+found';
   if (!system().hasSocketFiles && SOCKETS.test(entry.name)) return true;
-  return entry.isSocket() || isStoreFile(entry.name) || FILES.test(entry.name);
+  return entry.isSocket() || isStoreFile(entry.name) || isLockName(entry.name) || FILES.test(entry.name);
 }
 
 function entriesOf(folder: string): Dirent[] {

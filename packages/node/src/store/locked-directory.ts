@@ -45,7 +45,8 @@ export class LockedDirectory {
     try {
       mkdirSync(path, { recursive: true });
       descriptor = openSync(path, system().flushFlags);
-      return new LockedDirectory(path, descriptor, await lockDirectory(isLong ? (anchorOf(descriptor) ?? path) : path));
+      const shortPath = isLong ? (anchorOf(descriptor) ?? path) : path;
+      return new LockedDirectory(path, descriptor, await lockDirectory({ path, shortPath, descriptor, flushDirectory: () => sync(path) }));
     } catch (error) {
       if (descriptor !== undefined) closeSync(descriptor);
       throw diskError(error as Error);
@@ -63,11 +64,16 @@ export class LockedDirectory {
       });
   }
 
+  /** False if `stat` may answer from a cache. `loss` looks past that cache. */
+  get isDirect(): boolean {
+    return this.#lock.isDirect;
+  }
+
   /** Returns an error if the path no longer leads to this lock, so that others may use it. */
   loss(): DiskError | undefined {
     if (this.#lock.isIn(this.path)) return undefined;
-    const isThere = isSameFile(this.path, fileIdOf(this.descriptor));
-    return tampered(isThere ? `the lock in ${this.path} was deleted` : `${this.path}: the directory was removed or replaced`);
+    if (!isSameFile(this.path, fileIdOf(this.descriptor))) return tampered(`${this.path}: the directory was removed or replaced`);
+    return tampered(`the lock in ${this.path} was deleted, by hand or by a process that took this one for dead,`);
   }
 
   /** Lets another process lock the directory. No call on it may be under way. */

@@ -1,4 +1,4 @@
-/** Reads a store, whether its server runs or not. It creates, changes and locks nothing. */
+/** Reads a store, whether its server runs or not. It changes and locks nothing of it. */
 import { type Inspection, inspect } from '@quorate/log';
 import { isLocked } from './directory-lock.js';
 import { meteredDisk } from './metered-disk.js';

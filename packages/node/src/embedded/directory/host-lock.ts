@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isLocked } from '../../store/directory-lock.js';
+import { hasReachableHolder } from '../../store/directory-lock.js';
 import type { LockedDirectory } from '../../store/locked-directory.js';
 import { SOCKETS, SocketDirectory } from './socket-directory.js';
 
@@ -16,14 +16,16 @@ export interface HostLock extends AsyncDisposable {
   readonly sockets: SocketDirectory;
 }
 
-/** Returns true if a process is the host of a directory. */
+/** Returns true if a process is the host of a directory, and this one can connect to it. */
 export function hasHost(directory: string): Promise<boolean> {
-  return isLocked(join(directory, SOCKETS));
+  return hasReachableHolder(join(directory, SOCKETS));
 }
 
 /**
  * Takes the lock, and creates the directory if it is missing. Returns undefined if another process
  * keeps the lock.
+ *
+ * @throws DiskError LOCKED if that process is on the other side of a mount.
  */
 export async function takeHostLock(directory: string): Promise<HostLock | undefined> {
   for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {

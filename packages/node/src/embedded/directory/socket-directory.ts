@@ -2,6 +2,7 @@
 import { chmodSync, closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onceClosed } from '@quorate/ports/internal';
+import { UnreachableHolderError } from '../../store/directory-lock.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory } from '../../store/locked-directory.js';
 import { anchorOf, removeFile, system } from '../../system.js';
@@ -52,6 +53,8 @@ export class SocketDirectory {
   /**
    * Makes this process the host, and removes the sockets that a killed host has left behind.
    * Returns undefined if another process has the lock.
+   *
+   * @throws DiskError LOCKED if that process is on the other side of a mount.
    */
   async lock(): Promise<LockedDirectory | undefined> {
     ignoreInGit(dirname(this.path));
@@ -62,7 +65,7 @@ export class SocketDirectory {
       return lock;
     } catch (error) {
       await lock?.release();
-      if ((error as NodeJS.ErrnoException).code === 'LOCKED') return undefined;
+      if ((error as NodeJS.ErrnoException).code === 'LOCKED' && !(error instanceof UnreachableHolderError)) return undefined;
       throw error;
     }
   }

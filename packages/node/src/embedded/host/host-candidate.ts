@@ -3,7 +3,7 @@
  *
  * The process that holds the lock of the socket directory is the host. The others stand by on a
  * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
- * the lock from a living host, so there are never two servers on one store.
+ * the lock from a host whose socket accepts (docs/decisions/directory-lock.md).
  */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -2,17 +2,19 @@
  * The socket by which the host of `file:` knows that the holder of a session lives. The system
  * closes it when the process or its thread ends. Unlike a pid, it means the same in each container.
  *
- * A note beside it says which file it is, because a copy of a socket looks like a dead one.
+ * A note beside it says which file it is, because a copy of a socket looks like a dead one. So does
+ * a socket on the other side of a mount.
  */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { ProbeEnd } from '@quorate/server/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
 import { connectLocal, listenLocal } from '../../net/local/local-socket.js';
+import { viewOf } from '../../store/lock/own-view.js';
 import { fileIdOf, isSameFile, processExists, system } from '../../system.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
-import { isCount, isString, parsed } from '../join/core/shape.js';
+import { isCount, isString, optional, parsed } from '../join/core/shape.js';
 
 const FORMAT = 1;
 
@@ -24,9 +26,11 @@ interface SocketNote {
   readonly pid: number;
   /** The device and the inode of the socket. */
   readonly file: string;
+  /** The result of `mountOf`. Two computers may give one mount the same device number. */
+  readonly mount?: string | undefined;
 }
 
-const NOTE = { format: (value: unknown) => value === FORMAT, pid: isCount, file: isString };
+const NOTE = { format: (value: unknown) => value === FORMAT, pid: isCount, file: isString, mount: optional(isString) };
 
 /**
  * Shows that this thread lives, until the returned function is called. It does not keep the process
@@ -53,7 +57,8 @@ export async function openLivenessSocket(directory: string, session: bigint): Pr
     sockets.close();
   };
   try {
-    writeFileSync(`${path}.json`, JSON.stringify({ format: FORMAT, pid: process.pid, file: fileIdOf(path) } satisfies SocketNote));
+    const note: SocketNote = { format: FORMAT, pid: process.pid, file: fileIdOf(path), mount: mountOf(sockets) };
+    writeFileSync(`${path}.json`, JSON.stringify(note));
   } catch (error) {
     withdraw();
     throw error;
@@ -86,7 +91,7 @@ export class LivenessProbe {
     this.#socket = socket;
     this.ended = new Promise((resolve) => socket.on('close', resolve)).then(() => ({
       wasRefused,
-      isOriginal: isSameFile(path, note.file),
+      isOriginal: isSameFile(path, note.file) && (note.mount === undefined || note.mount === ignoringErrors(() => mountOf(sockets))),
       mayBeBusy: system().refusesWhenBusy && processExists(note.pid),
     }));
     this.answered = Promise.race([this.ended, new Promise((resolve) => socket.on('connect', resolve))]);
@@ -111,6 +116,12 @@ function nameOf(session: bigint): string {
   return `s${BigInt.asUintN(56, session).toString(36).padStart(11, '0')}`;
 }
 
+/** Names the kernel and its mount; undefined for a local disk, which has only one side. */
+function mountOf({ path }: SocketDirectory): string | undefined {
+  const { isDirect, mount } = viewOf(path);
+  return isDirect ? undefined : mount;
+}
+
 function removeQuietly(path: string): void {
-  ignoringErrors(() => rmSync(path, { force: true }));
+  ignoringErrors(() => unlinkSync(path));
 }

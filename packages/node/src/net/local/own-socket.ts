@@ -3,15 +3,19 @@
  *
  * Node unlinks the path of a server when it closes. By then that path may be another process's
  * socket, because somebody has replaced the directory or deleted the file. So the server binds a
- * passing name, and the socket gets its real name as a hard link.
+ * passing name, and the socket gets its real name as a hard link, which fails if that name exists.
+ *
+ * A mount that knows files by their paths, such as bindfs, takes the link for another file, on
+ * which nobody listens. So the passing name is then renamed over the link. Elsewhere a rename
+ * between two links of one file does nothing.
  */
 
 import { randomBytes } from 'node:crypto';
-import { linkSync, unlinkSync } from 'node:fs';
+import { linkSync, renameSync, statSync, unlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { dirname, join } from 'node:path';
 import { ignoringErrors } from '../../ignoring-errors.js';
-import { fileIdOf, isSameFile } from '../../system.js';
+import { fileIdOf, isSameFile, lookUpAgain } from '../../system.js';
 import { closeServer } from '../listen-port.js';
 import { bindUnix } from './short-path.js';
 
@@ -36,7 +40,10 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   try {
     own = fileIdOf(passing);
     linkSync(passing, path);
+    ignoringErrors(() => renameSync(passing, path));
     ignoringErrors(() => unlinkSync(passing));
+    // Some mounts compute the inode number from the path.
+    own = ignoringErrors(() => fileIdOf(path)) ?? own;
   } catch {
     // The path exists, which binding reports too, or the file system cannot link sockets.
     await closeServer(server);
@@ -47,11 +54,15 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   }
   // A socket that is bound keeps its inode, so no other file can get that number.
   const isAt = (where = path): boolean => isSameFile(where, own);
+  // But a mount that numbers paths gives it to a socket that its other side has put there.
+  const madeAtMs = (): number | undefined => ignoringErrors(() => statSync(path).mtimeMs);
+  const ownMs = madeAtMs();
   return {
     isAt,
     close() {
+      lookUpAgain(path);
       // If this fails, the next owner of the directory removes the dead socket.
-      if (isAt()) ignoringErrors(() => unlinkSync(path));
+      if (isAt() && madeAtMs() === ownMs) ignoringErrors(() => unlinkSync(path));
       return closeServer(server);
     },
   };

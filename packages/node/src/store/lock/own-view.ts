@@ -1,0 +1,66 @@
+/** Asks the system how this process sees a directory, and looks past the caches of a mount. */
+import { createHash, randomUUID } from 'node:crypto';
+import * as fs from 'node:fs';
+import { hostname, type } from 'node:os';
+import { ignoringErrors } from '../../ignoring-errors.js';
+import { lookUpAgain, system } from '../../system.js';
+import type { OwnView } from './verdict.js';
+
+/** The `f_type` of Linux's file systems that are direct. A missing one is only slower. */
+const DIRECT_TYPES = {
+  ext4: 0xef53,
+  xfs: 0x5846_5342,
+  btrfs: 0x9123_683e,
+  zfs: 0x2fc1_2fc1,
+  f2fs: 0xf2f5_2010,
+  bcachefs: 0xca45_1a4e,
+  tmpfs: 0x0102_1994,
+  ramfs: 0x8584_58f6,
+  overlay: 0x794c_7630,
+};
+
+const DIGEST_LENGTH = 12;
+
+/** @throws any error of the file system. */
+export function viewOf(directory: string): OwnView {
+  const { isLinux, refusesWhenBusy } = system();
+  const { dev, ino } = fs.statSync(directory, { bigint: true });
+  // A runtime may forbid both questions.
+  const boot = isLinux ? ignoringErrors(() => fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8')) : undefined;
+  const kernel = boot ?? ignoringErrors(() => `${type()} ${hostname()}`) ?? unknown();
+  const container = isLinux ? (ignoringErrors(() => fs.readlinkSync('/proc/self/ns/pid')) ?? unknown()) : '';
+  return {
+    mount: digestOf(`${kernel} ${dev}`),
+    folder: digestOf(String(ino)),
+    pids: digestOf(`${kernel} ${container}`),
+    isDirect: ignoringErrors(() => isDirect(directory)) ?? false,
+    refusesWhenBusy,
+  };
+}
+
+/** Returns a digest that equals no other. */
+export function unknown(): string {
+  return digestOf(randomUUID());
+}
+
+export function refresh(path: string, view: OwnView): void {
+  if (!view.isDirect) lookUpAgain(path);
+}
+
+export function existsNow(path: string, view: OwnView): boolean {
+  refresh(path, view);
+  return fs.existsSync(path);
+}
+
+function isDirect(directory: string): boolean {
+  const { isLinux, hasSocketFiles } = system();
+  // On Windows, the real path of a share or of a folder of WSL is a UNC path.
+  if (!hasSocketFiles) return !fs.realpathSync.native(directory).startsWith('\\\\');
+  const found = fs.statfsSync(directory).type;
+  // The numbers of macOS are not fixed, but its root is on a local disk.
+  return isLinux ? Object.values(DIRECT_TYPES).includes(found) : found === fs.statfsSync('/').type;
+}
+
+function digestOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, DIGEST_LENGTH);
+}

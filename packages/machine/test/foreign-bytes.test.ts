@@ -16,16 +16,21 @@ const viewOf = ({ buffer, byteOffset, length }: Buffer): DataView => new DataVie
 /** Returns a small `Buffer` from a new pool. */
 function pooled(poolSize = Buffer.poolSize): Buffer {
   const before = Buffer.poolSize;
-  onTestFinished(() => void (Buffer.poolSize = before));
+  onTestFinished(() => beginPool(before));
+  beginPool(poolSize);
+  return Buffer.from('given');
+}
+
+function beginPool(poolSize: number): void {
   Buffer.poolSize = poolSize;
   for (const { buffer } = Buffer.from('secret'); Buffer.from('secret').buffer === buffer; );
-  return Buffer.from('given');
 }
 
 test.each<[string, () => ArrayBufferView]>([
   ['a Buffer of the pool', pooled],
   ['a DataView of the pool', () => viewOf(pooled())],
   ['a DataView of a pool of another size', () => viewOf(pooled(20_000))],
+  ['a DataView of the last pool', () => [viewOf(pooled()), (Buffer.poolSize = 0)][0] as DataView],
   ['a Buffer of an earlier pool', () => [pooled(30_000), pooled(40_000)][0] as Buffer],
   ["a Buffer of a library's own pool", () => Buffer.alloc(100_000, 'secret').subarray(8, 16).fill(1)],
   ['a result of zlib', () => deflateSync('given')],

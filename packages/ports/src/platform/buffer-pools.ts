@@ -9,12 +9,13 @@ interface Threads {
 type PoolTest = (buffer: object, byteLength: number) => boolean;
 
 const copies = new WeakSet<object>();
-let test: PoolTest | undefined;
 
 export const bufferPools = {
-  has(buffer: object, byteLength: number): boolean {
-    test ??= testByMark() ?? testByLength();
-    return copies.has(buffer) || test(buffer, byteLength);
+  /** Returns a test for the pools that exist now. */
+  newTest(): PoolTest {
+    const sample = platform.Buffer?.allocUnsafe(1).buffer;
+    const test = sample && (testByMark(sample) ?? testByLength(sample));
+    return (buffer, byteLength) => copies.has(buffer) || test?.(buffer, byteLength) === true;
   },
   /** Counts the copy of a pool as a pool. */
   add: (copy: object): void => void copies.add(copy),
@@ -24,11 +25,11 @@ export const bufferPools = {
  * Returns an exact test, if the runtime marks its pools as Node's manual says:
  * https://nodejs.org/api/worker_threads.html#worker_threadsmarkasuntransferableobject
  */
-function testByMark(): PoolTest | undefined {
+function testByMark(pool: ArrayBufferLike): PoolTest | undefined {
   const isMarked = (platform.process?.getBuiltinModule?.('node:worker_threads') as Threads | undefined)?.isMarkedAsUntransferable;
-  const pool = currentPool();
   try {
-    return pool !== undefined && isMarked?.(pool) === true ? isMarked : undefined;
+    // With a `poolSize` of 0 there is no pool to try, but earlier ones may remain.
+    return isMarked?.(pool) === pool.byteLength > 1 ? isMarked : undefined;
   } catch {
     // Other runtimes have functions that only throw.
     return undefined;
@@ -36,12 +37,6 @@ function testByMark(): PoolTest | undefined {
 }
 
 /** Returns a test that measures a real pool, because that may be longer than `Buffer.poolSize`. */
-function testByLength(): PoolTest {
-  const lengths = new Set<number | undefined>();
-  return (_, byteLength) => lengths.add(currentPool()?.byteLength).add(platform.Buffer?.poolSize).has(byteLength);
-}
-
-function currentPool(): ArrayBufferLike | undefined {
-  const buffer = platform.Buffer?.allocUnsafe(1).buffer;
-  return buffer?.byteLength === 1 ? undefined : buffer;
+function testByLength(pool: ArrayBufferLike): PoolTest {
+  return (_, byteLength) => byteLength === pool.byteLength || byteLength === platform.Buffer?.poolSize;
 }

@@ -5,7 +5,7 @@ interface Events {
 }
 
 /**
- * Allows a signal any number of listeners. From the eleventh on, Node warns of a leak; other
+ * Allows a signal any number of listeners. From the eleventh on, Node 20 warns of a leak; other
  * platforms do not.
  */
 export function allowManyListeners(signal: object): void {

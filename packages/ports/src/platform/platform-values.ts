@@ -7,7 +7,7 @@ interface Util {
 /** The options with which `inspect` prints no item of an array, but its other properties. */
 const WITHOUT_ITEMS = { maxArrayLength: 0, maxStringLength: 0, depth: 0, customInspect: false, showHidden: false, colors: false };
 
-let showsNames: boolean | undefined;
+const SHOWS_NAMES = !looksPlain(Object.assign([0, 0], { name: 0 }));
 
 /** Makes and examines values by means that a core may not name. No function reads the time. */
 export const platformValues = {
@@ -24,8 +24,7 @@ export const platformValues = {
    * no interface, so it is trusted only if it shows the property of a sample.
    */
   mayHaveNames(array: readonly unknown[]): boolean {
-    showsNames ??= !looksPlain(Object.assign([0, 0], { name: 0 }));
-    return !showsNames || !looksPlain(array);
+    return !SHOWS_NAMES || !looksPlain(array);
   },
 } as const;
 

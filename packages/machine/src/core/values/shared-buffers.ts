@@ -64,6 +64,7 @@ export class SharedBuffers {
   /** The buffers whose first view has not brought all of their bytes. */
   readonly #partial = new Map<ArrayBuffer, StoredRanges>();
   readonly #blocks = new Map<ArrayBuffer, readonly Block[]>();
+  readonly #isPool = bufferPools.newTest();
   readonly #sharesPool: boolean;
 
   /** @param sharesPool false if the bytes must not depend on where Node has placed a `Buffer`. */
@@ -79,7 +80,7 @@ export class SharedBuffers {
     const bufferLength = lengthOf(buffer);
     const isResizable = buffer.resizable === true;
     const isPart = byteLength < bufferLength;
-    const isPool = !isResizable && (bufferLength === POOL_BYTES || (isPart && bufferPools.has(buffer, bufferLength)));
+    const isPool = !isResizable && (bufferLength === POOL_BYTES || (isPart && this.#isPool(buffer, bufferLength)));
     if (isPool && isPart && !this.#sharesPool) {
       const layout = this.#layoutInBlock(type, span, number);
       if (layout !== undefined || type === 'Buffer') return layout;

@@ -208,7 +208,7 @@ async function saslIds(client: Client): Promise<string[]> {
 }
 
 async function whoAmIOfShell(port: number, jaas: string): Promise<string> {
-  const output = new PassThrough();
+  const output = new PassThrough({ encoding: 'utf8' });
   const io = { stdin: new PassThrough(), stdout: output, stderr: output, stop: AbortSignal.timeout(WAIT_MS) };
   await main(['shell', '-server', `localhost:${port}`, '-jaas', jaas, 'whoami'], io);
   return String(output.read());

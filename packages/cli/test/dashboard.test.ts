@@ -9,7 +9,7 @@ import { fetched, posting } from '../../../checks/harness/http.ts';
 import { main } from '../src/index.js';
 
 function start(args: readonly string[], input = '') {
-  const [stdout, stderr, stop] = [new PassThrough(), new PassThrough(), new AbortController()];
+  const [stdout, stderr, stop] = [new PassThrough({ encoding: 'utf8' }), new PassThrough({ encoding: 'utf8' }), new AbortController()];
   const code = main(args, { stdin: Readable.from([Buffer.from(input)]), stdout, stderr, stop: stop.signal });
   onTestFinished(async () => {
     stop.abort();

@@ -25,7 +25,7 @@ function empty(): string {
 }
 
 async function run(args: readonly string[]): Promise<{ readonly code: number; readonly out: string; readonly err: string }> {
-  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const [stdout, stderr] = [new PassThrough({ encoding: 'utf8' }), new PassThrough({ encoding: 'utf8' })];
   const code = await main(args, { stdin: Readable.from([]), stdout, stderr, stop: new AbortController().signal });
   return { code, out: String(stdout.read() ?? ''), err: String(stderr.read() ?? '') };
 }
@@ -114,7 +114,7 @@ test('--progress prints at most five lines a second', async () => {
   const { err } = await run(['import', APACHE, '--data', data, '--name', 'test', '--progress']);
   expect(err).toMatch(/^reading: 2\.5 kB of 5\.9 kB, 42 %\n/);
   expect((await run(['doctor', data, '--progress'])).err).toMatch(/^reading: 4\.1 kB\n/);
-  const stderr = new PassThrough();
+  const stderr = new PassThrough({ encoding: 'utf8' });
   const line = new ProgressLine({ stdin: Readable.from([]), stdout: stderr, stderr, stop: new AbortController().signal }, true);
   for (let done = 1; done <= 1_000; done++) line.onProgress({ step: 'write', done, total: 1_000, unit: 'znodes' });
   line.end();

@@ -9,7 +9,7 @@ import { machineAdvice } from '../src/doctor-machine.js';
 import { main } from '../src/index.js';
 
 async function run(...args: string[]): Promise<{ readonly code: number; readonly text: string }> {
-  const output = new PassThrough();
+  const output = new PassThrough({ encoding: 'utf8' });
   const code = await main(args, { stdin: Readable.from([]), stdout: output, stderr: output, stop: new AbortController().signal });
   return { code, text: String(output.read() ?? '') };
 }

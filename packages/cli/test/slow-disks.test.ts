@@ -11,7 +11,7 @@ import { main } from '../src/index.js';
 const WAIT = { timeout: 20_000, interval: 100 };
 
 async function run(...args: string[]): Promise<{ code: number; out: string }> {
-  const stdout = new PassThrough();
+  const stdout = new PassThrough({ encoding: 'utf8' });
   const code = await main(args, { stdin: Readable.from([]), stdout, stderr: stdout, stop: new AbortController().signal });
   return { code, out: String(stdout.read() ?? '') };
 }

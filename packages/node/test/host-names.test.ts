@@ -23,11 +23,10 @@ beforeEach(() => {
   const notFound = (name: string): NodeJS.ErrnoException => Object.assign(new Error(`no ${name}`), { code: outage ?? 'ENOTFOUND' });
   vi.spyOn(dns, 'lookup').mockImplementation(((name: string, ...rest: readonly unknown[]) => {
     const done = rest.at(-1) as (error: Error | null, found?: unknown, family?: number) => void;
-    if (isIP(name) !== 0) return process.nextTick(done, null, name, isIP(name));
-    const found = names.get(name)?.map((address) => ({ address, family: 4 }));
+    const found = (isIP(name) === 0 ? names.get(name) : [name])?.map((address) => ({ address, family: 4 }));
     const isForAll = (rest[0] as { readonly all?: boolean }).all === true;
     process.nextTick(() => {
-      if (found === undefined || outage !== undefined) done(notFound(name));
+      if (found === undefined || (outage !== undefined && isIP(name) === 0)) done(notFound(name));
       else if (isForAll) done(null, found);
       else done(null, found[0]?.address, 4);
     });

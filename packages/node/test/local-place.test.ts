@@ -25,7 +25,7 @@ vi.mock('../src/embedded/host/liveness-socket.js', { spy: true });
 vi.setConfig({ testTimeout: 180_000 });
 
 const PATIENCE = { timeout: 60_000 };
-const SESSION = { sessionTimeoutMs: 60_000 };
+const SESSION = { sessionTimeoutMs: 60_000, connectTimeoutMs: 60_000 };
 
 function newDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-place-'));

@@ -39,6 +39,10 @@ const abortListeners = [
   },
 ];
 
+const portableCalls = [
+  { selector: 'Identifier[name="rmSync"]', message: 'On Windows it may do nothing (nodejs/node#61067). Use removeFile or removeFolder.' },
+];
+
 const staticImports = [{ selector: 'ImportExpression', message: 'Import statically, so that the import table sees it.' }];
 
 /**
@@ -110,7 +114,7 @@ function importsOf(folder, { kind, imports, libraries = [] }, relative = String.
         'error',
         ...house,
         ...abortListeners,
-        ...(kind === 'node' ? ownImportsOnDemand : staticImports),
+        ...(kind === 'node' ? [...ownImportsOnDemand, ...portableCalls] : staticImports),
         ...(kind === 'core' ? coreSyntax : []),
       ],
     },
@@ -162,6 +166,11 @@ export default defineConfig(
   { files: platformFolders, rules: { 'no-restricted-syntax': ['error', ...house, ...abortListeners, ...staticImports] } },
   // The one file that listens to signals.
   { files: ['packages/client/src/waiting/aborts.ts'], rules: { 'no-restricted-syntax': ['error', ...house, ...staticImports] } },
+  {
+    files: ['packages/{node,cli}/src/**/*.ts'],
+    ignores: ['packages/node/src/system.ts'],
+    rules: { 'no-restricted-properties': ['error', { object: 'process', property: 'platform', message: 'Add a rule to system.ts.' }] },
+  },
   // The determinism rule.
   {
     files: [...sources('core', 'web'), ...deterministicFolders],

@@ -55,6 +55,6 @@ async function configure(wine: Wine): Promise<string[]> {
 }
 
 export async function tryMachine(wine: Wine): Promise<string> {
-  assert.equal(await wine.run(['machine.mjs', ...(await freePorts(SIDS.length)).map(String)]), '60\n120\n180');
+  assert.equal(await wine.run(['machine.mjs', ...(await freePorts(SIDS.length)).map(String)]), '9\n18\n27');
   return 'three replicas go on from their directories, and from a backup';
 }

@@ -27,6 +27,11 @@ export async function tryFile(wine: Wine, isShort: boolean): Promise<string> {
   return `${kills} kills, at least half of them of the host; ${seen}; a backup under load is restored`;
 }
 
+export async function tryHolders(wine: Wine): Promise<string> {
+  assert.equal(await wine.run(['holders.mjs']), 'host\nthread\nkill\nblocked');
+  return 'under node:cluster, an exit and the end of a thread free a lock, and a blocked event loop does not';
+}
+
 export async function tryJoin(wine: Wine, isShort: boolean): Promise<string> {
   const members = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   const places = members.map((listen, index) => ({ join: { name: 'shop', dataDir: `instance-${index}`, listen, members } }));

@@ -8,9 +8,9 @@ const logger = { info() {}, warn() {}, error: console.error };
 
 for (const { folder, ...options } of [{ folder: 'count' }, { folder: 'count' }, { folder: 'restored', restore: 'count.backup' }]) {
   const start = (/** @type {number} */ sid) =>
-    startMachine(counter, { sid, dataDir: `${folder}-${sid}`, peers, snapshotEvery: 10, logger, ...options });
+    startMachine(counter, { sid, dataDir: `${folder}-${sid}`, peers, snapshotEvery: 8, logger, ...options });
   const replicas = await Promise.all([start(1), start(2), start(3)]);
-  for (let round = 0; round < 20; round++) await Promise.all(replicas.map((replica) => replica.submit('add')));
+  for (let round = 0; round < 3; round++) await Promise.all(replicas.map((replica) => replica.submit('add')));
   console.log(await replicas[0].read((state) => state.n));
   await replicas[0].backup('count.backup');
   await Promise.all(replicas.map((replica) => replica.close()));

@@ -18,7 +18,7 @@ import { ExitCode, type Io, UsageError } from './io.js';
 
 export const BACKUP_HELP = `quorate backup PLACE FILE [options]: saves all data, exactly as it was after one txn
 
-The servers keep serving. FILE is replaced only by a whole backup, and only you can read it.
+The servers keep serving. FILE is replaced only by a whole backup. On Unix, only you can read it.
 ${PLACE_HELP}
 Separate servers give a backup only to a client that may read every znode. For Apache ZooKeeper,
 name the dataDir of a server.

@@ -10,6 +10,9 @@ import { execFile, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
+import { holderState } from '../../../packages/node/src/store/lock/holder-state.ts';
+import { LockFiles } from '../../../packages/node/src/store/lock/lock-files.ts';
+import { LockedDirectory } from '../../../packages/node/src/store/locked-directory.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { chosen, command } from '../../harness/command-line.ts';
 import { PROGRAM } from '../../harness/quorate.ts';
@@ -54,12 +57,22 @@ async function tryMount(kind: MountKind, programs: Programs): Promise<void> {
   const below = (name: string): Sides => ({ here: join(mounted.below, name), there: join(mounted.above, name) });
   const hasContainers = spawnSync('unshare', [...CONTAINER, 'true']).status === 0;
   if (!hasContainers) console.log('Containers were not tried, because unshare cannot make a pid namespace here.');
+  await tryRelease(below('d'));
   await Promise.all([
     !programs.isShort && tryVisibleHost(programs, above('a')),
     !(programs.isShort && hasContainers) && tryHiddenHost(programs, below('b'), {}),
     hasContainers && tryHiddenHost(programs, above('c'), { through: ['unshare', ...CONTAINER] }),
   ]);
   console.log(`${kind}: the other side was refused while the host answered, took over when it did not, and no task was lost.`);
+}
+
+/** The cached socket of a holder that has let go must not pass for that of a silent one. */
+async function tryRelease({ here, there }: Sides): Promise<void> {
+  const holder = await LockedDirectory.open(here);
+  const files = new LockFiles(there);
+  assert(files.has('lock-1'));
+  await holder.release();
+  assert.equal(await holderState(files, 'lock-1'), 'dead');
 }
 
 /** The other side can see the host's process, so it never has to guess. */

@@ -20,7 +20,7 @@ function newDirectory(): string {
 const isLock = (path: string): boolean => /lock-\d+(?:\.held[\w.]+)?$/.test(path);
 
 function filesOf(directory: string): Record<string, string> {
-  const names = readdirSync(directory).filter((name) => statSync(join(directory, name)).isFile());
+  const names = readdirSync(directory).filter((name) => !isLock(name) && statSync(join(directory, name)).isFile());
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), 'base64')]));
 }
 

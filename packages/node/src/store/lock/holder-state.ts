@@ -12,6 +12,7 @@ import { connectLocal, type OwnSocket } from '../../net/local/local-socket.js';
 import { processExists, system } from '../../system.js';
 import type { LockFiles } from './lock-files.js';
 import { askedName, type HolderNote, isQuestion, newName, parseNote } from './lock-names.js';
+import { refresh } from './own-view.js';
 import { type Connection, verdictOf } from './verdict.js';
 
 /** The time without an answer after which a holder counts as silent. It looks once in `REST_MS`. */
@@ -91,12 +92,16 @@ async function awaitAnswer(files: LockFiles, { lock, question }: Asked, untilMs:
     if (verdict !== 'unknown') return verdict;
     if (hasSignOfLife) return 'unreachable';
     if (isLastLook) return 'silent';
+    // A process that has stopped asking may have removed this file.
+    files.create(askedName(lock));
     await pause(realClock, LOOK_MS);
   }
 }
 
 async function judge(files: LockFiles, lock: string): Promise<ReturnType<typeof verdictOf>> {
   const before = notesOf(files, lock);
+  // A mount may still show a socket that its other side has removed.
+  refresh(files.pathOf(lock), files.view);
   const connection = await probe(files.pathOf(lock));
   // The connection says nothing about a holder that has come since.
   if (connection !== 'accepted' && JSON.stringify(notesOf(files, lock)) !== JSON.stringify(before)) return 'unknown';

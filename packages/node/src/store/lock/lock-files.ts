@@ -38,7 +38,8 @@ export class LockFiles {
     try {
       writeFileSync(this.pathOf(name), '', { flag: 'wx' });
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+      // FUSE says ENOENT if the other side removes the file before the call has returned.
+      if (!['EEXIST', 'ENOENT'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     }
   }
 

@@ -12,12 +12,11 @@ const WRITER = `require('quorate/node').openEnsemble(process.argv[1]).then(async
   await ensemble.close();
 })`;
 
-export async function tryCommands(wine: Wine, isShort: boolean): Promise<string> {
+export async function tryCommands(wine: Wine): Promise<string> {
   await wine.run(['-e', WRITER, 'file:data']);
   damage(join(wine.project, 'data/store'), 'second value');
   assert.match(await wine.run([QUORATE, 'doctor', wine.pathOf('data')], 1), /quorate recover "file:Z:\\/);
   await wine.quorate('recover', `file:${wine.pathOf('data')}`);
-  if (isShort) return 'doctor and recover work';
 
   writeFileSync(join(wine.project, 'tree.json'), await wine.quorate('export-tree', `file://${wine.pathOf('data')}`, '/first'));
   await wine.quorate('import-tree', 'data\\store', '/copy', wine.pathOf('tree.json'));

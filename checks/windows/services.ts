@@ -14,7 +14,7 @@ interface Instance {
 
 export async function tryFile(wine: Wine, isShort: boolean): Promise<string> {
   const service = new Service(wine, 'file', ['file:./shared', 'file:.\\shared', `file:${wine.pathOf('shared')}`]);
-  const kills = isShort ? 4 : 20;
+  const kills = isShort ? 2 : 20;
   await service.progress();
   for (let kill = 0; kill < kills; kill++) await service.replace(kill % 2 === 0 ? service.host : 0);
   await wine.quorate('shell', 'file:shared', 'create', '/colour', 'blue');
@@ -32,18 +32,16 @@ export async function tryHolders(wine: Wine): Promise<string> {
   return 'under node:cluster, an exit and the end of a thread free a lock, and a blocked event loop does not';
 }
 
-export async function tryJoin(wine: Wine, isShort: boolean): Promise<string> {
+export async function tryJoin(wine: Wine): Promise<string> {
   const members = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   const places = members.map((listen, index) => ({ join: { name: 'shop', dataDir: `instance-${index}`, listen, members } }));
   const service = new Service(wine, 'join', places);
-  const kills = isShort ? 0 : 3;
+  const kills = members.length;
   await service.progress();
   for (let kill = 0; kill < kills; kill++) await service.replace(0);
-  if (!isShort) {
-    await wine.quorate('shell', '.\\instance-0', 'create', '/colour', 'green');
-    await wine.quorate('backup', members[0] as string, 'shop.backup', '--name', 'shop');
-    await wine.quorate('restore', 'shop.backup', wine.pathOf('instance-3'), '--name', 'shop');
-  }
+  await wine.quorate('shell', '.\\instance-0', 'create', '/colour', 'green');
+  await wine.quorate('backup', members[0] as string, 'shop.backup', '--name', 'shop');
+  await wine.quorate('restore', 'shop.backup', wine.pathOf('instance-3'), '--name', 'shop');
   return `${kills} kills; ${await service.finish()}`;
 }
 

@@ -9,7 +9,7 @@
 import { constants, readdirSync, renameSync } from 'node:fs';
 import { chown, copyFile, stat } from 'node:fs/promises';
 import { pause } from '@quorate/client/internal';
-import { realClock } from '@quorate/ports';
+import { onceClosed, realClock } from '@quorate/ports/internal';
 import { DiskCalls } from '../disk-calls.js';
 import type { LockFiles } from './lock-files.js';
 import { newName, TAKEN } from './lock-names.js';
@@ -35,8 +35,10 @@ export async function shutOut(files: LockFiles, { lock, checkLock, flushDirector
     const copy = files.pathOf(newName(lock, 'scratch'));
     await copyDurably(files.pathOf(name), copy);
     // A process that takes the lock after this check removes the copy too, so the rename fails.
-    checkLock();
-    renameSync(copy, files.pathOf(name));
+    await onceClosed(() => {
+      checkLock();
+      renameSync(copy, files.pathOf(name));
+    });
   }
   await flushDirectory();
   checkLock();

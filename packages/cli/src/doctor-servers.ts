@@ -24,7 +24,7 @@ export async function askServers(way: Reached, io: Io): Promise<Answer> {
   return { health, advice: problem === undefined ? (reached.advice ?? 'The log of the service may say more.') : `The reason: ${problem}` };
 }
 
-/** What is wrong with running servers, and what to do about it. */
+/** A fault of running servers, with the advice for it. */
 export interface Ailment {
   readonly verdict: 'NOT_SERVING' | 'SLOW_DISK';
   readonly advice: string;

@@ -1,4 +1,4 @@
-/** What an operator sees of real servers and replicas while one of their stores hangs. */
+/** An operator's view of real servers and replicas while one of their stores hangs. */
 import { PassThrough, Readable } from 'node:stream';
 import { type RunningServer, startServer } from '@quorate/node';
 import { expect, test, vi } from 'vitest';

@@ -43,7 +43,7 @@ export interface ServerHealth {
   readonly syncMs?: number | undefined;
   readonly connections?: number | undefined;
   readonly disk?: DiskSpace | undefined;
-  /** What is known of its disk, if that is slow or hangs. */
+  /** The trouble with its disk, if that is slow or hangs. */
   readonly slowDisk?: string | undefined;
 }
 

@@ -8,7 +8,7 @@ import type { Knobs } from '../world/knobs.js';
 import { between, chance, millis, pick, RandomStreams } from '../world/random-streams.js';
 import type { DiskOperation } from '../world/stall.js';
 
-/** What a scene can do to an ensemble that serves. */
+/** The actions of a scene on an ensemble that serves. */
 export interface SickStage {
   readonly random: Random;
   readonly leader: Sid;
@@ -27,7 +27,7 @@ export interface SickStage {
 export interface SickScene {
   readonly name: string;
   /**
-   * What the ensemble owes its clients.
+   * The service that the ensemble owes its clients.
    *
    * - `no wait`: those of sound servers never wait, and no client loses its lease.
    * - `pause`: all are served at full speed after a pause.

@@ -41,7 +41,7 @@ export function connectUnix(path: string): Socket {
   }
 }
 
-/** @throws Error with the code ENAMETOOLONG. The cause's ENOENT would look like a missing socket. */
+/** @throws Error ENAMETOOLONG. The cause's ENOENT would look like a missing socket. */
 function shorten(path: string): ShortPath {
   if (fits(path)) return { path, remove() {} };
   const parent = fits(join(tmpdir(), `${FOLDER_PREFIX}XXXXXX`, LINK, basename(path))) ? tmpdir() : '/tmp';

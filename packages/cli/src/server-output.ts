@@ -13,14 +13,15 @@ const RETRY_MS = 50;
 export function serverOutput(): Pick<Io, 'stdout' | 'stderr'> {
   // A console of Windows needs Node's own stream, and `fstat` may fail for an inherited handle.
   if (!system().hasPlainOutput) return process;
-  const [out, err] = [fstatSync(1), fstatSync(2)];
+  // After a stat of a pipe without `bigint`, Node 20 skips the links in the next module's path.
+  const [out, err] = [fstatSync(1, { bigint: true }), fstatSync(2, { bigint: true })];
   const stdout = outputOf(process.stdout);
   // Lines for one file share a queue, so that they keep their order.
-  return { stdout, stderr: out.ino !== 0 && out.ino === err.ino && out.dev === err.dev ? stdout : outputOf(process.stderr) };
+  return { stdout, stderr: out.ino !== 0n && out.ino === err.ino && out.dev === err.dev ? stdout : outputOf(process.stderr) };
 }
 
 function outputOf(stream: Writable & { readonly fd: number }): Writable {
-  const stats = fstatSync(stream.fd);
+  const stats = fstatSync(stream.fd, { bigint: true });
   return stats.isFIFO() || stats.isSocket() ? stream : new PoolOutput(stream.fd);
 }
 

@@ -199,8 +199,8 @@ async function apacheFiles(folders: readonly string[]): Promise<Examination['fil
 /** Leaves out the files that a running server has removed meanwhile. */
 function sizesOf(folder: string, names: readonly string[]): Examination['files'] {
   const files = names.flatMap((name) => {
-    const stats = statSync(join(folder, name), { throwIfNoEntry: false });
-    return stats === undefined ? [] : [{ name, bytes: stats.size }];
+    const stats = statSync(join(folder, name), { bigint: true, throwIfNoEntry: false });
+    return stats === undefined ? [] : [{ name, bytes: Number(stats.size) }];
   });
   return files.sort((one, other) => (one.name < other.name ? -1 : 1));
 }

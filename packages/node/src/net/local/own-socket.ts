@@ -55,7 +55,8 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   // A socket that is bound keeps its inode, so no other file can get that number.
   const isAt = (where = path): boolean => isSameFile(where, own);
   // But a mount that numbers paths gives it to a socket that its other side has put there.
-  const madeAtMs = (): number | undefined => ignoringErrors(() => statSync(path).mtimeMs);
+  // After a stat of a socket without `bigint`, Node 20 skips the links in the next module's path.
+  const madeAtMs = (): number | undefined => ignoringErrors(() => Number(statSync(path, { bigint: true }).mtimeNs) / 1e6);
   const ownMs = madeAtMs();
   return {
     isAt,

@@ -21,7 +21,7 @@ export function snapshotTimeOf(config: ServerConfig): number | undefined {
 /** Yields the files of a store; none if the store is in memory. */
 function* filesOf({ dataDir }: ServerConfig): Generator<readonly [name: string, stat: Stats]> {
   if (dataDir === undefined) return;
-  for (const name of readdirSync(dataDir)) {
+  for (const { name } of readdirSync(dataDir, { withFileTypes: true }).filter((entry) => !entry.isSocket())) {
     const stat = statSync(join(dataDir, name), { throwIfNoEntry: false });
     if (stat?.isFile() === true) yield [name, stat];
   }

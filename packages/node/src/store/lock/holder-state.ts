@@ -33,7 +33,7 @@ export async function holderState(files: LockFiles, lock: string): Promise<Holde
   const verdict = await judge(files, lock);
   if (verdict !== 'unknown') return verdict;
   // A stray folder is no lock, and could not be removed like one.
-  if (ignoringErrors(() => statSync(files.pathOf(lock)).isDirectory())) return 'dead';
+  if (ignoringErrors(() => statSync(files.pathOf(lock), { bigint: true }).isDirectory())) return 'dead';
   const question = newName(lock, 'question');
   files.create(question);
   files.create(askedName(lock));

@@ -10,7 +10,7 @@
  * temporary folder has a long path with a symbolic link. The kernel and the tools remain Linux's.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -37,8 +37,11 @@ function fetchNode(name: string): string {
 
 function runAsMacos(): number {
   const folder = mkdtempSync(join(tmpdir(), 'macos-'));
+  // Some tests of root act as another user.
+  chmodSync(folder, 0o755);
   const link = join(folder, 'T').padEnd(TEMPORARY_PATH_LENGTH, 'T');
   mkdirSync(`${link}-private`);
+  chmodSync(`${link}-private`, 0o1777);
   symlinkSync(`${link}-private`, link);
   const asRoot = process.getuid?.() === 0 ? [] : ['--map-root-user'];
   const preload = JSON.stringify(fileURLToPath(new URL('as-macos.cjs', import.meta.url)));

@@ -1,10 +1,11 @@
 // An example that shows its output (`// → …`) is run and must print exactly that. The other
 // examples need outside resources, so only their syntax and imports are checked.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 
 const root = resolve(import.meta.dirname, '../..');
 const pages = ['README.md', ...['docs', 'examples', 'packages'].flatMap(pagesIn)];
@@ -45,7 +46,10 @@ function run(folder: string, programs: readonly { readonly name: string; readonl
     join(root, 'checks/repository/run-programs.ts'),
     join(place, folder),
   ];
-  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd: place, encoding: 'utf8', timeout: 170_000 });
+  // A store within node_modules would cause a warning.
+  const cwd = mkdtempSync(join(tmpdir(), 'quorate-pages-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd, encoding: 'utf8', timeout: 170_000 });
   expect(stderr.replace(PAUSE_WARNING, '')).toBe('');
   const printed = stdout.split(/^=== /m).slice(1);
   return new Map(printed.map((text) => text.trimEnd().split('\n')).map(([name = '', ...lines]) => [name, lines]));

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';
-import { IS_POSIX } from '../../../../checks/harness/system.ts';
+import { IS_LINUX, IS_POSIX } from '../../../../checks/harness/system.ts';
 import { until } from '../../../../checks/harness/until.ts';
 import { type Coordinator, openCoordinator } from '../../src/index.js';
 
@@ -88,7 +88,7 @@ test('the first script after a kill finds the lock free, and leaves no sign behi
   expect([await isFreeForScript(directory), signsIn(directory)]).toEqual([true, []]);
 });
 
-test('the lock of a worker thread passes on when the thread is terminated', async () => {
+test.runIf(IS_LINUX)('the lock of a worker thread passes on when the thread is terminated', async () => {
   const directory = newDirectory();
   const host = await open(directory);
   const worker = new Worker(program, { argv: [directory, LONG_MS], stdout: true, execArgv: [] });

@@ -7,10 +7,13 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { IS_LINUX } from '../../../../checks/harness/system.ts';
 
 const isKnown = (flag: string): boolean => process.allowedNodeEnvironmentFlags.has(flag);
 const RESTRICTED = isKnown('--permission') ? '--permission' : '--experimental-permission';
 const OTHERS = ['--allow-worker', '--allow-net'].filter(isKnown);
+/** The check `platforms` may preload a module from here. */
+const PRELOADS = join(import.meta.dirname, '../../../../checks/*');
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-')));
 let program: string;
@@ -27,7 +30,16 @@ const flagsFor = (directory: string): string[] => [
 ];
 
 async function write(place: string, directory: string, flags: readonly string[]): Promise<string> {
-  const args = [RESTRICTED, `--allow-fs-read=${program}`, ...flags, program, place, directory, String(await freePorts(1))];
+  const args = [
+    RESTRICTED,
+    `--allow-fs-read=${program}`,
+    `--allow-fs-read=${PRELOADS}`,
+    ...flags,
+    program,
+    place,
+    directory,
+    String(await freePorts(1)),
+  ];
   return (await promisify(execFile)(process.execPath, args)).stdout.trim().replaceAll('"', '');
 }
 
@@ -54,6 +66,11 @@ test.each(['--allow-fs-read', ...OTHERS])("the server's thread does not start wi
   const directory = newDirectory();
   const flags = flagsFor(directory).filter((flag) => !flag.startsWith(missing));
   expect(await write('file', directory, flags)).toContain(`start Node with ${missing}`);
+});
+
+test.runIf(IS_LINUX).each(['file', 'server'])('%s works with a long path if it may use its own descriptors', async (place) => {
+  const directory = join(newDirectory(), 'long'.repeat(30));
+  expect(await write(place, directory, [...flagsFor(directory), ...flagsFor('/proc/self/fd')])).toBe('written');
 });
 
 test('the thread loads no library for Kerberos without --allow-addons', async () => {

@@ -91,8 +91,7 @@ describe('an ensemble', () => {
 
   test('an observer serves reads and forwards writes, and the voters do without it', async () => {
     const ensemble = await start({ servers: 3, observers: 2 });
-    await ensemble.ready({ server: 4 });
-    await ensemble.ready({ server: 5 });
+    for (const server of [1, 2, 3, 4, 5]) await ensemble.ready({ server });
     expect(ensemble.servers.map(({ state }) => state).sort()).toEqual(['FOLLOWING', 'FOLLOWING', 'LEADING', 'OBSERVING', 'OBSERVING']);
     const client = await ensemble.connect({ server: 4 });
     await client.create('/through-an-observer', 'x');

@@ -46,6 +46,8 @@ export function foldInput(hash: TraceHash, input: Input): void {
       return hash.foldEvent(17, input.channel, input.runs?.length ?? -1);
     case 'snapshotSaved':
       return hash.foldEvent(18, input.zxid);
+    case 'snapshotStalled':
+      return hash.foldEvent(23);
     case 'logOutdated':
       return hash.foldEvent(22, input.zxid);
     case 'paused':

@@ -59,7 +59,10 @@ function shorten(path: string): ShortPath {
     return { path: join(folder, LINK, basename(path)), remove };
   } catch (cause) {
     remove();
-    const message = `${path} is too long for a socket, and no link to it can be made (${(cause as Error).message}): set TMPDIR to a short folder that this user can write to`;
+    const { code, message: reason } = cause as NodeJS.ErrnoException;
+    // Node's permission model allows a symbolic link only with the rights for all files.
+    const advice = code === 'ERR_ACCESS_DENIED' ? 'choose a shorter path' : 'set TMPDIR to a short folder that this user can write to';
+    const message = `${path} is too long for a socket, and no link to it can be made (${reason}): ${advice}`;
     throw Object.assign(new Error(message, { cause }), { code: 'ENAMETOOLONG' });
   }
 }

@@ -13,6 +13,9 @@ const DAY_MS = 86_400_000;
 /** The time after which an instance is killed, so that one which never starts fails the check. */
 const LIFE_MS_MAX = 180_000;
 
+/** The time in which an instance must register its job. A new job runs for no earlier time. */
+const LEAD_MS = 3_000;
+
 export interface Scene {
   readonly visit: Visit;
   /** The bundle of `on-call-instance.ts`. */
@@ -103,7 +106,7 @@ export async function checkMissedNight({ visit, program, folder, shoot }: Scene)
   // The nights lie ahead, because the server keeps the real time for its events.
   const missedMs = new Date(Date.now() + 4 * DAY_MS).setUTCHours(3, 0, 0, 0);
   for (const daysBefore of [3, 2, 1]) {
-    const night = await instances.start({ ...setup, nowMs: missedMs - daysBefore * DAY_MS - 100, fails: daysBefore === 2 });
+    const night = await instances.start({ ...setup, nowMs: missedMs - daysBefore * DAY_MS - LEAD_MS, fails: daysBefore === 2 });
     await night.close();
   }
   await page.goto((await instances.start({ ...setup, nowMs: missedMs + 5 * 3_600_000 })).url);

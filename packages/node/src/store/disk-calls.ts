@@ -53,6 +53,12 @@ export class DiskCalls {
     );
   }
 
+  /** Opens a file or a directory, flushes it, and closes it. */
+  async flush(path: string, flags: 'r' | 'r+'): Promise<void> {
+    const descriptor = await this.promise('open', [path, flags]);
+    await this.promise('fsync', [descriptor]).finally(() => this.promise('close', [descriptor]));
+  }
+
   /** Makes a call. Never calls back before it returns. */
   run<Name extends CallName>(plan: CallPlan<Name>, done: Callback<FileResults[Name]>): void {
     if (!this.#mayBlock(plan)) {

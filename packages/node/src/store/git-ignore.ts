@@ -24,8 +24,8 @@ const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged|outdate
 const FILES =
   /^(?:instance\.json|backup|former-voters|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|desktop\.ini|lost\+found)(?:\.new)?$/;
 
-/** The names of the sockets. On Windows they are plain files. */
-const SOCKETS = /^(?:clients|reports|guest|lock-\d+|s[0-9a-z]{11})$/;
+/** The names of the sockets besides the locks. On Windows they are plain files. */
+const SOCKETS = /^(?:clients|reports|guest|s[0-9a-z]{11})$/;
 
 /** Never throws: a directory that cannot be written fails with a better error elsewhere. */
 export function ignoreInGit(directory: string): void {

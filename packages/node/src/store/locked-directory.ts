@@ -12,7 +12,7 @@ import { DiskCalls } from './disk-calls.js';
 import { diskError, tampered } from './disk-errors.js';
 
 /** The longest path that leaves room for a socket's name. For a longer one, the anchor is used. */
-const SOCKET_DIRECTORY_BYTES_MAX = 90;
+export const SOCKET_DIRECTORY_BYTES_MAX = 90;
 
 /** The errors of a parent that this process may not read, or whose file system has no sync. */
 const UNSYNCABLE = ['EACCES', 'EPERM', 'EINVAL', 'EROFS', 'ENOTSUP'];
@@ -86,8 +86,7 @@ export class LockedDirectory {
 /** Flushes a directory. */
 export async function sync(path: string, calls: DiskCalls = new DiskCalls('never')): Promise<void> {
   try {
-    const descriptor = await calls.promise('open', [path, system().flushFlags]);
-    await calls.promise('fsync', [descriptor]).finally(() => calls.promise('close', [descriptor]));
+    await calls.flush(path, system().flushFlags);
   } catch (error) {
     if (!system().noDirectoryFlush.includes((error as NodeJS.ErrnoException).code)) throw error;
   }

@@ -4,11 +4,8 @@ import { dirname, join } from 'node:path';
 import { onceClosed } from '@quorate/ports/internal';
 import { UnreachableHolderError } from '../../store/directory-lock.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
-import { LockedDirectory } from '../../store/locked-directory.js';
+import { LockedDirectory, SOCKET_DIRECTORY_BYTES_MAX } from '../../store/locked-directory.js';
 import { anchorOf, removeFile, system } from '../../system.js';
-
-/** The longest path that leaves room for a socket's name. For a longer one, the anchor is used. */
-const PATH_BYTES_MAX = 90;
 
 /** The name of the folder. */
 export const SOCKETS = 'local';
@@ -36,7 +33,7 @@ export class SocketDirectory {
    */
   constructor(directory: string, { isVisitor = false }: SocketOptions = {}) {
     this.path = join(directory, SOCKETS);
-    const isLong = Buffer.byteLength(this.path) > PATH_BYTES_MAX;
+    const isLong = Buffer.byteLength(this.path) > SOCKET_DIRECTORY_BYTES_MAX;
     if (!isVisitor) makePrivate(this.path);
     this.#descriptor = isLong ? openSync(this.path, 'r') : undefined;
     this.#short = this.#descriptor === undefined ? this.path : (anchorOf(this.#descriptor) ?? this.path);

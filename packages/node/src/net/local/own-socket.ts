@@ -56,14 +56,14 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   const isAt = (where = path): boolean => isSameFile(where, own);
   // But a mount that numbers paths gives it to a socket that its other side has put there.
   // After a stat of a socket without `bigint`, Node 20 skips the links in the next module's path.
-  const madeAtMs = (): number | undefined => ignoringErrors(() => Number(statSync(path, { bigint: true }).mtimeNs) / 1e6);
-  const ownMs = madeAtMs();
+  const madeAtNs = (): bigint | undefined => ignoringErrors(() => statSync(path, { bigint: true }).mtimeNs);
+  const ownNs = madeAtNs();
   return {
     isAt,
     close() {
       lookUpAgain(path);
       // If this fails, the next owner of the directory removes the dead socket.
-      if (isAt() && madeAtMs() === ownMs) ignoringErrors(() => unlinkSync(path));
+      if (isAt() && madeAtNs() === ownNs) ignoringErrors(() => unlinkSync(path));
       return closeServer(server);
     },
   };

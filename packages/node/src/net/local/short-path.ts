@@ -44,6 +44,7 @@ export function connectUnix(path: string): Socket {
 /** @throws Error ENAMETOOLONG. The cause's ENOENT would look like a missing socket. */
 function shorten(path: string): ShortPath {
   if (fits(path)) return { path, remove() {} };
+  // `mkdtempSync` adds six characters to the prefix.
   const parent = fits(join(tmpdir(), `${FOLDER_PREFIX}XXXXXX`, LINK, basename(path))) ? tmpdir() : '/tmp';
   let folder: string | undefined;
   const remove = (): void => {

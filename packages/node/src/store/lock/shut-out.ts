@@ -50,7 +50,5 @@ async function copyDurably(from: string, to: string): Promise<void> {
   await copyFile(from, to, constants.COPYFILE_FICLONE);
   // Only root may do this, and only root has to.
   await chown(to, uid, gid).catch(() => {});
-  const calls = new DiskCalls('never');
-  const descriptor = await calls.promise('open', [to, 'r+']);
-  await calls.promise('fsync', [descriptor]).finally(() => calls.promise('close', [descriptor]));
+  await new DiskCalls('never').flush(to, 'r+');
 }

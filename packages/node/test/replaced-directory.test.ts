@@ -41,7 +41,8 @@ const REPLACEMENTS: readonly [string, (directory: string, copy: string) => void,
   [
     'rm and cp',
     (directory, copy) => {
-      rmSync(directory, { recursive: true });
+      // `rm` fails if a disk thread creates a snapshot's file after the directory was listed.
+      execFileSync('sh', ['-c', 'until rm -rf "$0"; do :; done', directory]);
       cpSync(copy, directory, { recursive: true });
     },
     /was removed or replaced/,

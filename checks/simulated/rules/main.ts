@@ -3,6 +3,7 @@
  * test with that rule's number fails. It does the same for every mutant that names its own test.
  *
  *     npm run check rules                        all mutants
+ *     npm run check rules -- --short             one mutant of each rule
  *     npm run check rules -- --only ZK-4646,E1   only these
  *
  * Exits with 1 if a rule has no mutant, or if a mutant does not make its test fail.
@@ -93,11 +94,12 @@ class Runner {
   }
 }
 
-const { values } = parseArgs({ options: { only: { type: 'string', multiple: true, default: [] } } });
+const { values } = parseArgs({ options: { only: { type: 'string', multiple: true, default: [] }, short: { type: 'boolean' } } });
 const ids = values.only.flatMap((list) => list.split(','));
 const chosen = ids.map((id) => own.MUTANTS.find((mutant) => mutant.id === id) ?? mutantOf(id));
-const mutants = (ids.length === 0 ? [...MUTANTS, ...own.MUTANTS] : chosen).filter(({ rule, test }) => (rule ?? test) !== undefined);
-checkThatAllFit(mutants);
+const tested = (ids.length === 0 ? [...MUTANTS, ...own.MUTANTS] : chosen).filter(({ rule, test }) => (rule ?? test) !== undefined);
+checkThatAllFit(tested);
+const mutants = values.short ? statedRules().flatMap((stated) => tested.find(({ rule }) => rule === stated) ?? []) : tested;
 
 const faults: string[] = [];
 const check = async (mutant: Mutant, runner: Runner): Promise<void> => {

@@ -21,6 +21,12 @@ export const SESSION_TIMEOUT_MS = 10_000;
  */
 export const CONNECT_TIMEOUT_MS = 4000;
 
+/**
+ * The key of an option that is the same object for all clients of one coordinator. An `Ensemble`
+ * cuts them off together. As a symbol, it passes the option checks of every release.
+ */
+export const INSTANCE: unique symbol = Symbol.for('quorate.instance');
+
 /** The options of a client. */
 export interface ClientOptions {
   /**

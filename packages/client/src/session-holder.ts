@@ -54,6 +54,8 @@ export abstract class SessionHolder {
    * fails in the background.
    */
   readonly logger: ClientLogger | undefined;
+  /** @internal The session timeout that this client asks for. The servers may grant another. */
+  readonly requestedTimeoutMs: number;
   readonly #lease: LeaseSignal;
   readonly #connection = new ConnectionSignal();
   readonly #states = new EventStream<ClientState>();
@@ -78,6 +80,7 @@ export abstract class SessionHolder {
     const chroot = chrootOf(options);
     this.#connector = connector;
     this.logger = options.logger;
+    this.requestedTimeoutMs = sessionTimeoutMs;
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;
     this.chroot = chroot ?? '/';

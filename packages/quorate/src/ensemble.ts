@@ -1,12 +1,12 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
 import { type CallOptions, Client, type Connector, onEnd } from '@quorate/client/internal';
-import type { Clock } from '@quorate/ports';
 import { checkMs, checkOption, checkOptions, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
 import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';
 import { InProcessConnection } from './in-process-connection.js';
+import { type CoordinatorShape, sessionIdsOf, type Uplink, Uplinks } from './instances.js';
 import type { EnsembleMembers } from './member-changes.js';
 import { infoOf, type Place, roleOf, type ServerInfo } from './place.js';
 import { Reconfigurer } from './reconfigurer.js';
@@ -27,12 +27,14 @@ import { ServerGroup } from './server-group.js';
 export class Ensemble {
   readonly #group: ServerGroup;
   readonly #reconfigurer: Reconfigurer;
+  readonly #uplinks: Uplinks;
   readonly #clients = new Set<Client>();
   #turn = 0;
 
   private constructor(options: EnsembleOptions) {
     this.#group = new ServerGroup(options, () => this.#reconfigurer.wake());
     this.#reconfigurer = new Reconfigurer(this.#group);
+    this.#uplinks = new Uplinks(this.#group.clock);
   }
 
   /**
@@ -117,11 +119,12 @@ export class Ensemble {
     const { server, ...rest } = options;
     if (this.#group.isClosed) throw closedError();
     const firstServer = server === undefined ? undefined : this.#group.place(server).sid - 1;
+    const uplink = this.#uplinks.choose(options);
     const client = await Client.connect({
       // If no server serves, the caller has stopped them, and will start them again.
       connectTimeoutMs: Number.POSITIVE_INFINITY,
       ...rest,
-      connector: this.#connector(this.#group.rest?.heartbeatClock),
+      connector: this.#connector(uplink),
       clock: this.#group.clock,
       random: this.#group.random,
       firstServer,
@@ -131,6 +134,7 @@ export class Ensemble {
       throw closedError();
     }
     this.#clients.add(client);
+    this.#uplinks.assign(client, uplink);
     onEnd(client, () => this.#clients.delete(client));
     return client;
   }
@@ -144,10 +148,11 @@ export class Ensemble {
     return this.#connector(undefined);
   }
 
-  #connector(heartbeatClock: Clock | undefined): Connector {
+  /** @param uplink undefined if the caller makes the client. */
+  #connector(uplink: Uplink | undefined): Connector {
     const group = this.#group;
     return {
-      heartbeatClock,
+      heartbeatClock: uplink && group.rest?.heartbeatClock,
       get servers() {
         return group.highestSid;
       },
@@ -155,9 +160,10 @@ export class Ensemble {
       subscribeToConfig: (listener) => group.subscribeToConfig(listener),
       connect: (index, handler) => {
         group.rest?.disturb();
-        const connection = new InProcessConnection(group.clock, handler, group.hold);
+        const connection = new InProcessConnection(uplink?.isCut === false ? uplink : group.clock, handler, group.hold);
         const place = group.find(index + 1);
-        if (place?.server === undefined) connection.refuse(new EnsembleError('SERVER_DOWN', `server ${index + 1} is down`));
+        if (uplink?.isCut === true) connection.refuse(new Error('this instance is cut off until ensemble.heal()'));
+        else if (place?.server === undefined) connection.refuse(new EnsembleError('SERVER_DOWN', `server ${index + 1} is down`));
         else connection.open(place.server.accept.bind(place.server));
         return connection;
       },
@@ -337,25 +343,42 @@ export class Ensemble {
   }
 
   /**
-   * Ends a partition.
+   * Cuts one client or coordinator off from all servers until `heal`. Its connections fall silent,
+   * and it gets no new ones. So it loses its lease first, and its sessions after their timeout.
    *
-   * @throws EnsembleError OWN_TRANSPORT, CLOSED.
+   * @throws TypeError unless it comes from `connect`, or from `openCoordinator(ensemble)`.
+   * @throws EnsembleError CLOSED.
+   */
+  cutOff(instance: Client | CoordinatorShape): void {
+    if (this.#group.isClosed) throw closedError();
+    this.#uplinks.cut(instance);
+    this.#group.rest?.disturb();
+  }
+
+  /**
+   * Ends a partition, and every cut by `cutOff`.
+   *
+   * @throws EnsembleError CLOSED; OWN_TRANSPORT, unless an instance was cut off.
    */
   heal(): void {
-    this.#memoryNetwork().heal();
+    const wasCut = this.#uplinks.heal();
+    if (!wasCut || this.#group.network !== undefined) this.#memoryNetwork().heal();
   }
 
   /**
    * Expires a session as if its client had been silent for too long. A txn removes its ephemeral
-   * znodes, and then the client is notified.
+   * znodes, and then the client is notified. A coordinator loses all its sessions, and opens others.
    *
    * @returns false if there is no such session.
    * @throws EnsembleError CLOSED; NO_LEADER, unless the session is local to a running server.
    */
-  expireSession(session: Pick<Client, 'sessionId'> | bigint): boolean {
+  expireSession(session: Pick<Client, 'sessionId'> | CoordinatorShape | bigint): boolean {
     if (this.#group.isClosed) throw closedError();
-    const id = typeof session === 'bigint' ? session : session?.sessionId;
-    if (typeof id !== 'bigint') throw new TypeError('session must be a client or the bigint of its sessionId');
+    const results = sessionIdsOf(session).map((id) => this.#expire(id));
+    return results.includes(true);
+  }
+
+  #expire(id: bigint): boolean {
     if (this.#group.places.some(({ server }) => server?.expireLocalSession(id))) return true;
     const leader = this.#group.leader?.server;
     if (leader === undefined)

@@ -33,7 +33,7 @@ export const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
 type ServerEnd = Pick<ClientPort, 'receive' | 'closed'>;
 
 export class InProcessConnection implements Connection {
-  readonly #clock: Clock;
+  readonly #clock: Pick<Clock, 'defer'>;
   readonly #handler: ConnectionHandler;
   readonly #hold: ProcessHold | undefined;
   /** Requests that the server has not answered. */
@@ -58,7 +58,7 @@ export class InProcessConnection implements Connection {
   #replyTurn = false;
 
   /** @param hold keeps the process alive while a request is unanswered. */
-  constructor(clock: Clock, handler: ConnectionHandler, hold?: ProcessHold) {
+  constructor(clock: Pick<Clock, 'defer'>, handler: ConnectionHandler, hold?: ProcessHold) {
     this.#clock = clock;
     this.#handler = handler;
     this.#hold = hold;
@@ -81,7 +81,7 @@ export class InProcessConnection implements Connection {
     this.#scheduleReplies();
   }
 
-  /** Fails the connection, because the server is down. */
+  /** Fails the connection, because the server is down or out of reach. */
   refuse(reason: Error): void {
     this.#refusal = reason;
     this.#closeByServer();

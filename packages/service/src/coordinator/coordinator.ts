@@ -94,10 +94,22 @@ export class Coordinator implements AsyncDisposable {
     return reason === undefined ? { isReady: true } : { isReady: false, reason };
   }
 
-  /** @internal The things that `quorate/dashboard` reads. */
-  get inspection(): Pick<Context, 'root' | 'logger'> & { readonly ended: AbortSignal; blueprint(): Client['blueprint'] } {
+  /** @internal The things that `quorate/dashboard` and an `Ensemble` read. */
+  get inspection(): Pick<Context, 'root' | 'logger'> & {
+    readonly ended: AbortSignal;
+    readonly place: object;
+    blueprint(): Client['blueprint'];
+    sessionIds(): bigint[];
+  } {
     const { sessions, root, logger } = this.#context;
-    return { blueprint: () => sessions.client.blueprint, root, logger, ended: sessions.ended };
+    return {
+      blueprint: () => sessions.client.blueprint,
+      root,
+      logger,
+      ended: sessions.ended,
+      place: this.#place,
+      sessionIds: () => sessions.ids,
+    };
   }
 
   /** @internal Returns the wall time of the ensemble's leader. It costs a write. */

@@ -4,6 +4,7 @@ import {
   closeWithin,
   explainAbort,
   forEachSession,
+  INSTANCE,
   isFinal,
   messagesOf,
   onAbort,
@@ -36,6 +37,8 @@ export class Sessions {
   /** Ends the client. It aborts after `ended`, whose listeners may still send something. */
   readonly #closing = new AbortController();
   readonly #listeners = new Set<(client: Client) => void>();
+  /** The living clients of `openAnother`. */
+  readonly #others = new Set<Client>();
   readonly #place: Place;
   readonly #options: SessionOptions;
   readonly #outages: Outages;
@@ -71,7 +74,7 @@ export class Sessions {
 
   /** @throws the error of the first attempt to connect. */
   static async open(place: Place, options: SessionOptions): Promise<Sessions> {
-    return new Sessions(await place.connect(options), place, options);
+    return new Sessions(await connect(place, options), place, options);
   }
 
   /** The client of the newest session, which may have ended. */
@@ -88,6 +91,11 @@ export class Sessions {
     this.ended.throwIfAborted();
     return this.#client;
   };
+
+  /** The ids of the newest session, and of those beside it. */
+  get ids(): bigint[] {
+    return [this.#client, ...this.#others].map(({ sessionId }) => sessionId);
+  }
 
   get clock(): Clock {
     return this.#client.clock;
@@ -179,8 +187,10 @@ export class Sessions {
    */
   async openAnother(signal: AbortSignal): Promise<Client> {
     await this.connected(signal);
-    const client = await this.#place.connect({ ...this.#options, signal });
+    const client = await connect(this.#place, { ...this.#options, signal });
     if (client === this.#client) throw new TypeError('where.connect() must return a new Client at each call');
+    this.#others.add(client);
+    onEnd(client, () => this.#others.delete(client));
     return client;
   }
 
@@ -224,7 +234,7 @@ export class Sessions {
 
   async #connectAgain(place: Place, options: SessionOptions): Promise<Client> {
     try {
-      return await place.connect(options);
+      return await connect(place, options);
     } catch (cause) {
       const { code, message = String(cause) } = Object(cause) as { code?: string; message?: string };
       if (code === 'AUTH_FAILED' || code === 'CLOSED' || this.ended.aborted) throw cause;
@@ -235,4 +245,10 @@ export class Sessions {
       throw new ZooKeeperError('CONNECTION_LOSS', message, { cause });
     }
   }
+}
+
+/** Opens a session. Each coordinator has a `Place` of its own, which therefore identifies it. */
+function connect(place: Place, options: SessionOptions): Promise<Client> {
+  const identified = { ...options, [INSTANCE]: place };
+  return place.connect(identified);
 }

@@ -209,7 +209,8 @@ export class ProgramRunner {
     this.#clients = [];
     this.#over = new AbortController();
     if (this.#run.isOver) this.#over.abort(OVER);
-    const actions = { connect: () => this.#connect(id, process, connector), inviteFault: () => this.#run.onFaultInvited?.(this) };
+    const connect: ProcessActor['connect'] = (options) => this.#connect(id, process, connector, options?.sessionTimeoutMs);
+    const actions = { connect, inviteFault: () => this.#run.onFaultInvited?.(this) };
     const identity = { id, name: this.name, random: streams.stream(`actor ${id}`) };
     void this.#runProgram(actorOf(process, { ...identity, ...actions, finishSignal: this.#over.signal }));
   }
@@ -239,7 +240,7 @@ export class ProgramRunner {
     this.#restartLater();
   }
 
-  async #connect(id: string, process: ActorProcess, connector: ActorConnector): Promise<Client> {
+  async #connect(id: string, process: ActorProcess, connector: ActorConnector, chosenMs: number | undefined): Promise<Client> {
     const { streams, sessionTimeoutMs } = this.#environment;
     const client = new Client({
       connector,
@@ -247,6 +248,7 @@ export class ProgramRunner {
       random: streams.stream(`client ${id} ${this.#clients.length}`),
       sessionTimeoutMs,
       ...this.options.client,
+      ...(chosenMs !== undefined && { sessionTimeoutMs: chosenMs }),
     });
     this.#clients.push(client);
     // A program would only start over, as after any expiry.

@@ -141,5 +141,5 @@ export interface Actor {
   /** @deprecated Use `inviteFault`. */
   tempt(): void;
   /** Connects another client in the same process. The caller closes it. */
-  connect(): Promise<Client>;
+  connect(options?: { readonly sessionTimeoutMs?: number | undefined }): Promise<Client>;
 }

@@ -1,12 +1,12 @@
 /** An ensemble, or another source of sessions, that the caller has started and will close. */
-import { type Client, CONNECT_TIMEOUT_MS, clientUnlessAborted } from '@quorate/client/internal';
+import { CONNECT_TIMEOUT_MS, clientUnlessAborted } from '@quorate/client/internal';
 import type { Ensemble } from 'quorate';
 import type { Place } from './place.js';
 import type { SessionSource } from './where.js';
 
 export function givenPlace(source: SessionSource): Place {
   const close = async (): Promise<void> => {};
-  if (!isEnsemble(source)) return { connect: ({ signal }) => connectPlainly(source, signal), close };
+  if (!isEnsemble(source)) return { connect: connectBy(source), close };
   return {
     ensemble: source,
     // An ensemble no longer rests once it has given out a connector.
@@ -23,10 +23,19 @@ function isEnsemble(source: SessionSource): source is Ensemble {
   return 'connector' in source;
 }
 
-/** Calls `connect` without options. A client that comes after the abort is closed. */
-async function connectPlainly(source: SessionSource, signal: AbortSignal | undefined): Promise<Client> {
-  signal?.throwIfAborted();
-  const client = await clientUnlessAborted(Promise.resolve(source.connect()), signal);
-  if (typeof client?.onState !== 'function') throw new TypeError('where.connect() must return a Client of Quorate');
-  return client;
+/** Passes on only the timeout. A client that comes after the abort is closed. */
+function connectBy(source: SessionSource): Place['connect'] {
+  let hasWarned = false;
+  return async ({ sessionTimeoutMs, logger, signal }) => {
+    signal?.throwIfAborted();
+    const connecting = sessionTimeoutMs === undefined ? source.connect() : source.connect({ sessionTimeoutMs });
+    const client = await clientUnlessAborted(Promise.resolve(connecting), signal);
+    if (typeof client?.onState !== 'function') throw new TypeError('where.connect() must return a Client of Quorate');
+    if (sessionTimeoutMs !== undefined && ![client.requestedTimeoutMs, client.sessionTimeoutMs].includes(sessionTimeoutMs) && !hasWarned) {
+      hasWarned = true;
+      const step = 'let it pass its options on to the client';
+      logger?.warn({}, `sessionTimeoutMs is ${sessionTimeoutMs}, but the session of connect() has ${client.sessionTimeoutMs}: ${step}`);
+    }
+    return client;
+  };
 }

@@ -22,7 +22,8 @@ export interface SecuredServers {
 
 /** A source of sessions, such as an `Ensemble`, or an `Actor` of `underFaults`. */
 export interface SessionSource {
-  connect(): Promise<Client>;
+  /** @param options are absent unless the caller has chosen a timeout. */
+  connect(options?: { readonly sessionTimeoutMs: number }): Promise<Client>;
 }
 
 /**

@@ -1,11 +1,12 @@
 import { VirtualClock } from '@quorate/ports';
 import { encodeUtf8, frame } from '@quorate/protocol';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { InstanceCall } from '../src/embedded/join/core/call.js';
 import { Channels } from '../src/embedded/join/core/channels.js';
 import type { Greeting } from '../src/embedded/join/core/greeting.js';
 import { foundingConfig } from '../src/embedded/join/core/roster.js';
+import { address, configOf, FOREIGN, id, peer, ScriptedInstance, type Socket } from './support/scripted-instance.js';
 
 const NOWHERE = { send() {}, awaitRoom() {}, close() {} };
 
@@ -57,4 +58,66 @@ test('a call separates the first message from the later bytes, wherever they are
     expect(received).toEqual([text, ...later]);
   });
   fc.assert(property);
+});
+
+describe('an outgoing channel', () => {
+  function open(sid = 3) {
+    const one = new ScriptedInstance().start().silence(3);
+    const { clock, identity, instance } = one;
+    const channels = new Channels({ clock, identity, directory: instance.directory, config: () => configOf([1, 2, 3, 4]) });
+    const [handler, onRoom] = [{ onBytes: vi.fn(), onClose: vi.fn() }, vi.fn()];
+    channels.start(() => handler);
+    const channel = channels.open(sid, handler);
+    channel.send(Uint8Array.of(1));
+    channel.awaitRoom(onRoom);
+    channels.closeRevoked();
+    return { one, channels, channel, handler, onRoom, socket: one.callsTo(3).at(-1) as Socket };
+  }
+
+  test('holds its bytes until the holder of the sid has answered, and reports its end once', () => {
+    const { one, channel, handler, onRoom, socket } = open();
+    expect([socket.sent.length, onRoom.mock.calls.length]).toEqual([1, 0]);
+    socket.answer(peer(3));
+    channel.send(Uint8Array.of(2));
+    channel.awaitRoom(onRoom);
+    one.tell(peer(3, {}, { startedMs: 2 })).pass(10_000);
+    expect([socket.sent.slice(1), onRoom.mock.calls.length, socket.isClosed]).toEqual([[Uint8Array.of(1), Uint8Array.of(2)], 2, false]);
+    for (const reason of ['reset', 'closed']) socket.handler.onClose(reason);
+    expect([handler.onClose.mock.calls, handler.onBytes.mock.calls]).toEqual([[[]], []]);
+  });
+
+  test.each([
+    ['another member', peer(2, { address: address(3) })],
+    ['a former holder of the sid', peer(3, { id: id(8) })],
+    ['another ensemble', peer(3, { ensemble: FOREIGN })],
+  ])('sends nothing to %s', (_, greeting) => {
+    const { handler, socket } = open();
+    socket.answer(greeting);
+    expect([socket.sent.length, socket.isClosed, handler.onClose.mock.calls]).toEqual([1, true, [[]]]);
+  });
+
+  test('closes in a later turn if the address is unknown', () => {
+    const { one, handler } = open(4);
+    expect(handler.onClose).not.toHaveBeenCalled();
+    one.pass(0);
+    expect(handler.onClose).toHaveBeenCalledOnce();
+  });
+
+  test.each([3, 4])('to sid %d reports nothing after a stop, which also refuses callers', (sid) => {
+    const { one, channels, handler, socket } = open(sid);
+    channels.stop();
+    one.pass(10_000);
+    const call = new InstanceCall({ clock: one.clock, open: () => NOWHERE, onMessage() {}, onFailure() {} });
+    expect([socket.isClosed, handler.onClose.mock.calls, channels.accept(call, peer(2))]).toEqual([true, [], false]);
+  });
+
+  test('reports nothing if the answer itself stops the channels', () => {
+    const { one, channels, handler, socket } = open();
+    vi.spyOn(one.instance.directory, 'note').mockImplementation(() => {
+      channels.stop();
+      return true;
+    });
+    socket.answer(peer(3));
+    expect([socket.sent.length, handler.onClose.mock.calls]).toEqual([1, []]);
+  });
 });

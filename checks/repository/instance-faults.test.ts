@@ -96,7 +96,7 @@ describe('cutOff', () => {
   });
 
   test('works in real time, and with a transport of the user', async () => {
-    const network = new MemoryNetwork(realClock);
+    const network = new MemoryNetwork({ clock: realClock });
     const ensemble = await Ensemble.start({ servers: 1, transport: (sid) => network.transport(sid) });
     onTestFinished(() => ensemble.close());
     const [client, other] = [await ensemble.connect(), await ensemble.connect()];

@@ -1,4 +1,4 @@
-/** What an instance of `joinEnsemble` concludes from calls that are late, fail or cross. */
+/** The conclusions of an instance of `joinEnsemble` from calls that are late, fail or cross. */
 import { describe, expect, test } from 'vitest';
 import type { Greeting } from '../src/embedded/join/core/greeting.js';
 import { address, FOREIGN, id, NEWCOMER, peer, ScriptedInstance, TICK_MS, term } from './support/scripted-instance.js';

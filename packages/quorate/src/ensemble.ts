@@ -367,7 +367,7 @@ export class Ensemble {
 
   /**
    * Expires a session as if its client had been silent for too long. A txn removes its ephemeral
-   * znodes, and then the client is notified. A coordinator loses all its sessions, and opens others.
+   * znodes, and then the client is notified. A coordinator loses all its sessions.
    *
    * @returns false if there is no such session.
    * @throws EnsembleError CLOSED; NO_LEADER, unless the session is local to a running server.

@@ -69,6 +69,11 @@ test.each([{ name: 'blog' }, { address: 'p3' }, { contacts: [['p4:1']] }])('a re
   expect(directory.isPresent(id(3))).toBe(false);
 });
 
+test('a call that is no greeting is left to the handler of requests', () => {
+  const { one } = started();
+  expect(one.callFrom({ recover: true } as never)).toMatchObject({ sent: [], isClosed: true });
+});
+
 test('an instance is found at an address that is not the one that it tells', () => {
   const one = new ScriptedInstance({ identity: NEWCOMER, settings: { members: ['alias:1'] } });
   one.peers.set('alias:1', peer(2));

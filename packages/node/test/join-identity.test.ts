@@ -2,7 +2,7 @@
 import { formatConfig } from '@quorate/protocol/internal';
 import { describe, expect, test } from 'vitest';
 import type { Greeting } from '../src/embedded/join/core/greeting.js';
-import { parseIdentity } from '../src/embedded/join/core/identity.js';
+import { type Identity, parseIdentity } from '../src/embedded/join/core/identity.js';
 import type { RecoveryAnswer } from '../src/embedded/join/core/instance.js';
 import type { Term } from '../src/embedded/join/core/timeline.js';
 import {
@@ -15,6 +15,7 @@ import {
   LOOKING,
   NEWCOMER,
   peer,
+  type Script,
   ScriptedInstance,
   STEP_MS,
   TICK_MS,
@@ -68,6 +69,22 @@ test.each(['hung' as const, new Error('EIO')])('an instance tells nobody what it
   const one = new ScriptedInstance({ identity: NEWCOMER }).put(peer(2, NEWCOMER), peer(3, NEWCOMER));
   one.disk = disk;
   expect([one.start().work, one.greeting.nominee]).toEqual([['saveIdentity'], undefined]);
+});
+
+test.each<[keyof Identity, Script, Partial<Greeting>]>([
+  ['nominee', { identity: NEWCOMER }, NEWCOMER],
+  ['ensemble', { identity: NEWCOMER }, {}],
+  ['isFounded', { identity: { isFounded: undefined } }, {}],
+])('an instance tells the others of its %s as soon as that is durable', (field, script, others) => {
+  const one = new ScriptedInstance(script).put(peer(2, others), peer(3, others));
+  one.disk = 'hung';
+  one.start(2.5 * STEP_MS).disk = 'sound';
+  expect(one.pass(STEP_MS).callsTo(3).at(-1)?.greeting[field]).toBeDefined();
+});
+
+test('an applicant gives up an ensemble that a recovery has abandoned', () => {
+  const one = new ScriptedInstance({ identity: NEWCOMER }).start().tell(RECOVERED);
+  expect(one.pass(1_000).identity).toMatchObject({ ensemble: FOREIGN, abandoned: [ENSEMBLE] });
 });
 
 test('an orphan starts afresh only after twenty ticks without a break', () => {
@@ -272,6 +289,12 @@ describe('a timeline', () => {
     const own = { ...term(2, zxid(1, 5)), nonce: 5, isWarm: true };
     const one = new ScriptedInstance({ identity: { terms: [own] } }).put(peer(3, { terms: [{ ...own, ...rival }] })).start();
     expect(one.identity.store === 'OUTDATED').toBe(isOutdated);
+  });
+
+  test('is still written while the instance stops', () => {
+    const one = new ScriptedInstance().start().put(peer(2, { terms: SECOND_EPOCH }));
+    one.instance.retire(() => {});
+    expect(one.setStatus({ epoch: 2 }).pass(1_000).identity.terms).toEqual(SECOND_EPOCH);
   });
 
   test('gets no term from a leader that is first seen after a txn of its epoch', () => {

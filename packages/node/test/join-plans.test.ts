@@ -85,6 +85,7 @@ describe('planMembership', () => {
     ['an unproven member displaces nobody', 'R R R R1 R1 r1?', {}],
     ['nobody gives way while a newer member has crashed', 'R R R a1 R2 R2 r2', {}],
     ['nobody gives way while a newer member leaves', 'R R R r1! R2 R2 r2', {}],
+    ['nobody gives way to slow spares while a voter is absent', 'R R A l1 l1', {}],
     ['nobody gives way while the voters shrink', 'R R R R r1 r1', { demote: [4] }, { votersMax: 3 }],
     ['nobody gives way to a spare of its own age', 'R r1 r1 R1 R1', {}, { votersMax: 3 }],
     ['an older member that has stopped does not matter', 'R1 R1 R1 a R2 R2 r2', { promote: [7], demote: [3] }],

@@ -264,6 +264,22 @@ test('an instance ends with the error of a server that cannot start, or of a ste
   expect([unstarted.onEnd.mock.calls, leader.onEnd.mock.calls]).toEqual([[[error]], [[error]]]);
 });
 
+test.each<[string, (one: ScriptedInstance) => unknown]>([
+  ['a call', (one) => one.tell(peer(3))],
+  ['a question', ask],
+  ['a new status', (one) => one.setStatus({})],
+  ['the order to retire', (one) => one.instance.retire(() => {})],
+  ['the order to recover', (one) => one.instance.recover(() => {})],
+])('%s wakes a resting instance, and more of them do not delay its step', (_, wake) => {
+  const one = new ScriptedInstance().start();
+  one.reason = 'no step yet';
+  for (let times = 0; times < 2; times++) {
+    wake(one);
+    one.pass(STEP_MS / 2);
+  }
+  expect(one.reason).not.toBe('no step yet');
+});
+
 test('a question that the answer to another has cancelled gets no answer', () => {
   const [one, done] = [new ScriptedInstance().start(), vi.fn()];
   one.instance.awaitReady(() => cancel());
@@ -316,6 +332,15 @@ describe('the clients of a sick instance', () => {
     one.instance.retire(done);
     one.pass(10_000);
     expect(done).not.toHaveBeenCalled();
+  });
+
+  test('need no further calls while their stand-in confirms each tick', () => {
+    const one = sick().pass(3 * STEP_MS);
+    expect(one.instance.standIn).toBeDefined();
+    one.calls.length = 0;
+    one.pass(20 * TICK_MS);
+    expect(one.callsTo(2).length).toBeGreaterThan(1.5 * one.callsTo(3).length);
+    expect(one.callsTo(2).length).toBeLessThanOrEqual(30);
   });
 
   test('stay if only the leader is missing', () => {

@@ -94,3 +94,9 @@ test("a follower takes its leader's term even after that epoch has ended, and no
   lineage.hear(greeting('leader', second));
   expect(lineage.terms).toEqual(second.terms);
 });
+
+test('if each side has missed txns after the same base, both blame the one that began later', () => {
+  const branch = (epoch: number, wallMs: number) => ({ terms: [{ epoch, base: 1, wallMs, nonce: 0, isWarm: false }], committed: 2 });
+  const [earlier, later] = [branch(3, 10), branch(2, 20)];
+  expect([forkOf(earlier, later)?.outdated, forkOf(later, earlier)?.outdated]).toEqual(['other', 'own']);
+});

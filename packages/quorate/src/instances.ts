@@ -2,7 +2,11 @@
 import { type Client, INSTANCE } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 
-/** A coordinator of `quorate/service`. This package lies below that one, so it knows the shape. */
+/**
+ * A coordinator of `quorate/service`. This package lies below that one, and knows only the shape.
+ *
+ * @inline
+ */
 export interface CoordinatorShape {
   readonly locks: object;
   readonly closing: AbortSignal;

@@ -67,8 +67,8 @@ export const MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/machine/src/core/state/snapshot-contents.ts',
-        find: ', ...stored }',
-        replace: ', ...stored, ids: { ...stored.ids, dropped: -1 } }',
+        find: ', ...stored,',
+        replace: ', ...stored, ids: { ...stored.ids, dropped: -1 },',
       },
     ],
   },

@@ -11,6 +11,7 @@ export {
 export { isMachineError, MachineError, type MachineErrorCode } from './core/machine-error.js';
 export type { MachineOptions } from './core/machine-options.js';
 export type { LogHandler, OrderedLog } from './core/ordered-log.js';
+export type { Pending, PendingEffect, PendingTimer } from './core/pending.js';
 export { codecOf } from './core/values/state-codec.js';
 export type { EffectContext } from './effect-handler.js';
 export { MachineReplica, type ReplicaOf } from './machine-replica.js';

@@ -1,9 +1,10 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export type { EffectsOf } from './core/acting-context.js';
-export { checkMachine } from './core/definition.js';
+export { checkMachine, takesPending } from './core/definition.js';
 export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
 export { LOG_BYTES } from './core/replica/state-copies.js';
+export { MIGRATOR, type Migrator } from './core/state/versions.js';
 export { flattenResult } from './core/values/flattener.js';
 export { encodeState } from './core/values/state-codec.js';
 export { entriesOf, ZnodeLayout } from './core/znode-layout.js';

@@ -66,7 +66,7 @@ export interface MachineStatus {
   readonly index: number;
   /** The size that counts for `stateBytesMax`, when it was last measured. */
   readonly stateBytes: number;
-  /** The format of the log. It is 1 until all replicas have format 2. */
+  /** The format of the log. It is 1 until all replicas have 2, and 3 once a version needs that. */
   readonly format?: number;
   /** The number of timers and monitors that wait. */
   readonly timers?: number;

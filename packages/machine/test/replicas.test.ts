@@ -259,7 +259,7 @@ test.each([
   { goneAfterMs: 999 },
   { goneAfterMs: Number.POSITIVE_INFINITY },
   { idLifetimeMs: 0 },
-  { formatMax: 3 },
+  { formatMax: 4 },
   { onDivergence: 'go' },
   { logger: {} },
 ])('a wrong option is refused by its name: %o', (options) => {

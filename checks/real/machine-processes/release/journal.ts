@@ -31,6 +31,8 @@ export interface Traits {
   readonly hasCodec?: boolean;
   /** The part in which `slip` differs from that of a sound replica. */
   readonly slips?: 'result' | 'state';
+  /** The commands of version 2; absent for version 1. */
+  readonly second?: 'without ring' | 'with ring';
 }
 
 const RECENT_MAX = 40;
@@ -45,7 +47,15 @@ const CODEC: StateCodec<State> = {
 };
 
 /** @param onWrite gets the index of each `write` that the replica runs. */
-export function journalOf({ hasCodec = false, slips }: Traits, onWrite: (index: number) => void) {
+export function journalOf(traits: Traits, onWrite: (index: number) => void): ReturnType<typeof firstVersionOf> {
+  const previous = firstVersionOf(traits, onWrite);
+  if (traits.second === undefined) return previous;
+  const commands = { ...previous.commands };
+  if (traits.second === 'without ring') Reflect.deleteProperty(commands, 'ring');
+  return { ...previous, version: 2, previous, commands };
+}
+
+function firstVersionOf({ hasCodec = false, slips }: Traits, onWrite: (index: number) => void) {
   return defineMachine({
     name: 'journal',
     initial: (): State => ({ counts: new Map(), recent: [], novelties: [], rung: 0, failures: 0 }),
@@ -70,6 +80,7 @@ export function journalOf({ hasCodec = false, slips }: Traits, onWrite: (index: 
         after(20, 'ring');
         state.failures--;
       },
+      watch: (_state, _args: undefined, { monitor }) => monitor('ring'),
       ring(state, _args: undefined, { emit }) {
         emit('rung', ++state.rung);
       },

@@ -51,6 +51,9 @@ export const FORMAT_2_SCENARIOS: readonly Scenario[] = [
   scenario('a rolling update and a full rollback with a codec', thereAndBack, { hasCodec: true }),
   scenario('a snapshot opens whole', reopening()),
   scenario('a log opens whole', reopening(), { takesSnapshots: false }),
+  scenario('a version that lacks the command of a monitor keeps it', stranding(NEW), { isEssential: true }),
+  scenario('beside the release, all drop that monitor alike', stranding(['new', 'old', 'new']), { takesSnapshots: false }),
+  scenario('a log in which the release has dropped that monitor opens alike', stranding(OLD), { takesSnapshots: false }),
 ];
 
 function scenario(name: string, play: Play, { isEssential = false, ...options }: FleetOptions & { isEssential?: boolean } = {}): Scenario {
@@ -105,6 +108,31 @@ async function thereAndBack(fleet: Fleet, writers: Writers): Promise<void> {
       if (sid === 2) await act(fleet);
     }
   await writers.progress();
+}
+
+/** Version 2 comes with these codes, and lacks `ring` until today's code brings that back. */
+function stranding(codes: Codes): Play {
+  return async (fleet, writers) => {
+    const restart = async (sid: number, code: Code, second: Traits['second'] = 'without ring'): Promise<void> => {
+      await fleet.stop(sid);
+      await fleet.start(sid, code, { second });
+    };
+    const keeps = !codes.includes('old');
+    await fleet.startAll(OLD);
+    await restart(1, codes[0]);
+    await fleet.at(1).submit('watch');
+    await restart(2, codes[1]);
+    await restart(3, codes[2]);
+    await until('version 2 begins', () => SIDS.every((sid) => fleet.at(sid).status.version === 2));
+    await restart(1, codes[0]);
+    await writers.progress();
+    if (keeps) await assert.rejects(restart(1, 'old'), { code: 'WRONG_VERSION', message: /upgrade Quorate/ });
+    for (const sid of SIDS) await restart(sid, 'new', 'with ring');
+    await until('no monitor waits', () => SIDS.every((sid) => fleet.at(sid).status.timers === 0));
+    await writers.progress();
+    for (const sid of SIDS)
+      assert.deepEqual([await fleet.at(sid).read(({ rung }) => rung), fleet.at(sid).status.format], keeps ? [1, 3] : [0, 2]);
+  };
 }
 
 /** New replicas found the machine, and write all of its snapshots. */

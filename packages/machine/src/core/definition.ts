@@ -1,5 +1,6 @@
 /** The definition of a machine: its state, its commands and its earlier versions. */
 import type { ActingContext, CommandContext, ContextOf, LaterOf, Sparse, Undeclared } from './acting-context.js';
+import type { Pending } from './pending.js';
 
 /** The commands of a machine, by name. Each changes the state in place and returns its result. */
 export type Commands<State, Context = CommandContext> = Readonly<Record<string, (state: State, args: never, context: Context) => unknown>>;
@@ -21,7 +22,7 @@ export interface Machine<State = unknown, C = unknown> {
   readonly commands: C;
   readonly codec?: StateCodec<State> | undefined;
   readonly previous?: Machine | undefined;
-  migrate?(previous: unknown): State;
+  migrate?(previous: unknown, pending?: Pending): State;
 }
 
 /** Turns an `async` command into a type that no function has. */
@@ -79,8 +80,11 @@ export interface MachineDefinition<State, C, Previous, Name extends string = str
   readonly codec?: StateCodec<NoInfer<State>> | undefined;
   /** The version before this one. A replica runs it until all replicas have this one. */
   readonly previous?: Machine<Previous> | undefined;
-  /** Converts the state of `previous`. It must be deterministic. Default: no change. */
-  readonly migrate?: ((previous: NoInfer<Previous>) => NoInfer<State>) | undefined;
+  /**
+   * Converts the state of `previous`. It must be deterministic. If it declares the second
+   * parameter, it can also change the timers, monitors and effects that wait. Default: no change.
+   */
+  readonly migrate?: ((previous: NoInfer<Previous>, pending: Pending) => NoInfer<State>) | undefined;
 }
 
 /** The parameters of `submit` after the name of a command: its argument, if it has one. */
@@ -154,6 +158,11 @@ function demand(holds: boolean, message: string): void {
 /** Returns the highest correction among a machine and its earlier versions. */
 export function correctionOf(machine: Machine): number {
   return Math.max(...versionsOf(machine).map(({ correction = 0 }) => correction));
+}
+
+/** Returns true if `migrate` of this version declares its second parameter. */
+export function takesPending(machine: Machine): boolean {
+  return (machine.migrate?.length ?? 0) > 1;
 }
 
 /** Returns a machine and its earlier versions, the oldest first. */

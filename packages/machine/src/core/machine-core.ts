@@ -106,7 +106,7 @@ export class MachineCore implements LogHandler {
     });
     this.#comparison = comparison;
     const outbox = new Outbox();
-    const sender = new Sender({ machine, log, clock, alarm, random, limits, comparison, live: copies.live, outbox });
+    const sender = new Sender({ machine, log, clock, alarm, random, limits, comparison, live: copies.live, outbox, warnings });
     this.#sender = sender;
     const { checkRunning } = this;
     const timeoutError = (): MachineError => new MachineError('TIMEOUT', `${this.#name} has waited for timeoutMs: ${this.#obstacle}`);

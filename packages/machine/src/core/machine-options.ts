@@ -28,8 +28,8 @@ export interface MachineOptions {
   readonly onDivergence?: 'stop' | 'report' | undefined;
   /** 'reset' calls `resetNow` if `now` is over a minute ahead of the clocks. Default: 'report'. */
   readonly onClockAhead?: 'report' | 'reset' | undefined;
-  /** 1 keeps the machine in format 1, so that Quorate 0.3 can still open it. Default: 2. */
-  readonly formatMax?: 1 | 2 | undefined;
+  /** The newest format that may begin. Quorate 0.3 can open 1, and 0.4 also 2. Default: 3. */
+  readonly formatMax?: 1 | 2 | 3 | undefined;
 }
 
 export type Limits = { readonly [Name in keyof MachineOptions]-?: NonNullable<MachineOptions[Name]> };
@@ -49,7 +49,7 @@ const DEFAULTS: Limits = {
   goneAfterMs: 10_000,
   onDivergence: 'stop',
   onClockAhead: 'report',
-  formatMax: 2,
+  formatMax: 3,
 };
 
 /** The names of the options. */
@@ -70,7 +70,7 @@ export function limitsOf(options: MachineOptions): Limits {
 function brokenRule(name: keyof MachineOptions, value: unknown): string | undefined {
   if (name === 'onDivergence') return value === 'stop' || value === 'report' ? undefined : "'stop' or 'report'";
   if (name === 'onClockAhead') return value === 'report' || value === 'reset' ? undefined : "'report' or 'reset'";
-  if (name === 'formatMax') return value === 1 || value === 2 ? undefined : '1 or 2';
+  if (name === 'formatMax') return value === 1 || value === 2 || value === 3 ? undefined : '1, 2 or 3';
   if (name === 'goneAfterMs')
     return Number.isFinite(value) && (value as number) >= GONE_AFTER_MS_MIN ? undefined : `a finite number from ${GONE_AFTER_MS_MIN}`;
   return typeof value === 'number' && value > 0 ? undefined : 'a number above 0';

@@ -1,7 +1,8 @@
-/** Finds the newest version and the terms that all replicas have in common. */
-import { type Machine, versionsOf } from '../definition.js';
+/** Finds the newest version, the format and the terms that all replicas have in common. */
+import { type Machine, takesPending, versionsOf } from '../definition.js';
 import type { Ledger, Session } from '../state/ledger.js';
-import { Term, type TermsRecord, Type, type UpgradeRecord } from '../state/records.js';
+import { type KeepRecord, Term, type TermsRecord, Type, type UpgradeRecord } from '../state/records.js';
+import { missingCommands } from '../state/timers.js';
 
 export interface Situation {
   /** This replica's definition, and its version that is in force. */
@@ -14,7 +15,9 @@ export interface Situation {
 
 /** The records by which the log would catch up with the replicas. */
 export interface Agreement {
-  readonly upgrade: UpgradeRecord | undefined;
+  readonly upgrade: UpgradeRecord | KeepRecord | undefined;
+  /** A version that all replicas have, but that needs format 3, and the replicas that lack that. */
+  readonly postponed?: { readonly version: number; readonly replicas: readonly string[] };
   readonly terms: TermsRecord | undefined;
   /** True if the terms are those of a new machine, some of whose replicas have not greeted yet. */
   readonly isPartial: boolean;
@@ -28,7 +31,25 @@ export function agreementOf(situation: Situation): Agreement {
   const present = replicas.flatMap((replica) => newest.get(replica) ?? []);
   const isPartial = present.length < replicas.length;
   if (present.length === 0 || (isPartial && (ledger.index > 0 || ledger.terms !== undefined))) return NO_AGREEMENT;
-  return { upgrade: isPartial ? undefined : upgradeOf(situation, present), terms: termsOf(situation, present), isPartial };
+  return { ...(isPartial ? NO_AGREEMENT : nextStep(situation, present)), terms: termsOf(situation, present), isPartial };
+}
+
+/** Returns the next version, or first format 3. That stops release 0.4, so it needs a reason. */
+function nextStep(situation: Situation, sessions: readonly Session[]): Pick<Agreement, 'upgrade' | 'postponed'> {
+  const { newest, inForce, ledger } = situation;
+  const upgrade = upgradeOf(situation, sessions);
+  if (ledger.keepsPending) return { upgrade };
+  const present = ledger.terms?.[Term.COMMANDS] ?? [];
+  const [, version = inForce.version, commands = present] = upgrade ?? [];
+  const migratesPending = versionsOf(newest).some(
+    (each) => each.version > inForce.version && each.version <= version && takesPending(each),
+  );
+  const isNeeded = migratesPending || missingCommands(ledger.timers, commands).length > 0;
+  const replicas = sessions.filter(({ offer }) => (offer?.terms[Term.FORMAT_MAX] ?? 2) < 3).map(({ replica }) => replica);
+  if (replicas.length > 0)
+    return isNeeded && upgrade !== undefined ? { upgrade: undefined, postponed: { version, replicas } } : { upgrade };
+  // Any command that goes may get a timer while the record of the version is on its way.
+  return { upgrade: isNeeded || present.some((name) => !commands.includes(name)) ? [Type.KEEP] : upgrade };
 }
 
 function upgradeOf({ newest, inForce }: Situation, sessions: readonly Session[]): UpgradeRecord | undefined {

@@ -18,6 +18,8 @@ import type { Alarm } from './alarm.js';
 import type { Comparison } from './comparison.js';
 import type { Batch, Outbox } from './outbox.js';
 import { Proposals } from './proposals.js';
+import { warnOfPostponing, warnOfStranded } from './troubles.js';
+import type { Warnings } from './warnings.js';
 
 /** The room that an entry needs besides its commands. */
 export const HEADER_BYTES_MAX = 32;
@@ -35,6 +37,7 @@ interface SenderParts {
   readonly live: ReplicatedState;
   readonly outbox: Outbox;
   readonly comparison: Comparison;
+  readonly warnings: Warnings;
 }
 
 export class Sender {
@@ -133,6 +136,7 @@ export class Sender {
     if (this.#agreed?.membership !== live.membership) {
       const situation = { newest: machine, inForce: live.machine, ledger, replicas: log.replicas };
       this.#agreed = { membership: live.membership, agreement: log.replicas.includes(log.replica) ? agreementOf(situation) : NO_AGREEMENT };
+      this.#warn(this.#agreed.agreement, ledger);
     }
     const { terms, upgrade, isPartial } = this.#agreed.agreement;
     // The terms come first, because the new version may need format 2.
@@ -156,10 +160,20 @@ export class Sender {
     for (let batch = next(); batch !== undefined; batch = next()) this.#appendBatch(batch);
   }
 
+  /** Reports what waits for a deployment, unless a record is about to change that. */
+  #warn({ terms, upgrade, postponed }: Agreement, ledger: Ledger): void {
+    const { warnings, live } = this.#parts;
+    if (terms !== undefined || upgrade !== undefined) return;
+    if (postponed !== undefined) warnOfPostponing(warnings, postponed.version, postponed.replicas);
+    warnOfStranded(warnings, live.machine.version, ledger);
+  }
+
   get #hello(): HelloRecord {
     const { machine, log, limits } = this.#parts;
     const hello = [Type.HELLO, machine.name, machine.version, log.replica, this.#nonce] as const;
-    return limits.formatMax === 1 ? hello : [...hello, [Object.keys(machine.commands as object), limits.idLifetimeMs, limits.effectsMax]];
+    return limits.formatMax === 1
+      ? hello
+      : [...hello, [Object.keys(machine.commands as object), limits.idLifetimeMs, limits.effectsMax, limits.formatMax]];
   }
 
   #appendRecords(records: readonly LogRecord[]): void {

@@ -93,13 +93,15 @@ export class CommandRunner {
   readonly #after = (delayMs: number, command: string, args?: unknown, options?: object): void => {
     const invocation = this.#acting('after');
     if (!Number.isFinite(delayMs)) throw new TypeError(`after needs a delay in milliseconds, not ${String(delayMs)}`);
-    this.#add(deferredOf('after', invocation.machine, { command, args, options, delayMs: Math.max(0, delayMs) }));
+    checkCommand('after', invocation.machine, command);
+    this.#add(deferredOf('after', { command, args, key: keyOf('after', options), delayMs: Math.max(0, delayMs) }));
   };
 
   readonly #monitor = (command: string, args?: unknown, options?: object): void => {
     const { machine, replica } = this.#acting('monitor');
     if (replica === undefined) throw new TypeError('monitor needs a command that a replica has submitted, not one of a timer or a monitor');
-    this.#add(deferredOf('monitor', machine, { command, args, options, delayMs: 0 }));
+    checkCommand('monitor', machine, command);
+    this.#add(deferredOf('monitor', { command, args, key: keyOf('monitor', options), delayMs: 0 }));
   };
 
   readonly #cancel = (key: Key): void => {
@@ -110,10 +112,8 @@ export class CommandRunner {
 
   readonly #emit = (name: string, value?: unknown): void => {
     this.#acting('emit');
-    checkEffectName(name);
-    const args = keptArgument(name, value);
-    const digest = digestOfTokens(digestOfTokens(CRC32_START, [name]), args);
-    this.#add({ type: 'emit', name, args, bytes: ACT_BYTES + name.length + sizeOfTokens(args), digest });
+    const { args, bytes, digest } = emittedOf(name, value);
+    this.#add({ type: 'emit', name, args, bytes, digest });
   };
 
   #add(act: Act): void {
@@ -141,20 +141,35 @@ export function checkEffectName(name: unknown): asserts name is string {
     throw new TypeError('the name of an effect must be a well-formed string of 1 to 64 characters');
 }
 
+/** @throws TypeError for an invalid name; MachineError BAD_VALUE. */
+export function emittedOf(name: string, value: unknown): Emitted {
+  checkEffectName(name);
+  const args = keptArgument(name, value);
+  const digest = digestOfTokens(digestOfTokens(CRC32_START, [name]), args);
+  return { name, args, bytes: ACT_BYTES + name.length + sizeOfTokens(args), digest };
+}
+
 interface Request {
   readonly command: string;
   readonly args: unknown;
-  readonly options: object | undefined;
+  readonly key: Key | undefined;
   readonly delayMs: number;
 }
 
-function deferredOf(type: 'after' | 'monitor', machine: Machine, { command, args: value, options = {}, delayMs }: Request): Act {
+function checkCommand(type: 'after' | 'monitor', machine: Machine, command: string): void {
   const commands = machine.commands as object;
   if (typeof command !== 'string' || !Object.hasOwn(commands, command))
     throw new TypeError(`${type} needs a command of ${machine.name}, not ${String(command)}: it has ${Object.keys(commands).join(', ')}`);
+}
+
+function keyOf(type: 'after' | 'monitor', options: object = {}): Key | undefined {
   if (typeof options !== 'object' || options === null || Object.keys(options).some((name) => name !== 'key'))
     throw new TypeError(`the only option of ${type} is key, as in { key: 'a1' }`);
-  const { key } = options as { readonly key?: Key };
+  return (options as { readonly key?: Key }).key;
+}
+
+/** @throws TypeError for an invalid key; MachineError BAD_VALUE. */
+export function deferredOf(type: 'after' | 'monitor', { command, args: value, key, delayMs }: Request): Act & Deferred {
   if (key !== undefined) checkKey(key);
   const args = keptArgument(command, value);
   const head = [type, command, delayMs, ...flattenResult(key, 'key')];

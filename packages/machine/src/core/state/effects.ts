@@ -23,6 +23,8 @@ export interface Emitted {
 
 export interface Effect extends Emitted, Position {
   readonly timeMs: number;
+  /** The id that it had before a migration gave it another position. */
+  readonly id?: string | undefined;
 }
 
 /** The effects of one name. */
@@ -49,12 +51,26 @@ export function noEffects(): Effects {
   return { queues: new Map(), emitters: new Set(), count: 0, bytes: 0, digest: 0 };
 }
 
-export function addEffect(effects: Effects, effect: Effect, command: string): void {
+/** Returns the same owners and emitters, without any effect. */
+export function emptied({ queues, emitters }: Effects): Effects {
+  const effects = { ...noEffects(), emitters: new Set(emitters) };
+  for (const [name, { owner }] of queues) if (owner !== 0) queueOf(effects, name).owner = owner;
+  return effects;
+}
+
+/** Returns the waiting effects of all names, the oldest first. */
+export function listEffects({ queues }: Effects): Effect[] {
+  const all = [...queues.values()].flatMap(({ list, handled }) => list.slice(handled) as Effect[]);
+  return all.sort((one, other) => one.index - other.index || one.ordinal - other.ordinal);
+}
+
+/** @param command the command that has emitted it; absent in a migration. */
+export function addEffect(effects: Effects, effect: Effect, command?: string): void {
   const { list } = queueOf(effects, effect.name);
   const last = list.at(-1);
   assert(last === undefined || isEarlier(last, effect), 'effects wait in the order of their commands');
   list.push(effect);
-  effects.emitters.add(command);
+  if (command !== undefined) effects.emitters.add(command);
   tally(effects, effect, 1);
 }
 
@@ -106,8 +122,8 @@ export function isEarlier(one: Position, other: Position): boolean {
 }
 
 /** The time tells apart the commands of one index before and after a restore from a backup. */
-export function idOfEffect(seed: number, { timeMs, index, ordinal }: Effect): string {
-  return `${seed.toString(36)}-${Math.floor(timeMs).toString(36)}-${index}-${ordinal}`;
+export function idOfEffect(seed: number, { id, timeMs, index, ordinal }: Effect): string {
+  return id ?? `${seed.toString(36)}-${Math.floor(timeMs).toString(36)}-${index}-${ordinal}`;
 }
 
 function queueOf({ queues }: Effects, name: string): EffectQueue {

@@ -6,8 +6,8 @@ import { CRC32_START, type Steps } from '@quorate/protocol/internal';
 import type { Format } from '../values/tokens.js';
 import { assignEffects, type Effects, lengthOf, noEffects } from './effects.js';
 import { type Outcome, sizeOfOutcome } from './outcome.js';
-import { type HelloRecord, Term, type Terms } from './records.js';
-import { noTimers, rewindTimers, type Timers, triggerMonitors } from './timers.js';
+import { type HelloRecord, type Offer, Term, type Terms } from './records.js';
+import { missingCommands, noTimers, rewindTimers, type Timers, triggerMonitors } from './timers.js';
 import { CROWDED_LIFETIME_MS, dropOldIds, forgetIds, ID_WINDOW_MS, noIds, rewindIds, sizeOfIds, type UsedIds } from './used-ids.js';
 
 /** The silence after which a session ends, unless it holds something. Its replica opens another. */
@@ -42,8 +42,12 @@ export interface Ledger {
   answerBytes: number;
   /** Undefined in format 1. */
   terms: Terms | undefined;
+  /** True from format 3 on: stranded timers are kept, and `migrate` may change all that waits. */
+  keepsPending: boolean;
   readonly timers: Timers;
   readonly effects: Effects;
+  /** The number of positions that migrations have given to effects. */
+  readonly movedEffects: number;
 }
 
 /** One run of one replica. Its commands are numbered from 1, and applied in that order. */
@@ -61,7 +65,7 @@ export interface Session {
    * The terms that the replica has offered, and `lastSession` at that time. A snapshot of a replica
    * without format 2 lacks them, so they may guide a proposal, but never a rule of the log.
    */
-  offer?: { readonly terms: Terms; readonly lastSession: number };
+  offer?: { readonly terms: Offer; readonly lastSession: number };
   /** The newest beat. */
   beat?: { readonly number: number; readonly goneAfterMs: number };
   /** A number that grows with each beat, and whenever the replica is counted as gone. */
@@ -90,13 +94,26 @@ export function newLedger(seed: number, timeMs: number): Ledger {
     answers: new Map(),
     answerBytes: 0,
     terms: undefined,
+    keepsPending: false,
     timers: noTimers(),
     effects: noEffects(),
+    movedEffects: 0,
   };
 }
 
 export function formatOf(ledger: Ledger | undefined): Format {
-  return ledger?.terms === undefined ? 1 : 2;
+  if (ledger?.terms === undefined) return 1;
+  return ledger.keepsPending ? 3 : 2;
+}
+
+/** Returns the id by which commands know the replica of a session. */
+export function idOfReplica({ sessions }: Ledger, session: number): string {
+  return `${sessions.get(session)?.replica}#${session}`;
+}
+
+/** Returns the commands that the version in force lacks, although timers wait for them. */
+export function strandedCommands({ timers, terms }: Ledger): string[] {
+  return missingCommands(timers, terms?.[Term.COMMANDS] ?? []);
 }
 
 export function idLifetimeOf({ terms }: Ledger): number {

@@ -1,14 +1,14 @@
 /**
  * The entries of the log (docs/reference/data-formats.md). An entry is a header and then records,
  * each a MessagePack array. Format 1 has the records up to `UPGRADE`, and its readers skip the
- * fields that are optional here.
+ * fields that are optional here. Format 2 has those up to `RESET`.
  */
 import { MachineError } from '../machine-error.js';
 import { type Format, type Token, unpackAll } from '../values/tokens.js';
 
 /** The format in which every machine begins. */
 export const FORMAT = 1;
-export const NEWEST_FORMAT = 2;
+export const NEWEST_FORMAT = 3;
 
 /**
  * @param session the sender's session, or 0 before it has one.
@@ -29,6 +29,7 @@ export const Type = {
   DONE: 8,
   FORGET: 9,
   RESET: 10,
+  KEEP: 11,
 } as const;
 
 /** Applies a command. The tokens of its argument follow from `ARGUMENT_AT` on. */
@@ -39,7 +40,9 @@ export const ARGUMENT_AT = 3;
 
 /** The rules that depend on the replicas' code and options, and so have to be agreed. */
 export type Terms = readonly [commands: readonly string[], idLifetimeMs: number, effectsMax: number];
-export const Term = { COMMANDS: 0, ID_LIFETIME_MS: 1, EFFECTS_MAX: 2 } as const;
+/** The terms of one replica. Release 0.4 sends no `formatMax`, but keeps it in its snapshots. */
+export type Offer = readonly [...terms: Terms, formatMax?: number];
+export const Term = { COMMANDS: 0, ID_LIFETIME_MS: 1, EFFECTS_MAX: 2, FORMAT_MAX: 3 } as const;
 
 /**
  * Opens a session. The first begins the machine. A replica that has format 2 offers its terms, and
@@ -51,7 +54,7 @@ export type HelloRecord = readonly [
   version: number,
   replica: string,
   nonce: number,
-  offer?: Terms,
+  offer?: Offer,
 ];
 
 /** Ends a round, unless it has ended. Every replica then votes on its digests. */
@@ -95,6 +98,9 @@ export type ForgetRecord = readonly [type: typeof Type.FORGET];
 /** Takes the machine's time back to that of the entry. It is numbered like a command. */
 export type ResetRecord = readonly [type: typeof Type.RESET];
 
+/** Begins format 3. Release 0.4 stops at this record, and so never applies other rules after it. */
+export type KeepRecord = readonly [type: typeof Type.KEEP];
+
 export type LogRecord =
   | CommandRecord
   | HelloRecord
@@ -106,7 +112,8 @@ export type LogRecord =
   | GoneRecord
   | DoneRecord
   | ForgetRecord
-  | ResetRecord;
+  | ResetRecord
+  | KeepRecord;
 
 export type Records = readonly [Header, ...LogRecord[]];
 
@@ -124,7 +131,7 @@ export function decodeFormatted(bytes: Uint8Array, what: string): Token[][] {
     // The missing format is reported below.
   }
   const format = lists.every(Array.isArray) ? lists[0]?.[0] : undefined;
-  if (format === FORMAT || format === NEWEST_FORMAT) return lists;
+  if (format === FORMAT || format === 2 || format === NEWEST_FORMAT) return lists;
   if (typeof format !== 'number') throw new MachineError('WRONG_MACHINE', `${what} was not written by a machine`);
   const fact = `${what} has format ${format}, and this release of Quorate reads up to ${NEWEST_FORMAT}`;
   throw new MachineError('WRONG_VERSION', `${fact}: upgrade Quorate`);

@@ -16,6 +16,7 @@ import {
   formatOf,
   greet,
   idLifetimeOf,
+  idOfReplica,
   keepAnswer,
   type Ledger,
   mustWaitForEffects,
@@ -44,7 +45,7 @@ import {
   type VoteRecord,
 } from './records.js';
 import { type Contents, readSnapshot, writeSnapshot } from './snapshot-contents.js';
-import { cancelTimer, removeTimer, setTimer } from './timers.js';
+import { cancelTimer, parkTimer, removeTimer, resumeTimers, setTimer, type Timer } from './timers.js';
 import { beginStamps, sizeOfIds, useId } from './used-ids.js';
 import { initialOf, migrate, versionOf } from './versions.js';
 
@@ -91,7 +92,7 @@ export interface StateHost {
   /** Reports that the state was replaced: by `initial`, by `migrate`, or from a snapshot. */
   onReplaced?(): Steps;
   onUpgraded?(): void;
-  /** Reports that the command of a timer or a monitor has failed, or no longer exists. */
+  /** Reports that the command of a timer or a monitor has failed, or in format 2 is missing. */
   onTimerFailed?(command: string, failure: Failure): void;
   /** Reports that a session has lost what it held, because it was silent. */
   onSilent?(session: number): void;
@@ -135,7 +136,7 @@ export class ReplicatedState implements Contents {
     const session = this.#touch(number, answered, timeMs);
     if (this.ledger !== undefined) this.ledger.unmeasuredBytes += bytes;
     if (this.ledger !== undefined && this.ledger.timers.heap.length > 0) yield* this.#fireTimers(this.ledger);
-    const submitter = { session: number, replica: this.ledger?.terms && `${session?.replica}#${number}` };
+    const submitter = { session: number, replica: this.ledger?.terms && idOfReplica(this.ledger, number) };
     let sequence = first;
     for (let at = 1; at < records.length; at++) {
       const record = records[at] as LogRecord;
@@ -165,8 +166,9 @@ export class ReplicatedState implements Contents {
   }
 
   /** Returns a copy of the state, converted to a later version. */
-  migrated(version: number): Steps<unknown> {
-    return migrate(this, versionOf(this.#newest, this.machine.name, version));
+  *migrated(version: number): Steps<unknown> {
+    const { machine, state, ledger = newLedger(0, 0) } = this;
+    return (yield* migrate({ machine, state, ledger }, versionOf(this.#newest, machine.name, version), { isTrial: true })).state;
   }
 
   /** Advances the time, and notes that a session is alive. */
@@ -203,6 +205,8 @@ export class ReplicatedState implements Contents {
         return onDone(ledger, record);
       case Type.FORGET:
         return yield* forget(ledger, { lifetimeMs: crowdedLifetimeOf(ledger), slotsMax: Infinity });
+      case Type.KEEP:
+        return this.#onKeep();
       default:
         throw new MachineError('WRONG_VERSION', 'the log has a record that this release of Quorate does not know: upgrade Quorate');
     }
@@ -291,13 +295,18 @@ export class ReplicatedState implements Contents {
       const timer = timers.heap[0];
       if (timer === undefined || timer.dueMs > ledger.timeMs || timer.number > lastNumber) return;
       if (mustWaitForEffects(ledger, timer.command)) return;
-      removeTimer(timers, timer);
-      ledger.unmeasuredBytes += timer.bytes;
-      const name = this.#commandNamed(timer.command);
-      const outcome = name === undefined ? this.#refusalOf(timer.command) : this.#run(name, timer.args, 0, NOBODY);
-      if (!Array.isArray(outcome)) this.#host.onTimerFailed?.(timer.command, outcome);
+      this.#fire(ledger, timer);
       if (fired % STEP_COMMANDS === 0 || this.#host.isTurnOver()) yield;
     }
+  }
+
+  #fire(ledger: Ledger, timer: Timer): void {
+    const name = this.#commandNamed(timer.command);
+    if (name === undefined && ledger.keepsPending) return parkTimer(ledger.timers, timer);
+    removeTimer(ledger.timers, timer);
+    ledger.unmeasuredBytes += timer.bytes;
+    const outcome = name === undefined ? this.#refusalOf(timer.command) : this.#run(name, timer.args, 0, NOBODY);
+    if (!Array.isArray(outcome)) this.#host.onTimerFailed?.(timer.command, outcome);
   }
 
   *#onReset(timeMs: number): Steps<Outcome> {
@@ -330,9 +339,13 @@ export class ReplicatedState implements Contents {
 
   *#onUpgrade([, version, commands = []]: UpgradeRecord): Steps {
     if (version <= this.machine.version) return;
-    const ledger = this.ledger as Ledger;
-    this.state = yield* this.migrated(version);
-    this.machine = versionOf(this.#newest, this.machine.name, version);
+    const next = versionOf(this.#newest, this.machine.name, version);
+    const before = { machine: this.machine, state: this.state, ledger: this.ledger as Ledger };
+    const { state, ledger } = yield* migrate(before, next, { isTrial: false });
+    this.machine = next;
+    this.state = state;
+    this.ledger = ledger;
+    resumeTimers(ledger.timers, commands);
     ledger.terms &&= [commands, ledger.terms[Term.ID_LIFETIME_MS], ledger.terms[Term.EFFECTS_MAX]];
     for (const [number, session] of ledger.sessions) if (session.version < version) endSession(ledger, number);
     this.#host.onUpgraded?.();
@@ -349,6 +362,12 @@ export class ReplicatedState implements Contents {
     }
     // A late copy of the record takes no command away.
     ledger.terms = [[...new Set([...(ledger.terms?.[Term.COMMANDS] ?? []), ...commands])], idLifetimeMs, effectsMax];
+    resumeTimers(ledger.timers, commands);
+    this.membership++;
+  }
+
+  #onKeep(): void {
+    (this.ledger as Ledger).keepsPending = true;
     this.membership++;
   }
 

@@ -7,6 +7,7 @@ import { pack } from '../values/tokens.js';
 import { formatOf, type Ledger, newLedger } from './ledger.js';
 import { decodeFormatted } from './records.js';
 import { SectionReader, writeSections } from './snapshot-format.js';
+import { restoredTimers } from './timers.js';
 import { versionOf } from './versions.js';
 
 /** Stands for a machine without a codec. */
@@ -34,7 +35,7 @@ export function* readSnapshot(newest: Machine, pieces: readonly Uint8Array[]): S
   const [, name, version, hasCodec] = decodeFormatted(concatBytes([...reader.section()]), 'the snapshot')[0] as Header;
   const machine = versionOf(newest, name, version);
   const stored = (yield* decodeState(PLAIN, reader.section())) as Ledger | undefined;
-  const ledger = stored && { ...newLedger(stored.seed, stored.timeMs), ...stored };
+  const ledger = stored && { ...newLedger(stored.seed, stored.timeMs), ...stored, timers: restoredTimers(stored.timers) };
   return { machine, ledger, state: yield* readState(machine, reader.rest(), hasCodec) };
 }
 

@@ -1,8 +1,27 @@
 /** The first state of a machine, and the way from one of its versions to another. */
 import { finish, type Steps } from '@quorate/protocol/internal';
-import { type Machine, versionsOf } from '../definition.js';
+import { type Machine, takesPending, versionsOf } from '../definition.js';
 import { MachineError, messageOf } from '../machine-error.js';
+import type { Pending } from '../pending.js';
 import { copyState } from '../values/state-codec.js';
+import type { Ledger } from './ledger.js';
+import { PendingActs } from './pending-acts.js';
+
+/** The key under which the test kit adds a `Migrator` to a definition. */
+export const MIGRATOR = Symbol.for('quorate.migrator');
+
+/** Calls `migrate` in place of the replica. Unless it `isGiven`, `pending` is only to be read. */
+export type Migrator = (state: unknown, pending: Pending, call: Occasion & { readonly isGiven: boolean }) => unknown;
+
+interface Occasion {
+  /** False if the version begins with this migration; true for a test, or for a query. */
+  readonly isTrial: boolean;
+}
+
+interface Migrated {
+  readonly state: unknown;
+  readonly ledger: Ledger;
+}
 
 /** Returns a copy, because `initial` may return the same object to several replicas. */
 export function initialOf(machine: Machine): unknown {
@@ -25,20 +44,35 @@ export function versionOf(newest: Machine, name: string, version: number): Machi
   throw new MachineError('WRONG_VERSION', `${fact}; give, as previous, ${needed}. ${later}`);
 }
 
-/** Returns a copy of a state, converted to a later version. */
-export function* migrate(from: { readonly machine: Machine; readonly state: unknown }, to: Machine): Steps<unknown> {
+/** Converts a state, and what waits in its ledger, to a later version. It changes neither. */
+export function* migrate(from: Migrated & { readonly machine: Machine }, to: Machine, occasion: Occasion): Steps<Migrated> {
   const { version } = from.machine;
-  let state = yield* copyState(from.machine, from.state);
+  let migrated: Migrated = { state: yield* copyState(from.machine, from.state), ledger: from.ledger };
   for (const next of versionsOf(to)) {
     if (next.version <= version || next.migrate === undefined) continue;
     try {
-      state = yield* copyState(next, next.migrate(state) ?? noState());
+      migrated = yield* migrateOnce(migrated, next, occasion);
     } catch (cause) {
       const fact = `the migration of ${next.name} to version ${next.version} failed: ${messageOf(cause)}`;
       throw new MachineError('FAILED', `${fact}. Repair migrate, and start the replica again`, { cause });
     }
   }
-  return state;
+  return migrated;
+}
+
+function* migrateOnce(
+  { state, ledger }: Migrated,
+  next: Machine & { readonly [MIGRATOR]?: Migrator },
+  { isTrial }: Occasion,
+): Steps<Migrated> {
+  // A version that has begun before format 3 is replayed as release 0.4 ran it.
+  const isGiven = takesPending(next) && (isTrial || ledger.keepsPending);
+  const migrator = next[MIGRATOR];
+  if (!isGiven && migrator === undefined) return { state: yield* copyState(next, next.migrate?.(state) ?? noState()), ledger };
+  const acts = new PendingActs(ledger);
+  const pending = yield* acts.show();
+  const converted = migrator === undefined ? next.migrate?.(state, pending) : migrator(state, pending, { isTrial, isGiven });
+  return { state: yield* copyState(next, converted ?? noState()), ledger: isGiven ? yield* acts.rebuild(pending) : ledger };
 }
 
 function noState(): never {

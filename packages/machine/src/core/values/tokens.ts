@@ -14,7 +14,7 @@ export type Token = null | boolean | number | string | Uint8Array | Marker;
 export type Marker = readonly [kind: number, detail?: Token, extras?: number];
 
 /** The format of a machine's log and snapshots. Release 0.3.0 knows only format 1. */
-export type Format = 1 | 2;
+export type Format = 1 | 2 | 3;
 
 /** The kinds of markers. The numbers are stored. Release 0.3.0 knows those up to 11. */
 export const Kind = {

@@ -3,14 +3,13 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Client } from '@quorate/client';
-import { connect } from '@quorate/node';
+import { connect, tcpProxy } from '@quorate/node';
 import { type DecodedTxn, encodeTxn, OPEN_ACL_UNSAFE, OpCode, type Zxid } from '@quorate/protocol';
 import { Database } from '@quorate/server';
 import { formatDigest } from '@quorate/tree';
 import { CreateMode, isZooKeeperError } from 'quorate';
 import { readLogs } from '../../harness/apache-log.ts';
 import { type Ours, type Theirs, TICK_TIME_MS } from '../../harness/mixed-ensemble.ts';
-import { Relay } from '../../harness/relay.ts';
 import { replay } from '../../harness/replay.ts';
 import { srvr } from '../../harness/server-process.ts';
 import { until, WAIT_MS } from '../../harness/until.ts';
@@ -248,8 +247,8 @@ export const scenes: readonly Scene[] = [
     name: 'takes a session over, and gives it back',
     async play(mixed) {
       const { theirs, ours } = mixed;
-      const relays = [await Relay.before((await leaderOf(theirs)).clientPort), await Relay.before(ours.clientPort)] as const;
-      const hosts = relays.map(({ port }) => `127.0.0.1:${port}`).join();
+      const relays = [await tcpProxy([(await leaderOf(theirs)).clientPort]), await tcpProxy([ours.clientPort])] as const;
+      const hosts = relays.map(({ ports: [port] }) => `127.0.0.1:${port}`).join();
       const client = await connect(hosts, { firstServer: 0, sessionTimeoutMs: 10_000, signal: AbortSignal.timeout(WAIT_MS) });
       await client.create('/moves', '', { mode: CreateMode.EPHEMERAL });
       const { session } = client;
@@ -258,20 +257,20 @@ export const scenes: readonly Scene[] = [
         [1, 0],
         [0, 1],
       ] as const) {
-        relays[from].cut();
+        relays[from].breakMedium();
         await until('the client has moved', () =>
           client.setData('/moves', String(to)).then(
             () => true,
             () => false,
           ),
         );
-        relays[from].mend();
+        relays[from].mendMedium();
         assert.equal(client.session?.id, session?.id);
         assert.equal((await client.getData('/moves')).stat.ephemeralOwner, session?.id);
       }
       await client.close();
       await expectSameTree(mixed);
-      for (const relay of relays) relay.close();
+      for (const relay of relays) await relay.close();
     },
   },
   {

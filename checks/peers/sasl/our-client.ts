@@ -8,10 +8,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { main } from '@quorate/cli';
 import type { Client } from '@quorate/client';
 import { connect, type SaslLogin } from '@quorate/connect';
+import { tcpProxy } from '@quorate/node';
 import { CreateMode } from '@quorate/protocol';
 import { apacheCommand, JVM } from '../../harness/apache.ts';
 import { keytabSection, REALM } from '../../harness/kdc.ts';
-import { Relay } from '../../harness/relay.ts';
 import { choosePlaces, clientLines, type Place, ServerProcess, writeZooCfg } from '../../harness/server-process.ts';
 import { until, WAIT_MS } from '../../harness/until.ts';
 import type { Part, Stage } from './part.ts';
@@ -185,17 +185,17 @@ async function acrossReconnection(
   { sasl, id }: { readonly sasl: SaslLogin; readonly id: string },
   meanwhile: (mend: () => void, client: Client) => Promise<void>,
 ): Promise<void> {
-  const relay = await Relay.before(port);
+  const relay = await tcpProxy([port]);
   try {
-    await using client = await connect(`localhost:${relay.port}`, { sasl, sessionTimeoutMs: 40_000, connectTimeoutMs: WAIT_MS });
+    await using client = await connect(`localhost:${relay.ports[0]}`, { sasl, sessionTimeoutMs: 40_000, connectTimeoutMs: WAIT_MS });
     const acl = [{ perms: 31, id: { scheme: 'sasl', id } }];
     await client.create('/mine', 'secret', { acl, mode: CreateMode.EPHEMERAL });
-    relay.cut();
+    relay.breakMedium();
     await until('the client notices the cut', () => client.state === 'CONNECTING');
-    await meanwhile(() => relay.mend(), client);
+    await meanwhile(() => relay.mendMedium(), client);
     assert.equal(String((await client.getData('/mine')).data), 'secret');
   } finally {
-    relay.close();
+    await relay.close();
   }
 }
 

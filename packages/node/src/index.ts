@@ -40,6 +40,7 @@ export type { PeerTls, QuorumTls } from './net/peers/peer-tls.js';
 export { type PeerTransportOptions, peerTransport } from './net/peers/peer-transport.js';
 export { type UdpPeersOptions, udpPeers } from './net/peers/udp-peers.js';
 export { type WebsocketPeersOptions, websocketPeers } from './net/peers/websocket-peers.js';
+export { type TcpProxy, tcpProxy } from './net/tcp-proxy.js';
 export type { ClientTls } from './net/tls/client-tls.js';
 export { type Acceptor, Listener, type ListenOptions, listen } from './server/clients/listen.js';
 export { listenWebSocket, type WebsocketListenOptions } from './server/clients/listen-websocket.js';

@@ -6,9 +6,8 @@ import { realClock, realRandom } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import { afterEach, describe, test } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
-import { Relay } from '../../../checks/harness/relay.ts';
-import { type PeerAddress, type PeerTls, peerTransport } from '../src/index.js';
-import { addresses, CONFIG, until, VOTERS } from './support/peer-world.js';
+import { type PeerAddress, type PeerTls, peerTransport, type TcpProxy, tcpProxy } from '../src/index.js';
+import { addresses, CONFIG, through, until, VOTERS } from './support/peer-world.js';
 import { live, ServerTrio } from './support/server-trio.js';
 
 const closers: (() => unknown)[] = [];
@@ -19,22 +18,16 @@ afterEach(async () => {
 interface Started {
   readonly ensemble: ServerTrio;
   /** The relays through which the other servers reach each server. */
-  readonly relays: ReadonlyMap<Sid, readonly [quorum: Relay, election: Relay]>;
+  readonly relays: ReadonlyMap<Sid, TcpProxy>;
 }
 
 async function start(options: { readonly tls?: ReadonlyMap<Sid, PeerTls>; readonly relayed?: boolean } = {}): Promise<Started> {
   const at = await addresses();
-  const relays = new Map<Sid, readonly [Relay, Relay]>();
+  const relays = new Map<Sid, TcpProxy>();
   if (options.relayed === true)
-    for (const [sid, { quorumPort, electionPort }] of at)
-      relays.set(sid, [await Relay.before(quorumPort), await Relay.before(electionPort)]);
-  closers.push(() => {
-    for (const pair of relays.values()) for (const relay of pair) relay.close();
-  });
-  const seen = (peer: Sid, address: PeerAddress): PeerAddress => {
-    const pair = relays.get(peer);
-    return pair === undefined ? address : { ...address, quorumPort: pair[0].port, electionPort: pair[1].port };
-  };
+    for (const [sid, { quorumPort, electionPort }] of at) relays.set(sid, await tcpProxy([quorumPort, electionPort]));
+  for (const relay of relays.values()) closers.push(relay.close);
+  const seen = (peer: Sid, address: PeerAddress): PeerAddress => through(relays.get(peer)?.ports ?? [], address);
   const ensemble = await ServerTrio.start((sid) => {
     const servers = new Map([...at].map(([peer, address]) => [peer, peer === sid ? address : seen(peer, address)]));
     return peerTransport({ sid, config: CONFIG, servers, tls: options.tls?.get(sid), clock: realClock, random: realRandom });
@@ -55,12 +48,12 @@ describe('three servers elect, write, lose their leader and go on', () => {
 });
 
 describe('the ensemble recovers if the network', () => {
-  const faults: Record<string, (relay: Relay) => void> = {
-    'cuts the leader’s ports': (relay) => relay.cut(),
-    'lets nothing through to the leader any more': (relay) => relay.stall('questions'),
-    'lets nothing through from the leader any more': (relay) => relay.stall('answers'),
+  const faults = {
+    'cuts the leader’s ports': 'cut',
+    'lets nothing through to the leader any more': 'loseRequests',
+    'lets nothing through from the leader any more': 'loseReplies',
   };
-  for (const [name, harm] of Object.entries(faults)) {
+  for (const [name, how] of Object.entries(faults)) {
     test(name, async () => {
       const { ensemble, relays } = await start({ relayed: true });
       await ensemble.serves();
@@ -68,10 +61,10 @@ describe('the ensemble recovers if the network', () => {
       await client.create('/a', 'one');
       const leader = ensemble.leader as Sid;
       const epoch = ensemble.servers.get(leader)?.status.epoch as number;
-      for (const relay of relays.get(leader) as readonly Relay[]) harm(relay);
+      relays.get(leader)?.breakMedium(how);
       // The followers drop the leader. They elect another, or it returns with a new epoch.
       await until(() => [...ensemble.servers.values()].some(({ status }) => status.serving && status.epoch > epoch));
-      for (const relay of relays.get(leader) as readonly Relay[]) relay.mend();
+      relays.get(leader)?.mendMedium();
       await ensemble.serves();
       await client.sync();
       await client.create('/b', 'two');

@@ -2,10 +2,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { realClock, realRandom } from '@quorate/ports';
 import type { Config, Transport } from '@quorate/server';
-import type { TransportWorld } from '@quorate/testkit';
+import type { TransportSuiteWorld, TransportWorld } from '@quorate/testkit';
 import type { Sid, WireViolation } from '@quorate/zab';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { type PeerAddress, type PeerTls, peerTransport } from '../../src/index.js';
+import { type PeerAddress, type PeerTls, peerTransport, tcpProxy } from '../../src/index.js';
 
 export const VOTERS: readonly Sid[] = [1, 2, 3];
 export const CONFIG: Config = { version: 0, voters: VOTERS };
@@ -13,6 +13,20 @@ export const CONFIG: Config = { version: 0, voters: VOTERS };
 export async function addresses(host = '127.0.0.1'): Promise<Map<Sid, PeerAddress>> {
   const ports = await freePorts(2 * VOTERS.length);
   return new Map(VOTERS.map((sid, i) => [sid, { host, quorumPort: ports[2 * i] as number, electionPort: ports[2 * i + 1] as number }]));
+}
+
+/** Returns an address with the ports of its proxy, if there are any. */
+export function through([quorumPort, electionPort]: readonly number[], address: PeerAddress): PeerAddress {
+  return { ...address, quorumPort: quorumPort ?? address.quorumPort, electionPort: electionPort ?? address.electionPort };
+}
+
+/** Creates a world over TCP or TLS whose medium can break. */
+export async function proxiedPeers(tls?: ReadonlyMap<Sid, PeerTls>): Promise<TransportSuiteWorld> {
+  const all = [...(await addresses())];
+  const proxy = await tcpProxy(all.flatMap(([, { quorumPort, electionPort }]) => [quorumPort, electionPort]));
+  const seenBy = (sid: Sid) => new Map(all.map(([peer, at], i) => [peer, peer === sid ? at : through(proxy.ports.slice(2 * i), at)]));
+  const given = { config: CONFIG, clock: realClock, random: realRandom };
+  return { ...proxy, transport: (sid) => peerTransport({ sid, servers: seenBy(sid), tls: tls?.get(sid), ...given }) };
 }
 
 /** Waits for a condition. The test runner's timeout is the only limit. */

@@ -22,6 +22,7 @@ async function world() {
       framed(new NatsTransport(natsOf(sid), ensemble, sid), { sid, clock: realClock, random: realRandom, answerTimeoutMs: 2_000 }),
     // A round trip to the broker proves that it has the subscription.
     ready: (sid: Sid) => vi.waitFor(() => natsOf(sid).flush(), 20_000),
+    reconfigures: true,
     breakMedium: () => server.kill(),
     mendMedium: () => server.restart(),
     close: async () => void (await Promise.all(connections.map((nats) => nats.close()))),

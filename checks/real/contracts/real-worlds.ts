@@ -4,32 +4,30 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LogStorage } from '@quorate/log';
-import { FileDisk, listen, peerTransport, tcpConnector } from '@quorate/node';
-import { type Disk, realClock, realRandom } from '@quorate/ports';
+import { FileDisk, listen, tcpConnector } from '@quorate/node';
+import { type Disk, realClock } from '@quorate/ports';
 import { clockSuite, connectionSuite, diskSuite, storageSuite, transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { Ensemble } from 'quorate';
 import { type Directory, PortTransport } from '../../../examples/src/own-transport/port-transport.ts';
-import { addresses, CONFIG } from '../../../packages/node/test/support/peer-world.ts';
+import { proxiedPeers } from '../../../packages/node/test/support/peer-world.ts';
 import { override, type Suite } from '../../../packages/testkit/test/support/run-suite.ts';
 
 export const REAL_SUITES: Record<string, Suite> = {
   'the example transport': (options) => transportSuite({ ...options, world: messagePorts }),
-  'peers over TCP': (options) => transportSuite({ ...options, world: tcpPeers }),
+  'peers over TCP': (options) => transportSuite({ ...options, world: proxiedPeers }),
   'clients over TCP': (options) => connectionSuite({ ...options, world: tcpServer }),
   FileDisk: (options) => diskSuite({ ...options, world: () => inDirectory((disk) => disk) }),
   'LogStorage on files': (options) => storageSuite({ ...options, world: () => inDirectory(openStore) }),
   realClock: (options) => clockSuite({ ...options, world: () => ({ clock: realClock }) }),
 };
 
+/** The worlds that `checkTransport` must pass. */
+export const REAL_NETWORKS = { 'steps on the example transport': messagePorts, 'steps on peers over TCP': proxiedPeers };
+
 function messagePorts() {
   const directory: Directory = new Map();
-  return { bufferedBytesMax: 0, transport: (sid: Sid) => new PortTransport(sid, directory) };
-}
-
-async function tcpPeers() {
-  const servers = await addresses();
-  return { transport: (sid: Sid) => peerTransport({ sid, servers, config: CONFIG, clock: realClock, random: realRandom }) };
+  return { bufferedBytesMax: 0, reconfigures: true, transport: (sid: Sid) => new PortTransport(sid, directory) };
 }
 
 async function tcpServer() {

@@ -10,10 +10,11 @@ import { transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
+import { unconditional } from '../../testkit/test/support/run-suite.js';
 import { type PeerTls, peerTransport, tlsFiles } from '../src/index.js';
 import { CONFIG, PeerWorld, until, VOTERS } from './support/peer-world.js';
 
-describe('over TCP', () => transportSuite({ test, runs: 1, world: () => PeerWorld.make() }));
+describe('over TCP', () => transportSuite({ test: unconditional(test), runs: 1, world: () => PeerWorld.make() }));
 
 let authority: Authority;
 const certificates = new Map<Sid, PeerTls>();
@@ -23,7 +24,7 @@ beforeAll(async () => {
   for (const sid of VOTERS) certificates.set(sid, await authority.issue('127.0.0.1'));
 });
 
-describe('over TLS', () => transportSuite({ test, runs: 1, world: () => PeerWorld.make(certificates) }));
+describe('over TLS', () => transportSuite({ test: unconditional(test), runs: 1, world: () => PeerWorld.make(certificates) }));
 
 /** Starts the transports of servers 1 and 2, and records what they receive. */
 async function meeting(tls: ReadonlyMap<Sid, PeerTls>) {

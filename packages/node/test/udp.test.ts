@@ -8,6 +8,7 @@ import type { Transport } from '@quorate/server';
 import { transportSuite } from '@quorate/testkit';
 import { type ByteChannel, framed, type Sid, type WireViolation } from '@quorate/zab';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { unconditional } from '../../testkit/test/support/run-suite.js';
 import { udpPeers } from '../src/index.js';
 import { PeerWorld, VOTERS } from './support/peer-world.js';
 import { live, ServerTrio } from './support/server-trio.js';
@@ -86,7 +87,7 @@ async function peers(violations: WireViolation[], permille = 0): Promise<(sid: S
 const violations: WireViolation[] = [];
 
 describe('peers keep the contract of Transport', () =>
-  transportSuite({ test, runs: 1, world: async () => PeerWorld.over(await peers(violations)) }));
+  transportSuite({ test: unconditional(test), runs: 1, world: async () => PeerWorld.over(await peers(violations)) }));
 
 test('the contract suite caused no protocol violation', () => {
   expect(violations).toEqual([]);

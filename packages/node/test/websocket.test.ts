@@ -12,6 +12,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { unconditional } from '../../testkit/test/support/run-suite.js';
 import { borrowLibraries, lendLibraries } from '../src/embedded/threads/lent-libraries.js';
 import { type Listener, listenWebSocket, type PeerTls, startServer, type WebsocketListenOptions, websocketPeers } from '../src/index.js';
 import { listenWebSocketWith } from '../src/server/clients/listen-websocket.js';
@@ -38,7 +39,7 @@ async function peers(tls?: ReadonlyMap<Sid, PeerTls>): Promise<(sid: Sid) => Pro
 }
 
 describe('peers keep the contract of Transport', () => {
-  describe('without TLS', () => transportSuite({ test, runs: 1, world: async () => PeerWorld.over(await peers()) }));
+  describe('without TLS', () => transportSuite({ test: unconditional(test), runs: 1, world: async () => PeerWorld.over(await peers()) }));
 
   describe('under TLS', () =>
     transportSuite({

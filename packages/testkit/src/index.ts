@@ -18,6 +18,7 @@ export {
 } from './machines/test-replicas.js';
 export { type Exploration, type ExploreOptions, explore, type Progress, type Violated } from './model/explore.js';
 export type { Scope } from './model/scope.js';
+export { ContractError } from './monitors/contract-error.js';
 export { picture } from './picture/picture.js';
 export { type StoryOptions, story } from './picture/story.js';
 export { type Held, Holders, type Holding, type KeepOptions } from './recipes/holders.js';
@@ -37,7 +38,6 @@ export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js'
 export { type Level, type SimulationOptions, type SimulationResult, simulate } from './simulation/simulation.js';
 export { type ClockSuiteOptions, type ClockSuiteWorld, clockSuite } from './suites/clock-suite.js';
 export { type ConnectionSuiteOptions, type ConnectionSuiteWorld, connectionSuite } from './suites/connection-suite.js';
-export { ContractError } from './suites/contract-error.js';
 export { type DiskSuiteOptions, type DiskSuiteWorld, diskSuite } from './suites/disk-suite.js';
 export { StorageFaults } from './suites/storage/storage-faults.js';
 export { type StorageSuiteOptions, type StorageSuiteWorld, storageSuite } from './suites/storage/storage-suite.js';

@@ -103,7 +103,7 @@ describe('a component that breaks its contract', () => {
     expect(violation?.property).toBe('Availability');
   });
 
-  it('is tolerated: a channel that duplicates proposals or loses txns within an epoch', () => {
+  it('is named, but tolerated by Zab: a channel that duplicates proposals or loses txns within an epoch', () => {
     for (let seed = 1; seed <= runs(3); seed++) {
       let count = 0;
       let ended = false;
@@ -121,7 +121,7 @@ describe('a component that breaks its contract', () => {
           ended = true;
         },
       });
-      expect({ seed, violation }).toEqual({ seed, violation: undefined });
+      expect(violation?.property, `seed ${seed}`).toMatch(/^a message arrives/);
       expect(count).toBeGreaterThanOrEqual(2 * 17);
     }
   });

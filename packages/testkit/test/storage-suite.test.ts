@@ -8,7 +8,9 @@ import { firstFailure } from './support/run-suite.js';
 import { BROKEN_STORES, CORRECT_STORES, changedStore, inEveryFile } from './support/sample-stores.js';
 
 // `npm run check contracts` tries more seeds.
-describe.each(Object.entries(CORRECT_STORES))('%s', (_, suite) => suite({ describe, test, runs: 1 }));
+test.each(Object.entries(CORRECT_STORES))('passes %s', async (_, suite) => {
+  expect(await firstFailure(suite, { runs: 1 })).toBeUndefined();
+});
 
 describe('a store that uses promises, and whose appends may survive in part', () =>
   changedStore({

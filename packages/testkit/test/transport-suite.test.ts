@@ -1,12 +1,14 @@
 import { realClock, VirtualClock } from '@quorate/ports';
 import { type ContractError, picture, story, transportContract, transportSuite } from '@quorate/testkit';
 import { type Channel, MemoryNetwork, type Message, type Sid } from '@quorate/zab';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { firstFailure, override } from './support/run-suite.js';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, notifying, sending } from './support/sample-transports.js';
 
 // `npm run check contracts` tries more seeds.
-describe.each(Object.entries(CORRECT_TRANSPORTS))('%s', (_, suite) => suite({ describe, test, runs: 1 }));
+test.each(Object.entries(CORRECT_TRANSPORTS))('passes %s', async (_, suite) => {
+  expect(await firstFailure(suite, { runs: 1 })).toBeUndefined();
+});
 
 test.each(Object.entries(BROKEN_TRANSPORTS))('names the rule if a transport %s', async (_, [suite, message]) => {
   expect((await firstFailure(suite))?.message).toMatch(message);

@@ -236,7 +236,7 @@ describe('a custom transport', () => {
     expect((await underFaults(faultSchedules({ servers }), { transport: sound, servers, runs, seed })).programs).toEqual(['a', 'b']);
   });
 
-  test('is caught by the checkers of Zab if it acknowledges proposals itself', async () => {
+  test('fails if it acknowledges proposals itself', async () => {
     const transport = withOpen((open) => (to, handler) => {
       const channel = open(to, {
         onClose: () => handler.onClose(),
@@ -248,7 +248,7 @@ describe('a custom transport', () => {
       return channel;
     });
     const slow = [1, 2].map((server): Fault => ({ atMs: 1000, type: 'slowDisk', server, factor: 100 }));
-    expect((await failureOf(replay(slow, { transport }))).run.violation?.property).toBe('QuorumDurability');
+    expect((await failureOf(replay(slow, { transport }))).run.violation?.property).toMatch(/^a message arrives/);
   });
 
   test('fails if it cannot reconnect', async () => {

@@ -201,6 +201,11 @@ export class Sometimes<Name extends string = Condition> {
     this.#counts.set(condition, (this.#counts.get(condition) ?? 0) + 1);
   }
 
+  /** Returns those of these conditions that have not occurred, in words. */
+  unreached(conditions: readonly Name[]): string[] {
+    return conditions.filter((condition) => !this.#counts.has(condition)).map((condition) => `the situation "${condition}"`);
+  }
+
   /** Returns the counts as plain data that can be sent to another process. */
   entries(): [condition: string, count: number][] {
     return [...this.#counts];

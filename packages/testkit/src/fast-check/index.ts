@@ -7,6 +7,8 @@ export type { Actor, Stage } from '../scenario/scenario.js';
 export type { TransportContext, TransportFactory } from '../scenario/simulated-servers.js';
 export { ViolationError } from '../schedules/replay.js';
 export type { FaultOptions, FaultRun } from '../schedules/run-schedule.js';
+export type { TransportStep } from '../suites/transport/steps.js';
+export { type CheckTransportOptions, checkTransport } from './check-transport.js';
 export { acls, paths, requests } from './client-requests.js';
 export { type FaultSchedulesOptions, faultSchedules } from './fault-schedules.js';
 export { messages, notifications } from './peer-messages.js';

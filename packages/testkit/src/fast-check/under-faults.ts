@@ -1,9 +1,10 @@
 import * as fc from 'fast-check';
+import { unreachedByAll } from '../check/unreached.js';
 import type { FaultSchedule } from '../faults/schedule.js';
 import { checkMachineFaultOptions, isForMachine, type MachineFaultOptions } from '../machines/machine-fault-options.js';
 import { type MachineRun, newTally } from '../machines/machine-run.js';
 import { aimAtReplicas, explainMachineFailure, runWithSeed } from '../machines/machine-search.js';
-import { checkProgramNames, ViolationError } from '../schedules/replay.js';
+import { checkProgramNames, ViolationError, warnIfUnharmed } from '../schedules/replay.js';
 import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../schedules/run-schedule.js';
 import { shrinkSchedule } from '../schedules/shrink-schedule.js';
 
@@ -29,13 +30,16 @@ export function underFaults(schedules: Schedules, options: FaultOptions): Promis
 export async function underFaults(schedules: Schedules, options: FaultOptions | MachineFaultOptions): Promise<FaultRun> {
   if (isForMachine(options)) return machineUnderFaults(schedules, options);
   checkFaultOptions(options);
+  const passed: Pick<FaultRun, 'schedule' | 'unreached'>[] = [];
   let run: FaultRun | undefined;
   for (const [index, schedule] of (await drawSchedules(schedules, options)).entries()) {
     run = await runSchedule(schedule, options);
     if (run.violation !== undefined) throw await explainFailure(run, index + 1, options);
     checkProgramNames(run);
+    passed.push({ schedule, unreached: run.unreached });
   }
-  return run as FaultRun;
+  warnIfUnharmed(passed);
+  return Object.assign(run as FaultRun, { unreached: unreachedByAll(passed) });
 }
 
 /**
@@ -57,6 +61,7 @@ export async function replay(schedule: FaultSchedule, options: FaultOptions | Ma
   const run = isForMachine(options) ? (await runWithSeed(schedule, options.seed ?? 1, options)).run : await runSchedule(schedule, options);
   if (run.violation !== undefined) throw new ViolationError(run);
   checkProgramNames(run);
+  if (!isForMachine(options)) warnIfUnharmed([run]);
   return run;
 }
 

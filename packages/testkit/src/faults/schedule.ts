@@ -78,6 +78,21 @@ export type ProgramFault =
   /** The leader ends the sessions of the process at once, without waiting for their timeout. */
   | { readonly type: 'expireSession'; readonly program: ProgramTarget };
 
+export const PROGRAM_FAULT_TYPES: readonly ProgramFault['type'][] = [
+  'crashProgram',
+  'pauseProgram',
+  'isolateProgram',
+  'disconnect',
+  'loseRequest',
+  'loseReply',
+  'expireSession',
+];
+
+/** Returns a fault as the lists `unreached` name it. */
+export function nameFault(type: string): string {
+  return `the fault ${type}`;
+}
+
 /** Returns true for a type of fault that undoes writes which the ensemble has acknowledged. */
 export function losesWrites(type: Fault['type']): boolean {
   return type === 'restoreStore' || type === 'replaceStore';
@@ -85,8 +100,13 @@ export function losesWrites(type: Fault['type']): boolean {
 
 /** Returns a schedule as a JavaScript array literal, with one fault on each line. */
 export function formatSchedule(schedule: FaultSchedule): string {
-  const lines = schedule.map(({ atMs, type, ...rest }) => {
-    const fields = Object.entries({ atMs, type, ...rest }).map(([name, value]) => `${name}: ${literal(value)}`);
+  return formatRecords(schedule.map(({ atMs, type, ...rest }) => ({ atMs, type, ...rest })));
+}
+
+/** Does the same for any flat objects. */
+export function formatRecords(records: readonly object[]): string {
+  const lines = records.map((record) => {
+    const fields = Object.entries(record).map(([name, value]) => `${name}: ${literal(value)}`);
     return `  { ${fields.join(', ')} },\n`;
   });
   return lines.length === 0 ? '[]' : `[\n${lines.join('')}]`;

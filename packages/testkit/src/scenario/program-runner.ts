@@ -29,7 +29,8 @@ export class ProgramRunner {
   #processCount = 0;
   /** The number of requests that all processes of this program have sent. */
   requests = 0;
-  #plannedFate: Fate = 'pass';
+  /** The fault that waits for the next request. */
+  #planned: ProgramFault | undefined;
   #process: ActorProcess | undefined;
   #over = new AbortController();
   #connector: ActorConnector | undefined;
@@ -73,6 +74,11 @@ export class ProgramRunner {
 
   /** Performs a fault, whether it comes from a schedule or from a seed. */
   inject(fault: ProgramFault): void {
+    if (this.#perform(fault)) this.#run.struck.add(fault);
+  }
+
+  /** Returns true if the fault has had an effect already. */
+  #perform(fault: ProgramFault): boolean {
     switch (fault.type) {
       case 'crashProgram':
         return this.#crash();
@@ -86,26 +92,28 @@ export class ProgramRunner {
         return this.#expireSessions();
       case 'loseRequest':
       case 'loseReply':
-        this.#plannedFate = fault.type === 'loseRequest' ? 'lose request' : 'lose reply';
-        return;
+        this.#planned = fault;
+        return false;
       default:
         return unreachable(fault);
     }
   }
 
-  #cutConnections(): void {
-    if (this.#process === undefined) return;
+  #cutConnections(): boolean {
+    if (this.#process === undefined) return false;
     this.#run.note(`${this.id} loses its connections`);
     this.#connector?.cutAll();
+    return true;
   }
 
   /** Holds up everything between the process and the servers for a time. */
-  #isolate(ms: number): void {
+  #isolate(ms: number): boolean {
     const connector = this.#connector;
-    if (this.#process === undefined || connector === undefined) return;
+    if (this.#process === undefined || connector === undefined) return false;
     this.#beginSpan('cut off');
     connector.holdUp();
     this.#reconnectTimer = this.#environment.clock.setTimer(ms, () => this.#endIsolation());
+    return true;
   }
 
   #endIsolation(): void {
@@ -115,12 +123,13 @@ export class ProgramRunner {
   }
 
   /** Lets the process stand still for a time. */
-  #pause(ms: number): void {
+  #pause(ms: number): boolean {
     const process = this.#process;
-    if (process === undefined || process.isPaused) return;
+    if (process === undefined || process.isPaused) return false;
     this.#beginSpan('paused');
     process.pause();
     this.#resumeTimer = this.#environment.clock.setTimer(ms, () => this.#resume());
+    return true;
   }
 
   #resume(): void {
@@ -132,20 +141,24 @@ export class ProgramRunner {
   }
 
   /** Ends the process, as a crash does. The program runs again later. */
-  #crash(): void {
-    if (this.#process === undefined) return;
+  #crash(): boolean {
+    if (this.#process === undefined) return false;
     this.#run.note(`${this.id} dies`);
     this.endProcess();
     this.#restartLater();
+    return true;
   }
 
   /** Ends the sessions of the process from outside. */
-  #expireSessions(): void {
+  #expireSessions(): boolean {
+    let hasExpired = false;
     for (const client of this.#clients)
       if (this.#environment.expire(client)) {
         this.#process?.evict();
         this.#run.note(`${this.id} has its session ended from outside`);
+        hasExpired = true;
       }
+    return hasExpired;
   }
 
   #beginSpan(text: Span): void {
@@ -162,7 +175,7 @@ export class ProgramRunner {
 
   /** Ends all faults of the process, and tells the program to finish. */
   finish(): void {
-    this.#plannedFate = 'pass';
+    this.#planned = undefined;
     this.#endIsolation();
     this.#resume();
     const over = this.#over;
@@ -263,10 +276,16 @@ export class ProgramRunner {
 
   #nextFate(): Fate {
     const { interruption } = this.#run;
-    const planned = this.#plannedFate;
-    this.#plannedFate = 'pass';
+    const planned = this.#planned;
+    this.#planned = undefined;
     this.requests++;
-    return interruption?.part === this.name && interruption.request === this.requests ? interruption.fate : planned;
+    if (interruption?.part === this.name && interruption.request === this.requests) {
+      this.#run.struck.add({ type: interruption.fate === 'lose request' ? 'loseRequest' : 'loseReply', program: this.name });
+      return interruption.fate;
+    }
+    if (planned === undefined) return 'pass';
+    this.#run.struck.add(planned);
+    return planned.type === 'loseRequest' ? 'lose request' : 'lose reply';
   }
 }
 

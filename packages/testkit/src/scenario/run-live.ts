@@ -7,6 +7,7 @@ import { Client, type Connector } from '@quorate/client';
 import { endsWithin } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { Verdict, type Violation } from '../check/verdict.js';
+import { PROGRAM_FAULT_TYPES } from '../faults/schedule.js';
 import { RandomStreams, STREAMS } from '../world/random-streams.js';
 import { RandomProgramFaults } from './random-program-faults.js';
 import type { Scenario } from './scenario.js';
@@ -24,6 +25,8 @@ export interface LiveRunOptions {
 export interface LiveRun {
   readonly violation: Violation | undefined;
   readonly faults: number;
+  /** The kinds of faults that have had no effect in this run. */
+  readonly unreached: readonly string[];
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
   /** The notes of the run, with their times. */
   readonly record: readonly string[];
@@ -66,7 +69,8 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
   faults.end();
   run.checkRules();
   run.endProcesses();
-  return { violation: verdict.violation, faults: faults.count, sometimes: run.sometimes.entries(), record };
+  const unreached = run.unreachedFaults(PROGRAM_FAULT_TYPES);
+  return { violation: verdict.violation, faults: faults.count, unreached, sometimes: run.sometimes.entries(), record };
 }
 
 /** Ends the session of a client through another client, which has the session's id and password. */

@@ -3,8 +3,10 @@
  * virtual time, and everything follows from one seed.
  */
 
+import type { Condition } from '../check/sometimes.js';
 import type { Violation } from '../check/verdict.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
+import { PROGRAM_FAULT_TYPES } from '../faults/schedule.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { drawKnobs, type Knobs } from '../world/knobs.js';
 import { between, RandomStreams, STREAMS } from '../world/random-streams.js';
@@ -41,11 +43,25 @@ export interface SimulatedRun {
   /** The number of requests that each program has sent. */
   readonly requests: ReadonlyMap<string, number>;
   readonly faults: number;
+  /** The kinds of faults that have had no effect in this run. */
+  readonly unreached: readonly string[];
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
   readonly lastEvents: (count: number) => string[];
   /** The record of the run, if the option `record` was set. */
   readonly record?: RunRecord | undefined;
 }
+
+/** The faults of servers that a program can notice. */
+const SERVER_FAULTS: readonly Condition[] = [
+  'crash',
+  'crash of a serving leader',
+  'power lost on all servers at once',
+  'server paused',
+  'partition',
+  'one-way cut',
+  'slow links',
+  'leadership handed over',
+];
 
 /** Runs a scenario once. */
 export async function runSimulated(scenario: Scenario, options: SimulatedRunOptions): Promise<SimulatedRun> {
@@ -80,6 +96,7 @@ export async function runSimulated(scenario: Scenario, options: SimulatedRunOpti
     virtualMs: clock.now(),
     requests: stage.requests,
     faults: serverFaults.numbers.length + programFaults.count,
+    unreached: [...stage.unreachedFaults(PROGRAM_FAULT_TYPES), ...world.sometimes.unreached(SERVER_FAULTS)],
     sometimes: stage.sometimes.entries(),
     lastEvents: (count) => trace.last(count),
     record: trace.recorder?.record({ title: `${scenario.name}, seed ${seed}` }),

@@ -4,6 +4,7 @@ import type { Client, Connector } from '@quorate/client';
 import type { Clock, Random } from '@quorate/ports';
 import { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
+import { type Fault, nameFault, type ProgramFault, type ServerFault } from '../faults/schedule.js';
 import type { RandomStreams } from '../world/random-streams.js';
 import type { Fate } from './actor-connector.js';
 import { ProgramRunner } from './program-runner.js';
@@ -42,6 +43,8 @@ export interface Interruption {
 export class ScenarioRun implements Stage {
   readonly random: Random;
   readonly sometimes = new Sometimes<string>();
+  /** The faults that have had an effect, of programs and of a schedule. */
+  readonly struck = new Set<ProgramFault | ServerFault>();
   readonly #environment: RunEnvironment;
   readonly #runners: ProgramRunner[] = [];
   #isOver = false;
@@ -81,6 +84,12 @@ export class ScenarioRun implements Stage {
   /** The number of requests that each program has sent. */
   get requests(): ReadonlyMap<string, number> {
     return new Map(this.vulnerable.map(({ name, requests }) => [name, requests]));
+  }
+
+  /** Returns those of these types of which no fault has had an effect, in words. */
+  unreachedFaults(types: readonly Fault['type'][]): string[] {
+    const struck = new Set([...this.struck].map(({ type }) => type));
+    return types.filter((type) => !struck.has(type)).map(nameFault);
   }
 
   // The functions of `Stage` are bound, so that a scenario can destructure them.

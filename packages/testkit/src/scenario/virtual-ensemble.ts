@@ -1,7 +1,9 @@
 /** An ensemble for application tests, in which time passes only when the test says so. */
-import { type Clock, SeededRandom } from '@quorate/ports';
+import { type Clock, platformWarning, SeededRandom } from '@quorate/ports/internal';
 import { checkOption } from '@quorate/protocol/internal';
 import { Ensemble, type EnsembleOptions } from 'quorate';
+import { ContractError, type Finding } from '../monitors/contract-error.js';
+import { PortMonitors } from '../monitors/port-monitors.js';
 import { EagerClock } from './eager-clock.js';
 
 export interface VirtualEnsemble extends Ensemble {
@@ -27,6 +29,8 @@ export interface VirtualEnsembleOptions extends Omit<EnsembleOptions, 'clock'> {
   readonly startDate?: Date | number | undefined;
 }
 
+const SEED = 1;
+
 /** The end of the year 9999. */
 const START_MS_MAX = 253_402_300_799_999;
 
@@ -35,7 +39,8 @@ const TIMING = { tickTimeMs: 2_000, syncLimit: 5 };
 
 /**
  * Starts an `Ensemble` in virtual time. Calls that need no time can simply be awaited. Elections,
- * reconnections and timeouts happen during `advance` and `settle`.
+ * reconnections and timeouts happen during `advance` and `settle`. These and `close` reject with a
+ * `ContractError` if a `transport` or a `storage` of your own has broken a rule.
  *
  * @param options as for `Ensemble.start`, but `tickTimeMs` is 2,000 and `syncLimit` 5 if absent.
  *
@@ -50,12 +55,33 @@ export async function virtualEnsemble(options: VirtualEnsembleOptions = {}): Pro
   if ('clock' in options) throw new TypeError('a virtual ensemble has its own clock: pass yours to Ensemble.start instead');
   const { startDate, ...others } = options;
   const clock = new EagerClock(startDate === undefined ? undefined : millisecondsOf(startDate));
-  const ensemble = await clock.settle(Ensemble.start({ ...TIMING, random: new SeededRandom(1), ...others, clock }));
+  const monitors = new PortMonitors(warnOfLoss);
+  const checked = <T>(work: Promise<T>): Promise<T> =>
+    work.finally(() => {
+      const { finding } = monitors;
+      if (finding !== undefined) throw new ContractError({ ...finding, seed: SEED });
+    });
+  const starting = Ensemble.start({ ...TIMING, random: new SeededRandom(SEED), ...others, ...watchedPorts(others, monitors), clock });
+  const ensemble = await checked(clock.settle(starting));
+  const close = ensemble.close.bind(ensemble);
   return Object.assign(ensemble, {
     clock,
-    advance: (ms: number) => clock.advance(ms),
-    settle: <T>(promise?: PromiseLike<T>) => clock.settle(promise as PromiseLike<T>),
+    advance: (ms: number) => checked(clock.advance(ms)),
+    settle: <T>(promise?: PromiseLike<T>) => checked(clock.settle(promise as PromiseLike<T>)),
+    close: () => checked(close().then(() => monitors.finish())),
   });
+}
+
+/** Returns the user's ports behind the monitors. `Ensemble.start` refuses what is no function. */
+function watchedPorts({ transport, storage }: VirtualEnsembleOptions, monitors: PortMonitors): EnsembleOptions {
+  return {
+    ...(typeof transport === 'function' && { transport: (sid) => monitors.watchTransport(sid, transport(sid)) }),
+    ...(typeof storage === 'function' && { storage: (sid) => monitors.watchStorage(sid, storage(sid)) }),
+  };
+}
+
+function warnOfLoss({ rule, detail }: Finding): void {
+  platformWarning(`${detail}. Unless the test has emptied or restored that store, it breaks the rule "${rule}": run storageSuite on it`);
 }
 
 function millisecondsOf(date: Date | number): number {

@@ -26,6 +26,8 @@ const FIELDS = {
   expireSession: ['program'],
 } as const satisfies Record<Fault['type'], readonly string[]>;
 
+export const FAULT_TYPES = Object.keys(FIELDS) as readonly Fault['type'][];
+
 type Field = 'atMs' | (typeof FIELDS)[Fault['type']][number];
 type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
 
@@ -50,7 +52,7 @@ export function checkSchedule(schedule: unknown, servers: number): asserts sched
 /** Throws a TypeError about the argument `name` unless `type` is the type of a fault. */
 export function checkFaultType(type: unknown, name: string): asserts type is Fault['type'] {
   if (typeof type === 'string' && Object.hasOwn(FIELDS, type)) return;
-  throw new TypeError(`${name} must be one of ${Object.keys(FIELDS).join(', ')}, not ${literal(type)}`);
+  throw new TypeError(`${name} must be one of ${FAULT_TYPES.join(', ')}, not ${literal(type)}`);
 }
 
 function rulesFor(servers: number): Record<Field, Rule> {

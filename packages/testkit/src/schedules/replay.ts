@@ -1,4 +1,5 @@
-import { literal } from '../faults/schedule.js';
+import { platformWarning } from '@quorate/ports/internal';
+import { literal, nameFault } from '../faults/schedule.js';
 import { story } from '../picture/story.js';
 import type { FaultRun } from './run-schedule.js';
 
@@ -29,4 +30,14 @@ export function checkProgramNames({ schedule, programs }: FaultRun): void {
     if ('program' in fault && typeof fault.program === 'string' && !programs.includes(fault.program))
       throw new TypeError(`the program of a fault must be one of ${literal(programs)}, not ${literal(fault.program)}`);
   }
+}
+
+/** Warns if these runs had faults, but passed without meeting any of them. */
+export function warnIfUnharmed(runs: readonly Pick<FaultRun, 'schedule' | 'unreached'>[]): void {
+  const areMissed = runs.flatMap(({ schedule, unreached }) =>
+    schedule.filter(({ type }) => type !== 'heal').map(({ type }) => unreached.includes(nameFault(type))),
+  );
+  if (areMissed.length === 0 || areMissed.includes(false)) return;
+  const advice = 'Let the programs run until finishSignal aborts, and see that the target of a fault exists at its time';
+  platformWarning(`no fault of the ${areMissed.length} that were scheduled had an effect, so the test passed without faults. ${advice}`);
 }

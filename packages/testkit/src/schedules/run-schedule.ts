@@ -2,7 +2,7 @@
 
 import { checkByRules, checkFunction, checkOption, checkWhole, type OptionRule } from '@quorate/protocol/internal';
 import type { Violation } from '../check/verdict.js';
-import { type FaultSchedule, formatReplay } from '../faults/schedule.js';
+import { type FaultSchedule, formatReplay, nameFault } from '../faults/schedule.js';
 import { picture } from '../picture/picture.js';
 import { scenarioKnobs } from '../scenario/run-simulated.js';
 import type { Stage } from '../scenario/scenario.js';
@@ -10,8 +10,9 @@ import { ENDING_MS, ScenarioSimulator } from '../scenario/scenario-simulator.js'
 import type { TransportFactory } from '../scenario/simulated-servers.js';
 import type { RunEvent, RunRecord } from '../trace/run-record.js';
 import type { Knobs } from '../world/knobs.js';
-import { checkSchedule } from './check-schedule.js';
+import { checkSchedule, FAULT_TYPES } from './check-schedule.js';
 import { SchedulePlayer } from './schedule-player.js';
+import { TransportWatch } from './transport-watch.js';
 import { writeAndVerify } from './write-and-verify.js';
 
 /** The system under test: programs, a transport, or both. */
@@ -43,6 +44,11 @@ export interface FaultRun {
   readonly programs: readonly string[];
   /** The first rule that was violated; undefined if the run passed. */
   readonly violation: Violation | undefined;
+  /**
+   * The things not tried: faults that had no effect, and rules of a transport that no traffic has
+   * tested. The result of `underFaults` has what none of its runs has reached.
+   */
+  readonly unreached: readonly string[];
   readonly virtualMs: number;
   /** A hash of all events. A deterministic test has the same hash in each run of a schedule. */
   readonly traceHash: string;
@@ -78,10 +84,12 @@ export function checkFaultOptions(options: FaultOptions): void {
 export async function runSchedule(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun> {
   const { play = writeAndVerify, transport, servers = SERVERS } = options;
   checkSchedule(schedule, servers);
-  const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport, eventsKept: 1, record: true });
+  const watched: TransportFactory | undefined = transport && ((context) => watch.monitor.watch(context.sid, transport(context)));
+  const world = new ScenarioSimulator({ knobs: steadyKnobs(schedule, options), transport: watched, eventsKept: 1, record: true });
+  const watch = new TransportWatch(world, schedule);
   const player = new SchedulePlayer(schedule, world);
   await world.run({ play }, player);
-  return finishRun(world, player.schedule, { title: 'a run under faults', test: formatReplay(player.schedule) });
+  return finishRun(world, player.schedule, { title: 'a run under faults', test: formatReplay(player.schedule) }, transport && watch);
 }
 
 interface Presentation extends Pick<RunRecord, 'title' | 'test'> {
@@ -90,8 +98,14 @@ interface Presentation extends Pick<RunRecord, 'title' | 'test'> {
 }
 
 /** Lets the servers recover, and returns the outcome. */
-export async function finishRun(world: ScenarioSimulator, schedule: FaultSchedule, { focusOn, ...about }: Presentation): Promise<FaultRun> {
+export async function finishRun(
+  world: ScenarioSimulator,
+  schedule: FaultSchedule,
+  { focusOn, ...about }: Presentation,
+  watch?: TransportWatch,
+): Promise<FaultRun> {
   if (world.verdict.isClean) await awaitRecovery(world);
+  if (world.verdict.isClean) await watch?.finish().catch((error) => world.stage.failWith(error));
   const whole = world.trace.recorder?.record(about) as RunRecord;
   const { violation, events } = whole;
   const focus = violation && focusOn?.(events.slice(0, (violation.after ?? events.length) + 1));
@@ -99,6 +113,7 @@ export async function finishRun(world: ScenarioSimulator, schedule: FaultSchedul
   return {
     schedule,
     violation: world.verdict.violation,
+    unreached: [...unreachedFaults(world, schedule), ...(watch?.monitor.unreached ?? [])],
     virtualMs: world.clock.now(),
     traceHash: world.trace.hash,
     programs: world.stage.vulnerable.map(({ name }) => name),
@@ -107,6 +122,15 @@ export async function finishRun(world: ScenarioSimulator, schedule: FaultSchedul
       return picture(record);
     },
   };
+}
+
+/** Names the faults of the schedule that had no effect, and the types of which none had one. */
+function unreachedFaults({ stage }: ScenarioSimulator, schedule: FaultSchedule): string[] {
+  const missed = schedule.filter((fault) => fault.type !== 'heal' && !stage.struck.has(fault));
+  return [
+    ...missed.map(({ type, atMs }) => `${nameFault(type)} at ${atMs} ms`),
+    ...stage.unreachedFaults(FAULT_TYPES.filter((type) => type !== 'heal')),
+  ];
 }
 
 /** Fails the run unless every server serves again, with the same transactions as the others. */

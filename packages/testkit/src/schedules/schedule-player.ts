@@ -19,6 +19,8 @@ export class SchedulePlayer implements FaultSource {
   readonly #crashed = new Map<Sid, () => void>();
   /** The backups of all disks, by the fault that will restore them. */
   readonly #backups = new Map<ServerFault, readonly DiskBackup[]>();
+  /** True if the fault that was begun last has had its effect. */
+  #hasStruck = false;
   #hasEnded = false;
 
   constructor(schedule: FaultSchedule, world: ScenarioSimulator) {
@@ -36,11 +38,12 @@ export class SchedulePlayer implements FaultSource {
     for (const [index, fault] of this.schedule.entries()) {
       clock.setTimer(fault.atMs, () => {
         if (this.#hasEnded) return;
-        if (!('program' in fault)) return this.begin(fault);
+        if (!('program' in fault)) return this.#play(fault);
         const runner = this.#findProgram(fault);
         if (runner === undefined) return;
-        this.schedule[index] = { ...fault, program: runner.name };
-        if (fault.type !== 'isolateProgram' || !runner.isIsolated) runner.inject(fault);
+        const named = { ...fault, program: runner.name };
+        this.schedule[index] = named;
+        if (fault.type !== 'isolateProgram' || !runner.isIsolated) runner.inject(named);
       });
     }
   }
@@ -48,6 +51,12 @@ export class SchedulePlayer implements FaultSource {
   end(): void {
     this.#hasEnded = true;
     this.#heal();
+  }
+
+  #play(fault: ServerFault): void {
+    this.#hasStruck = false;
+    this.begin(fault);
+    if (this.#hasStruck) this.#world.stage.struck.add(fault);
   }
 
   /** Begins a fault of the ensemble now. The playground calls this for each click. */
@@ -68,6 +77,7 @@ export class SchedulePlayer implements FaultSource {
       case 'crash':
         return this.#crash(server, fault.forMs);
       case 'restart':
+        this.#hasStruck = true;
         this.#crash(server, undefined);
         return this.#crashed.get(server)?.();
       case 'pause':
@@ -112,7 +122,8 @@ export class SchedulePlayer implements FaultSource {
   #loseDisk(server: Sid, forMs: number | undefined): void {
     const { ensemble, trace } = this.#world;
     this.#crash(server, forMs);
-    if (!ensemble.canRestore(server)) return;
+    this.#hasStruck = ensemble.canRestore(server);
+    if (!this.#hasStruck) return;
     trace.noteText(`** the disk of S${server} is lost`);
     injectFault(this.#world, { type: 'wipeDisk', server });
   }
@@ -130,6 +141,7 @@ export class SchedulePlayer implements FaultSource {
     for (const sid of ensemble.sids) this.#crash(sid, fault.forMs);
     trace.noteText(`** the store ${fault.type === 'replaceStore' ? 'is replaced by an empty one' : `goes back by ${fault.backMs} ms`}`);
     injectFault(this.#world, { type: 'restoreAllDisks', backups });
+    this.#hasStruck = true;
     stage.wentBackAtMs = clock.now();
   }
 
@@ -172,6 +184,7 @@ export class SchedulePlayer implements FaultSource {
       onEnded?.();
     };
     this.#outages.add(end);
+    this.#hasStruck = true;
     if (forMs !== undefined) clock.setTimer(forMs, end);
     return end;
   }

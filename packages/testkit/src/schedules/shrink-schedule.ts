@@ -27,7 +27,10 @@ export function shrinkSchedule<Run extends Outcome>(failed: Run, run: (schedule:
 }
 
 /** Does the same for any input of a run. */
-export function shrink<Run extends Outcome, Input>(failed: Run, { simpler, keyOf, run }: Shrinking<Run, Input>): Promise<Run> {
+export function shrink<Run extends Pick<Outcome, 'violation'>, Input>(
+  failed: Run,
+  { simpler, keyOf, run }: Shrinking<Run, Input>,
+): Promise<Run> {
   const tried = new Set<string>();
   const simplify = async (best: Run): Promise<Run> => {
     for (const input of simpler(best)) {

@@ -5,6 +5,7 @@ import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
 import { isReplaceable, type ProposedTxn } from '../check/reference-history.js';
 import { portableServerState } from '../check/replica-digest-checker.js';
+import { conditionsOf } from '../check/sometimes.js';
 import type { Violation } from '../check/verdict.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
@@ -14,6 +15,7 @@ import { ClientWire } from '../load/client-wire.js';
 import { configInLedgerTxn, LedgerServer } from '../load/ledger.js';
 import { LedgerLoad } from '../load/ledger-load.js';
 import type { Load } from '../load/load.js';
+import { PortMonitors } from '../monitors/port-monitors.js';
 import { SimWorld } from '../sim-world.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { RunRecorder } from '../trace/run-recorder.js';
@@ -45,7 +47,10 @@ export interface SimulationOptions {
   readonly eventsKept?: number | undefined;
   /** True to record the run for `story` and `picture`; false if absent. */
   readonly record?: boolean | undefined;
-  /** Wraps the storage or the transport of every server, for tests of the checkers. */
+  /**
+   * Wraps the storage or the transport of every server. If the result breaks a rule of its
+   * interface, and no property of Zab is violated, that rule is the violation of the run.
+   */
   readonly wrapStorage?: ((storage: Storage, sid: Sid, process: SimProcess) => Storage) | undefined;
   readonly wrapTransport?: ((transport: Transport, sid: Sid) => Transport) | undefined;
   /** Called when the faults end and the ensemble must begin to recover. */
@@ -73,6 +78,8 @@ export interface SimulationResult {
   readonly outages: readonly number[];
   /** The number of times that each rare condition of interest has occurred. */
   readonly sometimes: readonly (readonly [condition: string, count: number])[];
+  /** The faults and other conditions of interest that have not occurred. */
+  readonly unreached: readonly string[];
   /** Formats the last events as a message sequence. This is slow, so it is done on demand. */
   readonly lastEvents: (count: number, options?: { readonly all?: boolean }) => string[];
   /** The record of the run, if the option `record` was set. */
@@ -94,6 +101,7 @@ class Simulation extends SimWorld {
   readonly #options: SimulationOptions;
   readonly #tasks = new TaskRunner(this.clock, this.verdict);
   readonly #availability = new Availability(this);
+  readonly #monitors = new PortMonitors();
   readonly #checker: ZabChecker;
   readonly #faults: RandomFaults;
   readonly #load: Load;
@@ -139,6 +147,9 @@ class Simulation extends SimWorld {
     } catch (error) {
       this.verdict.fail('UnexpectedException', (error as Error).stack ?? String(error));
     }
+    this.#monitors.finish();
+    const { finding } = this.#monitors;
+    if (finding !== undefined) this.verdict.fail(finding.rule, finding.detail);
     return this.#result();
   }
 
@@ -187,6 +198,7 @@ class Simulation extends SimWorld {
   }
 
   #makeEnsemble<M extends SimServer>(createServer: (context: ServerContext) => M): SimEnsemble<M> {
+    const { wrapStorage, wrapTransport } = this.#options;
     return new SimEnsemble(this, {
       observer: new EnsembleRecorder(this, this.#checker, (sid, effect) => {
         this.#availability.onEffect(sid, effect);
@@ -194,8 +206,10 @@ class Simulation extends SimWorld {
       }),
       createServer,
       required: this.knobs.reconfigures === true ? () => requiredConfigs(this.#checker.reference) : undefined,
-      wrapStorage: this.#options.wrapStorage,
-      wrapTransport: this.#options.wrapTransport,
+      wrapStorage:
+        wrapStorage &&
+        ((storage, sid, process) => this.#monitors.watchStorage(sid, wrapStorage(storage, sid, process), this.ensemble.disk(sid).losses)),
+      wrapTransport: wrapTransport && ((transport, sid) => this.#monitors.watchTransport(sid, wrapTransport(transport, sid))),
     });
   }
 
@@ -213,6 +227,7 @@ class Simulation extends SimWorld {
       clients: this.knobs.clients,
       outages: this.#availability.outages,
       sometimes: this.sometimes.entries(),
+      unreached: this.sometimes.unreached(conditionsOf(this.#options.level ?? 'server', this.knobs)),
       lastEvents: (count, how) => this.trace.last(count, how),
       record: this.trace.recorder?.record({ title: `seed ${this.#options.seed}`, test: seedAsTest(this.#options) }),
     };

@@ -1,5 +1,6 @@
 /** The shape that all contract suites share: a list of clauses, each of which becomes a test. */
-import { ContractError } from './contract-error.js';
+import { platformWarning } from '@quorate/ports/internal';
+import { ContractError } from '../monitors/contract-error.js';
 import { type SuiteWorld, Trial, type TrialOptions } from './trial.js';
 
 /** The two functions that vitest, node:test, Jest and Bun all have. */
@@ -28,12 +29,14 @@ export interface ContractClause<World> {
   readonly name: string;
   /** The kind of test, which decides how often it runs: see `SuiteOptions.runs`. */
   readonly kind?: 'generated' | 'expensive';
+  /** Returns why the test cannot run in this world; undefined if it can. */
+  lacks?(world: World): string | undefined;
   /** Runs the test once. @throws ContractError if the implementation breaks a rule. */
   check(world: World, options?: TrialOptions): Promise<void>;
 }
 
 /** A clause as a suite writes it, in terms of that suite's fixture. */
-export interface Clause<Fixture> extends Omit<ContractClause<never>, 'check'> {
+export interface Clause<Fixture, World = SuiteWorld> extends Omit<ContractClause<World>, 'check'> {
   check(fixture: Fixture, trial: Trial): Promise<void>;
 }
 
@@ -43,20 +46,15 @@ const RUNS_PER_EXPENSIVE_RUN = 100;
 /** Turns clauses into tests that each set up a fixture, name their rule and clean up. */
 export function defineContract<World extends SuiteWorld, Fixture>(
   setUp: (world: World, trial: Trial) => Fixture | Promise<Fixture>,
-  clauses: readonly Clause<Fixture>[],
+  clauses: readonly Clause<Fixture, NoInfer<World>>[],
 ): readonly ContractClause<World>[] {
   return clauses.map((clause) => ({
     ...clause,
     async check(world, options = {}) {
+      const lack = clause.lacks?.(world);
+      if (lack !== undefined) return reportNotRun(clause.name, lack);
       const trial = new Trial(clause.name, world, options);
-      try {
-        await clause.check(await setUp(world, trial), trial);
-        await trial.finish();
-      } catch (cause) {
-        throw cause instanceof ContractError ? cause : trial.error({ detail: `unexpected ${String(cause)}`, cause });
-      } finally {
-        trial.cleanUp();
-      }
+      await trial.run(async () => clause.check(await setUp(world, trial), trial));
     },
   }));
 }
@@ -75,21 +73,42 @@ export function registerSuite<World extends SuiteWorld>(
   if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be above 0, not ${timeoutMs}`);
   describe(title, () => {
     for (const clause of contract) {
-      test(clause.name, async () => {
-        for (let run = 0; run < countRuns(clause, runs); run++) {
-          const created = await world();
-          try {
-            await clause.check(created, { ...options, seed: seed + run });
-          } catch (error) {
-            if (error instanceof ContractError) await options.onFailure?.(error);
-            throw error;
-          } finally {
-            await created.close?.();
-          }
-        }
-      });
+      // Runners inspect a test's parameters: Jest would pass `done`, and vitest look for fixtures.
+      // A bound function shows none.
+      test(clause.name, (runClause<World>).bind(undefined, clause, options));
     }
   });
+}
+
+/** The argument that vitest and node:test pass to a test. Jest and Bun pass none. */
+interface TestContext {
+  skip?(reason: string): void;
+}
+
+async function runClause<World extends SuiteWorld>(
+  clause: ContractClause<World>,
+  options: SuiteOptions<World>,
+  context: TestContext = {},
+): Promise<void> {
+  const { world, runs, seed = 1 } = options;
+  for (let run = 0; run < countRuns(clause, runs); run++) {
+    const created = await world();
+    try {
+      const lack = clause.lacks?.(created);
+      if (lack !== undefined) return reportNotRun(clause.name, lack, context);
+      await clause.check(created, { ...options, seed: seed + run });
+    } catch (error) {
+      if (error instanceof ContractError) await options.onFailure?.(error);
+      throw error;
+    } finally {
+      await created.close?.();
+    }
+  }
+}
+
+function reportNotRun(name: string, lack: string, context?: TestContext): void {
+  if (typeof context?.skip === 'function') context.skip(`not run, because ${lack}`);
+  else platformWarning(`the test "${name}" was not run, because ${lack}`);
 }
 
 function countRuns({ kind }: ContractClause<never>, runs: number | undefined): number {

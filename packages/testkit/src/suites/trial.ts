@@ -1,8 +1,9 @@
 import { pause } from '@quorate/client/internal';
 import { type Clock, type Random, realClock, SeededRandom } from '@quorate/ports';
 import { difference } from '../check/difference.js';
+import { ContractError, type Finding } from '../monitors/contract-error.js';
+import { NO_EARLY_CALLBACK, ONE_CALLBACK } from '../monitors/rules.js';
 import type { RunRecord } from '../trace/run-record.js';
-import { ContractError, type Finding } from './contract-error.js';
 import { runMicrotasks } from './waiting.js';
 
 /** A world that does its own waiting and cleaning up. */
@@ -31,11 +32,14 @@ export interface TrialOptions {
   readonly timeoutMs?: number;
 }
 
-export const NO_EARLY_CALLBACK = 'no callback runs before the method has returned';
+/** A finding whose rule is the name of the test, if absent. */
+type TrialFinding = Omit<Finding, 'rule'> & { readonly rule?: string };
 
 const REAL_TIMEOUT_MS = 3_000;
 const VIRTUAL_TIMEOUT_MS = 60_000;
 const SETTLE_POLLS = 10;
+/** How often the world settles before a message that was overtaken counts as lost. */
+const LATE_SETTLES_MAX = 30;
 const VIRTUAL_SETTLE_STEP_MS = 10;
 
 /** One run of one clause: its randomness, its waiting and its verdict. */
@@ -43,14 +47,14 @@ export class Trial {
   readonly seed: number;
   readonly random: Random;
   readonly isVirtual: boolean;
+  readonly timeoutMs: number;
   /** The source of the record that a failure carries, if the suite keeps one. */
   toRecord: ((title: string, rule: string, detail: string) => RunRecord) | undefined;
   readonly #rule: string;
   readonly #world: SuiteWorld;
-  readonly #timeoutMs: number;
   readonly #finalChecks: (() => void)[] = [];
   readonly #cleanUps: (() => void)[] = [];
-  #reported: (() => Finding) | undefined;
+  #reported: (() => TrialFinding) | undefined;
 
   constructor(rule: string, world: SuiteWorld, { seed = 1, timeoutMs }: TrialOptions) {
     this.seed = seed;
@@ -58,7 +62,7 @@ export class Trial {
     this.isVirtual = world.clock?.advance !== undefined;
     this.#rule = rule;
     this.#world = world;
-    this.#timeoutMs = timeoutMs ?? (this.isVirtual ? VIRTUAL_TIMEOUT_MS : REAL_TIMEOUT_MS);
+    this.timeoutMs = timeoutMs ?? (this.isVirtual ? VIRTUAL_TIMEOUT_MS : REAL_TIMEOUT_MS);
   }
 
   get hasFailed(): boolean {
@@ -69,7 +73,7 @@ export class Trial {
     return (this.#world.clock ?? realClock).now();
   }
 
-  error(finding: Finding): ContractError {
+  error(finding: TrialFinding): ContractError {
     const { rule = this.#rule, detail } = finding;
     return new ContractError({ ...finding, rule, seed: this.seed }, this.toRecord?.(`${this.#rule}, seed ${this.seed}`, rule, detail));
   }
@@ -90,12 +94,12 @@ export class Trial {
    * report wins. It is explained after the world has settled, when a late message can be told from
    * a lost one.
    */
-  report(explain: () => Finding): void {
+  report(explain: () => TrialFinding): void {
     this.#reported ??= explain;
   }
 
   /** Waits for a condition. `awaited` names the event, or explains why it has not happened. */
-  async until(holds: () => boolean, awaited: string | (() => Finding)): Promise<void> {
+  async until(holds: () => boolean, awaited: string | (() => TrialFinding)): Promise<void> {
     let isOver = false;
     const poll = (): boolean => (isOver ||= this.hasFailed || holds());
     let cause: unknown;
@@ -103,7 +107,9 @@ export class Trial {
     else await this.#world.until(poll).catch((error: unknown) => (cause = error));
     await this.#throwReported();
     if (isOver && cause === undefined) return;
-    throw this.error({ ...(typeof awaited === 'string' ? { detail: `timed out waiting for ${awaited}` } : awaited()), cause });
+    const finding = typeof awaited === 'string' ? { detail: `timed out waiting for ${awaited}` } : awaited();
+    const limit = this.#world.until === undefined ? `; timeoutMs is ${this.timeoutMs}` : '';
+    throw this.error({ ...finding, detail: finding.detail + limit, cause });
   }
 
   /** Waits for a promise of the world, which may need virtual time to pass. */
@@ -119,7 +125,7 @@ export class Trial {
   async call<T>(name: string, start: (done: (result: T) => void) => void): Promise<T> {
     const results: T[] = [];
     start((result) => {
-      if (results.push(result) > 1) this.report(() => ({ rule: 'a callback runs once', detail: `${name} called back twice` }));
+      if (results.push(result) > 1) this.report(() => ({ rule: ONE_CALLBACK, detail: `${name} called back twice` }));
     });
     if (results.length > 0) throw this.error({ rule: NO_EARLY_CALLBACK, detail: `${name} called back synchronously` });
     await this.until(() => results.length > 0, `the callback of ${name}`);
@@ -148,18 +154,22 @@ export class Trial {
     this.#cleanUps.push(task);
   }
 
-  async finish(): Promise<void> {
-    await this.#throwReported();
-    for (const check of this.#finalChecks) check();
-  }
-
-  cleanUp(): void {
-    for (const task of this.#cleanUps) task();
+  /** Runs a test and the final checks, and cleans up. @throws ContractError for any failure. */
+  async run(test: () => Promise<void>): Promise<void> {
+    try {
+      await test();
+      for (const check of this.#finalChecks) check();
+      await this.#throwReported();
+    } catch (cause) {
+      throw cause instanceof ContractError ? cause : this.error({ detail: `unexpected ${String(cause)}`, cause });
+    } finally {
+      for (const task of this.#cleanUps) task();
+    }
   }
 
   /** Adds up the waits instead of reading a clock, so that a stalled process does not time out. */
   async #pollUntilTimeout(poll: () => boolean): Promise<void> {
-    for (let polls = 0, waitedMs = 0; !poll() && waitedMs < this.#timeoutMs; polls++) {
+    for (let polls = 0, waitedMs = 0; !poll() && waitedMs < this.timeoutMs; polls++) {
       // Virtual time starts slowly, so that promises resolve before the implementation's timeouts.
       const stepMs = this.isVirtual ? polls >> 4 : 1;
       await this.wait(stepMs);
@@ -170,6 +180,7 @@ export class Trial {
   async #throwReported(): Promise<void> {
     if (this.#reported === undefined) return;
     await this.settle();
+    for (let i = 0; i < LATE_SETTLES_MAX && this.#reported().isTentative; i++) await this.settle();
     throw this.error(this.#reported());
   }
 }

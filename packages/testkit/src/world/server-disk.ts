@@ -62,6 +62,8 @@ export abstract class ServerDisk {
   isFull = false;
   /** The error of the next flush. */
   failure: string | undefined;
+  /** The number of faults that have destroyed durable data. */
+  losses = 0;
   protected readonly options: ServerDiskOptions;
   /** The process that has the disk open. */
   protected process: SimProcess | undefined;
@@ -131,6 +133,7 @@ export abstract class ServerDisk {
   /** Reports that a fault has left only `image` on the disk. */
   protected reportLoss(image: StoredImage): void {
     assert(this.process === undefined, 'a disk is replaced only while it is closed');
+    this.losses++;
     this.options.observer.onStoreLost?.(this.options.sid, image);
   }
 }

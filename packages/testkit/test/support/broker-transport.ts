@@ -1,8 +1,7 @@
 /** A transport over a simulated message broker, with at most one of the bugs that such code has. */
 import { type Clock, VirtualClock } from '@quorate/ports';
-import { transportSuite } from '@quorate/testkit';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
-import type { Suite } from './run-suite.js';
+import { type SampleTransport, sampleTransport } from './run-suite.js';
 
 type Bug =
   | 'last waiter'
@@ -133,7 +132,7 @@ function delay(clock: Clock, ms: number): Promise<void> {
   return new Promise((resolve) => clock.setTimer(ms, resolve));
 }
 
-export function overBroker(bug?: Bug): Suite {
+export function overBroker(bug?: Bug): SampleTransport {
   const world = () => {
     const broker = new Broker();
     return {
@@ -144,5 +143,5 @@ export function overBroker(bug?: Bug): Suite {
       mendMedium: () => void (broker.isUp = true),
     };
   };
-  return (options) => transportSuite({ ...options, world });
+  return sampleTransport(world);
 }

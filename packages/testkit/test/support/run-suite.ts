@@ -1,20 +1,27 @@
 /** Runs contract suites without a test runner. */
-import { ContractError, type SuiteOptions } from '@quorate/testkit';
+import { ContractError, type SuiteOptions, type TransportSuiteWorld, transportSuite } from '@quorate/testkit';
 
 export type RunOptions = Omit<SuiteOptions<never>, 'world'>;
 
 /** A suite, applied to one implementation. */
 export type Suite = (options: RunOptions) => void;
 
+/** The suite of a transport, with its world. */
+export type SampleTransport = Suite & { readonly world: () => TransportSuiteWorld };
+
+export function sampleTransport(world: SampleTransport['world']): SampleTransport {
+  return Object.assign((options: RunOptions) => transportSuite({ ...options, world }), { world });
+}
+
 /** An implementation with a bug, and the message that its suite must fail with. */
-export type Broken = readonly [suite: Suite, message: RegExp];
+export type Broken<Sample = Suite> = readonly [suite: Sample, message: RegExp];
 
 /** Runs the tests in order, and returns the first failure. */
 export async function firstFailure(suite: Suite, options: Omit<RunOptions, 'test'> = {}): Promise<ContractError | undefined> {
-  const bodies: (() => Promise<void>)[] = [];
+  const bodies: ((context: { skip(): void }) => Promise<void>)[] = [];
   suite({ ...options, test: (_, body) => bodies.push(body) });
   try {
-    for (const body of bodies) await body();
+    for (const body of bodies) await body({ skip() {} });
     return undefined;
   } catch (error) {
     if (error instanceof ContractError) return error;
@@ -22,9 +29,19 @@ export async function firstFailure(suite: Suite, options: Omit<RunOptions, 'test
   }
 }
 
+/** Returns a `test` that leaves out the tests for which a world needs optional members. */
+export function unconditional(test: RunOptions['test']): RunOptions['test'] {
+  return (name, body) => {
+    if (!name.startsWith('if the ')) test(name, body);
+  };
+}
+
 /** Returns a view of an object in which some methods are replaced. */
 export function override<T extends object>(target: T, methods: Partial<NoInfer<T>>): T {
   return new Proxy(target, {
-    get: (_, key) => Reflect.get(methods, key) ?? (Reflect.get(target, key) as (() => void) | undefined)?.bind(target),
+    get(_, key) {
+      const inner: unknown = Reflect.get(target, key);
+      return Reflect.get(methods, key) ?? (typeof inner === 'function' ? inner.bind(target) : inner);
+    },
   });
 }

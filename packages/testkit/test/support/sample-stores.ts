@@ -109,7 +109,7 @@ export const BROKEN_STORES: Record<string, Broken> = {
   ],
   'forgets an epoch': [
     changedStore({ storage: (inner) => ({ saveAcceptedEpoch: (_, done) => inner.saveAcceptedEpoch(0, done) }) }),
-    /"both epochs survive a restart": after a restart: acceptedEpoch is 0, expected 70001/,
+    /"a restart keeps every completed call": recover: acceptedEpoch is 0, expected 1/,
   ],
   'shows old bytes in a new file': [
     changedDisk(recyclesFiles),

@@ -1,6 +1,5 @@
 /** Transports in virtual time: correct ones, and ones with a single bug. */
 import { type Clock, SeededRandom, VirtualClock } from '@quorate/ports';
-import { transportSuite } from '@quorate/testkit';
 import {
   type Channel,
   type ChannelHandler,
@@ -15,17 +14,17 @@ import {
   zookeeperWire,
 } from '@quorate/zab';
 import { overBroker } from './broker-transport.js';
-import { type Broken, override, type Suite } from './run-suite.js';
+import { type Broken, override, type SampleTransport, sampleTransport } from './run-suite.js';
 
-function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): Suite {
+function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): SampleTransport {
   const world = () => {
     const clock = new VirtualClock();
     return { clock, transport: createNetwork(clock) };
   };
-  return (options) => transportSuite({ ...options, world });
+  return sampleTransport(world);
 }
 
-function inFrames(alter: MemoryByteNetwork['alter']): Suite {
+function inFrames(alter: MemoryByteNetwork['alter']): SampleTransport {
   return suiteOf((clock) => {
     const network = Object.assign(new MemoryByteNetwork({ clock }), { alter });
     const random = new SeededRandom(1);
@@ -34,37 +33,37 @@ function inFrames(alter: MemoryByteNetwork['alter']): Suite {
 }
 
 /** The methods to replace in one server's transport. */
-interface Changes {
+export interface Changes {
   channel?(inner: Channel): Partial<Channel>;
   handler?(inner: ChannelHandler): Partial<ChannelHandler>;
   transport?(inner: Transport): Partial<Transport>;
   sender?(from: Sid): Sid;
 }
 
-function changed(createChanges: (clock: Clock) => Changes): Suite {
+function changed(createChanges: (clock: Clock) => Changes): SampleTransport {
   return suiteOf((clock) => {
     const network = new MemoryNetwork({ clock });
-    return (sid) => {
-      const inner = network.transport(sid);
-      const { channel, handler, transport, sender = (from) => from } = createChanges(clock);
-      const wrapChannel = (given: Channel) => override(given, channel?.(given) ?? {});
-      const wrapHandler = (given: ChannelHandler) => override(given, handler?.(given) ?? {});
-      return override(inner, {
-        start: (server) =>
-          inner.start({
-            onNotification: (from, notification) => server.onNotification(sender(from), notification),
-            onChannel: (from, accepted) => wrapHandler(server.onChannel(sender(from), wrapChannel(accepted))),
-          }),
-        open: (to, given) => wrapChannel(inner.open(to, wrapHandler(given))),
-        ...transport?.(inner),
-      });
-    };
+    return (sid) => withChanges(network.transport(sid), createChanges(clock));
+  });
+}
+
+export function withChanges(inner: Transport, { channel, handler, transport, sender = (from) => from }: Changes): Transport {
+  const wrapChannel = (given: Channel) => override(given, channel?.(given) ?? {});
+  const wrapHandler = (given: ChannelHandler) => override(given, handler?.(given) ?? {});
+  return override(inner, {
+    start: (server) =>
+      inner.start({
+        onNotification: (from, notification) => server.onNotification(sender(from), notification),
+        onChannel: (from, accepted) => wrapHandler(server.onChannel(sender(from), wrapChannel(accepted))),
+      }),
+    open: (to, given) => wrapChannel(inner.open(to, wrapHandler(given))),
+    ...transport?.(inner),
   });
 }
 
 /** Sends other messages in place of a message. `all` has the channel's messages up to this one. */
-export function sending(replace: (message: Message, all: readonly Message[]) => readonly Message[]): Suite {
-  return changed(() => ({
+export function replacing(replace: (message: Message, all: readonly Message[]) => readonly Message[]): Changes {
+  return {
     channel(inner) {
       const all: Message[] = [];
       return {
@@ -74,10 +73,14 @@ export function sending(replace: (message: Message, all: readonly Message[]) => 
         },
       };
     },
-  }));
+  };
 }
 
-export function notifying(replace: (notification: Notification) => Notification): Suite {
+export function sending(replace: Parameters<typeof replacing>[0]): SampleTransport {
+  return changed(() => replacing(replace));
+}
+
+export function notifying(replace: (notification: Notification) => Notification): SampleTransport {
   return changed(() => ({ transport: (inner) => ({ notify: (to, notification) => inner.notify(to, replace(notification)) }) }));
 }
 
@@ -117,7 +120,7 @@ const diesWhenIdle = (clock: Clock): Changes => ({
   },
 });
 
-const reusesItsBuffer = (): Changes => ({
+export const reusesItsBuffer = (): Changes => ({
   handler: (inner) => ({
     onMessage(message) {
       const copy = structuredClone(message);
@@ -136,7 +139,7 @@ const withoutBackpressure = (clock: Clock): Changes => ({
   }),
 });
 
-export const CORRECT_TRANSPORTS: Record<string, Suite> = {
+export const CORRECT_TRANSPORTS: Record<string, SampleTransport> = {
   MemoryNetwork: changed(() => ({})),
   'over a broker': overBroker(),
   'framed, with split chunks': inFrames((chunk) => [chunk.subarray(0, 7), chunk.subarray(7)]),
@@ -148,7 +151,7 @@ export const CORRECT_TRANSPORTS: Record<string, Suite> = {
   }),
 };
 
-export const BROKEN_TRANSPORTS: Record<string, Broken> = {
+export const BROKEN_TRANSPORTS: Record<string, Broken<SampleTransport>> = {
   'loses a message': [
     sending((message, { length }) => (length === 50 ? [] : [message])),
     /"no message is lost": message 50 of 100 \(SYNC\) is missing: message 51 arrived instead, server 1 → 2/,

@@ -8,8 +8,8 @@ import {
   SeededRandom,
   VirtualClock,
 } from '@quorate/ports/internal';
+import { ContractError } from '../../monitors/contract-error.js';
 import { pick, shuffled } from '../../world/random-streams.js';
-import { ContractError } from '../contract-error.js';
 import { judgeRecovery } from './timeline.js';
 import { describeCall, type Moment, recover, runWorkload, SECTOR_BYTES, type StorageWorkload } from './workload.js';
 
@@ -20,6 +20,8 @@ export const FAULT_RULES = {
   stopsAfterError: 'no call succeeds after an error',
   answered: 'every call completes',
 } as const;
+
+const METHODS = ['append', 'truncate', 'saveAcceptedEpoch', 'saveCurrentEpoch', 'saveMark', 'installSnapshot', 'saveSnapshot', 'readLog'];
 
 /** With up to this many unflushed parts, every subset of them is tried. */
 const EXHAUSTIVE_PARTS_MAX = 6;
@@ -40,10 +42,21 @@ export class StorageFaults {
   readonly counts = { powerLosses: 0, lossesDuringRecovery: 0, failedCalls: 0, toleratedCalls: 0 };
   readonly #workload: StorageWorkload;
   readonly #random: Random;
+  readonly #triedRules = new Set<string>();
+  #made: readonly string[] = [];
 
   constructor(workload: StorageWorkload) {
     this.#workload = workload;
     this.#random = new SeededRandom(workload.seed + 1);
+  }
+
+  /** The rules that no fault has tried so far, and the methods that the workload has not called. */
+  get unreached(): readonly string[] {
+    const rules = [FAULT_RULES.durable, FAULT_RULES.recoveryDurable, FAULT_RULES.errorReported];
+    return [
+      ...rules.filter((rule) => !this.#triedRules.has(rule)).map((rule) => `the rule "${rule}"`),
+      ...METHODS.filter((method) => !this.#made.some((call) => call.startsWith(method))).map((method) => `the method ${method}`),
+    ];
   }
 
   /** Runs the workload without faults, and returns the files, for damage of your own. */
@@ -60,6 +73,7 @@ export class StorageFaults {
     for (const { disk, timeline, when } of [...moments, end]) {
       for (const surviving of survivals(disk, this.#random)) {
         this.counts.powerLosses++;
+        this.#triedRules.add(FAULT_RULES.durable);
         const loss = { disk: disk.afterPowerLoss(surviving), timeline, when: `power loss ${when}` };
         const again = oneIn(this.#random, SECOND_LOSS_ONE_IN) ? { ...loss, disk: loss.disk.copy() } : undefined;
         await this.#checkRecovery(loss, FAULT_RULES.durable);
@@ -108,6 +122,7 @@ export class StorageFaults {
     const outcome = await runWorkload(this.#workload, ({ index }) => (index === call.index ? fault : undefined));
     const { disk, timeline, error, completedAfterError, unanswered, afterFault } = outcome;
     this.counts.failedCalls++;
+    this.#triedRules.add(FAULT_RULES.errorReported);
     if (error === undefined) this.counts.toleratedCalls++;
     const when = `${describeCall(call)} failed with ${fault}, the store reported ${error === undefined ? 'nothing' : 'an error'}`;
     if (completedAfterError.length > 0) this.#fail(FAULT_RULES.stopsAfterError, `${when}, then ${completedAfterError[0]} succeeded`);
@@ -131,6 +146,7 @@ export class StorageFaults {
     });
     if (end.error !== undefined) this.#fail(FAULT_RULES.answered, `the store reported ${String(end.error)} on a healthy disk`);
     if (end.unanswered.length > 0) this.#fail(FAULT_RULES.answered, `${end.unanswered[0]} never called back`);
+    this.#made = end.made;
     return { calls, moments, end };
   }
 
@@ -150,6 +166,7 @@ export class StorageFaults {
 
   /** Checks a power loss that takes all unflushed data, and one that takes a random part of it. */
   async #checkPowerLoss(moment: Moment, rule: string): Promise<void> {
+    this.#triedRules.add(rule);
     const nothing = moment.disk.unflushed().map(() => 0);
     await this.#checkRecovery({ ...moment, disk: moment.disk.afterPowerLoss(nothing) }, rule);
     if (nothing.length > 0) await this.#checkRecovery({ ...moment, disk: moment.disk.crash(this.#random) }, rule);

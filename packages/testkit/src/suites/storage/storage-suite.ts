@@ -8,10 +8,12 @@ import { MemoryDisk, oneIn, randomBelow, VirtualClock } from '@quorate/ports/int
 import { formatZxid, makeZxid, type Zxid } from '@quorate/protocol';
 import { lastZxidOf, type Run, type Snapshot, type Storage, type StoredImage } from '@quorate/zab/internal';
 import { show } from '../../check/difference.js';
+import { NO_EARLY_CALLBACK, STORAGE_RULES } from '../../monitors/rules.js';
+import { StorageMonitor } from '../../monitors/storage-monitor.js';
 import { type Place, worldOf } from '../place.js';
 import { randomBytes } from '../random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions, type TestRunner } from '../suite.js';
-import { NO_EARLY_CALLBACK, type SuiteWorld, type Trial } from '../trial.js';
+import type { SuiteWorld, Trial } from '../trial.js';
 import { FAULT_RULES, StorageFaults } from './storage-faults.js';
 import { type Act, entriesOf, StorageModel } from './storage-model.js';
 import { judgeRecovery, timelineOf } from './timeline.js';
@@ -40,7 +42,7 @@ export interface StorageSuiteOptions extends Omit<SuiteOptions<StorageSuiteWorld
 export function storageSuite(options: StorageSuiteOptions): void {
   const { onDisk, world = onDisk && (() => memoryWorld(onDisk)) } = options;
   if (world === undefined) throw new TypeError('the Storage suite needs "world" or "onDisk", a function that creates the store');
-  registerSuite('Storage', [...contract, ...(onDisk === undefined ? [] : faultContract(onDisk))], { ...options, world });
+  registerSuite('Storage', [...contract, ...(onDisk === undefined ? FAULTS_NOT_RUN : faultContract(onDisk))], { ...options, world });
 }
 
 export interface StorageContract extends TestRunner {
@@ -77,17 +79,28 @@ function faultContract(onDisk: StorageOnDisk): readonly ContractClause<SuiteWorl
   );
 }
 
+const FAULTS_NOT_RUN = [FAULT_RULES.durable, FAULT_RULES.errorReported, FAULT_RULES.recoveryDurable].map(
+  (rule): ContractClause<SuiteWorld> => ({
+    name: `if the store writes to a Disk: ${rule}`,
+    lacks: () => 'the suite has no onDisk, and can break no other disk',
+    check: () => Promise.resolve(),
+  }),
+);
+
 type ReadResult = readonly Run[] | undefined | Error;
 
 /** The store under test, with promises in place of callbacks. */
 class Store {
   readonly #world: StorageSuiteWorld;
   readonly #trial: Trial;
+  readonly #monitor: StorageMonitor;
   #storage: Storage | undefined;
 
   constructor(world: StorageSuiteWorld, trial: Trial) {
     this.#world = world;
     this.#trial = trial;
+    // A clause explains a failure better, so its own checks come first.
+    this.#monitor = new StorageMonitor((finding) => trial.onFinish(() => trial.report(() => finding)));
     trial.onCleanUp(() => this.#storage?.close());
   }
 
@@ -99,7 +112,7 @@ class Store {
   async restart(): Promise<StoredImage> {
     this.#storage?.close();
     this.#storage = undefined;
-    this.#storage = await this.#world.open();
+    this.#storage = this.#monitor.watch(await this.#world.open());
     const image = await this.#trial.call<StoredImage | Error>('recover', (done) => this.storage.recover(done));
     if (image instanceof Error) throw this.#trial.error({ detail: `recover failed with ${String(image)}`, cause: image });
     this.#trial.check(image.damage === undefined, `recover reported damage: ${image.damage}`);
@@ -148,7 +161,7 @@ const clauses: readonly Clause<{ store: Store; initial: StoredImage }>[] = [
     },
   },
   {
-    name: 'calls take effect and complete in order',
+    name: STORAGE_RULES.inOrder,
     async check({ store }, trial) {
       const completed: string[] = [];
       await store.write('saveCurrentEpoch', (storage, done) => {
@@ -260,7 +273,7 @@ const clauses: readonly Clause<{ store: Store; initial: StoredImage }>[] = [
     },
   },
   {
-    name: 'no callback runs after close',
+    name: STORAGE_RULES.quietAfterClose,
     async check({ store }, trial) {
       const forbid = (method: string) => () => trial.report(() => ({ detail: `${method} called back` }));
       store.storage.append(runOf(at(1), 1), forbid('append'));

@@ -11,6 +11,8 @@ import {
   VirtualClock,
 } from '@quorate/ports/internal';
 import type { Storage, StoredImage } from '@quorate/zab';
+import { ContractError, type Finding } from '../../monitors/contract-error.js';
+import { StorageMonitor } from '../../monitors/storage-monitor.js';
 import { runMicrotasks } from '../waiting.js';
 import { StorageModel } from './storage-model.js';
 import { statesBetween, type Timeline, timelineOf } from './timeline.js';
@@ -36,6 +38,8 @@ export interface Moment {
 }
 
 interface WorkloadOutcome extends Moment {
+  /** The names of all calls to the store. */
+  readonly made: readonly string[];
   /** The first error that the store reported. */
   readonly error: Error | undefined;
   /** The calls that succeeded after that error. */
@@ -62,6 +66,7 @@ export async function runWorkload(
   const clock = new VirtualClock();
   const model = new StorageModel();
   const states = [model.state];
+  const made: string[] = [];
   const unanswered: string[] = [];
   const completedAfterError: string[] = [];
   let completed = { index: 0, name: 'no call' };
@@ -75,6 +80,7 @@ export async function runWorkload(
     when: `${when}, when ${completed.name} had completed`,
   });
   const track = (name: string, index = 0): ((result?: unknown) => void) => {
+    made.push(name);
     unanswered.push(name);
     return (result) => {
       unanswered.splice(unanswered.indexOf(name), 1);
@@ -103,7 +109,8 @@ export async function runWorkload(
     return fault;
   };
   const disk: MemoryDisk = new MemoryDisk({ clock, sectorBytes: SECTOR_BYTES, onCall });
-  const storage = onDisk({ disk, clock });
+  const findings: Finding[] = [];
+  const storage = new StorageMonitor((finding) => findings.push(finding)).watch(onDisk({ disk, clock }));
   storage.recover(track('recover'));
   await untilIdle();
   for (let batch = 0; batch < batches && error === undefined; batch++) {
@@ -124,7 +131,8 @@ export async function runWorkload(
   await runUntil(clock, () => unanswered.length === 0);
   clock.advance(1);
   storage.close();
-  return { ...capture('at the end'), error, completedAfterError, unanswered, afterFault };
+  if (findings[0] !== undefined) throw new ContractError({ ...findings[0], seed });
+  return { ...capture('at the end'), made, error, completedAfterError, unanswered, afterFault };
 }
 
 /** Starts a store on a disk, and returns the result of its `recover`. */

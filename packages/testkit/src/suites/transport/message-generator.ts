@@ -1,7 +1,4 @@
-/**
- * Draws messages from a seed, because the main entry does not depend on fast-check. A failing run
- * is not shrunk: over sockets, each attempt that loses a message would cost a timeout.
- */
+/** Draws messages from a seed, because the main entry does not depend on fast-check. */
 import { oneIn, type Random } from '@quorate/ports/internal';
 import { EPOCH_MAX, formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { FounderStanding, Message, Notification, Run, Sid } from '@quorate/zab';

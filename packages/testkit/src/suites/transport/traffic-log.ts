@@ -1,17 +1,7 @@
-import type { Message, Notification, Sid } from '@quorate/zab';
+import type { Sid } from '@quorate/zab';
 import { show } from '../../check/difference.js';
+import type { TrafficEvent } from '../../monitors/transport-monitor.js';
 import type { RunEvent, RunRecord } from '../../trace/run-record.js';
-
-/** A call to a transport, or a callback from it. */
-export interface TrafficEvent {
-  readonly sid: Sid;
-  readonly what: string | Message | Notification;
-  readonly channel?: number | undefined;
-  readonly to?: Sid;
-  readonly from?: Sid;
-  /** For an arrival, the object that was sent. */
-  readonly original?: Message | Notification | undefined;
-}
 
 /** The number of events up to the violation that the picture shows at first. */
 const FOCUS_EVENTS = 8;

@@ -1,4 +1,9 @@
-/** The rules that are checked at every event of every test of a transport. */
+/** The names of the rules that the monitors check. */
+
+export const NO_EARLY_CALLBACK = 'no callback runs before the method has returned';
+export const ONE_CALLBACK = 'a callback runs once';
+
+/** The rules of a transport. */
 export const RULES = {
   noLoss: 'no message is lost',
   once: 'a message arrives once',
@@ -10,4 +15,11 @@ export const RULES = {
   staysOpen: 'a channel stays open until one end closes it',
   quietAfterClose: 'nothing is reported after close or stop',
   closeReported: 'a close is reported to the other end',
+} as const;
+
+export const STORAGE_RULES = {
+  inOrder: 'calls take effect and complete in order',
+  quietAfterClose: 'no callback runs after close',
+  read: 'readLog returns what was appended',
+  kept: 'a restart keeps every completed call',
 } as const;

@@ -73,8 +73,10 @@ async function found(access: Access, founding: Founding): Promise<boolean> {
     if (!(error instanceof MultiError) || error.code !== 'NODE_EXISTS') throw error;
     if (error.index === 0) return true;
     if (operations[error.index]?.path !== layout.snapshots) throw error;
-    if ((await childrenOf(access, layout.snapshots)).some((name) => pieceNamed(name)?.replica !== RESTORE)) throw error;
-    return false;
+    if ((await childrenOf(access, layout.snapshots)).every((name) => pieceNamed(name)?.replica === RESTORE)) return false;
+    // The restore may have ended since, and a replica may have begun the next snapshot.
+    if ((await headOf(access)) === undefined) throw error;
+    return true;
   }
 }
 

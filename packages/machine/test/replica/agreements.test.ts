@@ -1,0 +1,47 @@
+/** A replica proposes only the version and the terms that all replicas can follow. */
+import { expect, test } from 'vitest';
+import { agreementOf, NO_AGREEMENT } from '../../src/core/replica/agreement.js';
+import { type Ledger, newLedger, type Session } from '../../src/core/state/ledger.js';
+import { type Terms, Type } from '../../src/core/state/records.js';
+import { defineMachine } from '../../src/index.js';
+
+const common = { name: 'm', initial: () => ({}), commands: { x: () => 0, y: () => 0 } };
+const first = defineMachine(common);
+const second = defineMachine({ ...common, version: 2, previous: first, migrate: () => ({}) });
+const X: Terms = [['x'], 5, 5];
+const XY: Terms = [['x', 'y'], 5, 5];
+
+function run(replica: string, version: number, terms?: Terms): Session {
+  return { replica, version, nonce: 0, lastSeenMs: 0, answered: 0, outcomes: [], ...(terms && { offer: { terms, lastSession: 0 } }) };
+}
+
+/** Returns the agreement of a and b, while version 1 is in force. */
+function agreed(runs: readonly Session[], fields: Partial<Ledger> = {}) {
+  const ledger = { ...newLedger(0, 0), sessions: new Map(runs.entries()), ...fields };
+  return agreementOf({ newest: second, inForce: first, ledger, replicas: ['a', 'b'] });
+}
+
+test('while a replica has not greeted, only a new machine gets terms, and none gets a version', () => {
+  const alone = [run('a', 2, XY)];
+  expect(agreed(alone)).toEqual({ upgrade: undefined, terms: [Type.TERMS, 1, XY], isPartial: true });
+  expect([agreed([]), agreed(alone, { index: 1 }), agreed(alone, { terms: [[], 1, 1] })]).toEqual(Array(3).fill(NO_AGREEMENT));
+});
+
+test('a version begins when the newest run of each replica has it, with the commands that all have', () => {
+  expect(agreed([run('a', 2, XY), run('b', 2, XY), run('b', 1, XY)]).upgrade).toBeUndefined();
+  expect(agreed([run('a', 2, XY), run('b', 1, XY), run('b', 2, X), run('gone', 1)]).upgrade).toEqual([Type.UPGRADE, 2, ['x']]);
+  expect(agreed([run('a', 2), run('b', 3, X)]).upgrade).toEqual([Type.UPGRADE, 2, ['x', 'y']]);
+});
+
+test.each<[string, Session, Terms | undefined, Terms | undefined]>([
+  ['has made no offer', run('b', 1), undefined, undefined],
+  ['lacks a command', run('b', 1, X), undefined, X],
+  ['has got a command', run('b', 1, XY), X, XY],
+  ['offers what is in force', run('b', 1, XY), XY, undefined],
+  ['has only told the commands of a later version', run('b', 2, XY), X, undefined],
+  ['has a later version, and no command is in force', run('b', 2, XY), [[], 5, 5], XY],
+  ['keeps ids for longer', run('b', 1, [['x'], 9, 1]), X, [['x'], 9, 5]],
+  ['allows more effects', run('b', 1, [['x'], 1, 9]), X, [['x'], 5, 9]],
+])('the terms if the other replica %s', (_, other, terms, expected) => {
+  expect(agreed([run('a', 1, XY), other], { terms }).terms?.[2]).toEqual(expected);
+});

@@ -1,0 +1,98 @@
+/** The checks that a request passes before it reaches a route. */
+import type { IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
+import { Ensemble } from 'quorate';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { posting } from '../../../checks/harness/http.ts';
+import { servedHandler } from '../../../checks/harness/served-handler.ts';
+import { ApiError } from '../src/api-error.js';
+import { openDashboard } from '../src/dashboard.js';
+import { isCrossSite, isProxiedPage, namesKnownHost } from '../src/http/foreign-pages.js';
+import { handlerOf } from '../src/http/handler.js';
+import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from '../src/http/request-body.js';
+import { Transfers } from '../src/http/transfers.js';
+import { type DashboardOptions, dashboard } from '../src/index.js';
+
+async function started(options: DashboardOptions = {}) {
+  const ensemble = await Ensemble.start({ servers: 1 });
+  onTestFinished(() => ensemble.close());
+  const client = await ensemble.connect();
+  return { ensemble, client, host: openDashboard({ blueprint: () => client.blueprint }, options) };
+}
+
+test.each([
+  ['127.0.0.1', undefined, 403],
+  ['::ffff:127.0.0.1', undefined, 403],
+  ['::1', undefined, 403],
+  ['192.0.2.1', undefined, 200],
+  ['192.0.2.1', ['ops.example'], 403],
+])('at %s with the hosts %j, an unknown name gets %i', async (address, hosts, status) => {
+  const call = await servedHandler(handlerOf((await started({ hosts })).host), address);
+  expect((await call('access', { headers: { host: 'rebound.example' } })).status).toBe(status);
+});
+
+test('a stranger takes no place in the line of transfers', async () => {
+  const { host } = await started({ allowChanges: () => true });
+  vi.spyOn(host, 'inspectorFor').mockImplementation(() => {
+    throw new ApiError('UNAUTHORIZED', 'log in');
+  });
+  const turn = vi.spyOn(Transfers.prototype, 'turn');
+  onTestFinished(() => turn.mockRestore());
+  const call = await servedHandler(handlerOf(host));
+  expect([await call('export?path=/'), await call('import', posting({}))]).toMatchObject([{ status: 401 }, { status: 401 }]);
+  expect(turn).not.toHaveBeenCalled();
+});
+
+test('a request that began before the close may not look at the tree', async () => {
+  const { host } = await started();
+  const request = {} as IncomingMessage;
+  expect(host.mayInspect(request)).toBe(true);
+  await host.close();
+  expect(host.mayInspect(request)).toBe(false);
+});
+
+test("the dashboard outlives its client's session", async () => {
+  const { ensemble, client } = await started();
+  const call = await servedHandler(dashboard(client));
+  ensemble.expireSession(client);
+  await expect.poll(() => client.state, { timeout: 20_000 }).toBe('EXPIRED');
+  expect((await call('znode?path=/')).status).toBe(200);
+});
+
+test('a misspelt list of hosts is not ignored', async () => {
+  const { client } = await started();
+  expect(() => dashboard(client, { host: ['ops.example'] } as never)).toThrow('host is not an option');
+});
+
+test('a page over HTTPS is the own one, unless the browser says otherwise', () => {
+  const origin = 'https://ops.example';
+  expect(isCrossSite({ origin, host: 'ops.example' })).toBe(false);
+  const proxied = [{ host: 'ops.example:443' }, { host: 'ops.example:80' }, { 'sec-fetch-site': 'same-site' }];
+  expect(proxied.map((headers) => isProxiedPage({ origin, ...headers }, ['ops.example']))).toEqual([true, false, false]);
+});
+
+test('an empty name is never a known one, and only HTTP/1.0 needs none', () => {
+  expect([isProxiedPage({ origin: 'null' }, ['']), namesKnownHost({ host: '' }, ['']), namesKnownHost({}, [])]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+});
+
+test('only an import may have a very large body', async () => {
+  const call = await servedHandler(handlerOf((await started({ allowChanges: () => true })).host));
+  const announcing = posting({}, { 'content-length': String(2 ** 30) });
+  expect((await call('set', announcing)).text).toContain(`at most ${BODY_BYTES_MAX} `);
+  expect((await call('import', announcing)).text).toContain(`at most ${IMPORT_BYTES_MAX} `);
+});
+
+test.each([
+  [['{  ', ' }'], 'at most 4 bytes'],
+  [['nu', 'll'], 'a JSON object'],
+  [['7'], 'a JSON object'],
+])('a body that comes as %j without its length is refused', async (chunks, message) => {
+  const request = Object.assign(Readable.from(chunks.map((chunk) => Buffer.from(chunk))), {
+    headers: { 'content-type': 'application/json' },
+  });
+  await expect(readBody(request as IncomingMessage, undefined, 4)).rejects.toThrow(message);
+});

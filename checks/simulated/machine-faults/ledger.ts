@@ -17,7 +17,9 @@ interface Hold {
   readonly replica: string | undefined;
 }
 
-type Context = ActingContext<{ refund: number; tick: number }, { held: Hold; paid: string; refunded: number }>;
+/** The names that version 2 changes: of a command for timers and monitors, and of an effect. */
+const OLD = { refund: 'giveBack', paid: 'settled' };
+const NEW = { refund: 'refund', paid: 'paid' };
 
 interface Books extends Shelf {
   readonly holds: Map<number, Hold>;
@@ -54,47 +56,47 @@ function payOut(books: Books, key: number, to: string): void {
   books.holds.delete(key);
 }
 
-const acting = {
-  hold(books: Books, { key, from, forMs }: { key: number; from: string; forMs: number }, { after, emit }: Context): void {
+function refund(books: Books, key: number, { emit }: ActingContext): void {
+  payOut(books, key, holdOf(books, key).from);
+  emit('refunded', key);
+}
+
+const actingWith = (names: typeof NEW) => ({
+  hold(books: Books, { key, from, forMs }: { key: number; from: string; forMs: number }, { after, emit }: ActingContext): void {
     const hold = { from, amount: 2n, replica: undefined };
     reserve(books, key, hold, () => {
-      after(forMs, 'refund', key, { key });
+      after(forMs, names.refund, key, { key });
       emit('held', hold);
     });
   },
-  borrow(books: Books, { key, from }: { key: number; from: string }, { monitor, replica }: Context): void {
-    reserve(books, key, { from, amount: 3n, replica }, () => monitor('refund', key, { key }));
+  borrow(books: Books, { key, from }: { key: number; from: string }, { monitor, replica }: ActingContext): void {
+    reserve(books, key, { from, amount: 3n, replica }, () => monitor(names.refund, key, { key }));
   },
-  extend(books: Books, { key, forMs }: { key: number; forMs: number }, { after }: Context): void {
+  extend(books: Books, { key, forMs }: { key: number; forMs: number }, { after }: ActingContext): void {
     holdOf(books, key);
-    after(forMs, 'refund', key, { key });
+    after(forMs, names.refund, key, { key });
   },
-  pay(books: Books, { key, to }: { key: number; to: string }, { cancel, emit }: Context): void {
+  pay(books: Books, { key, to }: { key: number; to: string }, { cancel, emit }: ActingContext): void {
     const { from } = holdOf(books, key);
     payOut(books, key, to);
     cancel(key);
-    emit('paid', from);
-    emit('paid', to);
+    emit(names.paid, from);
+    emit(names.paid, to);
   },
-  refund(books: Books, key: number, { emit }: Context): void {
-    payOut(books, key, holdOf(books, key).from);
-    emit('refunded', key);
-  },
-  tick(_books: Books, left: number, { after, random }: Context): void {
+  tick(_books: Books, left: number, { after, random }: ActingContext): void {
     if (left > 0) after(random() < 0.5 ? 0 : 300 * random(), 'tick', left - 1);
   },
   /** Throws after it has asked for something of each kind, unless there is no such hold. */
-  regret(books: Books, key: number, { after, cancel, emit }: Context): void {
+  regret(books: Books, key: number, { after, cancel, emit }: ActingContext): void {
     if (!books.holds.has(key)) return;
     cancel(key);
     after(0, 'tick', 0);
     emit('refunded', key);
     throw new RangeError(`hold ${key} stays`);
   },
-};
+});
 
 const commands = {
-  ...acting,
   ...shelfCommands,
   transfer,
   toggle: ({ frozen }: Books, name: string): boolean => frozen.delete(name) || !frozen.add(name),
@@ -118,10 +120,14 @@ const initial = (): Books => ({
 const ledger = defineMachine({
   name: 'ledger',
   version: 2,
-  previous: defineMachine({ name: 'ledger', initial, commands }),
-  migrate: (books) => ({ ...books, audits: 0 }),
+  previous: defineMachine({ name: 'ledger', initial, commands: { ...commands, ...actingWith(OLD), giveBack: refund } }),
+  migrate(books, { timers, effects }) {
+    for (const timer of timers) if (timer.command === OLD.refund) timer.command = NEW.refund;
+    for (const each of effects) if (each.effect === OLD.paid) each.effect = NEW.paid;
+    return { ...books, audits: 0 };
+  },
   initial: () => ({ ...initial(), audits: 0 }),
-  commands: { ...commands, audit: (books) => ++books.audits },
+  commands: { ...commands, ...actingWith(NEW), refund, audit: (books) => ++books.audits },
 });
 
 const name = fc.constantFrom(...NAMES);
@@ -145,7 +151,8 @@ export const ledgerOptions = {
     regret: key,
     ...shelfArbitraries,
   },
-  invariant: ({ balances, holds }) =>
+  invariant: ({ balances, holds }, { timers }) =>
+    [...holds.keys()].every((held) => timers.some((timer) => timer.key === held)) &&
     [...balances.values(), ...[...holds.values()].map(({ amount }) => amount)].reduce((sum, each) => sum + each) ===
-    OPENING_BALANCE * BigInt(NAMES.length),
+      OPENING_BALANCE * BigInt(NAMES.length),
 } satisfies MachineFaultOptions<ReturnType<typeof ledger.initial>, typeof ledger.commands>;

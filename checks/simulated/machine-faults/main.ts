@@ -6,6 +6,7 @@
  *     --first N         the seed of the first schedule; 1 by default
  *     --only zab        one place, `zab` or `client`
  *     --sick            one disk hangs or crawls for good, and the other replicas must go on
+ *     --sound           the machines of the examples, the manual and the releases instead
  *     --picture FILE    writes the picture of a failed run, or else of the last one
  *     --no-shrink       reports a failed run as it is
  *
@@ -17,6 +18,7 @@ import type { MachineRun } from '@quorate/testkit/fast-check';
 import { command, whole } from '../../harness/command-line.ts';
 import { runSeed } from './seeds.ts';
 import { runSickSeed } from './sick-seeds.ts';
+import { trySoundMachines } from './sound-machines.ts';
 
 /** The number of runs from which every kind of event is expected, and every rare kind. */
 const RUNS_FOR_COVERAGE = 20;
@@ -27,6 +29,8 @@ const RARE = {
   'a live replica that counted as gone': /^warns: .* counted as gone/,
   'a handler that was aborted': /, after an abort$/,
   'a command that had to wait for effects': /^gets BUSY/,
+  'a timer that a migration has converted': /^applies .* from the timer of migrate/,
+  'a monitor that a migration has converted': /^applies .* from the monitor of migrate/,
   'a list of over 10,000 links': /^build returns "list"/,
   'a command that came before format 2': /^gets COMMAND_FAILED: .*needs format 2/,
 };
@@ -110,6 +114,7 @@ await command(async () => {
       first: { type: 'string', default: '1' },
       only: { type: 'string' },
       sick: { type: 'boolean', default: false },
+      sound: { type: 'boolean', default: false },
       picture: { type: 'string' },
       'no-shrink': { type: 'boolean', default: false },
     },
@@ -123,6 +128,8 @@ await command(async () => {
     sick: values.sick,
     shrinks: !values['no-shrink'],
   };
-  for (const through of places) if (!(await runCampaign({ ...settings, through }))) return false;
+  for (const through of places)
+    if (values.sound) await trySoundMachines(through, settings);
+    else if (!(await runCampaign({ ...settings, through }))) return false;
   return true;
 });

@@ -74,7 +74,7 @@ export async function runSeed(through: Place, seed: number): Promise<Outcome> {
   const options = {
     ...{ ...ledgerOptions, through, upgrade, commandMs, seed },
     replicaOptions: ({ replica, start }: { readonly replica: number; readonly start: number }) =>
-      ({ ...limits, formatMax: start === 1 && holdingFormat.includes(replica) ? 1 : 2 }) as const,
+      ({ ...limits, formatMax: start === 1 && holdingFormat.includes(replica) ? 1 : 3 }) as const,
   };
   const run = await replay(schedule, options).catch((error: unknown) => asViolation(error).run as MachineRun);
   const warning = run.record.events.find(({ text }) => text.startsWith('warns: ') && !EXPECTED_WARNINGS.test(text));

@@ -68,7 +68,7 @@ test('a timer that is due long after the run is reported', async () => {
 test('a handler whose effect is never emitted is reported', async () => {
   const warnings = vi.spyOn(process, 'emitWarning').mockImplementation(() => {}).mock.calls;
   await underFaults([], { machine: seats, commands: { borrow: fc.nat(20) }, handlers: { held() {} }, runMs: 600 });
-  expect(warnings).toEqual([['handlers.held was never called, because seats has not emitted held']]);
+  expect(warnings).toContainEqual([expect.stringContaining('handlers.held was never called, because seats has not emitted held')]);
 });
 
 test('a timer that sets itself for ever lets the run end', async () => {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { Verdict } from '../src/check/verdict.js';
 import { ActionChecker } from '../src/machines/action-checker.js';
+import { CommandTally } from '../src/machines/command-tally.js';
 import type { ContextRequest } from '../src/machines/recorded-context.js';
 import { imageOf } from '../src/machines/value-image.js';
 
@@ -9,7 +10,7 @@ type Asked = Pick<ContextRequest, 'type'> & Partial<ContextRequest>;
 
 class History {
   readonly verdict = new Verdict();
-  readonly checker = new ActionChecker(this.verdict);
+  readonly checker = new ActionChecker(this.verdict, new CommandTally());
   readonly states = { a: 'running', b: 'running' };
   readonly #processes = { a: this.#process('a'), b: this.#process('b') };
   #index = 0;
@@ -19,7 +20,7 @@ class History {
     const index = ++this.#index;
     const common = { name: 'x', text: 'x()', key: undefined, delayMs: 10, args: imageOf(0, 'args') };
     const requests = asked.map((own, at) => ({ ...common, tag: `${index}.${at}`, ...own }));
-    this.checker.onFirstRun({ index, now, origin, caller: this.#processes.a, requests, hasThrown });
+    this.checker.onFirstRun({ index, now, version: 1, origin, caller: this.#processes.a, requests, hasThrown });
     return this;
   }
 

@@ -81,6 +81,8 @@ test.each([
   [{ commands, play: async () => {} }, 'play is not an option of a run of a machine'],
   [{ commands, through: 'tcp' }, 'through'],
   [{ commands, upgrade: true }, 'upgrade'],
+  [{ commands, previousCommands: commands }, 'previousCommands must be left out'],
+  [{ calls: [{ afterUpgrade: true, atMs: 1, replica: 1, command: 'add' }] }, 'calls[0].afterUpgrade'],
   [{ commands, invariant: true }, 'invariant'],
   [{ commands, handlers: { sent: 1 } }, 'handlers.sent'],
   [{ commands, timeScale: 0 }, 'timeScale'],

@@ -1,5 +1,5 @@
 export type { Fault, FaultSchedule } from '../faults/schedule.js';
-export type { CommandCounts } from '../machines/command-tally.js';
+export type { CommandCounts, VersionCounts } from '../machines/command-tally.js';
 export type { CommandArbitraries, MachineCall } from '../machines/machine-calls.js';
 export type { MachineFaultOptions } from '../machines/machine-fault-options.js';
 export type { MachineRun } from '../machines/machine-run.js';

@@ -3,12 +3,14 @@ import { unreachedByAll } from '../check/unreached.js';
 import type { FaultSchedule } from '../faults/schedule.js';
 import { checkMachineFaultOptions, isForMachine, type MachineFaultOptions } from '../machines/machine-fault-options.js';
 import { type MachineRun, newTally } from '../machines/machine-run.js';
-import { aimAtReplicas, explainMachineFailure, runWithSeed } from '../machines/machine-search.js';
+import { aimAtReplicas, explainMachineFailure, runWithSeed, withRollingUpgrade } from '../machines/machine-search.js';
+import { TallyReport } from '../machines/tally-report.js';
 import { checkProgramNames, ViolationError, warnIfUnharmed } from '../schedules/replay.js';
 import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../schedules/run-schedule.js';
 import { shrinkSchedule } from '../schedules/shrink-schedule.js';
 
 type Schedules = FaultSchedule | fc.Arbitrary<FaultSchedule>;
+type Passed = Pick<FaultRun, 'schedule' | 'unreached'>;
 
 /**
  * Runs programs, a transport or a machine in a simulated ensemble, in virtual time, under one
@@ -30,7 +32,7 @@ export function underFaults(schedules: Schedules, options: FaultOptions): Promis
 export async function underFaults(schedules: Schedules, options: FaultOptions | MachineFaultOptions): Promise<FaultRun> {
   if (isForMachine(options)) return machineUnderFaults(schedules, options);
   checkFaultOptions(options);
-  const passed: Pick<FaultRun, 'schedule' | 'unreached'>[] = [];
+  const passed: Passed[] = [];
   let run: FaultRun | undefined;
   for (const [index, schedule] of (await drawSchedules(schedules, options)).entries()) {
     run = await runSchedule(schedule, options);
@@ -56,13 +58,22 @@ export async function underFaults(schedules: Schedules, options: FaultOptions | 
 export function replay<State, C>(schedule: FaultSchedule, options: MachineFaultOptions<State, C>): Promise<MachineRun>;
 export function replay(schedule: FaultSchedule, options: FaultOptions): Promise<FaultRun>;
 export async function replay(schedule: FaultSchedule, options: FaultOptions | MachineFaultOptions): Promise<FaultRun> {
-  if (isForMachine(options)) checkMachineFaultOptions(options);
-  else checkFaultOptions(options);
-  const run = isForMachine(options) ? (await runWithSeed(schedule, options.seed ?? 1, options)).run : await runSchedule(schedule, options);
+  if (isForMachine(options)) return replayMachine(schedule, options);
+  checkFaultOptions(options);
+  const run = await runSchedule(schedule, options);
   if (run.violation !== undefined) throw new ViolationError(run);
   checkProgramNames(run);
-  if (!isForMachine(options)) warnIfUnharmed([run]);
+  warnIfUnharmed([run]);
   return run;
+}
+
+async function replayMachine(schedule: FaultSchedule, options: MachineFaultOptions): Promise<MachineRun> {
+  checkMachineFaultOptions(options);
+  const tally = newTally(options);
+  const { run } = await runWithSeed(schedule, options.seed ?? 1, options, tally);
+  if (run.violation !== undefined) throw new ViolationError(run);
+  checkProgramNames(run);
+  return conclude(run, [run], new TallyReport(tally, options));
 }
 
 async function machineUnderFaults(schedules: Schedules, options: MachineFaultOptions): Promise<MachineRun> {
@@ -71,17 +82,28 @@ async function machineUnderFaults(schedules: Schedules, options: MachineFaultOpt
   const { seed } = options;
   const seeds = await fc.sample(fc.noBias(fc.nat()), { numRuns: drawn.length, ...(seed !== undefined && { seed: seed + 1 }) });
   const tally = newTally(options);
+  const passed: Passed[] = [];
   let run: MachineRun | undefined;
   for (const [index, schedule] of drawn.entries()) {
     const aimed = schedule === schedules ? schedule : aimAtReplicas(schedule, options);
-    const attempt = await runWithSeed(aimed, seeds[index] as number, options, tally);
+    const own = seeds[index] as number;
+    const attempt = await runWithSeed(withRollingUpgrade(aimed, own, options), own, options, tally);
     if (attempt.violation !== undefined) throw await explainMachineFailure(attempt, index + 1, options);
     run = attempt.run;
     checkProgramNames(run);
+    passed.push({ schedule: run.schedule, unreached: run.unreached });
   }
+  const report = new TallyReport(tally, options);
   // Calls that are given may be meant to throw.
-  if (options.calls === undefined) tally.judge(options);
-  return run as MachineRun;
+  if (options.calls === undefined) report.judge();
+  return conclude(run as MachineRun, passed, report);
+}
+
+/** Warns of what makes passed runs doubtful, and returns the last with what none has reached. */
+function conclude(last: MachineRun, passed: readonly Passed[], report: TallyReport): MachineRun {
+  report.warnOfBugs();
+  warnIfUnharmed(passed);
+  return Object.assign(last, { unreached: [...report.unreached, ...unreachedByAll(passed)] });
 }
 
 /** Returns the schedules to run. It is async because `sample` is, in fast-check 5. */

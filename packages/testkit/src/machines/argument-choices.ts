@@ -64,10 +64,10 @@ export class ArgumentChoices {
       arbitrary = source(copy);
     } catch (thrown) {
       // `fc.constantFrom` throws for an empty list, and `fc.integer` for an empty range.
-      tally.onChosen(command, { thrown });
+      tally.choicesOf(command).add(command, { thrown, isBug: false });
       return undefined;
     }
-    tally.onChosen(command, undefined);
+    tally.choicesOf(command).add(command, undefined);
     const expected = 'an arbitrary of fast-check, such as fc.constant(value), or undefined';
     checkOption(arbitrary === undefined || 'generate' in Object(arbitrary), `the result of commands.${command}`, expected, arbitrary);
     return arbitrary as fc.Arbitrary<unknown> | undefined;

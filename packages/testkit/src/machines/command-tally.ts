@@ -1,7 +1,7 @@
-/** Counts how commands have ended, so that runs which pass cannot hide an untested command. */
-import { platformWarning } from '@quorate/ports/internal';
-import type { MachineFaultOptions } from './machine-fault-options.js';
-import { describeError } from './step-check.js';
+/** Counts what has run in each version, so that runs which pass cannot hide what is untested. */
+import type { Machine } from '@quorate/machine';
+import { getOrAdd } from '../get-or-add.js';
+import { hasBugName } from '../platform/engine-errors.js';
 
 /** How often a command was applied. */
 export interface CommandCounts {
@@ -9,106 +9,108 @@ export interface CommandCounts {
   readonly threw: number;
 }
 
-/** The throws of one function. */
-interface Throws {
-  count: number;
+/** The commands that have run while one version was in force. */
+export interface VersionCounts {
+  readonly commands: Readonly<Record<string, CommandCounts>>;
+  /** The numbers of commands that came from calls, from timers and from monitors. */
+  readonly calls: number;
+  readonly timers: number;
+  readonly monitors: number;
+}
+
+type Source = 'call' | 'timer' | 'monitor';
+
+export interface Thrown {
+  readonly thrown: unknown;
+  /** True if the engine or the context has raised it for a mistake in the code. */
+  readonly isBug: boolean;
+}
+
+/** The runs of one function. */
+export class Outcomes {
+  succeeded = 0;
+  threw = 0;
   last: unknown;
-  /** True while each was an error that the engine throws for a bug in the code. */
-  areBugs: boolean;
+  /** True while each throw was a TypeError or a ReferenceError. */
+  lookLikeBugs = true;
+  bugs = 0;
+  /** The first of the bugs, and the call that has met it. */
+  firstBug: { readonly thrown: unknown; readonly call: string } | undefined;
+
+  /** @param failure undefined if the function has returned. */
+  add(call: string, failure: Thrown | undefined): void {
+    if (failure === undefined) return void this.succeeded++;
+    this.threw++;
+    this.last = failure.thrown;
+    this.lookLikeBugs &&= hasBugName(failure.thrown);
+    if (failure.isBug && this.bugs++ === 0) this.firstBug = { thrown: failure.thrown, call };
+  }
 }
 
-interface Row {
-  succeeded: number;
-  readonly command: Throws;
-  /** The throws of the function that returns the command's arbitrary. */
-  readonly arbitrary: Throws;
-  /** True if that function has returned at least once. */
-  hasChosen: boolean;
-  hasTimer: boolean;
+/** One command of one version. */
+export interface Row {
+  readonly version: number;
+  readonly name: string;
+  readonly outcomes: Outcomes;
+  readonly sources: Record<Source, number>;
 }
 
-const BUG_ERRORS: readonly unknown[] = ['TypeError', 'ReferenceError'];
+/** The things that a test of an upgrade is meant to cause. */
+type UpgradeEvent = 'a call before' | 'a call during' | 'a timer across';
 
 export class CommandTally {
+  /** The commands for which a timer or a monitor was set. */
+  readonly deferred = { timer: new Set<string>(), monitor: new Set<string>() };
+  /** The newest version that has emitted each effect. */
+  readonly emitted = new Map<string, number>();
+  /** The effects that a handler has finished, and those that a migration has taken away. */
+  readonly handled = new Set<string>();
+  readonly converted = new Set<string>();
+  readonly upgrade = new Set<UpgradeEvent>();
+  /** The oldest version that has set a timer. */
+  firstTimerVersion = Number.POSITIVE_INFINITY;
   readonly #rows = new Map<string, Row>();
-  readonly #emitted = new Set<string>();
+  readonly #choices = new Map<string, Outcomes>();
 
-  constructor(names: readonly string[]) {
-    for (const name of names) this.#row(name);
+  get rows(): readonly Row[] {
+    return [...this.#rows.values()];
   }
 
   get counts(): Record<string, CommandCounts> {
-    return Object.fromEntries([...this.#rows].map(([name, { succeeded, command }]) => [name, { succeeded, threw: command.count }]));
+    return countsOf(this.rows);
   }
 
-  /** @param failure undefined if the command has returned. */
-  onApplied(name: string, failure: { readonly thrown: unknown } | undefined): void {
-    if (failure === undefined) this.#row(name).succeeded++;
-    else note(this.#row(name).command, failure.thrown);
-  }
-
-  /** Notes a call of the function that returns the command's arbitrary. */
-  onChosen(name: string, failure: { readonly thrown: unknown } | undefined): void {
-    if (failure === undefined) this.#row(name).hasChosen = true;
-    else note(this.#row(name).arbitrary, failure.thrown);
-  }
-
-  onTimerSet(name: string): void {
-    this.#row(name).hasTimer = true;
-  }
-
-  onEmitted(effect: string): void {
-    this.#emitted.add(effect);
-  }
-
-  /**
-   * Warns of each command that has never succeeded, unless nothing was meant to call it, and of
-   * each handler that was never needed.
-   *
-   * @throws Error if all calls of a command have thrown a TypeError or a ReferenceError.
-   */
-  judge({ machine: { name: machine }, commands = {}, handlers = {} }: MachineFaultOptions): void {
-    const untested = [...this.#rows].filter(([, row]) => row.succeeded === 0);
-    for (const [name, { command, arbitrary, hasChosen }] of untested) {
-      failIfBugs(command, `command ${name} of ${machine}`, 'repair it, or give it arguments that it accepts');
-      if (!hasChosen) failIfBugs(arbitrary, `the function commands.${name}`, 'repair it, or let it return undefined');
+  get versions(): Record<number, VersionCounts> {
+    const versions: Record<number, VersionCounts> = {};
+    for (const version of new Set(this.rows.map((row) => row.version))) {
+      const rows = this.rows.filter((row) => row.version === version);
+      const from = (source: Source): number => rows.reduce((sum, { sources }) => sum + sources[source], 0);
+      versions[version] = { commands: countsOf(rows), calls: from('call'), timers: from('timer'), monitors: from('monitor') };
     }
-    for (const [name, row] of untested) {
-      if (row.command.count === 0 && !row.hasTimer && !Object.hasOwn(commands, name)) continue;
-      platformWarning(`command ${name} of ${machine} has never succeeded, so most of it is untested: ${reasonOf(name, row)}`);
-    }
-    for (const effect of Object.keys(handlers))
-      if (!this.#emitted.has(effect)) platformWarning(`handlers.${effect} was never called, because ${machine} has not emitted ${effect}`);
+    return versions;
   }
 
-  #row(name: string): Row {
-    const none = (): Throws => ({ count: 0, last: undefined, areBugs: true });
-    const row = this.#rows.get(name) ?? { succeeded: 0, command: none(), arbitrary: none(), hasChosen: false, hasTimer: false };
-    this.#rows.set(name, row);
-    return row;
+  /** Notes a definition whose commands are meant to be tested. */
+  expect({ version, commands }: Machine): void {
+    for (const name of Object.keys(commands as object)) this.rowOf(version, name);
+  }
+
+  rowOf(version: number, name: string): Row {
+    const empty = (): Row => ({ version, name, outcomes: new Outcomes(), sources: { call: 0, timer: 0, monitor: 0 } });
+    return getOrAdd(this.#rows, `${version} ${name}`, empty);
+  }
+
+  /** Returns the runs of the function that returns a command's arbitrary. */
+  choicesOf(name: string): Outcomes {
+    return getOrAdd(this.#choices, name, () => new Outcomes());
   }
 }
 
-function note(throws: Throws, thrown: unknown): void {
-  throws.count++;
-  throws.last = thrown;
-  // `instanceof` would fail, because test runners have several realms.
-  throws.areBugs &&= BUG_ERRORS.includes(Object(thrown).name);
-}
-
-function failIfBugs({ count, last, areBugs }: Throws, what: string, advice: string): void {
-  if (count === 0 || !areBugs) return;
-  throw new Error(`${what} threw a ${(last as Error).name} in each of its ${count} calls: ${describeError(last)}. Either ${advice}`, {
-    cause: last,
-  });
-}
-
-function reasonOf(name: string, { command, arbitrary, hasTimer }: Row): string {
-  if (command.count > 0) {
-    const advice = `If it needs something from the state, make commands.${name} a function of the state`;
-    return `each of its ${command.count} calls threw, the last one "${describeError(command.last)}". ${advice}`;
+function countsOf(rows: readonly Row[]): Record<string, CommandCounts> {
+  const counts = new Map<string, CommandCounts>();
+  for (const { name, outcomes } of rows) {
+    const { succeeded = 0, threw = 0 } = counts.get(name) ?? {};
+    counts.set(name, { succeeded: succeeded + outcomes.succeeded, threw: threw + outcomes.threw });
   }
-  if (hasTimer) return 'none of its timers came due. Raise timeScale';
-  if (arbitrary.count > 0) return `commands.${name} found nothing to choose, and threw "${describeError(arbitrary.last)}"`;
-  return `it was never applied. Raise runs, or see whether commands.${name} has anything to choose`;
+  return Object.fromEntries(counts);
 }

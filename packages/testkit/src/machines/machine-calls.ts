@@ -7,6 +7,8 @@ import { between, chance, pick } from '../world/random-streams.js';
 
 /** A call of `submit`. It is left out if its replica is down at that time. */
 export interface MachineCall {
+  /** True if `atMs` counts from when the faults are over and the new version has begun. */
+  readonly afterUpgrade?: boolean | undefined;
   readonly atMs: number;
   /** The number of the replica, from 1. */
   readonly replica: number;
@@ -44,8 +46,9 @@ export interface Choice {
   readonly arbitrary: fc.Arbitrary<unknown>;
 }
 
-/** The number of different commands in one run. */
+/** The number of different commands in one run, and of further ones after an upgrade. */
 const COMMANDS = 100;
+const COMMANDS_AFTER_UPGRADE = 50;
 /** The number of simpler values that are tried for an argument, before the next argument. */
 const SIMPLER_ARGUMENTS_MAX = 12;
 
@@ -53,10 +56,11 @@ interface Drawing {
   readonly seed: number;
   readonly replicas: number;
   readonly withinMs: number;
+  readonly afterUpgrade?: true;
 }
 
 /** Returns calls in the order of time. Some come in bursts, give up early, or are repeated. */
-export async function drawCalls(arbitraries: Arbitraries, { seed, replicas, withinMs }: Drawing): Promise<PlannedCall[]> {
+export async function drawCalls(arbitraries: Arbitraries, { seed, replicas, withinMs, afterUpgrade }: Drawing): Promise<PlannedCall[]> {
   const commands = Object.entries(arbitraries).flatMap(([command, source]): fc.Arbitrary<Omit<PlannedCall, 'atMs' | 'replica'>>[] => {
     if (typeof source === 'function') return [fc.noBias(fc.nat()).map((own) => ({ command, seed: own }))];
     return source === undefined ? [] : [source.map((args) => ({ command, args }))];
@@ -65,14 +69,16 @@ export async function drawCalls(arbitraries: Arbitraries, { seed, replicas, with
   // No call lengthens the run, so the run is the same without the calls that are left out.
   const soonAfter = ({ atMs }: MachineCall, msMax: number): number => Math.min(withinMs, atMs + between(random, 0, msMax));
   const calls: PlannedCall[] = [];
-  for (const [index, command] of (await fc.sample(fc.oneof(...commands), { numRuns: COMMANDS, seed })).entries()) {
+  const [numRuns, firstId] = afterUpgrade ? [COMMANDS_AFTER_UPGRADE, COMMANDS] : [COMMANDS, 0];
+  for (const [index, command] of (await fc.sample(fc.oneof(...commands), { numRuns, seed })).entries()) {
     const last = calls.at(-1);
     const isInBurst = last !== undefined && chance(random, 400);
     const call: PlannedCall = {
+      ...(afterUpgrade && { afterUpgrade }),
       atMs: isInBurst ? soonAfter(last, 2) : between(random, 0, withinMs),
       replica: isInBurst && chance(random, 700) ? last.replica : between(random, 1, replicas),
       ...command,
-      ...(chance(random, 400) && { id: `id-${index}` }),
+      ...(chance(random, 400) && { id: `id-${firstId + index}` }),
     };
     if (call.id !== undefined && chance(random, 500))
       calls.push({ ...call, atMs: soonAfter(call, pick(random, [5, 2_000])), replica: between(random, 1, replicas) });
@@ -101,8 +107,16 @@ export function* simplerCalls(
   }
 }
 
-export function withArgument({ atMs, replica, command, id, timeoutMs }: PlannedCall, args: unknown): MachineCall {
-  return { atMs, replica, command, args, ...(id !== undefined && { id }), ...(timeoutMs !== undefined && { timeoutMs }) };
+export function withArgument({ afterUpgrade, atMs, replica, command, id, timeoutMs }: PlannedCall, args: unknown): MachineCall {
+  return {
+    ...(afterUpgrade === true && { afterUpgrade }),
+    atMs,
+    replica,
+    command,
+    args,
+    ...(id !== undefined && { id }),
+    ...(timeoutMs !== undefined && { timeoutMs }),
+  };
 }
 
 /** Returns calls as a JavaScript array literal, with one call on each line. */

@@ -4,20 +4,26 @@
  */
 
 import {
+  type ActingContext,
   type CommandContext,
   defineMachine,
   isMachineError,
   type Machine,
   type MachineOptions,
   type MachineReplica,
+  type Pending,
   type ReadOptions,
   type SubmitOptions,
 } from '@quorate/machine';
+import { MIGRATOR, type Migrator, takesPending } from '@quorate/machine/internal';
 import { checkOption } from '@quorate/protocol/internal';
 import type { Verdict } from '../check/verdict.js';
+import { EngineErrors, hasBugName } from '../platform/engine-errors.js';
 import { ActionChecker, type AnyHandler } from './action-checker.js';
+import type { CommandTally, Thrown } from './command-tally.js';
+import { enveloped, opened } from './enveloped-pending.js';
 import { type Caller, MachineHistory, type Submit } from './machine-history.js';
-import { type ContextRequest, type Envelope, type Recording, recordingsOf, type TimeScale, textOfCall } from './recorded-context.js';
+import { type Envelope, type Recording, recordingsOf, type TimeScale, textOfCall } from './recorded-context.js';
 import {
   describeError,
   imageOfOutcome,
@@ -29,6 +35,7 @@ import {
   type StepOutcome,
   survives,
 } from './step-check.js';
+import { type Deferred, kindOf, propertyOf } from './timer-oracle.js';
 import { differenceOf, type Image, imageOf } from './value-image.js';
 
 /** The number of values in a state for which one more command passes between two checks. */
@@ -53,23 +60,22 @@ interface Wrapped {
   readonly command: Command;
 }
 
-export interface FirstCommand {
-  readonly name: string;
-  readonly submit: Submit;
-  readonly replica: string;
-  /** Undefined if the command has returned. */
-  readonly failure: { readonly thrown: unknown } | undefined;
-  readonly requests: readonly ContextRequest[];
+interface CommandOutcome extends StepOutcome {
+  /** Absent if the command has returned. */
+  readonly failure?: Thrown;
 }
 
 export interface MachineCheckerOptions {
   readonly verdict: Verdict;
+  readonly tally: CommandTally;
   /** The definition to whose states `invariant` applies. */
   readonly machine: Machine;
-  readonly invariant?: ((state: never) => unknown) | undefined;
-  readonly timeScale?: TimeScale | undefined;
-  /** Called when a command has first run at any replica. */
-  readonly onCommand?: (command: FirstCommand) => void;
+  readonly invariant?: ((state: never, pending: Pending) => unknown) | undefined;
+  readonly timeScale: TimeScale;
+  /** Called before a command first runs at any replica. */
+  readonly onCommand?: (command: Pick<Wrapped, 'machine' | 'replica'>, submit: Submit) => void;
+  /** Called for each effect that begins to wait. */
+  readonly onEffect?: (effect: string) => void;
 }
 
 export class MachineChecker {
@@ -79,19 +85,20 @@ export class MachineChecker {
   readonly #history: MachineHistory;
   readonly #submits: Submit[] = [];
   readonly #watched = new WeakMap<AnyReplica, Watched>();
+  readonly #engineErrors = new EngineErrors();
   /** The index from which the next command is tried. */
   #checkAt = 1;
   /** The number of queries that run unchecked before the next check. */
   #queriesToSkip = 0;
-  /** The copy on which the last command has run first. Only the next command changes it. */
-  #newest: { readonly machine: Machine; readonly state: unknown } | undefined;
+  /** The copy on which the last step has run first. Only the next command changes it. */
+  #newest: { readonly machine: Machine; readonly state: unknown; readonly now: number } | undefined;
 
   constructor(options: MachineCheckerOptions) {
     const { invariant } = options;
     checkOption(invariant === undefined || typeof invariant === 'function', 'invariant', 'a function of the state', invariant);
     this.#options = options;
     this.#verdict = options.verdict;
-    this.actions = new ActionChecker(options.verdict);
+    this.actions = new ActionChecker(options.verdict, options.tally);
     this.#history = new MachineHistory(options.verdict);
   }
 
@@ -103,11 +110,15 @@ export class MachineChecker {
   /** Returns a copy of the state after the last command, in the form of the tested version. */
   newestState(): unknown {
     const { machine: tested } = this.#options;
-    const { machine: inForce, state } = this.#newest ?? { machine: tested, state: tested.initial() };
+    const { machine: inForce, state, now } = this.#newest ?? { machine: tested, state: tested.initial(), now: 0 };
+    let pending: Pending | undefined;
     const inFormOf = (machine: Machine): unknown => {
       if (machine.version === inForce.version) return restored(machine, state);
       const earlier = inFormOf(machine.previous as Machine);
-      return machine.migrate === undefined ? earlier : machine.migrate(earlier);
+      if (machine.migrate === undefined) return earlier;
+      if (!takesPending(machine)) return machine.migrate(earlier);
+      pending ??= restored(PLAIN, { ...this.actions.pending(now) }) as Pending;
+      return machine.migrate(earlier, pending);
     };
     return inFormOf(tested);
   }
@@ -116,24 +127,21 @@ export class MachineChecker {
   wrap(machine: Machine, replica: string, onRun = (): void => {}): Machine {
     // This refuses an invalid definition, which the wrapped one would hide.
     defineMachine(machine as Parameters<typeof defineMachine>[0]);
-    const { previous, migrate, version } = machine;
+    const { previous, migrate } = machine;
     const commands = Object.entries(machine.commands as Record<string, Command>).map(([key, command]) => [
       key,
-      (state: unknown, envelope: Envelope, context: CommandContext) => {
+      (state: unknown, envelope: Envelope, context: ActingContext) => {
         onRun();
         return this.#apply({ machine, replica, name: key, command }, state, envelope, context);
       },
     ]);
-    const build = (what: string, make: (state: unknown) => unknown, before?: Step['before']): unknown => {
-      const dryRun = (state: unknown): StepOutcome => ({ state: make(state), returned: { value: undefined } });
-      return this.#try({ name: `${what} of version ${version}`, machine, before, dryRun }, () => dryRun(before?.state)).outcome.state;
-    };
+    const migrator: Migrator = (...given) => this.#migrate(machine, ...given);
     return {
       ...machine,
-      initial: () => build('initial', () => machine.initial()),
+      initial: () => this.#initial(machine),
       commands: Object.fromEntries(commands),
       ...(previous && { previous: this.wrap(previous, replica, onRun) }),
-      ...(previous && migrate && { migrate: (state) => build('migrate', migrate, { machine: previous, state }) }),
+      ...(migrate && { [MIGRATOR]: migrator }),
     };
   }
 
@@ -237,41 +245,94 @@ export class MachineChecker {
     }
   }
 
-  #apply({ machine, replica, name, command }: Wrapped, state: unknown, [origin, args]: Envelope, context: CommandContext): unknown {
+  #initial(machine: Machine): unknown {
+    const dryRun = (): StepOutcome => ({ state: machine.initial(), returned: { value: undefined } });
+    const step = { name: `initial of version ${machine.version}`, machine, dryRun };
+    const { outcome, image } = this.#try(step, dryRun);
+    this.#checkInvariant(step, outcome.state, image, { now: this.#options.timeScale.originMs, timers: [], effects: [] });
+    return outcome.state;
+  }
+
+  #migrate(machine: Machine, ...[state, before, { isGiven, isTrial }]: Parameters<Migrator>): unknown {
+    const { timeScale: scale, onEffect } = this.#options;
+    const { version, previous } = machine;
+    const run = (own: unknown): StepOutcome & { readonly pending: Pending } => {
+      const pending = opened(before, scale);
+      const migrated = isGiven ? machine.migrate?.(own, pending) : machine.migrate?.(own);
+      return { state: migrated, returned: { value: undefined }, requests: imageOf(pending, 'pending'), pending };
+    };
+    const step = { name: `migrate of version ${version}`, machine, before: { machine: previous as Machine, state }, dryRun: run };
+    const { outcome, image } = this.#try(step, () => run(state));
+    const after = enveloped(outcome.pending, { before, version, scale });
+    if (!isTrial && version > (this.#newest?.machine.version ?? 0)) {
+      this.#newest = { machine, state: outcome.state, now: outcome.pending.now };
+      if (isGiven) this.actions.onMigrated(version, { before, after });
+      for (const { effect } of after.effects) onEffect?.(effect);
+    }
+    this.#checkInvariant(step, outcome.state, image, outcome.pending);
+    Object.assign(before, after);
+    return outcome.state;
+  }
+
+  #apply(wrapped: Wrapped, state: unknown, [origin, args]: Envelope, context: ActingContext): unknown {
+    const { machine, replica } = wrapped;
     const { index, now } = context;
     const submit = typeof origin === 'number' ? (this.#submits[origin] as Submit) : this.actions.submitOf(origin);
     const newRecording = recordingsOf(context, this.#options.timeScale);
-    const run = (own: unknown, ownArgs: unknown, recording: Recording): StepOutcome & { readonly thrown?: unknown } => {
-      try {
-        const value = command.call(machine.commands, own, ownArgs, recording.context);
-        return { state: own, returned: { value }, requests: recording.image(), isRefused: recording.isRefused };
-      } catch (thrown) {
-        return { state: own, thrown, isRefused: recording.isRefused };
-      }
-    };
     const isFirst = index > this.#history.length;
-    const dryRun = (copy: unknown): StepOutcome => run(copy, restored(PLAIN, args), newRecording('dry'));
+    if (isFirst) this.#options.onCommand?.(wrapped, submit);
+    const dryRun = (copy: unknown): StepOutcome => this.#run(wrapped, { state: copy, args: restored(PLAIN, args) }, newRecording('dry'));
     const step = { name: `${submit.name} as command ${index}`, machine, before: { machine, state }, dryRun };
-    const real = newRecording('real');
-    const take = (): ReturnType<typeof run> => run(state, args, real);
+    const real = newRecording(isFirst ? 'first' : 'later');
+    const take = (): CommandOutcome => this.#run(wrapped, { state, args }, real);
     const { outcome, image } = isFirst && index >= this.#checkAt ? this.#try(step, take) : { outcome: take(), image: undefined };
-    if (image !== undefined) this.#checkAt = index + 1 + Math.floor(image.size / VALUES_PER_SKIPPED_COMMAND);
-    const hasThrown = outcome.returned === undefined;
+    const { failure } = outcome;
     if (isFirst) {
-      this.#newest = { machine, state };
-      this.actions.onFirstRun({ index, now, origin, caller: submit.caller, requests: real.requests, hasThrown });
-      this.#options.onCommand?.({
-        name,
-        submit,
-        failure: hasThrown ? { thrown: outcome.thrown } : undefined,
-        requests: real.requests,
-        replica,
-      });
+      const { requests } = real;
+      const submitter = { origin, caller: submit.caller, replica: context.replica };
+      this.#newest = { machine, state, now: real.context.now };
+      this.actions.onFirstRun({ ...submitter, index, now, version: machine.version, requests, hasThrown: failure !== undefined });
+      this.#count(wrapped, submit, failure);
+      if (failure === undefined) for (const { type, name } of requests) if (type === 'emit') this.#options.onEffect?.(name);
+    }
+    if (image !== undefined) {
+      this.#checkAt = index + 1 + Math.floor(image.size / VALUES_PER_SKIPPED_COMMAND);
+      this.#checkInvariant(step, state, image, this.actions.pending(real.context.now));
     }
     const after = image ?? (this.#history.hasState(index) ? imageOf(state, 'state') : undefined);
     this.#history.onApplied({ replica, index, now, submit, outcome: imageOfOutcome(outcome), requests: imageOfRequests(outcome) }, after);
-    if (outcome.returned === undefined) throw outcome.thrown;
-    return outcome.returned.value;
+    if (failure !== undefined) throw failure.thrown;
+    return outcome.returned?.value;
+  }
+
+  #run({ machine, command }: Wrapped, { state, args }: Record<'state' | 'args', unknown>, recording: Recording): CommandOutcome {
+    let isRaised = false;
+    try {
+      const task = (): unknown => command.call(machine.commands, state, args, recording.context);
+      const value = this.#engineErrors.watch(task, () => (isRaised = true));
+      return { state, returned: { value }, requests: recording.image(), isRefused: recording.isRefused };
+    } catch (thrown) {
+      const { isRefused } = recording;
+      return { state, failure: { thrown, isBug: (isRefused && hasBugName(thrown)) || isRaised }, isRefused };
+    }
+  }
+
+  /** Counts the first run of a command, and fails for a bug that no caller would see. */
+  #count({ machine: { version }, name }: Wrapped, submit: Submit | (Deferred & Submit), failure: Thrown | undefined): void {
+    const { tally, machine: tested } = this.#options;
+    const { outcomes, sources } = tally.rowOf(version, name);
+    outcomes.add(submit.name, failure);
+    if (!('trigger' in submit)) {
+      sources.call++;
+      if ((submit.caller as Watched).version > version) tally.upgrade.add('a call during');
+      else if (version < tested.version) tally.upgrade.add('a call before');
+      return;
+    }
+    sources[kindOf(submit.trigger)]++;
+    // An earlier version can no longer be repaired, so its bugs are only reported.
+    if (failure?.isBug !== true || version < tested.version) return;
+    const advice = 'No caller sees that, and the command is not repeated: repair it';
+    this.#verdict.fail(propertyOf(submit), `${submit.name} threw ${String(failure.thrown)}. ${advice}`);
   }
 
   /** Takes a step for real, between its dry runs and its judgement. */
@@ -281,16 +342,15 @@ export class MachineChecker {
     const image = imageOf(outcome.state, 'state');
     const violation = check.judge(outcome, image);
     if (violation !== undefined) this.#verdict.fail(violation.property, violation.message);
-    if (step.machine.version === this.#options.machine.version) this.#checkInvariant(step, outcome.state, image);
     return { outcome, image };
   }
 
-  #checkInvariant({ name }: Step, state: unknown, image: Image): void {
-    const { invariant } = this.#options;
-    if (invariant === undefined) return;
+  #checkInvariant({ name, machine }: Step, state: unknown, image: Image, pending: Pending): void {
+    const { invariant, machine: tested } = this.#options;
+    if (invariant === undefined || machine.version !== tested.version) return;
     const fail = (fault: string): void => this.#verdict.fail('Invariant', `after ${name}, the invariant ${fault}`);
     try {
-      const result = invariant(state as never);
+      const result = invariant(state as never, pending);
       if (result === false) fail('returned false');
       else if (result instanceof Promise) fail('returned a promise, but must be synchronous');
     } catch (error) {

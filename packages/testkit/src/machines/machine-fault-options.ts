@@ -1,10 +1,10 @@
 /** The options with which `underFaults` and `replay` test a machine, and their validation. */
 
-import type { EffectContext, Machine, MachineOptions } from '@quorate/machine';
+import type { EffectContext, Machine, MachineOptions, Pending } from '@quorate/machine';
 import { type EffectsOf, limitsOf, MACHINE_OPTIONS } from '@quorate/machine/internal';
 import { checkByRules, checkFunction, checkNames, checkOption, checkWhole } from '@quorate/protocol/internal';
 import { type FaultOptions, RUN_OPTION_RULES, SERVERS } from '../schedules/run-schedule.js';
-import type { CommandArbitraries, MachineCall } from './machine-calls.js';
+import type { Arbitraries, CommandArbitraries, MachineCall } from './machine-calls.js';
 
 type Handlers<Effects> = { readonly [Name in keyof Effects]?: (args: Effects[Name], context: EffectContext) => unknown };
 
@@ -12,10 +12,12 @@ export interface MachineFaultOptions<State = unknown, C = unknown> extends Pick<
   readonly machine: Machine<State, C>;
   /** The generators from which each run draws its calls. Needed unless `calls` is given. */
   readonly commands?: CommandArbitraries<NoInfer<C>, NoInfer<State>> | undefined;
+  /** With `upgrade`, the generators for the commands that only `machine.previous` has. */
+  readonly previousCommands?: CommandArbitraries<Record<string, (state: never, args: unknown) => unknown>, NoInfer<State>> | undefined;
   /** The calls of every run, as a `ViolationError` prints them. */
   readonly calls?: readonly MachineCall[] | undefined;
-  /** A rule for the state after each command. It is broken if this returns false or throws. */
-  readonly invariant?: ((state: Readonly<NoInfer<State>>) => unknown) | undefined;
+  /** A rule for the state and what waits, after each command. False or a throw breaks it. */
+  readonly invariant?: ((state: Readonly<NoInfer<State>>, pending: Readonly<Pending>) => unknown) | undefined;
   /**
    * With `'zab'`, each server is a replica, as with `startMachine`. With `'client'`, the programs
    * `r1`, `r2` and `r3` are replicas, as with `openMachine`. Default: `'zab'`.
@@ -38,10 +40,14 @@ export interface MachineFaultOptions<State = unknown, C = unknown> extends Pick<
 
 /** The number of programs that are replicas through a client. */
 const PROGRAMS = 3;
-const CALL_FIELDS = ['atMs', 'replica', 'command', 'args', 'id', 'timeoutMs'];
+const CALL_FIELDS = ['afterUpgrade', 'atMs', 'replica', 'command', 'args', 'id', 'timeoutMs'];
 
 export function isForMachine(options: FaultOptions | MachineFaultOptions): options is MachineFaultOptions {
   return 'machine' in Object(options);
+}
+
+export function arbitrariesOf({ commands, previousCommands }: MachineFaultOptions): Arbitraries {
+  return { ...commands, ...previousCommands } as Arbitraries;
 }
 
 export function replicasOf({ through, servers = SERVERS }: MachineFaultOptions): number {
@@ -58,12 +64,13 @@ export function checkedReplicaOptions(options: MachineOptions = {}): MachineOpti
 
 /** Throws a TypeError for an option that is unknown or invalid. */
 export function checkMachineFaultOptions(options: MachineFaultOptions): void {
-  const { machine, commands = {}, calls } = options;
+  const { machine, commands = {}, previousCommands = {}, calls, upgrade } = options;
   checkOption(typeof machine?.commands === 'object', 'machine', 'the result of defineMachine', machine);
   const checkedElsewhere = (): void => {};
   checkByRules('a run of a machine', options, {
     machine: checkedElsewhere,
     commands: checkedElsewhere,
+    previousCommands: (name, value) => checkOption(upgrade === true, name, 'left out, unless upgrade is true', value),
     calls: (name, value) => checkOption(Array.isArray(value), name, 'an array', value),
     invariant: checkedElsewhere,
     through: (name, value) => checkOption(value === 'zab' || value === 'client', name, "'zab' or 'client'", value),
@@ -81,20 +88,31 @@ export function checkMachineFaultOptions(options: MachineFaultOptions): void {
     ...RUN_OPTION_RULES,
   });
   const names = Object.keys(machine.commands as object);
-  const checkName = (what: string, name: string): void => checkOption(names.includes(name), what, `one of ${names.join(', ')}`, name);
-  for (const [name, arbitrary] of Object.entries(commands)) {
-    checkName('each key of commands', name);
-    const rule = 'an arbitrary of fast-check, such as fc.constant(undefined), or a function of the state that returns one';
-    checkOption(typeof arbitrary === 'function' || 'generate' in Object(arbitrary), `commands.${name}`, rule, arbitrary);
-  }
+  const removed = Object.keys(upgrade === true ? (machine.previous?.commands as object) : {}).filter((name) => !names.includes(name));
+  checkArbitraries('commands', commands, names);
+  checkArbitraries('previousCommands', previousCommands, removed);
   if (calls === undefined)
     return checkOption(Object.keys(commands).length > 0, 'commands', 'an object with an arbitrary for each command', options.commands);
   for (const [index, call] of calls.entries()) {
     checkWhole(`calls[${index}].atMs`, call?.atMs, 0, 1e9);
     checkWhole(`calls[${index}].replica`, call.replica, 1, replicasOf(options));
-    checkName(`calls[${index}].command`, call.command);
+    checkName(`calls[${index}].command`, call.command, [...names, ...removed]);
+    const { afterUpgrade = false } = call;
+    checkOption([false, upgrade].includes(afterUpgrade), `calls[${index}].afterUpgrade`, 'false, or true with upgrade', afterUpgrade);
     checkNames(`calls[${index}]`, call, CALL_FIELDS);
   }
+}
+
+function checkArbitraries(option: string, arbitraries: object, names: readonly string[]): void {
+  for (const [name, arbitrary] of Object.entries(arbitraries)) {
+    checkName(`each key of ${option}`, name, names);
+    const rule = 'an arbitrary of fast-check, such as fc.constant(undefined), or a function of the state that returns one';
+    checkOption(typeof arbitrary === 'function' || 'generate' in Object(arbitrary), `${option}.${name}`, rule, arbitrary);
+  }
+}
+
+function checkName(what: string, name: string, names: readonly string[]): void {
+  checkOption(names.includes(name), what, names.length > 0 ? `one of ${names.join(', ')}` : 'a command that only previous has', name);
 }
 
 function checkHandlers(name: string, handlers: unknown): void {

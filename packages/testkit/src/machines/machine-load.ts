@@ -10,9 +10,9 @@ import type { AnyHandler, Obligation } from './action-checker.js';
 import { ArgumentChoices } from './argument-choices.js';
 import type { CommandTally } from './command-tally.js';
 import { handleUnreliably } from './effect-load.js';
-import type { Arbitraries, MachineCall, PlannedCall } from './machine-calls.js';
-import { type FirstCommand, MachineChecker } from './machine-checker.js';
-import { checkedReplicaOptions, type MachineFaultOptions, replicasOf } from './machine-fault-options.js';
+import type { MachineCall, PlannedCall } from './machine-calls.js';
+import { MachineChecker } from './machine-checker.js';
+import { arbitrariesOf, checkedReplicaOptions, type MachineFaultOptions, replicasOf } from './machine-fault-options.js';
 import { textOfCall } from './recorded-context.js';
 import type { ReplicaProcess } from './replica-process.js';
 import { describeError } from './step-check.js';
@@ -51,7 +51,6 @@ export class MachineLoad {
   readonly #world: ScenarioSimulator;
   readonly #options: MachineFaultOptions;
   readonly #running = new Map<number, Running>();
-  readonly #tally: CommandTally;
   readonly #firstFaultMs: number;
   /** The number of processes of each replica so far. */
   readonly #starts = new Map<number, number>();
@@ -65,12 +64,24 @@ export class MachineLoad {
     { tally, schedule }: { readonly tally: CommandTally; readonly schedule: FaultSchedule },
   ) {
     const timeScale = { factor: options.timeScale ?? 1, originMs: world.clock.wallNow() };
-    this.checker = new MachineChecker({ ...options, verdict: world.verdict, timeScale, onCommand: (command) => this.#onCommand(command) });
-    this.#tally = tally;
+    let version = 0;
+    this.checker = new MachineChecker({
+      ...options,
+      verdict: world.verdict,
+      tally,
+      timeScale,
+      onCommand: ({ machine, replica }, submit) => {
+        // Later commands may cancel or replace the stranded timers, and so hide them.
+        if (machine.version > version) this.checker.actions.checkStranded(machine);
+        version = machine.version;
+        if (submit.caller === undefined) this.#running.get(Number(replica))?.note(`applies ${submit.name}`);
+      },
+      onEffect: (effect) => this.#onEffect(effect),
+    });
     // Slow commands can silence a replica too.
     this.#firstFaultMs = (options.commandMs ?? 0) > 0 ? 0 : Math.min(...schedule.map(({ atMs }) => atMs));
     this.choices = new ArgumentChoices({
-      arbitraries: (options.commands ?? {}) as Arbitraries,
+      arbitraries: arbitrariesOf(options),
       tally,
       state: () => this.checker.newestState(),
     });
@@ -108,7 +119,8 @@ export class MachineLoad {
   async play(calls: readonly PlannedCall[]): Promise<void> {
     const { clock, stage } = this.#world;
     const { machine } = this.#options;
-    for (const planned of calls) clock.setTimer(planned.atMs, () => void this.#make(planned).catch((error) => stage.failWith(error)));
+    const later = calls.filter(({ afterUpgrade }) => afterUpgrade === true);
+    this.#plan(calls.filter(({ afterUpgrade }) => afterUpgrade !== true));
     while (!stage.isOver) await pause(clock, POLL_MS);
     const deadlineMs = clock.now() + ENDING_MS - 10 * COMPARISON_MS;
     const untilAll = async (fault: string, holds: (running: Running) => boolean): Promise<void> => {
@@ -123,6 +135,12 @@ export class MachineLoad {
     for (const running of this.#running.values()) if (running.machine !== machine) running.restart();
     await untilAll('has calls without an answer', ({ waiting }) => waiting === 0);
     await untilAll('has not begun the newest version', ({ replica }) => replica.status.version === machine.version);
+    this.checker.actions.checkStranded(machine);
+    if (later.length > 0) {
+      this.#plan(later);
+      await pause(clock, Math.max(...later.map(({ atMs }) => atMs)) + POLL_MS);
+      await untilAll('has calls without an answer', ({ waiting }) => waiting === 0);
+    }
     // The second round is for what the timers and monitors of the first have emitted.
     for (const withinMs of [TIMERS_AWAITED_MS, Number.NEGATIVE_INFINITY])
       await this.#collect(this.checker.actions.obligations(withinMs), deadlineMs);
@@ -143,17 +161,10 @@ export class MachineLoad {
     }
   }
 
-  #onCommand({ name, submit, replica, failure, requests }: FirstCommand): void {
-    this.#tally.onApplied(name, failure);
-    if (submit.caller === undefined) this.#running.get(Number(replica))?.note(`applies ${submit.name}`);
-    if (failure !== undefined) return;
-    for (const { type, name: asked } of requests) {
-      if (type === 'after') this.#tally.onTimerSet(asked);
-      if (type !== 'emit' || this.#effects.has(asked)) continue;
-      this.#effects.add(asked);
-      this.#tally.onEmitted(asked);
-      for (const process of this.#running.values()) this.#handle(process, asked);
-    }
+  #onEffect(effect: string): void {
+    if (this.#effects.has(effect)) return;
+    this.#effects.add(effect);
+    for (const process of this.#running.values()) this.#handle(process, effect);
   }
 
   #handle(process: ReplicaProcess, effect: string): void {
@@ -167,6 +178,11 @@ export class MachineLoad {
     return running?.hasEnded() === false ? running : undefined;
   }
 
+  #plan(calls: readonly PlannedCall[]): void {
+    const { clock, stage } = this.#world;
+    for (const planned of calls) clock.setTimer(planned.atMs, () => void this.#make(planned).catch((error) => stage.failWith(error)));
+  }
+
   async #make(planned: PlannedCall): Promise<void> {
     const call = await this.choices.complete(planned);
     if (call !== undefined) this.#submit(call);
@@ -174,7 +190,7 @@ export class MachineLoad {
 
   #submit({ replica: number, command, args, id, timeoutMs = Number.POSITIVE_INFINITY }: MachineCall): void {
     this.#call(number, async ({ replica, machine, note }) => {
-      // The earlier version of an upgrade may lack the command.
+      // Either version of an upgrade may lack the command.
       if (!Object.hasOwn(machine.commands as object, command)) return;
       note(`submits ${textOfCall(command, args)}${id === undefined ? '' : ` as ${id}`}`);
       note(`${command} returns ${summaryOf(await replica.submit(command, args, { id, timeoutMs }))}`);

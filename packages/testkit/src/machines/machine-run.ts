@@ -1,12 +1,12 @@
 /** One run of a machine under a schedule of faults and a list of calls. */
 
-import { type FaultSchedule, formatReplay, losesWrites } from '../faults/schedule.js';
+import { type FaultSchedule, formatReplay, losesWrites, nameFault } from '../faults/schedule.js';
 import { ScenarioSimulator } from '../scenario/scenario-simulator.js';
-import { checkSchedule } from '../schedules/check-schedule.js';
+import { checkSchedule, FAULT_TYPES, needsProgram } from '../schedules/check-schedule.js';
 import { type FaultRun, finishRun, SERVERS, steadyKnobs } from '../schedules/run-schedule.js';
 import { SchedulePlayer } from '../schedules/schedule-player.js';
 import type { RunEvent } from '../trace/run-record.js';
-import { type CommandCounts, CommandTally } from './command-tally.js';
+import { type CommandCounts, CommandTally, type VersionCounts } from './command-tally.js';
 import { type Choice, formatCalls, type MachineCall, type PlannedCall } from './machine-calls.js';
 import type { MachineFaultOptions } from './machine-fault-options.js';
 import { MachineLoad } from './machine-load.js';
@@ -22,6 +22,8 @@ export interface MachineRun extends FaultRun {
   readonly applied: number;
   /** How each command has ended. The result of `underFaults` has the sums of all its runs. */
   readonly commands: Readonly<Record<string, CommandCounts>>;
+  /** The same for each version. */
+  readonly versions: Readonly<Record<number, VersionCounts>>;
 }
 
 /** A run, and what is needed to shrink it. */
@@ -31,8 +33,11 @@ export interface Attempt extends Pick<FaultRun, 'schedule' | 'violation' | 'virt
   readonly choiceOf: (call: PlannedCall) => Choice | undefined;
 }
 
-export function newTally({ machine }: MachineFaultOptions): CommandTally {
-  return new CommandTally(Object.keys(machine.commands as object));
+export function newTally({ machine, upgrade }: MachineFaultOptions): CommandTally {
+  const tally = new CommandTally();
+  if (upgrade === true && machine.previous !== undefined) tally.expect(machine.previous);
+  tally.expect(machine);
+  return tally;
 }
 
 /** Runs once. A violation is part of the result, not an exception. */
@@ -47,8 +52,9 @@ export async function runMachine(
   if (type !== undefined)
     throw new TypeError(`${type} loses commands, which the rules of a machine forbid: open the machine in play instead`);
   const knobs = steadyKnobs(schedule, options);
+  const runMs = plan.reduce((ms, { atMs, afterUpgrade }) => (afterUpgrade === true ? ms : Math.max(ms, atMs)), knobs.runMs);
   const world = new ScenarioSimulator({
-    knobs: { ...knobs, founds: options.through !== 'client', runMs: plan.reduce((ms, { atMs }) => Math.max(ms, atMs), knobs.runMs) },
+    knobs: { ...knobs, founds: options.through !== 'client', runMs },
     eventsKept: 1,
     record: true,
     usesPromises: true,
@@ -68,12 +74,14 @@ export async function runMachine(
     test,
     focusOn: lastCalls,
   });
+  const impossible = FAULT_TYPES.filter((each) => losesWrites(each) || (options.through !== 'client' && needsProgram(each))).map(nameFault);
+  const unreached = run.unreached.filter((text) => !impossible.includes(text));
   return {
     schedule: run.schedule,
     violation: run.violation,
     virtualMs: run.virtualMs,
     plan,
-    run: Object.assign(run, { calls, applied: load.checker.commands, commands: tally.counts }),
+    run: Object.assign(run, { calls, unreached, applied: load.checker.commands, commands: tally.counts, versions: tally.versions }),
     choiceOf: (call) => load.choices.choiceOf(call),
   };
 }

@@ -3,12 +3,15 @@
  * of the real run passes it on, so a dry run sets no timer and emits nothing.
  */
 import type { CommandContext } from '@quorate/machine';
-import { survives } from './step-check.js';
+import { PLAIN, restored, survives } from './step-check.js';
 import type { Key } from './timer-oracle.js';
 import { type Image, imageOf, joinImages, summaryOf } from './value-image.js';
 
-/** An argument as the replicas carry it: with the number of its call, or the tag of its request. */
-export type Envelope = readonly [origin: number | string, args: unknown];
+/**
+ * An argument as the replicas carry it: with the number of its call, or the tag of its request. A
+ * timer also has its time as the commands count it, which scaling would round.
+ */
+export type Envelope = readonly [origin: number | string, args: unknown, dueMs?: number | undefined];
 
 /** One call of a function of the context. */
 export interface ContextRequest {
@@ -23,6 +26,10 @@ export interface ContextRequest {
   /** The name and the argument, for messages. */
   readonly text: string;
   readonly args: Image;
+  /** A copy of the argument, only in the first run of the command. */
+  readonly value?: unknown;
+  /** The time of a timer, by the clock of the commands. */
+  readonly dueMs?: number | undefined;
 }
 
 /** Makes the time of the commands run faster than that of the replicas. */
@@ -30,6 +37,16 @@ export interface TimeScale {
   readonly factor: number;
   /** The time at which both agree. */
   readonly originMs: number;
+}
+
+/** Returns a time of the replicas as the commands see it. */
+export function scaled(timeMs: number, { factor, originMs }: TimeScale): number {
+  return originMs + (timeMs - originMs) * factor;
+}
+
+/** Returns a time of the replicas at which that of the commands has come. */
+export function unscaled(timeMs: number, { factor, originMs }: TimeScale): number {
+  return factor === 1 ? timeMs : originMs + Math.ceil((timeMs - originMs) / factor);
 }
 
 /** The context without the types of a machine. */
@@ -51,9 +68,9 @@ export interface Recording {
 }
 
 /** Returns a source of recordings that all draw the same random numbers as the context would. */
-export function recordingsOf(context: CommandContext, scale: TimeScale | undefined): (run: 'real' | 'dry') => Recording {
-  const { factor, originMs } = scale ?? { factor: 1, originMs: 0 };
-  const now = originMs + (context.now - originMs) * factor;
+export function recordingsOf(context: CommandContext, scale: TimeScale): (run: 'first' | 'later' | 'dry') => Recording {
+  const { factor } = scale;
+  const now = scaled(context.now, scale);
   const real = context as unknown as UntypedContext;
   const draws: number[] = [];
   return (run) => {
@@ -67,9 +84,10 @@ export function recordingsOf(context: CommandContext, scale: TimeScale | undefin
     const ask = (type: ContextRequest['type'], asked: Asked, pass: (enveloped: unknown) => void): void => {
       const { name = '', args, key, delayMs } = asked;
       const tag = `${context.index}.${requests.length}`;
+      const dueMs = typeof delayMs === 'number' ? now + Math.max(0, delayMs) : undefined;
       try {
         // The replica refuses such an argument, and its message is to show the command's own path.
-        if (run === 'real') pass(survives(args) ? ([tag, args] satisfies Envelope) : args);
+        if (run !== 'dry') pass(survives(args) ? ([tag, args, dueMs] satisfies Envelope) : args);
       } catch (error) {
         recording.isRefused = true;
         throw error;
@@ -83,6 +101,8 @@ export function recordingsOf(context: CommandContext, scale: TimeScale | undefin
         delayMs: delayMs && shortened(delayMs),
         text: textOfCall(name, args),
         args: imageOf(args, 'args'),
+        value: run === 'first' ? restored(PLAIN, args) : undefined,
+        dueMs,
       });
     };
     // An invalid delay stays as it is, for the replica to refuse.

@@ -1,13 +1,15 @@
 /** The replicas of a machine in one process, for a user's tests. A checker watches them. */
 
-import { type Machine, MachineMember, type MachineOptions, type MachineReplicaOptions } from '@quorate/machine';
+import { type Machine, MachineMember, type MachineOptions, type MachineReplicaOptions, type Pending } from '@quorate/machine';
 import { MACHINE_OPTIONS } from '@quorate/machine/internal';
 import { type Clock, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports';
 import { checkNames, checkOption, checkWhole } from '@quorate/protocol/internal';
 import { MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
 import { EagerClock } from '../scenario/eager-clock.js';
+import { CommandTally } from './command-tally.js';
 import { type AnyReplica, MachineChecker } from './machine-checker.js';
+import { TallyReport } from './tally-report.js';
 
 const REPLICAS_MAX = 9;
 const START_MS_MAX = 30_000;
@@ -15,12 +17,13 @@ const START_MS_MAX = 30_000;
 const TICK_TIME_MS = 50;
 /** A short log makes restarted replicas restore snapshots. */
 const SHORT_LOG = { snapshotEvery: 20, zab: { limits: { committedLogTxns: 10 } } };
+const UNREACHED_FAULTS = { crash: 'no replica has crashed', wipe: 'no store was erased', partition: 'the network was never split' };
 
 export interface TestReplicasOptions<State = unknown> extends MachineOptions, Pick<MachineReplicaOptions, 'logger'> {
   /** The number of replicas, 1 to 9; 3 if absent. */
   readonly replicas?: number | undefined;
-  /** A rule for the state after each command. It is broken if this returns false or throws. */
-  readonly invariant?: ((state: Readonly<State>) => unknown) | undefined;
+  /** A rule for the state and what waits, after each command. False or a throw breaks it. */
+  readonly invariant?: ((state: Readonly<State>, pending: Readonly<Pending>) => unknown) | undefined;
 }
 
 /** The running replicas of a machine. Their sids begin at 1. */
@@ -29,6 +32,8 @@ export interface TestReplicas<State = unknown, C = unknown> extends AsyncDisposa
   readonly clock: Clock;
   /** The replica that leads; undefined during an election. */
   readonly leader: Sid | undefined;
+  /** The commands, versions, timers, monitors, effects and faults that the test has not reached. */
+  readonly unreached: readonly string[];
   /** Returns a replica that is up. A restart makes a new object. */
   replica(sid: Sid): MachineMember<State, C>;
   /** Stops a replica at once, by default the leader, and returns its sid. Its store stays. */
@@ -118,15 +123,19 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
   readonly #hosts: readonly Host[];
   readonly #verdict = new Verdict();
   readonly #checker: MachineChecker;
-  /** True once a replica has crashed, or the network has been split. */
-  #hadFault = false;
+  readonly #machine: Machine;
+  readonly #tally = new CommandTally();
+  /** The kinds of faults that the test has caused. */
+  readonly #faults = new Set<string>();
   #closing: Promise<void> | undefined;
 
   constructor(machine: Machine<State, C>, options: TestReplicasOptions<State>, ports: { readonly clock: Clock; readonly random: Random }) {
     const { replicas = 3, invariant, logger, ...limits } = options;
     const { clock, random } = ports;
     checkWhole('replicas', replicas, 1, REPLICAS_MAX);
-    this.#checker = new MachineChecker({ verdict: this.#verdict, machine, invariant });
+    const timeScale = { factor: 1, originMs: clock.wallNow() };
+    this.#machine = machine;
+    this.#checker = new MachineChecker({ verdict: this.#verdict, tally: this.#tally, machine, invariant, timeScale });
     checkNames('the replicas', options, ['replicas', 'invariant', 'logger', ...MACHINE_OPTIONS]);
     this.#checker.onOptions(limits);
     this.clock = clock;
@@ -158,6 +167,11 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
     );
   }
 
+  get unreached(): readonly string[] {
+    const faults = Object.entries(UNREACHED_FAULTS).flatMap(([fault, text]) => (this.#faults.has(fault) ? [] : [text]));
+    return [...this.#report.unreached, ...faults];
+  }
+
   replica(sid: Sid): MachineMember<State, C> {
     const { member } = this.#host(sid);
     if (member === undefined) throw new TypeError(`replica ${sid} is down: restart it first`);
@@ -167,7 +181,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
   crash(sid = this.leader): Sid {
     if (sid === undefined) throw new TypeError('no replica leads: name one, or await ready() of a replica first');
     this.replica(sid).stop();
-    this.#hadFault = true;
+    this.#faults.add('crash');
     this.#host(sid).member = undefined;
     return sid;
   }
@@ -186,17 +200,19 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
       isRunning: () => !hasEnded,
       hasEnded: () => hasEnded,
       // A busy process may hold up any replica in real time.
-      maySeemGone: () => this.clock === realClock || this.#hadFault || !member.status.connected,
+      maySeemGone: () => this.clock === realClock || this.#faults.size > 0 || !member.status.connected,
     });
     // A test may start a wrong definition on purpose, and finds the refusal in `ended`.
     void member.ended.then((error) => error === undefined || error.code.startsWith('WRONG_') || this.#checker.onStopped(name, error));
     host.machine = machine ?? host.machine;
     host.member = member;
+    this.#tally.expect(host.machine);
     return member as MachineMember<NewState, NewC>;
   }
 
   wipe(sid: Sid): void {
     this.#crashedHost(sid).storage = new MemoryStorage({ clock: this.clock });
+    this.#faults.add('wipe');
   }
 
   partition(...groups: readonly (readonly Sid[])[]): void {
@@ -205,7 +221,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
       for (const sid of group) this.#host(sid);
     }
     this.#network.partition(groups);
-    this.#hadFault = true;
+    this.#faults.add('partition');
   }
 
   heal(): void {
@@ -222,13 +238,21 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
     return this.close();
   }
 
+  get #report(): TallyReport {
+    return new TallyReport(this.#tally, { machine: this.#machine });
+  }
+
   async #close(): Promise<void> {
     const members = this.#hosts.flatMap(({ member }) => member ?? []);
     await this.#checker.compare(members as AnyReplica[]);
+    const version = Math.max(...members.map(({ status }) => status.version));
+    for (const { machine, member } of this.#hosts)
+      if (member?.status.connected === true && machine.version === version) this.#checker.actions.checkStranded(machine);
     for (const member of members) member.stop();
     await Promise.all(members.map(({ ended }) => ended));
     const { violation } = this.#verdict;
     if (violation !== undefined) throw new Error(`"${violation.property}" was violated: ${violation.message}`);
+    this.#report.warnOfBugs();
   }
 
   #host(sid: Sid): Host {

@@ -28,6 +28,10 @@ const FIELDS = {
 
 export const FAULT_TYPES = Object.keys(FIELDS) as readonly Fault['type'][];
 
+export function needsProgram(type: Fault['type']): boolean {
+  return (FIELDS[type] as readonly string[]).includes('program');
+}
+
 type Field = 'atMs' | (typeof FIELDS)[Fault['type']][number];
 type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
 

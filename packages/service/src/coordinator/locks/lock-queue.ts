@@ -212,7 +212,7 @@ export class LockQueue {
   /** Grants the request of a claim. Later requests have asked for a round of their own. */
   #grantClaimed(): void {
     const [request] = this.waiting;
-    if (request?.entry === undefined) this.requestRound();
+    if (request?.entry === undefined || !this.#owner.tokens.knows(request.entry.czxid)) this.requestRound();
     else this.#grant(request);
   }
 

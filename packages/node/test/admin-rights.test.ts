@@ -141,6 +141,16 @@ describe('a dashboard at a public address', () => {
     expect((await call(route, posting({}, as('ann:one')))).text).toContain('only an administrator');
   });
 
+  test('opens no session for the health if it closes during that request', async () => {
+    const { server, handler, call } = await served();
+    const status = server.reporter.status();
+    vi.spyOn(server.reporter, 'status').mockImplementation(() => {
+      void handler.close();
+      return status;
+    });
+    expect([(await call('health', { headers: as('ann:one') })).status, [...server.sessions].length]).toEqual([200, 1]);
+  });
+
   test('ends its sessions when it closes, and opens no more', async () => {
     const { server, handler, call } = await served();
     const read = async () => [(await call('znode?path=/', { headers: as('ann:one') })).status, [...server.sessions].length];

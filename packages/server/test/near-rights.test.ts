@@ -1,12 +1,12 @@
 /** An id or a permission that is almost the right one grants nothing. */
-import { type Acl, encodeUtf8, type Id, NO_ZXID, OpCode, Permission } from '@quorate/protocol/internal';
+import { type Acl, ErrorCode, encodeUtf8, type Id, NO_ZXID, OpCode, Permission } from '@quorate/protocol/internal';
 import { expect, test } from 'vitest';
 import { permits, resolveAcl } from '../src/access/acl.js';
 import { authenticate, withSuperX509 } from '../src/access/authentication.js';
 import { digestId } from '../src/access/digest-auth.js';
 import { isIpId } from '../src/access/ip-auth.js';
 import { SaslIds } from '../src/access/sasl-ids.js';
-import { AUTH_IDS_BYTES_MAX } from '../src/messages/sizes.js';
+import { AUTH_IDS_BYTES_MAX, TXN_BYTES_MAX } from '../src/messages/sizes.js';
 import { BACKUP_PATH, BACKUP_SILENCE_MS_MAX } from '../src/requests/backup-reads.js';
 import { mayHandOver, STATUS_PATH } from '../src/requests/virtual-znodes.js';
 import { TestEnsemble } from './support/test-ensemble.ts';
@@ -50,6 +50,11 @@ test('an id in one scheme proves nothing in another', () => {
 
 test('a login fails if its id would not fit into a forwarded write', () => {
   expect(addAuth([], 'digest', `${'a'.repeat(AUTH_IDS_BYTES_MAX)}:one`)).toBeUndefined();
+});
+
+test('an ACL is refused if auth would make it too large for a txn', () => {
+  const acl = Array.from({ length: TXN_BYTES_MAX / 1_000 }, (_, perms) => entryOf('auth', perms));
+  expect(resolveAcl(acl, [idOf(`digest ${'a'.repeat(1_000)}:one`)])).toBe(ErrorCode.BAD_ARGUMENTS);
 });
 
 test('an IPv6 address has a valid IPv4 form only at its end', () => {
@@ -105,4 +110,13 @@ test('only getData reads a virtual znode, and a backup gives each piece once to 
     ensemble.run(500);
     expect(client.err(xid)).toBe('OK');
   }
+});
+
+test('a backup that is refused ends the one before it', () => {
+  const { ensemble, client } = started();
+  client.getData(BACKUP_PATH);
+  client.create('/hidden', { acl: [entryOf('digest ann:one')] });
+  const xids = [client.getData(BACKUP_PATH), client.getData(`${BACKUP_PATH}/0`)];
+  ensemble.settle();
+  expect(xids.map((xid) => client.err(xid))).toEqual(['NO_AUTH', 'NO_NODE']);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { agreementOf, NO_AGREEMENT } from '../../src/core/replica/agreement.js';
 import { type Ledger, newLedger, type Session } from '../../src/core/state/ledger.js';
-import { type Terms, Type } from '../../src/core/state/records.js';
+import { type Offer, type Terms, Type } from '../../src/core/state/records.js';
 import { defineMachine } from '../../src/index.js';
 
 const common = { name: 'm', initial: () => ({}), commands: { x: () => 0, y: () => 0 } };
@@ -11,7 +11,7 @@ const second = defineMachine({ ...common, version: 2, previous: first, migrate: 
 const X: Terms = [['x'], 5, 5];
 const XY: Terms = [['x', 'y'], 5, 5];
 
-function run(replica: string, version: number, terms?: Terms): Session {
+function run(replica: string, version: number, terms?: Offer): Session {
   return { replica, version, nonce: 0, lastSeenMs: 0, answered: 0, outcomes: [], ...(terms && { offer: { terms, lastSession: 0 } }) };
 }
 
@@ -44,4 +44,19 @@ test.each<[string, Session, Terms | undefined, Terms | undefined]>([
   ['allows more effects', run('b', 1, [['x'], 1, 9]), X, [['x'], 5, 9]],
 ])('the terms if the other replica %s', (_, other, terms, expected) => {
   expect(agreed([run('a', 1, XY), other], { terms }).terms?.[2]).toEqual(expected);
+});
+
+test('format 3 comes before a version that drops one of the commands', () => {
+  const runs = ['a', 'b'].map((replica) => run(replica, 2, [['x'], 5, 5, 3]));
+  expect([XY, X].map((terms) => agreed(runs, { terms }).upgrade?.[0])).toEqual([Type.KEEP, Type.UPGRADE]);
+});
+
+test('format 3 is needed only for the very migration that takes what is pending', () => {
+  const third = defineMachine({ ...common, version: 3, previous: second, migrate: (_state, _pending) => ({}) });
+  const newest = defineMachine({ ...common, version: 4, previous: third, migrate: () => ({}) });
+  const steps = [first, second, third].map((inForce) => {
+    const sessions = new Map([[1, run('a', inForce.version + 1, [['x', 'y'], 5, 5, 3])]]);
+    return agreementOf({ newest, inForce, ledger: { ...newLedger(0, 0), sessions, terms: XY }, replicas: ['a'] }).upgrade?.[0];
+  });
+  expect(steps).toEqual([Type.UPGRADE, Type.KEEP, Type.UPGRADE]);
 });

@@ -1,6 +1,7 @@
 /** Whenever a query comes, the copy that speaks for a replica is one that no query has changed. */
 import { concatBytes, type Steps } from '@quorate/protocol/internal';
 import { describe, expect, test, vi } from 'vitest';
+import { LOG_BYTES } from '../../src/core/replica/state-copies.js';
 import { type LogRecord, Type } from '../../src/core/state/records.js';
 import { pack } from '../../src/core/values/tokens.js';
 import { defineMachine, type Machine, MachineError } from '../../src/index.js';
@@ -116,6 +117,47 @@ test('a damage that no result shows is found by the next comparison, and later o
   }
 });
 
+test('a damage that is only to be reported is not mended', () => {
+  const { onMismatch, run, view } = setUp();
+  onMismatch.mockReturnValue(false);
+  view().count = 100;
+  run('add');
+  expect(view().count).toBe(101);
+});
+
+test('a dormant copy does not keep the entries from before the last comparison', () => {
+  const add = vi.fn();
+  const { run, check, view } = setUp(defineMachine({ ...common, commands: { add: () => void add() } }));
+  run('add');
+  check();
+  run('add');
+  view();
+  view();
+  expect(add).toHaveBeenCalledTimes(3);
+});
+
+test('a large state does not stand still in the live copy, whether it is stored or restored', () => {
+  const [source, target] = [setUp(), setUp()];
+  source.run('fill', 30_000);
+  target.copies.restore([...source.snapshot()]);
+  target.clock.advance(0);
+  expect([source, target].map(({ copies }) => copies.speaker === copies.live)).toEqual([false, false]);
+});
+
+test.each([false, true])('the greeting that ends a replay is reported (queried before: %s)', (isQueried) => {
+  const { clock, copies, onSpoken } = setUp();
+  if (isQueried) copies.view();
+  clock.advance(0);
+  expect(onSpoken).toHaveBeenCalledOnce();
+});
+
+test('a query before a new version gets a migrated copy, and the log hears when the version begins', () => {
+  const { deliver, view, onUpgraded } = setUp(secondOf((state) => ({ ...state, count: 7 })));
+  expect([view().count, onUpgraded.mock.calls.length]).toEqual([7, 0]);
+  deliver([Type.UPGRADE, 2]);
+  expect([view().count, onUpgraded.mock.calls.length]).toEqual([7, 1]);
+});
+
 test('a job for the trailing copy finds it awake and up to date', () => {
   const { clock, copies, run } = setUp();
   const seen: unknown[] = [];
@@ -128,13 +170,14 @@ test('a job for the trailing copy finds it awake and up to date', () => {
   expect(seen).toEqual([false, 1]);
 });
 
-test.each([0, 1, 2, 3, 4])('the command that stores a bad value after %i others is named', (before) => {
-  const { clock, onFailure, queue, run, check } = setUp();
+test.each([0, 1, 2, 3, 4])('the command that stores a bad value after %i others is named, and the state gets no vote', (before) => {
+  const { clock, onFailure, spoken, queue, run, check } = setUp();
   onFailure.mockImplementation(() => queue.stop());
   for (let at = 0; at < 5; at++) run(at === before ? 'spoil' : 'add');
   check();
   clock.advance(0);
   expect(onFailure.mock.calls).toMatchObject([[{ message: expect.stringContaining(`command ${before + 1} (spoil) of m`) }]]);
+  expect(spoken.join()).not.toContain('round');
 });
 
 test('a task after the backlog waits for the trailing copy too', () => {
@@ -147,6 +190,12 @@ test('a task after the backlog waits for the trailing copy too', () => {
 });
 
 describe('a snapshot', () => {
+  test('is wanted after many entries', () => {
+    const { copies } = setUp();
+    copies.deliver(new Uint8Array(LOG_BYTES), 0);
+    expect(copies.wantsSnapshot).toBe(true);
+  });
+
   test('is wanted after a new version, until one is made or restored', () => {
     const pieces = [...setUp().snapshot()];
     const { copies, deliver, snapshot, view } = setUp(secondOf((state) => state));

@@ -9,10 +9,10 @@ import { emit, surroundings } from '../support/replica-parts.js';
 const goneAfterMs = 10_000;
 
 /** An effect `mail` waits for the session `owner`. This replica has session 1. */
-function setUp(owner: number) {
+function setUp(owner: number, options = { goneAfterMs }) {
   const parts = surroundings();
   const { ledger, own, turn } = parts;
-  const presence = new Presence({ ...parts, replica: 'a', goneAfterMs });
+  const presence = new Presence({ ...parts, replica: 'a', ...options });
   emit(ledger, 'mail');
   assignEffects(ledger.effects, owner, ['mail']);
   const beats = (afterMs: number, names = ['mail']): boolean => turn(afterMs, () => presence.beat(ledger, 1, names)).length > 0;
@@ -71,10 +71,10 @@ describe('a replica beats', () => {
     expect([beats(0, []), beats(0), beats(999), beats(1)]).toEqual([false, true, false, true]);
   });
 
-  test('again by the alarm alone if its claim is lost', () => {
-    const { clock, ring, beats } = setUp(0);
+  test('again by the alarm alone if its claim is lost, in time for a short goneAfterMs', () => {
+    const { clock, ring, beats } = setUp(0, { goneAfterMs: 1_000 });
     beats(0);
-    clock.advance(1_000);
+    clock.advance(250);
     expect([ring.mock.calls.length, beats(0)]).toEqual([1, true]);
   });
 

@@ -11,6 +11,7 @@ import { endSession, greet, type Session } from '../../src/core/state/ledger.js'
 import { decodeEntry, type HelloRecord, type LogRecord, Type } from '../../src/core/state/records.js';
 import { MachineError, type MachineOptions } from '../../src/index.js';
 import { bank, ONE } from '../support/bank.js';
+import { three } from '../support/memory-log.js';
 import { callOf, copiesOf, surroundings } from '../support/replica-parts.js';
 
 /** The replica c, whose greeting is on its way. */
@@ -235,4 +236,28 @@ test('a replica for which no call waits keeps no process alive, whether it is id
 
 test.each([7, '', 'x'.repeat(257), '\ufeffx', '\ud800'])('an id that the log could not keep apart is refused (%#)', (id) => {
   expect(() => admitted().calls.encode({ name: 'deposit', args: ONE, id: id as string }, false)).toThrow('well-formed string');
+});
+
+test('commands are refused once callBytesMax of them wait', () => {
+  const { submit } = admitted({ callBytesMax: admitted().submit().record.length });
+  submit();
+  expect(submit).toThrow('callBytesMax');
+});
+
+test('each tick asks for the turn that sets the next one', () => {
+  const { clock, queue } = greeting();
+  const schedule = vi.spyOn(queue, 'schedule');
+  clock.advance(250);
+  expect(schedule).toHaveBeenCalledOnce();
+});
+
+test('a replica that has stopped takes no call, which would wait for ever', async () => {
+  const { a, run } = three(bank);
+  await run(a.close());
+  await expect(run(a.submit('deposit', ONE))).rejects.toMatchObject({ code: 'CLOSED' });
+});
+
+test('an argument that is given up while it is copied is refused', () => {
+  const { calls } = admitted({ commandBytesMax: 100 });
+  expect(() => calls.encode({ name: 'deposit', args: Array(50_000).fill('x'), id: undefined }, false)).toThrow('commandBytesMax');
 });

@@ -4,6 +4,7 @@ import { limitsOf } from '../../src/core/machine-options.js';
 import { Planner } from '../../src/core/replica/planner.js';
 import { Type } from '../../src/core/state/records.js';
 import { setTimer } from '../../src/core/state/timers.js';
+import { beginStamps, CROWDED_LIFETIME_MS, sizeOfIds, useId } from '../../src/core/state/used-ids.js';
 import { emit, surroundings } from '../support/replica-parts.js';
 
 function setUp() {
@@ -12,6 +13,7 @@ function setUp() {
   const planner = new Planner({ ...parts, limits: limitsOf({ stateBytesMax: 8_000_000 }) });
   return {
     ...parts,
+    planner,
     checks: (afterMs: number, isUnjudged = false) => turn(afterMs, () => planner.planCheck(ledger, 0, isUnjudged)),
     fires: (afterMs: number, rank = 0): boolean => turn(afterMs, () => planner.planTimer(ledger, rank)).length > 0,
     /** Delivers an entry whose time is behind the clock of this replica. */
@@ -132,4 +134,14 @@ describe('a timer', () => {
     after(0);
     expect(fires(1_000)).toBe(false);
   });
+});
+
+test('old ids are forgotten only if it is they that make the state too large', () => {
+  const { clock, ledger, planner, deliver } = setUp();
+  beginStamps(ledger.ids, ledger.timeMs);
+  useId(ledger.ids, 'old', ledger.timeMs, Infinity);
+  clock.advance(2 * CROWDED_LIFETIME_MS);
+  deliver(0);
+  const excesses = [0, 1, sizeOfIds(ledger.ids), sizeOfIds(ledger.ids) + 1];
+  expect(excesses.map((bytes) => planner.planForgetting(ledger, 8_000_000 + bytes))).toEqual([false, true, true, false]);
 });

@@ -136,6 +136,8 @@ test.each([
   [[0, 1], 'a command up to number 3'],
 ])('a vote with the trail %j points to %s', (trail, place) => {
   const { comparison, end, vote, verdicts } = voting();
+  comparison.onCommand('earlier', 7);
+  end(1);
   comparison.onCommand('first', 1);
   comparison.onCommand('second', 2);
   end(3);

@@ -48,17 +48,18 @@ export function callOf(fields: Partial<Submission> = {}): Submission & { readonl
 /** Returns the copies of a state. `spoken` gets what they report for the comparison. */
 export function copiesOf(machine: Machine, clock = new VirtualClock()) {
   const spoken: string[] = [];
-  const events = { onApplied: vi.fn(), onMismatch: vi.fn(() => true), onFailure: vi.fn(), onTurnEnd: vi.fn() };
+  const events = { onApplied: vi.fn(), onUpgraded: vi.fn(), onMismatch: vi.fn(() => true), onFailure: vi.fn(), onTurnEnd: vi.fn() };
+  const onSpoken = vi.fn();
   const queue = new WorkQueue(clock, events);
   const copies = new StateCopies(machine, queue, {
-    ...{ ...events, onGap() {}, onUpgraded() {}, onTimerFailed() {}, onSilent() {} },
+    ...{ ...events, onGap() {}, onTimerFailed() {}, onSilent() {} },
     speaker: {
       onCommand: ({ index }, results) => spoken.push(`command ${index}: ${results}`),
       onRoundEnd: ({ round, state }) => spoken.push(`round ${round}: ${state?.digest}`),
       onRestored: () => spoken.push('restored'),
       onVote: () => spoken.push('vote'),
-      onApplied() {},
+      onApplied: onSpoken,
     },
   });
-  return { ...events, clock, queue, copies, spoken };
+  return { ...events, clock, queue, copies, spoken, onSpoken };
 }

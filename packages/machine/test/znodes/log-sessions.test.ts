@@ -264,6 +264,14 @@ describe('the znode of a replica', () => {
       expect([JSON.parse(String(data)).version, stat.ephemeralOwner, listener.failures]).toEqual([1, client.sessionId, []]);
     }));
 
+  test('is not created on a connection whose history is unchecked', () =>
+    atSite(async (site) => {
+      const create = vi.spyOn(site.client, 'create');
+      start(site);
+      await site.sleep(10);
+      expect(create.mock.calls[0]?.[2]?.signal).toBe(site.client.connectionSignal);
+    }));
+
   test('is among the replicas from the first list on', () =>
     atSite(async (site) => {
       const { log, listener } = start(site);
@@ -294,6 +302,17 @@ describe('the znode of a replica', () => {
       report();
       await sleep(10);
       expect([tap.count(REPORT), listener.isConnected]).toEqual([0, false]);
+    }));
+
+  test('is left without a warning if the session ends meanwhile', () =>
+    connected(async ({ tap, ensemble, client, log, warnings, sleep }) => {
+      void tap.before(/delete/, () => {
+        tap.cut();
+        ensemble.expireSession(client);
+      });
+      await log.close(undefined);
+      await sleep(3_000);
+      expect([client.state, warnings.join()]).toEqual(['EXPIRED', expect.not.stringContaining('could not be removed')]);
     }));
 
   test('is removed although the connection is lost meanwhile', () =>

@@ -14,7 +14,7 @@ test('a replica whose opening is aborted does not stay registered', () =>
   }));
 
 test.each<[string, string, object]>([
-  ['aborted', '/m', { signal: AbortSignal.abort() }],
+  ['aborted', '/m', { signal: AbortSignal.abort('enough') }],
   ['at most 1000 characters', '/m'.repeat(501), {}],
   ['segmentBytes', '/m', { segmentBytes: 0 }],
   ['callsMax', '/m', { callsMax: 0 }],

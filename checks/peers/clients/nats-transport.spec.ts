@@ -3,8 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { realClock, realRandom } from '@quorate/ports';
 import { transportSuite } from '@quorate/testkit';
+import { checkTransport } from '@quorate/testkit/fast-check';
 import { framed, type Sid } from '@quorate/zab';
-import { afterAll, describe, test, vi } from 'vitest';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import { NatsServer } from '../../../examples/src/messaging/nats-server.ts';
 import { NatsTransport } from '../../../examples/src/own-transport/nats-transport.ts';
 
@@ -30,3 +31,8 @@ async function world() {
 }
 
 transportSuite({ describe, test, world, runs: 1, timeoutMs: 20_000 });
+
+test('random steps break no rule', async () => {
+  const { unreached } = await checkTransport({ world, runs: 20, seed: 1, timeoutMs: 20_000 });
+  expect(unreached).not.toContain('a broken medium');
+});

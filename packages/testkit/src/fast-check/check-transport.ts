@@ -8,10 +8,10 @@ import { ContractError } from '../monitors/contract-error.js';
 import { RULES } from '../monitors/rules.js';
 import { shrink } from '../schedules/shrink-schedule.js';
 import { type BreakStep, breaksOf, StepPlayer } from '../suites/transport/step-player.js';
-import { checkSteps, lengthOf, simplerSteps, type TransportStep } from '../suites/transport/steps.js';
+import { checkSteps, simplerSteps, type TransportStep } from '../suites/transport/steps.js';
 import type { TransportSuiteOptions } from '../suites/transport/transport-suite.js';
 import { Trial } from '../suites/trial.js';
-import { transportSteps } from './transport-steps.js';
+import { drawSteps } from './transport-steps.js';
 
 export interface CheckTransportOptions extends Pick<TransportSuiteOptions, 'world' | 'timeoutMs' | 'onFailure'> {
   /** The number of runs; 100 if absent, or 1 with `steps`. */
@@ -94,11 +94,7 @@ async function chooseSteps({ world, steps, runs, seed }: Seeded): Promise<Steps[
   checkOption(typeof created?.transport === 'function', 'the result of world', 'an object with the function transport', created);
   const breaks = breaksOf(created);
   if (breaks.length > 0 && created.mendMedium === undefined) throw new TypeError('a world with breakMedium needs mendMedium');
-  if (steps === undefined) {
-    const drawn = await fc.sample(fc.noBias(transportSteps(breaks)), { numRuns: runs ?? RUNS, seed });
-    // Short runs come first, because shrinking takes real time.
-    return drawn.sort((a, b) => lengthOf(a) - lengthOf(b));
-  }
+  if (steps === undefined) return drawSteps(breaks, { runs: runs ?? RUNS, seed });
   for (const step of steps) if (step.type === 'break') checkBreak(step, breaks);
   return Array.from({ length: runs ?? 1 }, () => steps);
 }

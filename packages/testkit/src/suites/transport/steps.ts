@@ -53,6 +53,8 @@ export function lengthOf(steps: readonly TransportStep[]): number {
 /** Yields the lists that are simpler than this one, the boldest first. */
 export function* simplerSteps(steps: readonly TransportStep[]): Generator<readonly TransportStep[]> {
   for (const step of steps) if (steps.length > 1) yield [step];
+  if (steps.some((step) => step.type === 'send' && step.bytes > 0))
+    yield steps.map((step) => (step.type === 'send' ? { ...step, bytes: 0 } : step));
   for (let length = steps.length >> 1; length > 0; length >>= 1)
     for (let start = 0; start < steps.length; start += length) yield steps.toSpliced(start, length);
   for (const [index, step] of steps.entries()) {

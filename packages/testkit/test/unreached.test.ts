@@ -1,6 +1,7 @@
 import { LogStorage } from '@quorate/log';
 import { runSimulated, type Stage, StorageFaults, simulate } from '@quorate/testkit';
 import { type Fault, replay, underFaults } from '@quorate/testkit/fast-check';
+import { framed } from '@quorate/zab';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Suite } from './support/run-suite.js';
@@ -59,6 +60,12 @@ test('underFaults names what none of its runs has reached', async () => {
     { play, runs: 3, servers: 1 },
   );
   expect(unreached.filter((item) => /restart|loseDisk|disconnect/.test(item))).toEqual(['the fault loseDisk']);
+});
+
+test('underFaults warns of a transport that has carried nothing', async () => {
+  const warnings = recordWarnings();
+  await underFaults([], { play, servers: 1, transport: ({ bytes, ...ports }) => framed(bytes, ports) });
+  expect(warnings).toEqual([expect.stringContaining('the rule "a message arrives once"')]);
 });
 
 test('a scenario names the faults that it has not met', async () => {

@@ -16,7 +16,12 @@ export async function drawSteps(breaks: Steps, { runs, seed }: { readonly runs: 
 /** Returns a run for each kind of trouble alone. In a drawn run, one often hides another. */
 function oneOfEach(breaks: Steps): Steps[] {
   const send: TransportStep = { type: 'send', from: 1, to: 2, bytes: 100 };
-  const troubles: Steps = [{ ...send, bytes: STEP_BYTES_MAX }, { type: 'close', from: 1, to: 2 }, ...breaks, { type: 'restart', server: 2 }];
+  const troubles: Steps = [
+    { ...send, bytes: STEP_BYTES_MAX },
+    { type: 'close', from: 1, to: 2 },
+    ...breaks,
+    { type: 'restart', server: 2 },
+  ];
   return troubles.map((trouble) => [send, trouble, send]);
 }
 

@@ -8,6 +8,7 @@ import { TallyReport } from '../machines/tally-report.js';
 import { checkProgramNames, ViolationError, warnIfUnharmed } from '../schedules/replay.js';
 import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../schedules/run-schedule.js';
 import { shrinkSchedule } from '../schedules/shrink-schedule.js';
+import { warnOfUntriedRules } from '../schedules/transport-watch.js';
 
 type Schedules = FaultSchedule | fc.Arbitrary<FaultSchedule>;
 type Passed = Pick<FaultRun, 'schedule' | 'unreached'>;
@@ -41,7 +42,9 @@ export async function underFaults(schedules: Schedules, options: FaultOptions | 
     passed.push({ schedule, unreached: run.unreached });
   }
   warnIfUnharmed(passed);
-  return Object.assign(run as FaultRun, { unreached: unreachedByAll(passed) });
+  const unreached = unreachedByAll(passed);
+  warnOfUntriedRules(unreached);
+  return Object.assign(run as FaultRun, { unreached });
 }
 
 /**

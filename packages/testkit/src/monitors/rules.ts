@@ -23,3 +23,8 @@ export const STORAGE_RULES = {
   read: 'readLog returns what was appended',
   kept: 'a restart keeps every completed call',
 } as const;
+
+/** Returns a rule as the lists `unreached` name it. */
+export function nameRule(rule: string): string {
+  return `the rule "${rule}"`;
+}

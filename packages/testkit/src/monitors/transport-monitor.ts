@@ -7,7 +7,7 @@ import { difference, isEqual, show } from '../check/difference.js';
 import { End, type TestedServer } from './channel-end.js';
 import type { Finding } from './contract-error.js';
 import { explainArrival, explainChange, explainClose, payloadBytesOf } from './diagnosis.js';
-import { NO_EARLY_CALLBACK, ONE_CALLBACK, RULES } from './rules.js';
+import { NO_EARLY_CALLBACK, nameRule, ONE_CALLBACK, RULES } from './rules.js';
 
 /** A call to a transport, or a callback from it. */
 export interface TrafficEvent {
@@ -65,7 +65,7 @@ export class TransportMonitor {
       ...(this.ends.some(({ received }) => received.length > 1) ? [] : MESSAGE_RULES),
       ...(this.#hasDeliveredInCalm ? [] : [RULES.staysOpen]),
       ...(hasClosed ? [] : [RULES.closeReported, RULES.quietAfterClose]),
-    ].map((rule) => `the rule "${rule}"`);
+    ].map(nameRule);
   }
 
   /** Returns the transport as a server is to use it. */

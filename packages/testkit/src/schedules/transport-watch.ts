@@ -1,8 +1,10 @@
 /** Holds a user's transport to its rules during a run under faults, and after it. */
+import { platformWarning } from '@quorate/ports/internal';
 import type { FaultSchedule } from '../faults/schedule.js';
 import type { End } from '../monitors/channel-end.js';
 import type { Finding } from '../monitors/contract-error.js';
 import { explainSilence, explainUnreportedClose } from '../monitors/diagnosis.js';
+import { nameRule, RULES } from '../monitors/rules.js';
 import { TransportMonitor } from '../monitors/transport-monitor.js';
 import { ENDING_MS, type ScenarioSimulator } from '../scenario/scenario-simulator.js';
 
@@ -73,4 +75,13 @@ export class TransportWatch {
   #fail({ rule, detail }: Finding): void {
     if (this.#world.verdict.isClean) this.#world.stage.fail(rule, detail);
   }
+}
+
+/** Warns if a transport has passed although some of its rules were never put to the test. */
+export function warnOfUntriedRules(unreached: readonly string[]): void {
+  const untried = Object.values(RULES)
+    .map(nameRule)
+    .filter((rule) => unreached.includes(rule));
+  if (untried.length > 0)
+    platformWarning(`the transport has passed without a test of ${untried.join(', ')}. Use two or more servers, and more runs`);
 }

@@ -9,6 +9,7 @@ import {
   VirtualClock,
 } from '@quorate/ports/internal';
 import { ContractError } from '../../monitors/contract-error.js';
+import { nameRule } from '../../monitors/rules.js';
 import { pick, shuffled } from '../../world/random-streams.js';
 import { judgeRecovery } from './timeline.js';
 import { describeCall, type Moment, recover, runWorkload, SECTOR_BYTES, type StorageWorkload } from './workload.js';
@@ -54,7 +55,7 @@ export class StorageFaults {
   get unreached(): readonly string[] {
     const rules = [FAULT_RULES.durable, FAULT_RULES.recoveryDurable, FAULT_RULES.errorReported];
     return [
-      ...rules.filter((rule) => !this.#triedRules.has(rule)).map((rule) => `the rule "${rule}"`),
+      ...rules.filter((rule) => !this.#triedRules.has(rule)).map(nameRule),
       ...METHODS.filter((method) => !this.#made.some((call) => call.startsWith(method))).map((method) => `the method ${method}`),
     ];
   }

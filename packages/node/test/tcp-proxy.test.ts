@@ -57,6 +57,7 @@ test.each([
   await until(() => arrived.length >= expected.length).then(settle);
   proxy.mendMedium();
   if (how === 'silence') {
+    far.destroy();
     await settle();
     expect(near.destroyed).toBe(false);
     near.write('more');

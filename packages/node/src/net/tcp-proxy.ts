@@ -22,7 +22,7 @@ export interface TcpProxy {
   breakMedium(how?: string): void;
   /**
    * Ends the break, and closes the connections that have lost something. After `'silence'` they
-   * are closed only when a side next sends, as behind a firewall that has forgotten them.
+   * are closed only when a side next sends bytes, as behind a firewall that has forgotten them.
    */
   mendMedium(): void;
   /** Closes the ports and all connections. */
@@ -72,8 +72,8 @@ export async function tcpProxy(ports: readonly number[]): Promise<TcpProxy> {
 
 class Medium {
   readonly sockets = new Set<Socket>();
-  /** The sockets that have missed something. They are sent nothing more. */
-  readonly #deaf = new WeakSet<Socket>();
+  /** The sockets that have missed something and get nothing more, each with its other side. */
+  readonly #deaf = new WeakMap<Socket, Socket>();
   #broken: string | undefined;
 
   accept(near: Socket, port: number): void {
@@ -90,20 +90,25 @@ class Medium {
   }
 
   mend(): void {
-    if (this.#broken !== 'silence') for (const socket of this.sockets) if (this.#deaf.has(socket)) socket.destroy();
+    const closed = this.#broken === 'silence' ? [] : [...this.sockets].filter((socket) => this.#deaf.has(socket));
+    for (const socket of closed) {
+      this.#deaf.get(socket)?.destroy();
+      socket.destroy();
+    }
     this.#broken = undefined;
   }
 
   /** Forwards one direction of a connection. */
   #forward(from: Socket, to: Socket, lostIn: string): void {
-    const pass = (deliver: () => unknown): void => {
-      if (this.#broken === 'silence' || this.#broken === lostIn) this.#deaf.add(to);
+    // Only bytes end a dead connection. A server's idle timeout would hide that a client has none.
+    const pass = (deliver: () => unknown, reset = [from]): void => {
+      if (this.#broken === 'silence' || this.#broken === lostIn) this.#deaf.set(to, from);
       const isDead = this.#broken === undefined && (this.#deaf.has(from) || this.#deaf.has(to));
-      if (isDead) for (const socket of [from, to]) socket.destroy();
+      if (isDead) for (const socket of reset) socket.destroy();
       else if (!this.#deaf.has(to)) deliver();
     };
     track(this.sockets, from);
-    from.on('data', (chunk) => pass(() => !to.writable || to.write(chunk) || from.pause()));
+    from.on('data', (chunk) => pass(() => !to.writable || to.write(chunk) || from.pause(), [from, to]));
     for (const event of ['drain', 'close']) to.on(event, () => from.resume());
     from.on('end', () => pass(() => to.end()));
     // A 'close' follows each error.

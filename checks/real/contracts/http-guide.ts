@@ -34,7 +34,7 @@ export const HTTP_BUGS: Record<string, PlantedBug> = {
   ],
   'HTTP: no timeout': [
     /(never arrived|never got onClose|timed out)[^]*'silence'/,
-    { find: 'AbortSignal.timeout(1_000)', replace: 'undefined' },
+    { find: 'AbortSignal.timeout(2_000)', replace: 'undefined' },
   ],
   'HTTP: a limit on the body': [
     /, 131072 bytes\)/,

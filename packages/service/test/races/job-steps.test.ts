@@ -187,3 +187,15 @@ test('a run whose claim the store has lost is remembered with its end, and not r
   expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'succeeded', attempt: 1 });
   expect(task).toHaveBeenCalledOnce();
 });
+
+test('pause() and resume() resolve only when they are stored, although their first write is lost', async () => {
+  const { world, wire, coordinator } = await start();
+  const job = coordinator.job('j', AT_NIGHT, () => {});
+  for (const order of ['pause', 'resume'] as const) {
+    const stored = job[order]();
+    await wire.requests.holdFrom(/^(create|delete) .*jobs\/j\//);
+    wire.cut();
+    await world.settled(stored);
+    expect(await world.children('/quorate/jobs/j')).toHaveLength(order === 'pause' ? 1 : 0);
+  }
+});

@@ -202,3 +202,31 @@ test('a waiter behind a shared holder of its own watches that of another instanc
   await world.pass(1);
   expect(waiter.lock?.name).toBe('l');
 });
+
+test('a claim without an answer spares that of another instance with the same host and pid', async () => {
+  const { world, member, other, wire, ask, enter } = await start();
+  const holder = await enter(other);
+  const waiter = ask(member);
+  await wire.answers.holdFrom(/^multi/);
+  wire.cut();
+  await world.pass(2_000);
+  expect([holder.lock?.signal.aborted, waiter.lock]).toEqual([false, undefined]);
+});
+
+test('a waiter watches again when the entry before it is touched, and the release aborts that signal', async () => {
+  const { world, member, other, enter } = await start();
+  const [first, second, waiter] = [await enter(other), await enter(other), await enter(member)];
+  first.end();
+  await world.pass(100);
+  second.end();
+  await world.pass(1);
+  expect([second.lock?.signal.aborted, waiter.lock?.name]).toEqual([true, 'l']);
+});
+
+test.each(['coordinator', 'client'])('a waiter and a later request are refused if their %s closes', async (closer) => {
+  const { world, member, other, enter } = await start();
+  const [, waiter] = [await enter(other), await enter(member)];
+  await world.settled((closer === 'client' ? member.client() : member.coordinator).close());
+  const later = await enter(member);
+  expect([waiter.error, later.error]).toMatchObject([{ code: 'DISPOSED' }, { code: 'DISPOSED' }]);
+});

@@ -1,4 +1,5 @@
 /** Workers and users of a limiter, whose membership or work ends at a bad moment. */
+import { ZooKeeperError } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { TaskRun } from '../../src/index.js';
@@ -228,11 +229,36 @@ test('two workers of one session are two members', async () => {
   expect([work.mock.calls.length, (await world.children(WORKERS)).length]).toEqual([1, 2]);
 });
 
-test('a read waits for an earlier command that has to be sent again', async () => {
-  const { world, wire, queue } = await startQueue();
+test('a read waits for an earlier command that is throttled', async () => {
+  const { world, client, queue } = await startQueue();
   await world.pass(10);
+  const throttled = new ZooKeeperError('THROTTLED_OP', 'not now');
+  for (const write of ['create', 'multi'] as const) vi.spyOn(client(), write).mockRejectedValueOnce(throttled);
   const calls = Promise.all([queue.add(1), queue.counts()]);
-  await wire.requests.holdFrom(/^(multi|create)/);
-  wire.cut();
   expect(await world.settled(calls)).toMatchObject([{ isNew: true }, { waiting: 1 }]);
+});
+
+test('stop() resolves when the log has the last success', async () => {
+  const { world, wire, queue } = await startQueue();
+  const worker = queue.work(() => world.sleep(100));
+  await world.settled(queue.add(1));
+  await world.pass(10);
+  wire.requests.hold();
+  const onStopped = vi.fn();
+  const stopped = worker.stop().then(onStopped);
+  await world.pass(500);
+  expect(onStopped).not.toHaveBeenCalled();
+  wire.requests.release();
+  await world.settled(stopped);
+  expect(await world.settled(queue.counts())).toEqual(NOTHING);
+});
+
+test('a task that is added after the replica has failed waits for the next one', async () => {
+  const { world, coordinator, queue } = await startQueue();
+  await world.settled(queue.add(1));
+  await world.putBack();
+  const hasFailed = (): boolean => coordinator.health.reason?.includes('is opened again') === true;
+  for (let looks = 0; looks < 200 && !hasFailed(); looks++) await world.pass(100);
+  expect(hasFailed()).toBe(true);
+  expect(await world.settled(queue.add(2))).toMatchObject({ isNew: true });
 });

@@ -10,10 +10,10 @@
  */
 import { parseArgs } from 'node:util';
 import { checkTransport } from '@quorate/testkit/fast-check';
-import { firstFailure, type Suite } from '../../../packages/testkit/test/support/run-suite.ts';
 import { BROKEN_STORES, CORRECT_STORES } from '../../../packages/testkit/test/support/sample-stores.ts';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS } from '../../../packages/testkit/test/support/sample-transports.ts';
 import { command, whole } from '../../harness/command-line.ts';
+import { firstFailure, type Suite } from '../../harness/run-suite.ts';
 import { HTTP_BUGS, tryPlantedBug, trySoundGuide, type Verdict } from './http-guide.ts';
 import { REAL_NETWORKS, REAL_SUITES } from './real-worlds.ts';
 

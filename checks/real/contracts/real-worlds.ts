@@ -11,7 +11,7 @@ import type { Sid } from '@quorate/zab';
 import { Ensemble } from 'quorate';
 import { type Directory, PortTransport } from '../../../examples/src/own-transport/port-transport.ts';
 import { proxiedPeers } from '../../../packages/node/test/support/peer-world.ts';
-import { override, type Suite } from '../../../packages/testkit/test/support/run-suite.ts';
+import { override, type Suite } from '../../harness/run-suite.ts';
 
 export const REAL_SUITES: Record<string, Suite> = {
   'the example transport': (options) => transportSuite({ ...options, world: messagePorts }),

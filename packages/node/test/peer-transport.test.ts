@@ -10,7 +10,7 @@ import { transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
-import { unconditional } from '../../testkit/test/support/run-suite.js';
+import { unconditional } from '../../../checks/harness/run-suite.ts';
 import { type PeerTls, peerTransport, tlsFiles } from '../src/index.js';
 import { CONFIG, PeerWorld, until, VOTERS } from './support/peer-world.js';
 

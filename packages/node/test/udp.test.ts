@@ -8,7 +8,7 @@ import type { Transport } from '@quorate/server';
 import { transportSuite } from '@quorate/testkit';
 import { type ByteChannel, framed, type Sid, type WireViolation } from '@quorate/zab';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { unconditional } from '../../testkit/test/support/run-suite.js';
+import { unconditional } from '../../../checks/harness/run-suite.ts';
 import { udpPeers } from '../src/index.js';
 import { PeerWorld, VOTERS } from './support/peer-world.js';
 import { live, ServerTrio } from './support/server-trio.js';

@@ -12,7 +12,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { unconditional } from '../../testkit/test/support/run-suite.js';
+import { unconditional } from '../../../checks/harness/run-suite.ts';
 import { borrowLibraries, lendLibraries } from '../src/embedded/threads/lent-libraries.js';
 import { type Listener, listenWebSocket, type PeerTls, startServer, type WebsocketListenOptions, websocketPeers } from '../src/index.js';
 import { listenWebSocketWith } from '../src/server/clients/listen-websocket.js';

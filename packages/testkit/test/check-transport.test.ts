@@ -1,8 +1,8 @@
 import type { ContractError } from '@quorate/testkit';
-import { checkTransport, type TransportStep } from '@quorate/testkit/fast-check';
 import { expect, test } from 'vitest';
+import { override } from '../../../checks/harness/run-suite.ts';
+import { checkTransport, type TransportStep } from '../src/fast-check/index.js';
 import { overBroker } from './support/broker-transport.js';
-import { override } from './support/run-suite.js';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, sending } from './support/sample-transports.js';
 import { recordWarnings } from './support/warnings.js';
 

@@ -1,7 +1,7 @@
 import { type Clock, realClock, VirtualClock } from '@quorate/ports';
 import { clockSuite } from '@quorate/testkit';
 import { describe, expect, test } from 'vitest';
-import { firstFailure, override } from './support/run-suite.js';
+import { firstFailure, override } from '../../../checks/harness/run-suite.ts';
 
 describe('realClock', () => clockSuite({ describe, test, world: () => ({ clock: realClock }) }));
 describe('VirtualClock', () => clockSuite({ describe, test, world: () => ({ clock: new VirtualClock() }) }));

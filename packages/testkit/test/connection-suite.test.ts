@@ -4,7 +4,7 @@ import { OpCode, type ServerMessage } from '@quorate/protocol';
 import { type ConnectionWorld, connectionSuite } from '@quorate/testkit';
 import { Ensemble } from 'quorate';
 import { describe, expect, test } from 'vitest';
-import { firstFailure } from './support/run-suite.js';
+import { firstFailure } from '../../../checks/harness/run-suite.ts';
 
 /** Far more turns of the event loop than any exchange within a process needs. */
 const TURNS_MAX = 2_000;

@@ -3,13 +3,13 @@ import { LogStorage } from '@quorate/log';
 import { type Clock, VirtualClock } from '@quorate/ports';
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { StorageFaults, simulate, virtualEnsemble } from '@quorate/testkit';
-import { replay, type TransportFactory } from '@quorate/testkit/fast-check';
 import { framed, MemoryNetwork, MemoryStorage, type Message, type Storage, type StoredImage } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
+import { override } from '../../../checks/harness/run-suite.ts';
+import { replay, type TransportFactory } from '../src/fast-check/index.js';
 import { End } from '../src/monitors/channel-end.js';
 import { payloadBytesOf } from '../src/monitors/diagnosis.js';
 import { StorageMonitor } from '../src/monitors/storage-monitor.js';
-import { override } from './support/run-suite.js';
 import { type Changes, replacing, reusesItsBuffer, withChanges } from './support/sample-transports.js';
 import { recordWarnings } from './support/warnings.js';
 

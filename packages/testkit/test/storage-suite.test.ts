@@ -3,8 +3,8 @@ import { MemoryDisk, VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import { storageContract } from '@quorate/testkit';
 import { describe, expect, test } from 'vitest';
+import { firstFailure } from '../../../checks/harness/run-suite.ts';
 import { runs } from '../../../checks/harness/runs.ts';
-import { firstFailure } from './support/run-suite.js';
 import { BROKEN_STORES, CORRECT_STORES, changedStore, inEveryFile } from './support/sample-stores.js';
 
 // `npm run check contracts` tries more seeds.

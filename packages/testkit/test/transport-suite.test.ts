@@ -2,7 +2,7 @@ import { realClock, VirtualClock } from '@quorate/ports';
 import { type ContractError, picture, story, transportContract, transportSuite } from '@quorate/testkit';
 import { type Channel, MemoryNetwork, type Message, type Sid } from '@quorate/zab';
 import { expect, test } from 'vitest';
-import { firstFailure, override } from './support/run-suite.js';
+import { firstFailure, override } from '../../../checks/harness/run-suite.ts';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, notifying, sending } from './support/sample-transports.js';
 
 // `npm run check contracts` tries more seeds.

@@ -1,10 +1,10 @@
 import { LogStorage } from '@quorate/log';
 import { runSimulated, type Stage, StorageFaults, simulate } from '@quorate/testkit';
-import { type Fault, replay, underFaults } from '@quorate/testkit/fast-check';
 import { framed } from '@quorate/zab';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Suite } from './support/run-suite.js';
+import type { Suite } from '../../../checks/harness/run-suite.ts';
+import { type Fault, replay, underFaults } from '../src/fast-check/index.js';
 import { CORRECT_STORES } from './support/sample-stores.js';
 import { CORRECT_TRANSPORTS } from './support/sample-transports.js';
 import { recordWarnings } from './support/warnings.js';

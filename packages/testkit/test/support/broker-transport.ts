@@ -1,7 +1,7 @@
 /** A transport over a simulated message broker, with at most one of the bugs that such code has. */
 import { type Clock, VirtualClock } from '@quorate/ports';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
-import { type SampleTransport, sampleTransport } from './run-suite.js';
+import { type SampleTransport, sampleTransport } from '../../../../checks/harness/run-suite.ts';
 
 type Bug =
   | 'last waiter'

@@ -3,7 +3,7 @@ import { LogStorage } from '@quorate/log';
 import { type Answered, type Clock, type Disk, DiskError, type DiskFile, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { diskSuite, storageSuite } from '@quorate/testkit';
 import { MemoryStorage, type Storage } from '@quorate/zab';
-import { type Broken, override, type Suite } from './run-suite.js';
+import { type Broken, override, type Suite } from '../../../../checks/harness/run-suite.ts';
 
 /** Returns the methods to replace. */
 type Change<T> = (inner: T, clock: Clock) => Partial<T>;

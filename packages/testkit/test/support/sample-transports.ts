@@ -13,8 +13,8 @@ import {
   type Transport,
   zookeeperWire,
 } from '@quorate/zab';
+import { type Broken, override, type SampleTransport, sampleTransport } from '../../../../checks/harness/run-suite.ts';
 import { overBroker } from './broker-transport.js';
-import { type Broken, override, type SampleTransport, sampleTransport } from './run-suite.js';
 
 function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): SampleTransport {
   const world = () => {

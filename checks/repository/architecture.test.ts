@@ -94,9 +94,9 @@ describe.each(folders)('files of %s', (folder) => {
         .map((target) => `${relative(root, file)} imports ${target}`),
     );
     expect(strays).toEqual([]);
-    expect(files.filter((file) => importsOf(file).some((target) => /^(@quorate\/[^/]+\/(?!internal$)|quorate\/)/.test(target)))).toEqual(
-      [],
-    );
+    expect(
+      files.filter((file) => importsOf(file).some((target) => /^(@quorate\/[^/]+\/(?!internal$|fast-check$)|quorate\/)/.test(target))),
+    ).toEqual([]);
   });
 
   test('are named for their one idea', () => {

@@ -155,12 +155,16 @@ export class JobStore {
       while (isFirst === undefined) isFirst = await this.#tryToEnd(client, ended);
     } catch (error) {
       // A marker that stayed would stop the job in every instance.
-      if (isZooKeeperError(error, 'QUOTA_EXCEEDED') || isZooKeeperError(error, 'NO_AUTH'))
-        await unless('NO_NODE', client.delete(claim.marker));
+      if (isZooKeeperError(error, 'QUOTA_EXCEEDED') || isZooKeeperError(error, 'NO_AUTH')) await this.release(client, claim);
       throw error;
     }
-    await unless('NO_NODE', client.delete(claim.marker));
+    await this.release(client, claim);
     return isFirst;
+  }
+
+  /** Deletes the marker of a run. Unless its end is recorded, the run counts as interrupted. */
+  async release(client: Client, { marker }: Claim): Promise<void> {
+    await unless('NO_NODE', client.delete(marker));
   }
 
   /** Calls `onLost` if the marker of a run is gone before the signal aborts. */

@@ -193,15 +193,14 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   /** Claims a time, and starts its run, unless another instance was first. */
   async #claim(client: Client, before: StoredJob, decision: Extract<Decision, { type: 'claim' }>): Promise<void> {
     const { context } = this.#jobs;
-    const { sessions, tokens, tasks, instance } = context;
+    const { tasks, instance } = context;
     const record: RunRecord = { ...decision.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
     const claim = await this.store.claim(client, { ...decision.record, run: record }, before);
     if (claim === undefined) return this.#wake();
     this.#planner.wrote(claim.record);
     this.#log(decision.notice);
     logIfOvertaken(context, this.#name, before.record.run, record);
-    if (!tokens.isCurrent) await sessions.run((newest) => tokens.catchUp(newest));
-    const fencingToken = tokens.of(client, claim.zxid);
+    const fencingToken = await this.#tokenOf(client, claim);
     await untilLeaseIsGood(client);
     const task = tasks.begin(client);
     const guard = (): void => this.store.guard(client, claim, task.signal, task.abort);
@@ -213,6 +212,18 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     if (this.#stopped !== undefined) run.stop(this.#stopped.reason);
     if (this.#jobs.isClosing) this.#excuse(current);
     void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#requestRecording(current));
+  }
+
+  /** Gives the claim up if it gets no token. Its marker would stop the job in every instance. */
+  async #tokenOf(client: Client, claim: Claim): Promise<number> {
+    const { sessions, tokens } = this.#jobs.context;
+    try {
+      if (!tokens.isCurrent) await sessions.run((newest) => tokens.catchUp(newest));
+      return tokens.of(client, claim.zxid);
+    } catch (error) {
+      await sessions.run((newest) => this.store.release(newest, claim));
+      throw error;
+    }
   }
 
   /** Records the excuse at once, because the process may be killed before the task ends. */

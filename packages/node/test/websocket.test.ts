@@ -44,7 +44,7 @@ describe('peers keep the contract of Transport', () => {
   describe('under TLS', () =>
     transportSuite({
       runs: 1,
-      test,
+      test: unconditional(test),
       world: async () => {
         const authority = await Authority.found('the ensemble');
         const tls = new Map<Sid, PeerTls>();

@@ -55,6 +55,8 @@ export interface CoordinatorOptions extends AbortOptions {
   readonly exitTimeoutMs?: number | undefined;
   /** The least fencing token from the next start of the server on, for `file:` and `join`. */
   readonly minFencingToken?: number | undefined;
+  /** A release that must still be able to open the queues and limiters. Newer calls are refused. */
+  readonly compatibleWith?: '0.4' | undefined;
 }
 
 /**
@@ -109,6 +111,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       acl,
       instance: { host: hostname(), pid: process.pid },
       closeTimeoutMs: options.closeTimeoutMs ?? CLOSE_TIMEOUT_MS,
+      compatibleWith: options.compatibleWith,
       replacesByName: manner.replacesByName,
       logger,
       telemetry,
@@ -148,6 +151,7 @@ const OPTION_RULES = {
   closeTimeoutMs: checkMs,
   exitTimeoutMs: (name, ms) => checkWhole(name, ms, 0, 2 ** 31 - 1),
   minFencingToken: (_, token) => checkChosenOption('minFencingToken', token),
+  compatibleWith: (name, release) => checkOption(release === '0.4', name, "'0.4'", release),
   signal: (_, signal) => checkSignal(signal),
 } satisfies Record<keyof CoordinatorOptions, OptionRule>;
 

@@ -80,6 +80,8 @@ export interface Context {
   readonly acl: readonly Acl[] | undefined;
   readonly instance: InstanceId;
   readonly closeTimeoutMs: number;
+  /** The release that must be able to open what the queues and limiters store. */
+  readonly compatibleWith: '0.4' | undefined;
   /** True if a job, a leader, a worker or a machine replaces an earlier one of its name. */
   readonly replacesByName: boolean;
   /** A logger that does not throw. */

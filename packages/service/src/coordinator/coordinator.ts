@@ -210,7 +210,7 @@ export class Coordinator implements AsyncDisposable {
     const settings = queueSettingsOf(schema, options);
     options.signal?.throwIfAborted();
     const queue = this.#queues.get(name);
-    await unlessAborted(queue.group.replica.opened(), options).catch(this.#context.sessions.explain);
+    await unlessAborted(queue.group.replica.ready(), options).catch(this.#context.sessions.explain);
     return queueOf(this.#context, queue, settings, () => this.#checkOpen());
   }
 

@@ -3,25 +3,22 @@
  * Every instance that has it open watches the znodes of all members, and reports those that go.
  */
 import { type Client, unless } from '@quorate/client/internal';
+import type { ResultOf } from '@quorate/machine';
 import { CreateMode, formatSessionId, joinPath, type Stat } from '@quorate/protocol/internal';
 import { isRecipeError, untilGone } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { type MachineSpec, type OpenReplica, ReopeningReplica } from '../reopening-replica.js';
 import { type ReportedMachine, Reporter } from '../summaries/reporter.js';
-import { Member, type MemberZnode } from './member.js';
-import type { LeaveArguments, MemberTable } from './member-table.js';
+import { Member, type MemberZnode, submitLeave } from './member.js';
+import type { MemberCommands, MemberTable } from './member-table.js';
 
 /** The pause after the servers have refused to show a member, in milliseconds. */
 const PAUSE_MS = 5_000;
 
-interface Commands<Left> {
-  readonly leave: (state: never, args: LeaveArguments, context: never) => Left;
-}
+type LeftOf<C extends MemberCommands> = ResultOf<C['leave']>;
 
-type LeftOf<C> = C extends Commands<infer Left> ? Left : never;
-
-export class MemberGroup<State extends MemberTable, C extends Commands<unknown>> {
-  readonly replica: ReopeningReplica<State, C>;
+export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q = unknown> {
+  readonly replica: ReopeningReplica<State, C, Q>;
   readonly spec: MachineSpec<State, C>;
   readonly reporter: Reporter<State, C>;
   readonly #context: Context;
@@ -29,7 +26,7 @@ export class MemberGroup<State extends MemberTable, C extends Commands<unknown>>
   readonly #onDeath: (left: LeftOf<C>) => void;
 
   /** @param onDeath receives the result of each `leave` that this instance submits for another. */
-  constructor(context: Context, spec: ReportedMachine<State, C>, onDeath: (left: LeftOf<C>) => void = () => {}) {
+  constructor(context: Context, spec: ReportedMachine<State, C, Q>, onDeath: (left: LeftOf<C>) => void = () => {}) {
     this.#context = context;
     this.spec = spec;
     this.#members = joinPath(spec.path, 'members');
@@ -96,7 +93,7 @@ export class MemberGroup<State extends MemberTable, C extends Commands<unknown>>
     };
     return sessions.repeat({ signal, pauseMs: PAUSE_MS, onError, isDone: hasLeft }, async () => {
       await sessions.run((client, either) => untilGoneAtLeader(client, path, either), signal);
-      if (!hasLeft()) this.#onDeath((await this.replica.submit('leave', { member, isOrderly: false } as never)) as never);
+      if (!hasLeft()) this.#onDeath(await submitLeave<C>(this.replica, { member, isOrderly: false }));
     });
   }
 }

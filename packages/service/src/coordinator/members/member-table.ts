@@ -14,3 +14,8 @@ export interface LeaveArguments {
   /** False if the znode of the member has gone without its word. */
   readonly isOrderly: boolean;
 }
+
+/** The commands that every machine with members has. */
+export interface MemberCommands {
+  readonly leave: (state: never, args: LeaveArguments, context: never) => unknown;
+}

@@ -5,8 +5,8 @@
 import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/internal';
 import type { ArgumentsOf, ResultOf } from '@quorate/machine';
 import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
-import type { OpenReplica } from '../reopening-replica.js';
-import type { LeaveArguments, MemberTable } from './member-table.js';
+import type { OpenReplica, Submitter } from '../reopening-replica.js';
+import type { LeaveArguments, MemberCommands, MemberTable } from './member-table.js';
 
 type EntryOf<State> = State extends MemberTable<infer Entry> ? Entry : never;
 
@@ -18,7 +18,7 @@ export interface MemberZnode {
   readonly fencingToken: number;
 }
 
-export class Member<State extends MemberTable, C> {
+export class Member<State extends MemberTable, C extends MemberCommands> {
   readonly znode: MemberZnode;
   readonly #opened: OpenReplica<State, C>;
   readonly #ending = new AbortController();
@@ -40,7 +40,7 @@ export class Member<State extends MemberTable, C> {
 
   /** Submits a command. Resolves with undefined if that fails, which ends this member. */
   send<Name extends keyof C & string>(name: Name, args: ArgumentsOf<C[Name]>): Promise<ResultOf<C[Name]> | undefined> {
-    return this.#opened.replica.submit(name, ...([args] as never)).catch((error) => void this.end(error));
+    return this.#opened.replica.submit(name, args).catch((error) => void this.end(error));
   }
 
   /** Shows a listener the entry of this member, which has joined: now, and after each change. */
@@ -70,7 +70,7 @@ export class Member<State extends MemberTable, C> {
   /** Gives back what this member has, and ends it when the log has that. Never rejects. */
   async leave(reason: RecipeError): Promise<void> {
     const args: LeaveArguments = { member: this.znode.name, isOrderly: true };
-    if (!this.ended.aborted) await this.send('leave' as never, args as never);
+    if (!this.ended.aborted) await submitLeave<C>(this.#opened.replica, args).catch((error) => this.end(error));
     this.end(reason);
   }
 
@@ -85,4 +85,9 @@ export class Member<State extends MemberTable, C> {
         client.logger?.warn({ err, path }, `${path} could not be removed, so what it holds is blocked until the session ends`);
     });
   }
+}
+
+export function submitLeave<C extends MemberCommands>(machine: Submitter<C>, args: LeaveArguments): Promise<ResultOf<C['leave']>>;
+export function submitLeave(machine: Submitter<MemberCommands>, args: LeaveArguments): Promise<unknown> {
+  return machine.submit('leave', args);
 }

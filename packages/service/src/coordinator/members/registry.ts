@@ -10,7 +10,7 @@ export interface Registered {
     readonly reporter: { leave(): Promise<void> };
     readonly replica: {
       readonly problem: string | undefined;
-      opened(): Promise<unknown>;
+      ready(): Promise<unknown>;
       close(reason: unknown): Promise<void>;
     };
   };
@@ -54,7 +54,7 @@ export class Registry<Open extends Registered> {
     }
     const made = this.#make(name);
     this.#byName.set(name, made);
-    made.group.replica.opened().catch(() => this.#byName.delete(name));
+    made.group.replica.ready().catch(() => this.#byName.delete(name));
     return made;
   }
 

@@ -20,7 +20,7 @@ const REPORT_MS = 1_000;
 /** The pause after the servers have refused a request, in milliseconds. */
 const PAUSE_MS = 5_000;
 
-export interface ReportedMachine<State, C> extends MachineSpec<State, C> {
+export interface ReportedMachine<State, C, Q = unknown> extends MachineSpec<State, C, Q> {
   summarize(state: State): Summary;
   /** Absent if the machine takes no orders. */
   readonly execute?: ExecuteOrder<State, C>;

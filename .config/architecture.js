@@ -114,7 +114,7 @@ export const folders = {
   'node/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
   'node/src/embedded': ['join', 'directory', 'host', 'threads', 'places'],
   'service/src': ['cron', 'coordinator', 'telemetry'],
-  'service/src/coordinator': ['runs', 'summaries', 'members', 'limits', 'queues', 'jobs', 'locks'],
+  'service/src/coordinator': ['runs', 'memory', 'summaries', 'members', 'limits', 'queues', 'jobs', 'locks'],
 };
 
 /**

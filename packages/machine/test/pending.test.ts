@@ -189,6 +189,7 @@ describe('migrate', () => {
     [{ timers: undefined }, 'must remain arrays'],
     [{ timers: [null] }, 'needs the name of a command'],
     [{ timers: [{ command: 'tick', dueMs: Number.NaN }] }, 'a finite number as dueMs'],
+    [{ timers: [{ command: 'tick', dueMs: 1, delayMs: Number.NaN }] }, 'must remain a finite number'],
     [{ timers: [{ command: 'tick', dueMs: 1, replica: 'b#2' }] }, 'needs either'],
     [{ timers: [{ command: 'tick', dueMs: 1, key: {} }] }, 'a key must be'],
     [{ timers: [{ command: 'tick', dueMs: 1, args: rename }] }, 'the argument of tick'],

@@ -18,6 +18,8 @@ export interface PendingTimer {
   key?: string | number | undefined;
   /** The value of `now` from which the timer may fire. */
   dueMs?: number | undefined;
+  /** The delay with which the timer was set. A timer that `migrate` adds needs none. */
+  readonly delayMs?: number | undefined;
   /** The id of the monitor's replica. Once that is gone, the monitor is a timer that is due. */
   replica?: string | undefined;
 }

@@ -7,9 +7,10 @@ import { PLAIN, restored } from './step-check.js';
 export function opened(pending: Pending, scale: TimeScale): Pending {
   const { now, timers, effects } = restored(PLAIN, pending) as Pending;
   for (const timer of timers) {
-    const [, args, dueMs] = timer.args as Envelope;
+    const [, args, dueMs, delayMs] = timer.args as Envelope;
     timer.args = args;
     if (timer.dueMs !== undefined) timer.dueMs = dueMs ?? scaled(timer.dueMs, scale);
+    if (timer.delayMs !== undefined) Object.assign(timer, { delayMs: delayMs ?? timer.delayMs * scale.factor });
   }
   for (const effect of effects) effect.args = (effect.args as Envelope)[1];
   return { now: scaled(now, scale), timers, effects };
@@ -29,7 +30,7 @@ export function enveloped({ timers, effects }: Pending, { before, version, scale
     now: before.now,
     timers: timers.map((timer, at) => ({
       ...timer,
-      args: [`timer ${version}.${at}`, timer.args, timer.dueMs] satisfies Envelope,
+      args: [`timer ${version}.${at}`, timer.args, timer.dueMs, timer.delayMs] satisfies Envelope,
       dueMs: typeof timer.dueMs === 'number' ? unscaled(timer.dueMs, scale) : timer.dueMs,
     })),
     effects: effects.map((effect, at) => {

@@ -11,7 +11,7 @@ import { type Image, imageOf, joinImages, summaryOf } from './value-image.js';
  * An argument as the replicas carry it: with the number of its call, or the tag of its request. A
  * timer also has its time as the commands count it, which scaling would round.
  */
-export type Envelope = readonly [origin: number | string, args: unknown, dueMs?: number | undefined];
+export type Envelope = readonly [origin: number | string, args: unknown, dueMs?: number | undefined, delayMs?: number | undefined];
 
 /** One call of a function of the context. */
 export interface ContextRequest {
@@ -87,7 +87,7 @@ export function recordingsOf(context: CommandContext, scale: TimeScale): (run: '
       const dueMs = typeof delayMs === 'number' ? now + Math.max(0, delayMs) : undefined;
       try {
         // The replica refuses such an argument, and its message is to show the command's own path.
-        if (run !== 'dry') pass(survives(args) ? ([tag, args, dueMs] satisfies Envelope) : args);
+        if (run !== 'dry') pass(survives(args) ? ([tag, args, dueMs, dueMs && dueMs - now] satisfies Envelope) : args);
       } catch (error) {
         recording.isRefused = true;
         throw error;

@@ -15,8 +15,6 @@ const MOVED_ORDINAL = 2 ** 32;
 /** The acts of a ledger during one call of `migrate`. The ledger itself never changes. */
 export class PendingActs {
   readonly #ledger: Ledger;
-  /** The delays with which the timers were set. `resetNow` needs them. */
-  readonly #delaysMs = new Map<PendingTimer, number>();
   /** The effects by id, until one of the changed list has taken that id. */
   readonly #effects = new Map<string | undefined, Effect>();
 
@@ -28,8 +26,12 @@ export class PendingActs {
     const ledger = this.#ledger;
     const pending: Pending = { now: ledger.timeMs, timers: [], effects: [] };
     for (const { command, args, key, dueMs, delayMs, session } of listTimers(ledger.timers)) {
-      const timer = { command, args: assemble(args), key, ...(session === 0 ? { dueMs } : { replica: idOfReplica(ledger, session) }) };
-      this.#delaysMs.set(timer, delayMs);
+      const timer = {
+        command,
+        args: assemble(args),
+        key,
+        ...(session === 0 ? { dueMs, delayMs } : { replica: idOfReplica(ledger, session) }),
+      };
       if (pending.timers.push(timer) % STEP_ACTS === 0) yield;
     }
     for (const effect of listEffects(ledger.effects)) {
@@ -58,7 +60,7 @@ export class PendingActs {
     for (const timer of list) {
       checkTimer(timer);
       const { command, args, key, replica, dueMs = nowMs } = timer;
-      const delayMs = Math.max(this.#delaysMs.get(timer) ?? 0, dueMs - nowMs);
+      const delayMs = Math.max(timer.delayMs ?? 0, dueMs - nowMs);
       const deferred = deferredOf(replica === undefined ? 'after' : 'monitor', { command, args, key, delayMs });
       // The monitor of a replica that has no session is due now.
       setTimer(timers, deferred, { nowMs, dueMs, session: sessions.get(replica) ?? 0 });
@@ -92,8 +94,9 @@ export class PendingActs {
 }
 
 function checkTimer(timer: PendingTimer): void {
-  const { command, dueMs, replica } = Object(timer) as PendingTimer;
+  const { command, dueMs, delayMs = 0, replica } = Object(timer) as PendingTimer;
   if (typeof command !== 'string') throw new TypeError(`each timer needs the name of a command, not ${String(command)}`);
+  if (!Number.isFinite(delayMs)) throw new TypeError(`delayMs of a timer of ${command} must remain a finite number`);
   if (replica === undefined ? !Number.isFinite(dueMs) : typeof replica !== 'string' || dueMs !== undefined)
     throw new TypeError(`a timer of ${command} needs either a finite number as dueMs, or an id as replica`);
 }

@@ -356,7 +356,8 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#isResetting = true;
     const report = (aheadMs: number): void => {
       const fact = `the time of replica ${this.#log.replica} was ${Math.round(aheadMs / 1_000)} s ahead of the leader's clock`;
-      if (aheadMs > 0) this.#warn({ aheadMs }, `${fact}, and is taken back: timers that were set meanwhile begin anew`);
+      const advice = 'Check the clocks of the servers';
+      if (aheadMs > 0) this.#warn({ aheadMs }, `${fact}, and is taken back: timers that were set meanwhile begin anew. ${advice}`);
     };
     // After a failure, the next entry leads to another try.
     void this.resetNow()

@@ -129,6 +129,14 @@ describe('a timer', () => {
     ]);
   });
 
+  test.each([5_000, YEAR_MS])("goes on with onClockAhead: 'follow', if only the leader's clock goes back by %i ms", async (backMs) => {
+    const { log, a, run } = three(alarms, { onClockAhead: 'follow' });
+    await run(a.submit('set', { name: 'soon', ms: 1_000 }));
+    log.skewMs = -backMs;
+    await log.pass(2_200);
+    expect([await run(a.read(names)), log.warnings]).toEqual([['soon'], [expect.stringContaining('is taken back')]]);
+  });
+
   test('stands still after a clock was a year ahead, which is reported, until resetNow', async () => {
     const { log, a, b, run } = three(alarms);
     await run(a.submit('set', { name: 'far', ms: 1.5 * YEAR_MS }));

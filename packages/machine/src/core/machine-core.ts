@@ -32,6 +32,8 @@ const RANK_MAX = 8;
 const LEAVE_MS = 1_000;
 /** The lead of the machine's time over the log's clock that is left alone. */
 const AHEAD_MS_MAX = 60_000;
+/** The same with `onClockAhead: 'follow'`. */
+const FOLLOWING_MS_MAX = 1_000;
 
 export interface CoreOptions extends MachineOptions {
   readonly clock: Clock;
@@ -296,10 +298,12 @@ export class MachineCore implements LogHandler {
 
   #checkClock(entryMs: number): void {
     const aheadMs = (this.#copies.live.ledger as Ledger).timeMs - entryMs;
-    if (aheadMs <= AHEAD_MS_MAX) return;
+    const { onClockAhead } = this.limits;
+    if (aheadMs <= (onClockAhead === 'follow' ? FOLLOWING_MS_MAX : AHEAD_MS_MAX)) return;
+    if (onClockAhead === 'follow') return this.#events.onClockAhead();
     // If this replica's clock does not agree, it may be the leader's that is wrong.
-    if (this.limits.onClockAhead === 'reset' && Math.abs(this.#clock.wallNow() - entryMs) <= AHEAD_MS_MAX) this.#events.onClockAhead();
-    else warnOfClock(this.#warnings, aheadMs, this.limits.onClockAhead);
+    if (onClockAhead === 'reset' && Math.abs(this.#clock.wallNow() - entryMs) <= AHEAD_MS_MAX) this.#events.onClockAhead();
+    else warnOfClock(this.#warnings, aheadMs, onClockAhead);
   }
 
   #endReplay(): void {

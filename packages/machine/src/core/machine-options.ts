@@ -26,8 +26,11 @@ export interface MachineOptions {
   readonly goneAfterMs?: number | undefined;
   /** 'report' lets a replica that differs from the others warn, and go on. Default: 'stop'. */
   readonly onDivergence?: 'stop' | 'report' | undefined;
-  /** 'reset' calls `resetNow` if `now` is over a minute ahead of the clocks. Default: 'report'. */
-  readonly onClockAhead?: 'report' | 'reset' | undefined;
+  /**
+   * 'reset' calls `resetNow` if `now` is over a minute ahead of the leader's clock and of this one.
+   * 'follow' calls it if `now` is over a second ahead of the leader's clock. Default: 'report'.
+   */
+  readonly onClockAhead?: 'report' | 'reset' | 'follow' | undefined;
   /** The newest format that may begin. Quorate 0.3 can open 1, and 0.4 also 2. Default: 3. */
   readonly formatMax?: 1 | 2 | 3 | undefined;
 }
@@ -69,7 +72,8 @@ export function limitsOf(options: MachineOptions): Limits {
 
 function brokenRule(name: keyof MachineOptions, value: unknown): string | undefined {
   if (name === 'onDivergence') return value === 'stop' || value === 'report' ? undefined : "'stop' or 'report'";
-  if (name === 'onClockAhead') return value === 'report' || value === 'reset' ? undefined : "'report' or 'reset'";
+  if (name === 'onClockAhead')
+    return value === 'report' || value === 'reset' || value === 'follow' ? undefined : "'report', 'reset' or 'follow'";
   if (name === 'formatMax') return value === 1 || value === 2 || value === 3 ? undefined : '1, 2 or 3';
   if (name === 'goneAfterMs')
     return Number.isFinite(value) && (value as number) >= GONE_AFTER_MS_MIN ? undefined : `a finite number from ${GONE_AFTER_MS_MIN}`;

@@ -27,7 +27,7 @@ const OPTIONS: MachineOptions = {
   callBytesMax: Infinity,
   stateBytesMax: Infinity,
   timeoutMs: Infinity,
-  onClockAhead: 'reset',
+  onClockAhead: 'follow',
 };
 
 /** Functions that change nothing, and return plain data. The state may be of an earlier version. */

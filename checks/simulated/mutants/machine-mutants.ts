@@ -96,7 +96,7 @@ export const MACHINE_MUTANTS: readonly Mutant[] = [
     ...COMMON,
     id: 'snapshot-of-live-copy',
     title: 'a snapshot shows the live copy, which has gone on since it was asked for',
-    edits: [{ file: `${CORE}/replica/state-copies.ts`, find: 'of this.#trailing.snapshot()', replace: 'of this.live.snapshot()' }],
+    edits: [{ file: `${CORE}/replica/state-copies.ts`, find: 'of this.speaker.snapshot()', replace: 'of this.live.snapshot()' }],
     test: { file: 'packages/machine/test/copies.test.ts', name: 'the snapshot is of its moment' },
     survives: 'simulated states are small, so the live copy is seldom ahead when the snapshot is made',
   },

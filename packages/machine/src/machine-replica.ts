@@ -18,6 +18,7 @@ import { attemptsOf, type EffectContext } from './effect-handler.js';
 import { checkBackupFile, writeBackup } from './operating/backup-file.js';
 import { checkRegistry, ReplicaMetrics } from './operating/replica-metrics.js';
 import { StatusListeners } from './operating/status-listeners.js';
+import { memoryOptionsOf } from './process-budget.js';
 import type { ClosableLog, MachineReplicaOptions, MachineStatus, ReadOptions, SubmitOptions, WaitOptions } from './replica-options.js';
 
 /** The parameters of `submit` after the name. The argument is optional if it may be undefined. */
@@ -37,6 +38,8 @@ export type ReplicaOf<M extends Machine> = MachineReplica<ReturnType<M['initial'
 /** The live state of a replica, for code that is known not to change it. */
 export interface Observation<State> {
   readonly state: State;
+  /** The names of this replica and of all. A change of them counts as one of the state. */
+  readonly names: Pick<ClosableLog, 'replica' | 'replicas'>;
   /** Calls a listener after each turn that may have changed it, until the result is called. */
   onChange(listener: () => void): () => void;
 }
@@ -108,7 +111,7 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#core = new MachineCore(
       machine,
       log,
-      { ...options, clock, random },
+      { ...options, ...memoryOptionsOf(clock, options), clock, random },
       {
         onChange: () => {
           for (const call of [...this.#followers]) call.resolve(undefined);
@@ -128,7 +131,10 @@ export class MachineReplica<State = unknown, C = unknown> {
       },
     );
     const core = this.#core;
+    // Observers hear of the end first.
+    void this.ended.then((failure) => failure && clock.defer(() => core.discard()));
     observations.set(this, {
+      names: log,
       get state() {
         return core.state;
       },

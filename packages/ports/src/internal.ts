@@ -10,6 +10,7 @@ export { nextTick } from './platform/next-tick.js';
 export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
 export { platformValues } from './platform/platform-values.js';
 export { platformWarning } from './platform/platform-warning.js';
+export { type MemoryLimits, memoryLimits } from './platform/process-memory.js';
 export { macrotask } from './platform/real-clock.js';
 export { oneIn, pick, shuffled } from './random.js';
 export { setTick, TickClock } from './tick-clock.js';

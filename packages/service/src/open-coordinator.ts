@@ -2,6 +2,7 @@
 
 import { hostname } from 'node:os';
 import { type ClientLogger, onAbort } from '@quorate/client/internal';
+import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
 import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
 import {
@@ -114,6 +115,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       compatibleWith: options.compatibleWith,
       replacesByName: manner.replacesByName,
       logger,
+      memory: budgetOfProcess(clock, { hasServer: place.hasSeparateServers !== true }),
       telemetry,
       metrics,
       scopes: new TaskScopes(),

@@ -18,6 +18,7 @@ import { Planner } from './replica/planner.js';
 import { Presence } from './replica/presence.js';
 import { HEADER_BYTES_MAX, Sender } from './replica/sender.js';
 import { type CopyEvents, StateCopies } from './replica/state-copies.js';
+import { MEMORY, type MemoryOptions, StateMemory } from './replica/state-memory.js';
 import { warnOfClock, warnOfForgetting, warnOfMismatch, warnOfReplay, warnOfSilence, warnOfTimer } from './replica/troubles.js';
 import { Warnings } from './replica/warnings.js';
 import { WorkQueue } from './replica/work-queue.js';
@@ -39,10 +40,11 @@ export interface CoreOptions extends MachineOptions {
   readonly clock: Clock;
   /** The source of session nonces. It must differ between two runs of a replica. */
   readonly random: Random;
+  readonly [MEMORY]?: MemoryOptions;
 }
 
 export interface CoreEvents {
-  /** Called after a turn in which the state may have changed. */
+  /** Called after a turn in which the state or the replicas may have changed. */
   onChange(): void;
   /** Called when the replica may have gained or lost its connection, or has another format. */
   onStatus(): void;
@@ -99,7 +101,7 @@ export class MachineCore implements LogHandler {
     const warnings = new Warnings(clock, (fields, message) => events.onWarning(fields, `${this.#name}: ${message}`));
     this.#alarm = alarm;
     this.#warnings = warnings;
-    const copies = new StateCopies(machine, queue, this.#copyEvents());
+    const copies = new StateCopies(machine, queue, this.#copyEvents(), new StateMemory(options[MEMORY]));
     this.#copies = copies;
     const comparison = new Comparison(log, clock, correctionOf(machine), {
       afterBacklog: (task) => this.afterBacklog(task),
@@ -114,7 +116,7 @@ export class MachineCore implements LogHandler {
     const timeoutError = (): MachineError => new MachineError('TIMEOUT', `${this.#name} has waited for timeoutMs: ${this.#obstacle}`);
     this.calls = new PendingCalls({ machine, clock, limits, queue, copies, outbox, sender, checkRunning, timeoutError });
     const { proposals } = sender;
-    this.#planner = new Planner({ clock, alarm, proposals, limits });
+    this.#planner = new Planner({ clock, alarm, proposals, limits, memory: copies.memory });
     this.#presence = new Presence({ clock, alarm, proposals, replica: log.replica, goneAfterMs: limits.goneAfterMs });
     this.dispatcher = new Dispatcher({ clock, alarm, proposals, warnings, wake, presence: this.#presence });
   }
@@ -198,12 +200,18 @@ export class MachineCore implements LogHandler {
     if (this.#stopped !== undefined) return;
     this.#stopped = error;
     this.#queue.stop();
+    this.#copies.memory.release();
     this.#alarm.stop();
     this.#comparison.reset();
     this.#leaving?.timer.cancel();
     this.calls.stop(error);
     this.#events.onStopped(error);
     this.dispatcher.abort(error);
+  }
+
+  /** Frees a single copy for the replica that follows this one. An error may still refer to it. */
+  discard(): void {
+    if (this.#copies.isSingle) this.#copies.live.discard();
   }
 
   deliver(entry: Uint8Array, timeMs: number): void {
@@ -250,6 +258,7 @@ export class MachineCore implements LogHandler {
 
   onReplicas(): void {
     this.#sender.onReplicas();
+    this.#reportedRevision = -1;
     this.#queue.schedule();
   }
 
@@ -309,7 +318,7 @@ export class MachineCore implements LogHandler {
   #endReplay(): void {
     const { session } = this.#sender;
     if (this.#stage !== 'REPLAYING' || session === 0 || (this.#copies.speaker.ledger?.lastSession ?? 0) < session) return;
-    const migrates = this.#copies.speaker.machine !== this.#machine;
+    const migrates = !this.#copies.isSingle && this.#copies.speaker.machine !== this.#machine;
     this.#stage = migrates ? 'MIGRATING' : 'CHECKING';
     this.#comparison.endReplay();
     if (migrates) this.#copies.afterTrailing(this.#tryMigration());

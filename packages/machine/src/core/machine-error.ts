@@ -8,7 +8,7 @@ export type MachineErrorCode =
   | 'BAD_VALUE'
   /** The command exceeds `commandBytesMax`. */
   | 'COMMAND_TOO_LARGE'
-  /** The state exceeds `stateBytesMax`. */
+  /** The state exceeds `stateBytesMax`, or the memory of the process. */
   | 'STATE_TOO_LARGE'
   /** The waiting calls exceed `callsMax` or `callBytesMax`. */
   | 'BUSY'

@@ -6,7 +6,10 @@ export interface MachineOptions {
   readonly callsMax?: number | undefined;
   /** The size of the commands that may wait. Default: 64 MiB. */
   readonly callBytesMax?: number | undefined;
-  /** The size of the encoded state above which commands are refused. Default: 256 MiB. */
+  /**
+   * The size of the encoded state above which commands are refused. Default: 256 MiB, or what the
+   * memory of the process holds if that is less.
+   */
   readonly stateBytesMax?: number | undefined;
   /** The time after which a call fails. It may be `Infinity`. Default: 30,000. */
   readonly timeoutMs?: number | undefined;

@@ -7,6 +7,7 @@ import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-
 import { MachineReplica } from '../machine-replica.js';
 import { checkBackupFile } from '../operating/backup-file.js';
 import type { MetricsRegistry } from '../operating/shared-metric.js';
+import { memoryOptionsOf } from '../process-budget.js';
 import { type CurrentClient, ZnodeLog } from './znode-log.js';
 
 export interface OpenMachineOptions extends MachineOptions {
@@ -70,7 +71,15 @@ export async function openMachine<State, C>(
   const { clock, random } = client;
   const { logger = client.logger } = options;
   const log = new ZnodeLog({ client, next, path, acl, segmentBytes, machine, restore, logger, replica: nameOf(label, client) });
-  const replica = new MachineReplica(machine, log, { ...limits, stateBytesMax, compareEveryMs, clock, random, logger });
+  const replica = new MachineReplica(machine, log, {
+    ...limits,
+    ...memoryOptionsOf(clock, options),
+    stateBytesMax,
+    compareEveryMs,
+    clock,
+    random,
+    logger,
+  });
   try {
     await replica.ready({ signal });
     log.isOpen = true;

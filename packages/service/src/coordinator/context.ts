@@ -1,6 +1,6 @@
 /** The things that all parts of one coordinator use. */
 import type { ClientLogger } from '@quorate/client';
-import type { MetricsRegistry } from '@quorate/machine';
+import type { MemoryBudget, MetricsRegistry } from '@quorate/machine/internal';
 import type { Acl } from '@quorate/protocol';
 import type { InstanceId, TaskCounts } from '@quorate/recipes/internal';
 import type { Schedule } from '../cron/schedule.js';
@@ -34,6 +34,12 @@ export interface LimiterFigures {
   readonly running: number;
 }
 
+/** The footprint of a queue or a limiter, and the one at which it refuses. */
+export interface MemoryFigures {
+  readonly bytes: number;
+  readonly bytesMax: number;
+}
+
 /** The end of a wait for a permit. */
 export type WaitOutcome = 'ok' | 'refused' | 'error';
 
@@ -57,6 +63,8 @@ export interface Metrics {
   queueOpened(queue: string, read: () => QueueFigures | undefined): void;
   mishap(queue: string, kind: TaskMishap, tasks?: number): void;
   limiterOpened(limiter: string, read: () => LimiterFigures): void;
+  /** @param read returns undefined while this instance holds no copy of the machine. */
+  memoryOpened(path: string, read: () => MemoryFigures | undefined): void;
   waited(limiter: string, outcome: WaitOutcome, sinceMs: number): void;
   /** The registry for the metrics of the coordinator's machines. */
   readonly forMachines: MetricsRegistry;
@@ -86,6 +94,7 @@ export interface Context {
   readonly replacesByName: boolean;
   /** A logger that does not throw. */
   readonly logger: ClientLogger;
+  readonly memory: MemoryBudget;
   readonly telemetry: Telemetry;
   /** Undefined if the service has given no registry. */
   readonly metrics: Metrics | undefined;

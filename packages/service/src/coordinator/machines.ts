@@ -5,6 +5,7 @@ import {
   type Machine,
   type MachineOptions,
   type MachineReplica,
+  MEMORY,
   type OpenMachineOptions,
   openMachine,
 } from '@quorate/machine/internal';
@@ -87,8 +88,12 @@ export class Machines {
 }
 
 /** Returns the options that every replica takes from its coordinator. */
-export function replicaOptionsOf({ acl, instance, logger, metrics }: Context): OpenMachineOptions {
-  return { acl, label: `${instance.host}:${instance.pid}`, logger, registry: metrics?.forMachines };
+export function replicaOptionsOf(
+  { acl, instance, logger, metrics, memory }: Context,
+  footprintOf?: (state: never) => number,
+): OpenMachineOptions {
+  const internal = { [MEMORY]: { budget: memory, footprintOf } };
+  return { ...internal, acl, label: `${instance.host}:${instance.pid}`, logger, registry: metrics?.forMachines };
 }
 
 function isLater(a: Machine, b: Machine): boolean {

@@ -47,6 +47,8 @@ export interface OpenReplica<State, C> extends Observation<State> {
 export interface MachineSpec<State, C, Q = unknown> {
   readonly machine: Machine<State, C>;
   readonly queries?: Q & Queries<State>;
+  /** Returns the heap that a state of any version takes, with its timers. */
+  readonly footprintOf?: (state: State) => number;
   readonly path: string;
   /** The words for the machine in a message, such as `the queue "mails"`. */
   readonly subject: string;
@@ -170,7 +172,12 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const { machine: newest, path } = this.#spec;
     const machine = compatibleWith === undefined ? newest : ((newest.previous ?? newest) as typeof newest);
     const { signal } = this.#closing;
-    const options = { ...OPTIONS, ...replicaOptionsOf(this.#context), formatMax: compatibleWith && (2 as const), signal };
+    const options = {
+      ...OPTIONS,
+      ...replicaOptionsOf(this.#context, this.#spec.footprintOf),
+      formatMax: compatibleWith && (2 as const),
+      signal,
+    };
     const open = async (): Promise<OpenReplica<State, C>> => {
       if (pauseMs > 0) await pause(sessions.clock, pauseMs, { signal });
       return this.#adopt(await openMachine(sessions.current, path, machine, options));
@@ -215,6 +222,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const doubt = `${subject} may or may not have been changed`;
     if (closing !== undefined)
       throw isInDoubt ? new RecipeError('DISPOSED', `${doubt}: ${closing.reason.message}`, { cause }) : closing.reason;
+    if (!isInDoubt && isMachineError(cause, 'STATE_TOO_LARGE'))
+      throw new RecipeError('FULL', `this instance is too small for ${subject}: ${cause.message}`, { cause });
     if (!isInDoubt || cause.code === 'COMMAND_FAILED') throw cause;
     throw new RecipeError('LOST', `${doubt}, because this instance has lost track of it: ${cause.message}`, { cause });
   };

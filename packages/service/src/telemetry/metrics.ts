@@ -5,6 +5,7 @@ import { Counter, Gauge, Histogram, type Metric, type Registry } from 'prom-clie
 import {
   type Activity,
   type LimiterFigures,
+  type MemoryFigures,
   type Metrics,
   type QueueFigures,
   TASK_MISHAPS,
@@ -38,6 +39,11 @@ const LIMITER_GAUGES: readonly GaugeOf<LimiterFigures>[] = [
   ['running', 'Permits that this instance holds', ({ running }) => running],
 ];
 
+const MEMORY_GAUGES: readonly GaugeOf<MemoryFigures>[] = [
+  ['bytes', 'Memory that a queue or a limiter takes in each instance that holds it', ({ bytes }) => bytes],
+  ['ratio', 'Share of its memory that a queue or a limiter has filled. At 1 it refuses', ({ bytes, bytesMax }) => bytes / bytesMax],
+];
+
 /** The values of a gauge in one coordinator: one for each name, or a single one without a label. */
 type Reading = () => number | ReadonlyMap<string, number>;
 
@@ -69,6 +75,7 @@ export class PromMetrics implements Metrics {
   readonly #terms = new Map<string, number>();
   readonly #queues: Readers<QueueFigures> = new Map();
   readonly #limiters: Readers<LimiterFigures> = new Map();
+  readonly #memories: Readers<MemoryFigures> = new Map();
   readonly #durations: Partial<Record<Activity, Histogram>> = {};
   readonly #skipped: Counter;
   readonly #leaders: Gauge;
@@ -97,6 +104,7 @@ export class PromMetrics implements Metrics {
     this.#duration('task', 'quorate_queue_run_seconds', 'Duration of the runs of tasks in this instance');
     this.#mishaps = this.#counter('quorate_queue_failures_total', 'Runs of tasks that have not succeeded', ['name', 'kind']);
     this.#gauges('quorate_limiter', LIMITER_GAUGES, 'sum', this.#limiters);
+    this.#gauges('quorate_memory_used', MEMORY_GAUGES, 'max', this.#memories);
     this.#permits = this.#histogram('quorate_limiter_wait_seconds', 'Time until a request for a permit was answered', ['name', 'outcome']);
   }
 
@@ -128,6 +136,10 @@ export class PromMetrics implements Metrics {
 
   limiterOpened(name: string, read: () => LimiterFigures): void {
     this.#limiters.set(name, read);
+  }
+
+  memoryOpened(path: string, read: () => MemoryFigures | undefined): void {
+    this.#memories.set(path, read);
   }
 
   waited(name: string, outcome: WaitOutcome, sinceMs: number): void {

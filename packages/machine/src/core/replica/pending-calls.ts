@@ -3,6 +3,7 @@ import type { Clock, Timer } from '@quorate/ports';
 import type { Machine } from '../definition.js';
 import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
+import { mibOf } from '../memory-budget.js';
 import type { Ledger } from '../state/ledger.js';
 import { sizeOfIds } from '../state/used-ids.js';
 import { Barriers } from './barriers.js';
@@ -67,6 +68,11 @@ export class PendingCalls {
       const size = `${copies.stateBytes} bytes, about ${sizeOfIds((copies.live.ledger as Ledger).ids)} of them for used ids`;
       const advice = 'raise the limit, lower idLifetimeMs, or submit commands that remove data with { shrinks: true }';
       throw new MachineError('STATE_TOO_LARGE', `the state has ${size}, and stateBytesMax is ${stateBytesMax}: ${advice}`);
+    }
+    if (!shrinks && copies.memory.spareBytes < 0) {
+      const fact = `the two copies of the state take about ${mibOf(copies.memory.bytes)} MiB, which is all that this process has for them`;
+      const advice = 'give it more memory, set stateBytesMax, or submit commands that remove data with { shrinks: true }';
+      throw new MachineError('STATE_TOO_LARGE', `${fact}: ${advice}`);
     }
     if (outbox.bytes + encoded.record.length > callBytesMax)
       throw new MachineError('BUSY', `${outbox.bytes} bytes of commands wait, and callBytesMax is ${callBytesMax}: await some first`);

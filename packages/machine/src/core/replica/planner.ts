@@ -10,6 +10,7 @@ import { Type } from '../state/records.js';
 import { hasExpiredIds, sizeOfIds } from '../state/used-ids.js';
 import type { Alarm } from './alarm.js';
 import type { Proposals } from './proposals.js';
+import type { StateMemory } from './state-memory.js';
 
 /** The number of commands after which a round is ended without waiting. */
 const ROUND_COMMANDS = 32_768;
@@ -25,6 +26,7 @@ interface PlannerParts {
   readonly alarm: Alarm;
   readonly proposals: Proposals;
   readonly limits: Limits;
+  readonly memory?: Pick<StateMemory, 'spareBytes'>;
 }
 
 export class Planner {
@@ -54,7 +56,8 @@ export class Planner {
     const { clock, alarm, proposals, limits } = this.#parts;
     if (index === 0 || (index === measured.index && !isUnjudged)) return;
     const stateWaitMs = measured.timeMs + measured.bytes / STATE_BYTES_PER_MS - timeMs;
-    const mayBeFull = unmeasuredBytes > Math.max(limits.stateBytesMax - measured.bytes, limits.stateBytesMax / 8);
+    const bytesMax = Math.min(limits.stateBytesMax, measured.bytes + Math.max(0, this.#parts.memory?.spareBytes ?? Infinity));
+    const mayBeFull = unmeasuredBytes > Math.max(bytesMax - measured.bytes, bytesMax / 8);
     // An idle round waits only to compare the state. Its first command makes a new plan.
     const isIdle = index === roundIndex;
     if (this.#check?.round !== round || this.#check.isIdle !== isIdle) {

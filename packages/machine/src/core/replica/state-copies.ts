@@ -4,17 +4,18 @@
  * stands still for a comparison or a snapshot. No query touches it, so it speaks for the replica.
  *
  * Until the first query, and while the state is small, the trailing copy is dormant, and the live
- * one speaks for the replica.
+ * one speaks for the replica. For a trusted machine it stays so: the live copy itself stands still.
  */
 import { assert, finish, type Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { isMachineError, MachineError } from '../machine-error.js';
 import type { Invocation } from '../state/command-runner.js';
 import { decodeEntry, type Records } from '../state/records.js';
-import { type Measure, ReplicatedState, type RoundEnd, type StateHost } from '../state/replicated-state.js';
-import { measureState } from '../values/state-codec.js';
+import { ReplicatedState, type RoundEnd, type StateHost } from '../state/replicated-state.js';
+import { type Measure, measureState } from '../values/state-codec.js';
 import { type PendingCall, rejectCall, resolveCall } from './call.js';
 import { type Applied, collect, DormantCopy, ENTRY_OVERHEAD_BYTES, SMALL_BYTES_MAX, sizeOfPieces } from './dormant-copy.js';
+import { StateMemory } from './state-memory.js';
 import { Suspects } from './suspects.js';
 import type { WorkQueue } from './work-queue.js';
 
@@ -52,6 +53,9 @@ interface SnapshotJob {
 
 export class StateCopies {
   readonly live: ReplicatedState;
+  /** True if the trailing copy never works. */
+  readonly isSingle: boolean;
+  readonly memory: StateMemory;
   readonly #trailing: ReplicatedState;
   readonly #newest: Machine;
   readonly #queue: WorkQueue;
@@ -81,19 +85,22 @@ export class StateCopies {
   #logBytes = 0;
 
   /** @throws MachineError BAD_VALUE, or the error of `initial` or of the codec. */
-  constructor(machine: Machine, queue: WorkQueue, events: CopyEvents) {
+  constructor(machine: Machine, queue: WorkQueue, events: CopyEvents, memory = new StateMemory()) {
+    this.isSingle = memory.copies === 1;
+    this.memory = memory;
     this.#newest = machine;
     this.#queue = queue;
     this.#events = events;
     this.live = new ReplicatedState(machine, {
       ...events,
+      migratesInPlace: this.isSingle,
       isTurnOver: () => {
         const { overrunMs } = queue;
         // Its own caller is to wait for the second run of a slow command, and not a later one.
         if (overrunMs > SLOW_MS) this.#wake();
         return overrunMs >= 0;
       },
-      measure: () => this.#measureLive(),
+      measure: () => (this.isSingle ? measureState(this.live.machine, this.live.state) : this.#measureLive()),
       onCommand: (invocation, results) => {
         this.#ahead.results.push(results);
         if (this.#dormant !== undefined) events.speaker.onCommand(invocation, results);
@@ -129,10 +136,14 @@ export class StateCopies {
     return this.#queue.live.backlogBytes + Math.max(0, this.#queue.trailing.backlogBytes - LAG_BYTES_MAX);
   }
 
-  /** The size of the state and its ids when it was last compared, and of the timers and effects. */
+  /**
+   * The size of the state and its ids when it was last compared, and of the timers and effects. For
+   * a single copy, it is the present footprint.
+   */
   get stateBytes(): number {
     const { live, speaker } = this;
     if (live.ledger === undefined) return 0;
+    if (this.isSingle) return this.memory.bytes;
     // A trailing copy that has just been woken has no ledger yet.
     return (speaker.ledger ?? live.ledger).measured.bytes + live.ledger.timers.bytes + live.ledger.effects.bytes;
   }
@@ -229,7 +240,7 @@ export class StateCopies {
   /** Lets the trailing copy catch up, and speak for the replica from here on. */
   #wake(): void {
     const dormant = this.#dormant;
-    if (dormant === undefined) return;
+    if (dormant === undefined || this.isSingle) return;
     const { index = 0, round = 0 } = this.live.ledger ?? {};
     this.#dormant = undefined;
     this.#handover = { index, round };
@@ -249,9 +260,10 @@ export class StateCopies {
     this.#ahead = applied;
     yield* this.live.apply({ records, bytes: entry.length, timeMs });
     this.#events.onApplied(timeMs);
+    this.memory.onChanged(this.live);
     if (this.#dormant === undefined)
       return trailing.add(this.#follow(applied, trailing.backlogBytes > DECODED_BYTES_MAX ? undefined : records), entry.length);
-    const isDue = this.#dormant.add(applied);
+    const isDue = !this.isSingle && this.#dormant.add(applied);
     this.#events.speaker.onApplied();
     if (isDue) yield* this.#renewDormant();
   }
@@ -279,10 +291,12 @@ export class StateCopies {
   }
 
   *#restore(pieces: readonly Uint8Array[]): Steps {
+    yield* this.memory.beforeRestore(pieces);
     yield* this.live.restore(pieces);
+    this.memory.onChanged(this.live);
     this.#events.onApplied(undefined);
     if (this.#dormant === undefined) return this.#queue.trailing.add(this.#restoreTrailing(pieces));
-    this.#dormant = new DormantCopy(pieces);
+    if (!this.isSingle) this.#dormant = new DormantCopy(pieces);
     this.#events.speaker.onRestored();
     if (sizeOfPieces(pieces) > SMALL_BYTES_MAX) this.#wake();
   }
@@ -294,6 +308,7 @@ export class StateCopies {
   }
 
   *#beginSnapshot(job: SnapshotJob): Steps {
+    if (this.isSingle) return yield* this.#makeSnapshot(job);
     const pieces = yield* this.#renewDormant();
     if (pieces === undefined) return this.#addTrailing(this.#makeSnapshot(job));
     job.pieces.push(...pieces);
@@ -304,7 +319,7 @@ export class StateCopies {
   *#makeSnapshot(job: SnapshotJob): Steps {
     let bytes = 0;
     if (job.isAbandoned) return;
-    for (const piece of this.#trailing.snapshot()) {
+    for (const piece of this.speaker.snapshot()) {
       if (job.isAbandoned) return;
       job.pieces.push(piece);
       bytes += piece.length;
@@ -329,13 +344,15 @@ export class StateCopies {
     } catch {
       // If a command has stored the value, the trailing copy stops the replica. Or they differ.
       this.#wake();
-      return { digest: 0, bytes: 0 };
+      return { digest: 0, bytes: 0, heapBytes: 0 };
     }
   }
 
   *#measureTrailing(): Steps<Measure> {
     const measure = yield* measureState(this.#trailing.machine, this.#trailing.state);
     this.#walkedBytes = measure.bytes;
+    this.memory.onMeasured(measure);
+    this.memory.onChanged(this.live);
     yield* this.#suspects.onStorable(this.#trailing, measure.bytes);
     return measure;
   }

@@ -6,6 +6,7 @@ import { assert, CRC32_START, crc32Of, type Steps } from '@quorate/protocol/inte
 import type { Machine } from '../definition.js';
 import { MachineError } from '../machine-error.js';
 import { digestOfTokens } from '../values/digests.js';
+import type { Measure } from '../values/state-codec.js';
 import { type Act, CommandRunner, type Invocation } from './command-runner.js';
 import { addEffect, assignEffects, finishEffects } from './effects.js';
 import {
@@ -45,7 +46,7 @@ import {
   type VoteRecord,
 } from './records.js';
 import { type Contents, readSnapshot, writeSnapshot } from './snapshot-contents.js';
-import { cancelTimer, parkTimer, removeTimer, resumeTimers, setTimer, type Timer } from './timers.js';
+import { cancelTimer, noTimers, parkTimer, removeTimer, resumeTimers, setTimer, type Timer } from './timers.js';
 import { beginStamps, sizeOfIds, useId } from './used-ids.js';
 import { initialOf, migrate, versionOf } from './versions.js';
 
@@ -62,11 +63,6 @@ export interface DecodedEntry {
   readonly timeMs: number;
 }
 
-export interface Measure {
-  readonly digest: number;
-  readonly bytes: number;
-}
-
 /** The digests of a replica at the end of a round. */
 export interface RoundEnd {
   readonly round: number;
@@ -79,6 +75,8 @@ export interface RoundEnd {
 
 /** The owner of a copy. Nothing that it does changes the course of the log. */
 export interface StateHost {
+  /** True if `migrate` is trusted with the state itself. */
+  readonly migratesInPlace?: boolean;
   /** Returns true if it is time to yield. */
   isTurnOver(): boolean;
   /** Measures the state for a comparison, or declines to. */
@@ -163,6 +161,12 @@ export class ReplicatedState implements Contents {
     ({ machine: this.machine, ledger: this.ledger, state: this.state } = yield* readSnapshot(this.#newest, pieces));
     this.membership++;
     yield* this.#onReplaced();
+  }
+
+  /** Drops the state and the timers. Nothing may be applied afterwards. */
+  discard(): void {
+    this.state = initialOf(this.machine);
+    this.ledger &&= { ...this.ledger, timers: noTimers() };
   }
 
   /** Returns a copy of the state, converted to a later version. */
@@ -341,7 +345,7 @@ export class ReplicatedState implements Contents {
     if (version <= this.machine.version) return;
     const next = versionOf(this.#newest, this.machine.name, version);
     const before = { machine: this.machine, state: this.state, ledger: this.ledger as Ledger };
-    const { state, ledger } = yield* migrate(before, next, { isTrial: false });
+    const { state, ledger } = yield* migrate(before, next, { isTrial: false, isInPlace: this.#host.migratesInPlace });
     this.machine = next;
     this.state = state;
     this.ledger = ledger;

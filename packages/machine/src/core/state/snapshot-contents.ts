@@ -2,8 +2,9 @@
 import { concatBytes, type Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { MachineError, messageOf } from '../machine-error.js';
+import { heapBytesOf } from '../values/heap-size.js';
 import { decodeState, encodeState } from '../values/state-codec.js';
-import { pack } from '../values/tokens.js';
+import { pack, unpackAll } from '../values/tokens.js';
 import { formatOf, type Ledger, newLedger } from './ledger.js';
 import { decodeFormatted } from './records.js';
 import { SectionReader, writeSections } from './snapshot-format.js';
@@ -32,11 +33,31 @@ export function writeSnapshot({ machine, ledger, state }: Contents): Generator<U
 /** @throws MachineError if the snapshot is of another machine, or needs other code. */
 export function* readSnapshot(newest: Machine, pieces: readonly Uint8Array[]): Steps<Contents> {
   const reader = new SectionReader(pieces);
-  const [, name, version, hasCodec] = decodeFormatted(concatBytes([...reader.section()]), 'the snapshot')[0] as Header;
+  const [, name, version, hasCodec] = readHeader(reader);
   const machine = versionOf(newest, name, version);
   const stored = (yield* decodeState(PLAIN, reader.section())) as Ledger | undefined;
   const ledger = stored && { ...newLedger(stored.seed, stored.timeMs), ...stored, timers: restoredTimers(stored.timers) };
   return { machine, ledger, state: yield* readState(machine, reader.rest(), hasCodec) };
+}
+
+/** Returns about the heap that `readSnapshot` would fill. A codec hides that of the state. */
+export function* measureSnapshot(pieces: readonly Uint8Array[]): Steps<{ readonly ledgerBytes: number; readonly stateBytes: number }> {
+  const reader = new SectionReader(pieces);
+  const [, , , hasCodec] = readHeader(reader);
+  return { ledgerBytes: yield* measureSection(reader), stateBytes: hasCodec === false ? yield* measureSection(reader) : 0 };
+}
+
+function* measureSection(reader: SectionReader): Steps<number> {
+  let bytes = 0;
+  for (const piece of reader.section()) {
+    for (const tokens of unpackAll(piece)) bytes += heapBytesOf(tokens);
+    yield;
+  }
+  return bytes;
+}
+
+function readHeader(reader: SectionReader): Header {
+  return decodeFormatted(concatBytes([...reader.section()]), 'the snapshot')[0] as Header;
 }
 
 /** Reads a state in the way in which it was written. So a machine can get a codec at any time. */

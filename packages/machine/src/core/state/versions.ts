@@ -18,6 +18,11 @@ interface Occasion {
   readonly isTrial: boolean;
 }
 
+interface Manner extends Occasion {
+  /** True if `migrate` gets the state itself, and its result is not copied either. */
+  readonly isInPlace?: boolean | undefined;
+}
+
 interface Migrated {
   readonly state: unknown;
   readonly ledger: Ledger;
@@ -44,14 +49,14 @@ export function versionOf(newest: Machine, name: string, version: number): Machi
   throw new MachineError('WRONG_VERSION', `${fact}; give, as previous, ${needed}. ${later}`);
 }
 
-/** Converts a state, and what waits in its ledger, to a later version. It changes neither. */
-export function* migrate(from: Migrated & { readonly machine: Machine }, to: Machine, occasion: Occasion): Steps<Migrated> {
+/** Converts a state, and what waits in its ledger, to a later version. The ledger is kept. */
+export function* migrate(from: Migrated & { readonly machine: Machine }, to: Machine, manner: Manner): Steps<Migrated> {
   const { version } = from.machine;
-  let migrated: Migrated = { state: yield* copyState(from.machine, from.state), ledger: from.ledger };
+  let migrated: Migrated = { state: manner.isInPlace ? from.state : yield* copyState(from.machine, from.state), ledger: from.ledger };
   for (const next of versionsOf(to)) {
     if (next.version <= version || next.migrate === undefined) continue;
     try {
-      migrated = yield* migrateOnce(migrated, next, occasion);
+      migrated = yield* migrateOnce(migrated, next, manner);
     } catch (cause) {
       const fact = `the migration of ${next.name} to version ${next.version} failed: ${messageOf(cause)}`;
       throw new MachineError('FAILED', `${fact}. Repair migrate, and start the replica again`, { cause });
@@ -63,15 +68,20 @@ export function* migrate(from: Migrated & { readonly machine: Machine }, to: Mac
 function* migrateOnce(
   { state, ledger }: Migrated,
   next: Machine & { readonly [MIGRATOR]?: Migrator },
-  { isTrial }: Occasion,
+  { isTrial, isInPlace }: Manner,
 ): Steps<Migrated> {
   // A version that has begun before format 3 is replayed as release 0.4 ran it.
   const isGiven = takesPending(next) && (isTrial || ledger.keepsPending);
   const migrator = next[MIGRATOR];
-  if (!isGiven && migrator === undefined) return { state: yield* copyState(next, next.migrate?.(state) ?? noState()), ledger };
+  if (!isGiven && migrator === undefined) {
+    const converted = next.migrate?.(state) ?? noState();
+    return { state: isInPlace ? converted : yield* copyState(next, converted), ledger };
+  }
   const acts = new PendingActs(ledger);
   const pending = yield* acts.show();
   const converted = migrator === undefined ? next.migrate?.(state, pending) : migrator(state, pending, { isTrial, isGiven });
+  // The former state is spoilt now, so nobody may get a turn in which to look at it.
+  if (isInPlace) return { state: converted ?? noState(), ledger: isGiven ? finish(acts.rebuild(pending)) : ledger };
   return { state: yield* copyState(next, converted ?? noState()), ledger: isGiven ? yield* acts.rebuild(pending) : ledger };
 }
 

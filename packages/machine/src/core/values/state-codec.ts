@@ -9,9 +9,17 @@ import { Checksum, isLong } from './checksum.js';
 import { type CopyRules, MEASURE, OLD_SNAPSHOT, SNAPSHOT, STATE } from './copy-rules.js';
 import { digestOfParts } from './digests.js';
 import { Flattener } from './flattener.js';
+import { heapBytesOf } from './heap-size.js';
 import { type Format, pack, type Token, unpackAll } from './tokens.js';
 
 type Coded = Pick<Machine, 'codec'>;
+
+export interface Measure {
+  readonly digest: number;
+  readonly bytes: number;
+  /** About the heap that the state takes; 0 if a codec hides that. */
+  readonly heapBytes: number;
+}
 
 /** The size of the tokens of one step. */
 const STEP_BYTES = 8 * 1024;
@@ -46,22 +54,34 @@ export function* decodeState({ codec }: Coded, pieces: Iterable<Uint8Array>): St
  * Returns the digest of a state, and about its encoded size. Replicas that agree on the digest may
  * differ in the size, because they may differ in what they share.
  */
-export function* measureState({ codec }: Coded, state: unknown): Steps<{ readonly digest: number; readonly bytes: number }> {
+export function* measureState({ codec }: Coded, state: unknown): Steps<Measure> {
   if (codec !== undefined) return yield* measurePieces(usersPiecesOf(codec, state));
   let flattener: Flattener | undefined;
-  const remainder = yield* digestOfParts(CRC32_START, () => {
+  let heapBytes = 0;
+  const remainder = yield* digestOfParts(CRC32_START, function* () {
     flattener = new Flattener(state, 'state', MEASURE);
-    return partsOf(flattener, STEP_BYTES);
+    heapBytes = 0;
+    for (const tokens of partsOf(flattener, STEP_BYTES)) {
+      heapBytes += heapBytesOf(tokens);
+      yield tokens;
+    }
   });
-  return { digest: crc32Of(remainder), bytes: (flattener as Flattener).bytes };
+  return { digest: crc32Of(remainder), bytes: (flattener as Flattener).bytes, heapBytes };
 }
 
 /** Returns a copy of what `initial` or `migrate` has made. Nothing in the copy is frozen. */
-export function copyState(machine: Coded, state: unknown): Steps<unknown> {
-  return decodeState(machine, piecesOf(machine, state, STATE, STEP_BYTES));
+export function* copyState(machine: Coded, state: unknown): Steps<unknown> {
+  if (machine.codec !== undefined) return yield* decodeState(machine, usersPiecesOf(machine.codec, state));
+  // The tokens are not encoded, so the copy shares its strings with the original.
+  const assembler = new Assembler();
+  for (const tokens of partsOf(new Flattener(state, 'state', STATE), STEP_BYTES)) {
+    assembler.add(tokens);
+    yield;
+  }
+  return assembler.finish();
 }
 
-function* measurePieces(pieces: Iterable<Uint8Array>): Steps<{ readonly digest: number; readonly bytes: number }> {
+function* measurePieces(pieces: Iterable<Uint8Array>): Steps<Measure> {
   const checksum = new Checksum(CRC32_START);
   let bytes = 0;
   for (const piece of pieces) {
@@ -70,7 +90,7 @@ function* measurePieces(pieces: Iterable<Uint8Array>): Steps<{ readonly digest: 
     if ((bytes % STEP_BYTES) + piece.length >= STEP_BYTES) yield;
     bytes += piece.length;
   }
-  return { digest: crc32Of(checksum.remainder), bytes };
+  return { digest: crc32Of(checksum.remainder), bytes, heapBytes: 0 };
 }
 
 function* piecesOf({ codec }: Coded, state: unknown, rules: CopyRules, stepBytes: number): Generator<Uint8Array> {

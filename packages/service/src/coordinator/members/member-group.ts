@@ -7,6 +7,7 @@ import type { ResultOf } from '@quorate/machine';
 import { CreateMode, formatSessionId, joinPath, type Stat } from '@quorate/protocol/internal';
 import { isRecipeError, untilGone } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
+import { RoomKeeper } from '../memory/room-keeper.js';
 import { type MachineSpec, type OpenReplica, ReopeningReplica } from '../reopening-replica.js';
 import { type ReportedMachine, Reporter } from '../summaries/reporter.js';
 import { Member, type MemberZnode, submitLeave } from './member.js';
@@ -21,6 +22,7 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
   readonly replica: ReopeningReplica<State, C, Q>;
   readonly spec: MachineSpec<State, C>;
   readonly reporter: Reporter<State, C>;
+  readonly memory: RoomKeeper<State, C>;
   readonly #context: Context;
   readonly #members: string;
   readonly #onDeath: (left: LeftOf<C>) => void;
@@ -31,8 +33,10 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
     this.spec = spec;
     this.#members = joinPath(spec.path, 'members');
     this.#onDeath = onDeath;
-    this.reporter = new Reporter(context, spec);
+    this.memory = new RoomKeeper(context, spec);
+    this.reporter = new Reporter(context, spec, () => ({ memory: this.memory.figures }));
     this.replica = new ReopeningReplica(context, spec, (opened) => {
+      this.memory.begin(opened);
       this.#watchAll(opened);
       this.reporter.begin(opened);
     });

@@ -2,13 +2,12 @@
  * The memory that a queue or a limiter may take. Commands must be deterministic, so the figure is
  * part of the state. The replica with the least memory puts it there (see `room-keeper.ts`).
  */
+import { mibOf } from '@quorate/machine/internal';
 import type { InstanceId } from '@quorate/recipes/internal';
 
-/** The memory of a timer with a small argument. */
-export const TIMER_BYTES = 480;
+export { bytesOfText, STRETCH, TIMER_BYTES } from '@quorate/machine/internal';
 
-/** A character for which V8 stores a whole string with two bytes for each. */
-const WIDE = /[\u0100-\uffff]/;
+export const MORE_MEMORY = 'give the instances more memory (--max-old-space-size, and the limit of the container)';
 
 export interface Room extends InstanceId {
   /** The footprint up to which the machine takes new things. */
@@ -31,13 +30,8 @@ export function roomOf({ room }: RoomState): number {
   return room?.bytes ?? Number.POSITIVE_INFINITY;
 }
 
-/** Returns the memory of the characters of a text. */
-export function bytesOfText(text: string | null | undefined): number {
-  return typeof text === 'string' ? text.length * (WIDE.test(text) ? 2 : 1) : 0;
-}
-
 /** Returns the message of a refusal. @param step a way out besides more memory. */
 export function noRoomText(subject: string, { bytes, host, pid }: Room, step: string): string {
-  const fact = `${subject} has filled the ${Math.ceil(bytes / 2 ** 20)} MiB of memory that process ${pid} on ${host} has for it`;
-  return `${fact}: ${step}, or give the instances more memory (--max-old-space-size, and the limit of the container)`;
+  const fact = `${subject} has filled the ${mibOf(bytes)} MiB of memory that process ${pid} on ${host} has for it`;
+  return `${fact}: ${step}, or ${MORE_MEMORY}`;
 }

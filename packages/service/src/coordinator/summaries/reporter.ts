@@ -29,13 +29,16 @@ export interface ReportedMachine<State, C, Q = unknown> extends MachineSpec<Stat
 export class Reporter<State, C> {
   readonly #context: Context;
   readonly #spec: ReportedMachine<State, C>;
+  readonly #moreFields: () => object;
   readonly #znodePath: string;
   readonly #leaving = new AbortController();
   #serving: Promise<void> | undefined;
   /** The last refusal that was logged. */
   #refusal: string | undefined;
 
-  constructor(context: Context, spec: ReportedMachine<State, C>) {
+  /** @param moreFields returns the fields of the summary that do not follow from the state. */
+  constructor(context: Context, spec: ReportedMachine<State, C>, moreFields = (): object => ({})) {
+    this.#moreFields = moreFields;
     this.#context = context;
     this.#spec = spec;
     this.#znodePath = joinPath(spec.path, 'reporter');
@@ -109,7 +112,10 @@ export class Reporter<State, C> {
 
   #writerOf(client: Client, opened: OpenReplica<State, C>): WriteSummary {
     const { path, summarize } = this.#spec;
-    return summaryWriter(client, joinPath(path, 'summary'), this.#context.acl, () => summarize(opened.state));
+    return summaryWriter(client, joinPath(path, 'summary'), this.#context.acl, () => {
+      const summary = summarize(opened.state);
+      return { ...summary, fields: { ...summary.fields, ...this.#moreFields() } };
+    });
   }
 
   #warn(err: unknown): void {

@@ -1,0 +1,104 @@
+/** Counts the state of one replica in the budget of its process. */
+import type { Steps } from '@quorate/protocol/internal';
+import { MemoryBudget, STRETCH } from '../memory-budget.js';
+import { type Contents, measureSnapshot } from '../state/snapshot-contents.js';
+import type { Measure } from '../values/state-codec.js';
+import { SMALL_BYTES_MAX, sizeOfPieces } from './dormant-copy.js';
+
+/** The key of `MemoryOptions` among the options of a replica. Only Quorate itself gives them. */
+export const MEMORY = Symbol('memory');
+
+/** The memory of a timer or an effect with a small argument. */
+export const TIMER_BYTES = 640;
+
+/** The most heap that a byte of a snapshot stands for. */
+const EXPANSION_MAX = 64;
+
+export interface MemoryOptions {
+  readonly budget: MemoryBudget;
+  /** True if the budget limits the state, because the user has set no `stateBytesMax`. */
+  readonly isLimiting?: boolean;
+  /**
+   * Returns at once the heap that a state of any version takes, with its timers. A machine that has
+   * this is trusted: its queries change nothing, and its `migrate` may work on the state itself.
+   * So its replica keeps a single copy.
+   */
+  readonly footprintOf?: ((state: never) => number) | undefined;
+}
+
+export class StateMemory {
+  readonly #budget: MemoryBudget;
+  readonly #isLimiting: boolean;
+  readonly #footprintOf: MemoryOptions['footprintOf'];
+  /** The heap of one copy when it was last measured, and its ratio to the encoded size. */
+  #measured = { heapBytes: 0, expansion: 1 };
+  #isReleased = false;
+  /** The footprint of all copies. */
+  bytes = 0;
+
+  constructor({ budget, isLimiting = false, footprintOf }: MemoryOptions = { budget: new MemoryBudget() }) {
+    this.#budget = budget;
+    this.#isLimiting = isLimiting;
+    this.#footprintOf = footprintOf;
+  }
+
+  get copies(): 1 | 2 {
+    return this.#footprintOf === undefined ? 2 : 1;
+  }
+
+  /** The encoded size by which the state may still grow. It is negative if that is too large. */
+  get spareBytes(): number {
+    if (!this.#isLimiting) return Number.POSITIVE_INFINITY;
+    return Math.floor((this.#budget.roomFor(this.bytes, STRETCH) - this.bytes) / (this.copies * this.#measured.expansion));
+  }
+
+  onMeasured({ bytes, heapBytes }: Omit<Measure, 'digest'>): void {
+    this.#measured = { heapBytes, expansion: Math.max(1, heapBytes / Math.max(1, bytes)) };
+  }
+
+  /** @throws MachineError STATE_TOO_LARGE if a trusted machine has outgrown the process. */
+  onChanged({ state, ledger }: Contents): void {
+    if (this.#footprintOf !== undefined) return this.#claim(Math.ceil(this.#footprintOf(state as never)));
+    if (ledger === undefined) return;
+    const { timers, effects } = ledger;
+    // Two running copies may share their strings, so this estimate is no reason to stop.
+    this.#set(
+      this.copies * (this.#measured.heapBytes + Math.max(timers.bytes + effects.bytes, (timers.count + effects.count) * TIMER_BYTES)),
+    );
+  }
+
+  /** @throws MachineError STATE_TOO_LARGE unless a snapshot fits. */
+  *beforeRestore(pieces: readonly Uint8Array[]): Steps {
+    const bytes = sizeOfPieces(pieces);
+    // Each copy stays until its successor is complete.
+    const formerBytes = this.bytes / this.copies;
+    if (this.#fits(formerBytes + this.copies * bytes * EXPANSION_MAX)) return this.onMeasured({ bytes, heapBytes: bytes });
+    const { ledgerBytes, stateBytes } = yield* measureSnapshot(pieces);
+    this.onMeasured({ bytes, heapBytes: stateBytes });
+    this.#claim(formerBytes + this.copies * (ledgerBytes + stateBytes));
+  }
+
+  release(): void {
+    this.#isReleased = true;
+    this.#budget.footprints.set(this, undefined);
+  }
+
+  get #othersBytes(): number {
+    return this.#budget.footprints.bytes - this.bytes;
+  }
+
+  #fits(bytes: number): boolean {
+    return bytes <= Math.max(this.bytes, SMALL_BYTES_MAX, this.#budget.bytesMax - this.#othersBytes);
+  }
+
+  #claim(bytes: number): void {
+    if (!this.#fits(bytes)) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
+    this.#set(bytes);
+  }
+
+  #set(bytes: number): void {
+    if (this.#isReleased || bytes === this.bytes) return;
+    this.bytes = bytes;
+    this.#budget.footprints.set(this, bytes);
+  }
+}

@@ -124,7 +124,7 @@ test('every gauge is right after resetMetrics()', async () => {
   const gauges = async () =>
     (await registry.getMetricsAsJSON()).filter(({ type, name }) => String(type) === 'gauge' && !name.startsWith('quorate_machine'));
   const before = structuredClone(await gauges());
-  expect(before.map(({ values }) => values.length)).toEqual(before.map(() => 1));
+  expect(before.map(({ values }) => values.length)).toEqual(before.map(({ name }) => (name.includes('memory') ? 2 : 1)));
   registry.resetMetrics();
   expect(await gauges()).toEqual(before);
   registry.resetMetrics();

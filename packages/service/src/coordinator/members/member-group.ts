@@ -34,7 +34,7 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
     this.#members = joinPath(spec.path, 'members');
     this.#onDeath = onDeath;
     this.memory = new RoomKeeper(context, spec);
-    this.reporter = new Reporter(context, spec, () => ({ memory: this.memory.figures }));
+    this.reporter = new Reporter(context, spec, this.memory);
     this.replica = new ReopeningReplica(context, spec, (opened) => {
       this.memory.begin(opened);
       this.#watchAll(opened);

@@ -30,7 +30,7 @@ export class RoomKeeper<State, C> {
     context.metrics?.memoryOpened(spec.path, () => this.figures);
   }
 
-  /** The footprint and its limit; undefined without a replica, or without a limit. */
+  /** The footprint and its limit; undefined without a replica. */
   get figures(): MemoryFigures | undefined {
     if (this.#opened === undefined) return undefined;
     const { bytes, own, stored } = this.#read(this.#opened);
@@ -46,8 +46,7 @@ export class RoomKeeper<State, C> {
 
   /** Keeps the room for as long as a replica runs. */
   begin(opened: OpenReplica<State, C>): void {
-    const { footprints, roomBytes } = this.#context.memory;
-    if (roomBytes === Number.POSITIVE_INFINITY) return;
+    const { footprints } = this.#context.memory;
     this.#opened = opened;
     opened.onChange(this.#look);
     const ignore = footprints.onChange(() => this.#context.atEndOfTurn(this.#look));
@@ -101,7 +100,8 @@ interface Reading {
 }
 
 function mustSetRoom({ bytes, own, stored }: Reading, { replica, replicas }: OpenReplica<unknown, unknown>['names']): boolean {
-  if (!stored) return stored === null;
+  if (stored === undefined || own === Number.POSITIVE_INFINITY) return false;
+  if (stored === null) return true;
   const tolerance = Math.max(ROOM_TOLERANCE * own, FREE_TOLERANCE * (own - bytes));
   if (own < stored.bytes - tolerance) return true;
   if (stored.replica === replica) return own > stored.bytes + tolerance;

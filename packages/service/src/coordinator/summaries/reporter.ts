@@ -9,6 +9,7 @@ import { type CallOptions, type Client, firstOf, pause, unless, type WatchOption
 import { CreateMode, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
 import { type Fields, untilFound } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
+import type { RoomKeeper } from '../memory/room-keeper.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import { type ExecuteOrder, serveOrders } from './orders.js';
@@ -29,16 +30,15 @@ export interface ReportedMachine<State, C, Q = unknown> extends MachineSpec<Stat
 export class Reporter<State, C> {
   readonly #context: Context;
   readonly #spec: ReportedMachine<State, C>;
-  readonly #moreFields: () => object;
+  readonly #memory: RoomKeeper<State, C> | undefined;
   readonly #znodePath: string;
   readonly #leaving = new AbortController();
   #serving: Promise<void> | undefined;
   /** The last refusal that was logged. */
   #refusal: string | undefined;
 
-  /** @param moreFields returns the fields of the summary that do not follow from the state. */
-  constructor(context: Context, spec: ReportedMachine<State, C>, moreFields = (): object => ({})) {
-    this.#moreFields = moreFields;
+  constructor(context: Context, spec: ReportedMachine<State, C>, memory?: RoomKeeper<State, C>) {
+    this.#memory = memory;
     this.#context = context;
     this.#spec = spec;
     this.#znodePath = joinPath(spec.path, 'reporter');
@@ -114,7 +114,8 @@ export class Reporter<State, C> {
     const { path, summarize } = this.#spec;
     return summaryWriter(client, joinPath(path, 'summary'), this.#context.acl, () => {
       const summary = summarize(opened.state);
-      return { ...summary, fields: { ...summary.fields, ...this.#moreFields() } };
+      const memory = this.#memory?.figures;
+      return Number.isFinite(memory?.bytesMax) ? { ...summary, fields: { ...summary.fields, memory } } : summary;
     });
   }
 

@@ -12,8 +12,12 @@ export interface EffectContext {
   readonly attempt: number;
 }
 
-/** Returns a handler for the core. The user's runs in the async context of this call. */
-export function attemptsOf(handler: (args: never, context: EffectContext) => unknown): Handler {
+/**
+ * Returns a handler for the core. The user's runs in the async context of this call.
+ *
+ * @param untilTurn resolves when an attempt may begin.
+ */
+export function attemptsOf(handler: (args: never, context: EffectContext) => unknown, untilTurn: () => Promise<void>): Handler {
   const run = bindContext(handler);
   return ({ args, id, attempt, onEnd }) => {
     const abort = new AbortController();
@@ -26,7 +30,7 @@ export function attemptsOf(handler: (args: never, context: EffectContext) => unk
       },
     };
     // The handler may call its replica, which is in the middle of a turn.
-    const handled = Promise.resolve().then(() => run(args as never, context));
+    const handled = untilTurn().then(() => run(args as never, context));
     handled.then(
       () => onEnd(undefined),
       (error: unknown) => onEnd({ error }),

@@ -1,7 +1,7 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
 import { endsWithin, onAbort } from '@quorate/client/internal';
 import { type Clock, realClock, realRandom } from '@quorate/ports';
-import { platformWarning } from '@quorate/ports/internal';
+import { paced, platformWarning } from '@quorate/ports/internal';
 import { checkNames } from '@quorate/protocol/internal';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
@@ -58,6 +58,8 @@ export function observe<State, C>(replica: MachineReplica<State, C>): Observatio
 export class MachineReplica<State = unknown, C = unknown> {
   /** Resolves when the replica has stopped: with undefined after `close`, or with the reason. */
   readonly ended: Promise<MachineError | undefined>;
+  /** @internal True if the event loop may turn between the outcomes of calls. Needs Node. */
+  isPaced = false;
   readonly #core: MachineCore;
   readonly #log: ClosableLog;
   readonly #clock: Clock;
@@ -173,7 +175,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    */
   submit<Name extends keyof C & string>(name: Name, ...rest: SubmitParameters<ArgumentsOf<C[Name]>>): Promise<ResultOf<C[Name]>>;
   submit(name: string, args?: unknown, options: SubmitOptions = NO_OPTIONS): Promise<unknown> {
-    return this.#metrics?.submits.measure(() => this.#submit(name, args, options)) ?? this.#submit(name, args, options);
+    return this.#paced(this.#metrics?.submits.measure(() => this.#submit(name, args, options)) ?? this.#submit(name, args, options));
   }
 
   #submit(name: string, args: unknown, options: SubmitOptions): Promise<unknown> {
@@ -201,7 +203,10 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#core.checkRunning();
     checkEffectName(effect);
     if (typeof handler !== 'function') throw badCall(`the handler of effect ${effect} must be a function`);
-    return this.#core.dispatcher.handle(effect, attemptsOf(handler));
+    return this.#core.dispatcher.handle(
+      effect,
+      attemptsOf(handler, () => this.#paced(Promise.resolve())),
+    );
   }
 
   /**
@@ -225,7 +230,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    * @throws MachineError, or what the query throws.
    */
   read<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions = NO_OPTIONS): Promise<Result> {
-    return this.#metrics?.reads.measure(() => this.#read(query, options)) ?? this.#read(query, options);
+    return this.#paced(this.#metrics?.reads.measure(() => this.#read(query, options)) ?? this.#read(query, options));
   }
 
   async #read<Result>(query: (state: Readonly<State>) => Result, options: ReadOptions): Promise<Result> {
@@ -253,7 +258,7 @@ export class MachineReplica<State = unknown, C = unknown> {
         const { revision } = this.#core;
         if (this.#core.needsPreview) await this.waitFor(options, (call) => this.#core.preview(call));
         const tokens = this.#run(query);
-        if (last === undefined || !areSameTokens(last, tokens)) yield assemble(tokens) as Result;
+        if (last === undefined || !areSameTokens(last, tokens)) yield this.#paced(Promise.resolve(assemble(tokens) as Result));
         last = tokens;
         if (revision === this.#core.revision) await this.#waitIn(this.#followers, options);
       }
@@ -268,7 +273,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    * @throws MachineError
    */
   ready(options: WaitOptions = NO_OPTIONS): Promise<void> {
-    return this.synced(options);
+    return this.#paced(this.synced(options));
   }
 
   /**
@@ -355,6 +360,10 @@ export class MachineReplica<State = unknown, C = unknown> {
   protected remainderOf(options: WaitOptions): () => WaitOptions {
     const deadlineMs = this.#deadlineOf(options);
     return () => ({ signal: options.signal, timeoutMs: Math.max(1, deadlineMs - this.#clock.now()) });
+  }
+
+  #paced<T>(call: Promise<T>): Promise<T> {
+    return this.isPaced ? paced(this.#clock, call) : call;
   }
 
   #followClock(): void {

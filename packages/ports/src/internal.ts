@@ -1,7 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export * from './index.js';
-export { bindContext, inRootContext } from './platform/async-context.js';
+export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
 export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { type PlatformFile, type PlatformFiles, platformFiles } from './platform/files.js';
@@ -11,6 +11,6 @@ export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
 export { platformValues } from './platform/platform-values.js';
 export { platformWarning } from './platform/platform-warning.js';
 export { type MemoryLimits, memoryLimits } from './platform/process-memory.js';
-export { macrotask } from './platform/real-clock.js';
+export { atEndOfTurn, macrotask, pace, paced } from './platform/real-clock.js';
 export { oneIn, pick, shuffled } from './random.js';
 export { setTick, TickClock } from './tick-clock.js';

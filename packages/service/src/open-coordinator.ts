@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { type ClientLogger, onAbort } from '@quorate/client/internal';
 import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
-import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
+import { atEndOfTurn, macrotask, realClock } from '@quorate/ports/internal';
 import {
   type Acl,
   checkByRules,
@@ -120,7 +120,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       metrics,
       scopes: new TaskScopes(),
       scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
-      atEndOfTurn: clock === realClock ? nextTick : (task) => clock.defer(task),
+      atEndOfTurn: clock === realClock ? atEndOfTurn : (task) => clock.defer(task),
       inNextTurn: clock === realClock ? macrotask : (task) => clock.defer(task),
       untilSent: clock === realClock ? afterFlush : () => undefined,
     };
@@ -141,7 +141,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
 
 /** Resolves after the next write to each socket, which `process.nextTick` has scheduled. */
 function afterFlush(): Promise<void> {
-  return new Promise((resolve) => nextTick(resolve));
+  return new Promise((resolve) => atEndOfTurn(resolve));
 }
 
 const OPTION_RULES = {

@@ -17,11 +17,19 @@ interface AsyncHooks {
 
 const hooks = platform.process?.getBuiltinModule?.('node:async_hooks') as AsyncHooks | undefined;
 
-/** Returns a function that calls `callback` in the context of this call. */
+/**
+ * Returns a function that calls `callback` in the context of this call. Each call gets a copy,
+ * because before Node 24 `enterWith` changes the resource in which it is called.
+ */
 export function bindContext<Args extends readonly unknown[], R>(callback: (...args: Args) => R): (...args: Args) => R {
   if (hooks === undefined) return callback;
   const resource = new hooks.AsyncResource('Quorate');
-  return (...args) => resource.runInAsyncScope(callback, undefined, ...args);
+  return (...args) => resource.runInAsyncScope(inOwnContext<Args, R>, undefined, callback, ...args);
+}
+
+/** Calls `callback` in a copy of the present context, so that its `enterWith` stays with it. */
+export function inOwnContext<Args extends readonly unknown[], R>(callback: (...args: Args) => R, ...args: Args): R {
+  return hooks === undefined ? callback(...args) : new hooks.AsyncResource('Quorate').runInAsyncScope(callback, undefined, ...args);
 }
 
 /**

@@ -1,5 +1,9 @@
 import type { Clock, Timer } from '../clock.js';
+import { nextTick } from './next-tick.js';
+import { Pacer } from './pacer.js';
 import { time } from './platform.js';
+
+const pacer = new Pacer(macrotask);
 
 /** The time of the platform. */
 export const realClock: Clock = createRealClock();
@@ -75,11 +79,13 @@ function createRealClock(): Clock {
     else scheduled = false;
   };
 
+  const drainAfterSlice = (): void => pacer.afterSlice(drain);
+
   const schedule = (): void => {
     scheduled = true;
     openTurn();
     if (isLate()) macrotask(drain);
-    else void RESOLVED.then(drain);
+    else void RESOLVED.then(drainAfterSlice);
   };
 
   return {
@@ -97,6 +103,31 @@ function createRealClock(): Clock {
 export function macrotask(task: () => void): void {
   if (time.setImmediate) time.setImmediate(task);
   else time.setTimeout(task, 0);
+}
+
+/** Runs a task after the paced tasks of this turn, and before any socket or timer. Needs Node. */
+export function atEndOfTurn(task: () => void): void {
+  nextTick(pacer.afterSlice, task);
+}
+
+/**
+ * Runs a task that resumes the application's code, when the event loop has time for it. Needs Node.
+ * By any clock but the real one, code takes no time, and the task runs at once.
+ */
+export function pace(clock: Clock, task: () => void): void {
+  if (clock === realClock) pacer.add(task);
+  else task();
+}
+
+/** Returns a promise for the application, which gets the outcome of a call as a task of `pace`. */
+export function paced<T>(clock: Clock, call: Promise<T>): Promise<T> {
+  if (clock !== realClock) return call;
+  return new Promise((resolve, reject) => {
+    call.then(
+      (value) => pacer.add(() => resolve(value)),
+      (error) => pacer.add(() => reject(error)),
+    );
+  });
 }
 
 class RealTimer implements Timer {

@@ -187,7 +187,7 @@ export class Coordinator implements AsyncDisposable {
     checkOptions('value', options, ['initial', 'signal']);
     this.#context.sessions.ended.throwIfAborted();
     const opened = this.#values.get(name)?.get(schema)?.opened ?? this.#openValue(name, schema, options.initial);
-    return unlessAborted(opened, options).catch(this.#context.sessions.explain);
+    return this.#answer(unlessAborted(opened, options));
   }
 
   /**
@@ -238,7 +238,7 @@ export class Coordinator implements AsyncDisposable {
    * console.log(await replica.read((state) => state.count)); // 5
    */
   machine<State, C>(machine: Machine<State, C>, options: ReplicaOptions = {}): Promise<MachineReplica<State, C>> {
-    return this.#machines.open(machine, options).catch(this.#context.sessions.explain);
+    return this.#answer(this.#machines.open(machine, options));
   }
 
   /**
@@ -281,6 +281,11 @@ export class Coordinator implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #answer<T>(call: Promise<T>): Promise<T> {
+    const { sessions } = this.#context;
+    return sessions.paced(call.catch(sessions.explain));
   }
 
   #checkOpen(): void {

@@ -56,10 +56,11 @@ export class LeaderCandidate implements Leadership {
 
   async leader(options?: AbortOptions): Promise<InstanceId | undefined> {
     const { sessions } = this.#context;
-    const [holder] = await sessions.run(
+    const holders = sessions.run(
       (client, signal) => readHolders(client, this.#table.path, this.#name, signal),
       signalOf('leader', options),
     );
+    const [holder] = await sessions.paced(holders);
     return holder && { host: holder.info.host, pid: holder.info.pid };
   }
 

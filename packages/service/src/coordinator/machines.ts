@@ -77,6 +77,7 @@ export class Machines {
     const opened = former?.then((replica) => replica.close()).then(open, open) ?? open();
     this.#replicas.set(machine, opened);
     const live = async (replica: MachineReplica): Promise<void> => {
+      replica.isPaced = true;
       this.#failures.delete(name);
       const failure = await replica.ended;
       if (failure !== undefined) this.#failures.set(name, failure.message);

@@ -107,7 +107,8 @@ export class RunningLoop<T> implements SessionLoop<T> {
         this.#waiters.add(waiter);
         return () => this.#waiters.delete(waiter);
       });
-    return withSignals([callers, this.#stopping.signal, this.#options.closing, sessions.ended], next).catch(sessions.explain);
+    const ends = [callers, this.#stopping.signal, this.#options.closing, sessions.ended];
+    return sessions.paced(withSignals(ends, next).catch(sessions.explain));
   }
 
   stop(): Promise<void> {

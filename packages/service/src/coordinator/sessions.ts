@@ -14,7 +14,7 @@ import {
   withSignals,
 } from '@quorate/client/internal';
 import type { Place, SessionOptions } from '@quorate/node/internal';
-import { type Clock, inRootContext } from '@quorate/ports/internal';
+import { type Clock, inRootContext, paced } from '@quorate/ports/internal';
 import { assert, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { persevere, RecipeError } from '@quorate/recipes/internal';
 import { type Outage, Outages } from './outages.js';
@@ -127,6 +127,11 @@ export class Sessions {
     const problem = this.problem ?? this.#place.suspicion;
     throw explainAbort(error, problem === undefined ? undefined : new Error(problem));
   };
+
+  /** Returns the promise of a call for the application. Many such do not settle in one turn. */
+  paced<T>(call: Promise<T>): Promise<T> {
+    return paced(this.clock, call);
+  }
 
   /** Calls `listener` after each new connection, until the returned function is called. */
   onConnected(listener: (client: Client) => void): () => void {

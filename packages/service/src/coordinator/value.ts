@@ -1,6 +1,6 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
 import { type CallOptions, type Client, EventStream, type StandardSchema, unless, validate, withSignals } from '@quorate/client/internal';
-import { bindContext } from '@quorate/ports/internal';
+import { bindContext, pace } from '@quorate/ports/internal';
 import { assert, checkFunction, checkOptions, isZooKeeperError, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import {
   decodeValue,
@@ -114,7 +114,8 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   async get(options?: AbortOptions): Promise<T> {
     const { sessions, telemetry } = this.#context;
     const read = (either: AbortSignal): Promise<void> => sessions.run((client, signal) => this.#read(client, { signal }), either);
-    await telemetry.observe('value.get', this.#parts.name, () => withSignals([signalOf('get', options), this.#closing.signal], read));
+    const ends = [signalOf('get', options), this.#closing.signal];
+    await sessions.paced(telemetry.observe('value.get', this.#parts.name, () => withSignals(ends, read)));
     return this.current;
   }
 
@@ -158,7 +159,9 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   }
 
   [Symbol.asyncIterator](): AsyncIterator<T> {
-    return this.#changes.from(() => this.current)[Symbol.asyncIterator]();
+    const changes = this.#changes.from(() => this.current)[Symbol.asyncIterator]();
+    const next = changes.next.bind(changes);
+    return Object.assign(changes, { next: () => this.#context.sessions.paced(next()) });
   }
 
   async close(): Promise<void> {
@@ -248,7 +251,8 @@ export class LiveValue<T, Input> implements Value<T, Input> {
         throw error;
       }
     };
-    return telemetry.observe(activity, this.#parts.name, () => withSignals([callersSignal, this.#closing.signal, sessions.ended], work));
+    const ends = [callersSignal, this.#closing.signal, sessions.ended];
+    return sessions.paced(telemetry.observe(activity, this.#parts.name, () => withSignals(ends, work)));
   }
 
   /** Replaces the client's error, which advises a new client and lacks the deepest cause. */
@@ -275,7 +279,8 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     if (found.connection !== before.connection && found.version <= before.version) this.#warnOfLoss();
     this.#copy = found;
     this.#changes.push(found.value);
-    for (const listener of [...this.#listeners]) listener(found.value);
+    for (const listener of [...this.#listeners])
+      pace(this.#context.sessions.clock, () => this.#listeners.has(listener) && listener(found.value));
   }
 
   #warnOfLoss(): void {

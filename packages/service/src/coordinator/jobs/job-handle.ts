@@ -103,7 +103,8 @@ export class SharedJob implements JobHandle {
   }
 
   async #call<T>(call: string, options: AbortOptions | undefined, work: (client: Client, signal: AbortSignal) => Promise<T>): Promise<T> {
-    return this.#context.sessions.run(work, signalOf(call, options));
+    const { sessions } = this.#context;
+    return sessions.paced(sessions.run(work, signalOf(call, options)));
   }
 
   /** Reads the job. An order may come before the first step of this instance has stored it. */

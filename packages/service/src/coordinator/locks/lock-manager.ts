@@ -127,7 +127,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     return snapshot;
   }
 
-  return { request: request as LockManager['request'], query };
+  return { request: request as LockManager['request'], query: (options) => sessions.paced(query(options)) };
 }
 
 function checkRequestOptions(options: LockRequestOptions & { readonly steal?: unknown }): void {

@@ -91,6 +91,15 @@ export class LockTable {
    * @throws the signal's reason; RecipeError FULL or DISPOSED; a refusal of the servers.
    */
   async acquire(name: string, wanted: LockRequest): Promise<Grant | undefined> {
+    for (;;) {
+      const grant = await this.#context.sessions.paced(this.#request(name, wanted));
+      // The lock may be lost by the time that its holder may begin.
+      if (grant === undefined || grant.task.check()) return grant;
+      grant.release();
+    }
+  }
+
+  async #request(name: string, wanted: LockRequest): Promise<Grant | undefined> {
     wanted.signal?.throwIfAborted();
     if (this.#closedBy !== undefined) throw this.#closedBy;
     if (this.#waiting >= WAITING_MAX)
@@ -130,7 +139,8 @@ export class LockTable {
    * about to make its next request, and one write for both costs the servers half as much.
    */
   async beforeReturn(isUrgent: boolean): Promise<void> {
-    if (isUrgent || !this.#recentUse.isInLoop) await this.#context.untilSent();
+    const { sessions, untilSent } = this.#context;
+    if (isUrgent || !this.#recentUse.isInLoop) await sessions.paced(Promise.resolve(untilSent()));
     this.#recentUse.onReturned();
   }
 

@@ -115,6 +115,7 @@ export const folders = {
   'node/src/embedded': ['join', 'directory', 'host', 'threads', 'places'],
   'service/src': ['cron', 'coordinator', 'telemetry'],
   'service/src/coordinator': ['runs', 'memory', 'summaries', 'members', 'limits', 'queues', 'jobs', 'locks'],
+  'service/src/coordinator/limits': ['v1', 'machine'],
 };
 
 /**

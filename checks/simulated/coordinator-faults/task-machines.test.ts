@@ -5,7 +5,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TASK_STATES } from '../../../packages/recipes/src/formats/queue-summary.js';
 import { UNBOUNDED } from '../../../packages/service/src/coordinator/limits/limit.js';
-import { type LimiterState, limiterMachine } from '../../../packages/service/src/coordinator/limits/limiter-machine.js';
+import { bytesOfHistory, bytesOfLine, bytesOfRequest } from '../../../packages/service/src/coordinator/limits/machine/footprint.js';
+import { limiterMachine } from '../../../packages/service/src/coordinator/limits/machine/limiter-machine.js';
+import { type LimiterState, scopeOf } from '../../../packages/service/src/coordinator/limits/machine/state.js';
 import type { Chain, Link } from '../../../packages/service/src/coordinator/members/chain.js';
 import { queueMachine } from '../../../packages/service/src/coordinator/queues/machine/queue-machine.js';
 import type { QueueState } from '../../../packages/service/src/coordinator/queues/machine/state.js';
@@ -78,13 +80,14 @@ test('the state of a limiter stays consistent', async () => {
         ticket: fc.nat(30),
         key: fc.constantFrom(null, 'k'),
         bounds: fc.constantFrom({ ...UNBOUNDED, atOnce: 1 }, { atOnce: 2, count: 1, perMs: 800 }),
+        total: fc.constantFrom(undefined, { atOnce: 2, count: 2, perMs: 300 }),
         ifAvailable: fc.constantFrom(false, false, true),
       }),
       start: ticketsOf,
       release: ticketsOf,
     },
   });
-  for (const name of ['release', 'refill'] as const) expect(commands[name]?.succeeded, name).toBeGreaterThan(0);
+  for (const name of ['release', 'forget'] as const) expect(commands[name]?.succeeded, name).toBeGreaterThan(0);
 });
 
 function checkQueue(state: QueueState): void {
@@ -116,25 +119,27 @@ function checkQueue(state: QueueState): void {
   assert(!hasRoom || turns.size === 0, 'no task waits that could run');
 }
 
-function checkLimiter({ members, requests, buckets }: LimiterState): void {
-  for (const [number, { member, ticket, key, stage }] of requests) {
-    assert(buckets.has(key), 'the key of a request is kept');
-    assert.equal(members.get(member)?.requests.get(ticket), number);
+function checkLimiter({ members, requests, lines, ready, total, histories, bytes }: LimiterState): void {
+  let unexplained = bytes;
+  for (const [sequence, request] of requests) {
+    const { member, ticket, stage } = request;
+    assert(lines.has(scopeOf(request)), 'the key of a request is kept');
+    assert.equal(members.get(member)?.requests.get(ticket), sequence);
     assert.equal(members.get(member)?.granted.has(ticket), stage === 'granted');
+    unexplained -= bytesOfRequest(request);
   }
-  for (const [key, bucket] of buckets) {
-    const own = [...requests].filter(([, request]) => request.key === key);
-    const waiting = own.filter(([, { stage }]) => stage === 'waiting').map(([number]) => number);
-    const unreported = own.filter(([, { stage, bounds }]) => stage === 'granted' && bounds.perMs > 0).length;
-    assert.deepEqual(walk(bucket, requests), waiting, 'requests wait in their order');
-    assert.deepEqual(
-      [bucket.waiting, bucket.running, bucket.spent],
-      [waiting.length, own.length - waiting.length, unreported + bucket.refills.size],
-    );
-    assert(own.length + bucket.spent > 0, 'a key that is unused is dropped');
-    const next = requests.get(bucket.first ?? 0)?.bounds;
-    assert(next === undefined || bucket.running >= next.atOnce || bucket.spent >= next.count, 'no request waits that could run');
+  for (const [scope, line] of lines) {
+    const own = [...requests].filter(([, request]) => scopeOf(request) === scope);
+    const inStage = (stage: string): number[] => own.filter(([, request]) => request.stage === stage).map(([sequence]) => sequence);
+    assert.deepEqual(walk(line, requests), inStage('waiting'), 'requests wait in their order');
+    for (const stage of ['waiting', 'granted', 'started'] as const) assert.equal(line[stage], inStage(stage).length);
+    assert.equal(walk(ready, lines).includes(scope), line.isReady);
+    assert(line.isReady || line.wakeAtMs !== null || line.granted + line.started > 0, 'something will wake a key that waits');
+    unexplained -= bytesOfLine(scope);
   }
+  for (const [scope, history] of histories) unexplained -= bytesOfHistory(scope, history);
+  assert(ready.first === null || total.wakeAtMs !== null || total.granted + total.started > 0, 'something will wake the ready keys');
+  assert.deepEqual([total.waiting + total.granted + total.started, unexplained], [requests.size, 0]);
 }
 
 /** Returns the keys of a chain, and checks its links. */

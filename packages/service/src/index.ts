@@ -7,7 +7,7 @@ export type { JobOptions, JobSchedule } from './coordinator/jobs/job-options.js'
 export type { JobRun } from './coordinator/jobs/job-run.js';
 export type { PastRun, SkippedTimes } from './coordinator/jobs/past-runs.js';
 export type { Leadership, Term } from './coordinator/leader-candidate.js';
-export type { Limit } from './coordinator/limits/limit.js';
+export type { Limit, LimiterOptions } from './coordinator/limits/limit.js';
 export type { Admission, Limiter, Permit, PermitOptions } from './coordinator/limits/limiter.js';
 export type { HeldLock, LockManager, LockRequestOptions, LockSnapshot } from './coordinator/locks/lock-manager.js';
 export type { LockInfo } from './coordinator/locks/query.js';

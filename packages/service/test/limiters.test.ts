@@ -1,6 +1,6 @@
 import { openMachine } from '@quorate/machine';
 import { expect, test, vi } from 'vitest';
-import { limiterMachine } from '../src/coordinator/limits/limiter-machine.js';
+import { limiterMachine } from '../src/coordinator/limits/machine/limiter-machine.js';
 import { type PermitCall, Permits } from '../src/coordinator/limits/permits.js';
 import { Registry } from '../src/coordinator/members/registry.js';
 import type { Limit } from '../src/index.js';
@@ -42,7 +42,7 @@ test('each key has the limit for itself, and leaves nothing behind', async () =>
   expect(await world.settled(Promise.all(seconds))).toEqual([0, 0, 0, 1, 1]);
   await world.pass(2_000);
   const replica = await world.settled(openMachine(one.client(), '/quorate/limiters/api', limiterMachine));
-  expect(await world.settled(replica.read(({ buckets, requests }) => [buckets.size, requests.size]))).toEqual([0, 0]);
+  expect(await world.settled(replica.read(({ lines, histories, bytes }) => [lines.size, histories.size, bytes]))).toEqual([0, 0, 0]);
   expect(replica.status.timers).toBe(0);
   await world.settled(replica.close());
 });
@@ -119,7 +119,10 @@ test.each([
   [{ concurrency: 5 }, 'concurrency is not an option of limiter'],
   [{ rate: 20 }, 'the options of rate must be an object like { count, perMs }'],
   [{ rate: { count: 20 } }, 'rate.perMs must be a whole number'],
-  [undefined, 'the options of limiter must be an object like { atOnce, rate }'],
+  [undefined, 'the options of limiter must be an object like { atOnce, rate, total }'],
+  [{ rate: { count: 1_000_001, perMs: 1 } }, 'rate.count must be'],
+  [{ atOnce: 1, total: {} }, 'total needs atOnce, rate or both'],
+  [{ total: { atOnce: 1, total: { atOnce: 1 } } }, 'total is not an option of total'],
 ])('a wrong limit is refused at once: %j', async (limit, message) => {
   const { coordinator } = await (await World.start()).join();
   expect(() => coordinator.limiter('api', limit as Limit)).toThrow(message);

@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import type { Client } from '@quorate/client';
 import { type Machine, openMachine } from '@quorate/machine';
-import { limiterMachine } from '../../../../packages/service/src/coordinator/limits/limiter-machine.ts';
+import { limiterMachine } from '../../../../packages/service/src/coordinator/limits/machine/limiter-machine.ts';
 import { queueMachine } from '../../../../packages/service/src/coordinator/queues/machine/queue-machine.ts';
 import type { Book, Host } from './book.ts';
 import { judge } from './judge.ts';
@@ -16,7 +16,7 @@ const LOOK = 25;
 const QUIET = 150;
 
 /** The parts of a state that only count up, or that stay for a time. */
-const LASTING = new Set(['joins', 'lastNumber', 'lastToken', 'bounds', 'usedIds']);
+const LASTING = new Set(['joins', 'lastNumber', 'lastToken', 'bounds', 'usedIds', 'lastSequence', 'clock', 'room', 'ready', 'total']);
 
 /** Waits until the calls of an instance have ended, and the queue has nothing more to run. */
 export async function drain(book: Book, host: Host, shop: Shop): Promise<void> {

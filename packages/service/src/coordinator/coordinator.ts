@@ -14,7 +14,7 @@ import { type JobOptions, type JobSchedule, jobRulesOf } from './jobs/job-option
 import type { JobRun } from './jobs/job-run.js';
 import { Jobs } from './jobs/jobs.js';
 import { LeaderCandidate, type Leadership, type Term } from './leader-candidate.js';
-import { boundsOf, type Limit } from './limits/limit.js';
+import { type LimiterOptions, limiterBoundsOf } from './limits/limit.js';
 import { type Limiter, limiterOf } from './limits/limiter.js';
 import { Permits } from './limits/permits.js';
 import { type LockManager, lockManager } from './locks/lock-manager.js';
@@ -221,9 +221,9 @@ export class Coordinator implements AsyncDisposable {
    * const payments = coordinator.limiter('payments', { rate: { count: 20, perMs: 1_000 } });
    * await payments.run(({ signal }) => charge(order, { signal }));
    */
-  limiter(name: string, limit: Limit): Limiter {
+  limiter(name: string, limit: LimiterOptions): Limiter {
     checkName('a limiter', name);
-    return limiterOf(this.#context, boundsOf('limiter', limit), () => this.#limiters.get(name));
+    return limiterOf(this.#context, limiterBoundsOf(limit), () => this.#limiters.get(name));
   }
 
   /**

@@ -1,7 +1,8 @@
 /** Commands that reach a queue or a limiter twice, or after their subject has gone. */
 import { describe, expect, test } from 'vitest';
 import { UNBOUNDED } from '../../src/coordinator/limits/limit.js';
-import { limiterMachine } from '../../src/coordinator/limits/limiter-machine.js';
+import { limiterMachine } from '../../src/coordinator/limits/machine/limiter-machine.js';
+import { NO_KEY } from '../../src/coordinator/limits/machine/state.js';
 import { queueMachine } from '../../src/coordinator/queues/machine/queue-machine.js';
 
 const INSTANCE = { host: 'h', pid: 1 };
@@ -138,8 +139,8 @@ describe('a limiter', () => {
     ['release', { member: 'u', ticket: 3 }],
     ['leave', { member: 'gone' }],
     ['clear', [3]],
-    ['refill', { key: 'gone', number: null }],
-    ['refill', { key: null, number: 2 }],
+    ['wake', 'gone'],
+    ['wake', NO_KEY],
   ])('with a holder and a waiter ignores %s %j', (name, args) => {
     const { state, timers, apply, copy } = start();
     apply('start', { member: 'u', ticket: 1 });
@@ -149,9 +150,8 @@ describe('a limiter', () => {
   });
 
   test('counts the grant of a member that has died for the rate, and grants it no other', () => {
-    const { state, timers, apply } = start();
+    const { state, apply } = start();
     apply('leave', { member: 'u' });
-    expect(state.buckets.get(null)).toMatchObject({ running: 0, waiting: 0, spent: 1 });
-    expect(timers).toEqual([[100, 'refill', { key: null, number: 1 }]]);
+    expect([state.lines.size, state.histories.get(NO_KEY)?.startsMs]).toEqual([0, 0]);
   });
 });

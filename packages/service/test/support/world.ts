@@ -34,11 +34,15 @@ export class World {
   operator!: Client;
   /** The time by which the wall clocks of all servers and instances are ahead. */
   clockErrorMs = 0;
+  /** The time by which the wall clocks of the servers are ahead, besides that. */
+  serverSkewMs = 0;
 
   static async start(servers = 1): Promise<World> {
     const world = new World();
     const { storage } = world.#stores;
-    world.ensemble = await world.settled(Ensemble.start({ servers, storage, clock: world.#clockOf(0), random: world.#random }));
+    world.ensemble = await world.settled(
+      Ensemble.start({ servers, storage, clock: world.#clockOf(() => world.serverSkewMs), random: world.#random }),
+    );
     world.operator = await world.settled(world.ensemble.connect());
     onTestFinished(async () => {
       await world.settled(Promise.all(world.#members.map(({ coordinator }) => coordinator.close())));
@@ -62,7 +66,7 @@ export class World {
       onConnect();
       const settings = {
         connector: this.ensemble.connector(),
-        clock: this.#clockOf(skewMs),
+        clock: this.#clockOf(() => skewMs),
         random: this.#random,
         sessionTimeoutMs: 4_000,
       };
@@ -124,11 +128,11 @@ export class World {
     return this.settled(this.operator.getChildren(path).then(({ children }) => children));
   }
 
-  #clockOf(skewMs: number): Clock {
+  #clockOf(skewMs: () => number): Clock {
     const { clock } = this;
     return {
       now: () => clock.now(),
-      wallNow: () => this.nowMs + skewMs + this.clockErrorMs,
+      wallNow: () => this.nowMs + skewMs() + this.clockErrorMs,
       setTimer: (delayMs, task) => clock.setTimer(delayMs, task),
       defer: (task) => clock.defer(task),
     };

@@ -1,7 +1,7 @@
 /** The limit of a limiter or a queue, as its user gives it and as its machine applies it. */
 import { checkRequiredOptions, checkWhole } from '@quorate/protocol/internal';
 
-/** The greatest `count`. The state has a timer for each grant that still counts. */
+/** The greatest `count`. The state has the time of each start that still counts. */
 const COUNT_MAX = 1_000_000;
 
 /** A limit among all instances. It needs at least one of its parts. */
@@ -12,11 +12,22 @@ export interface Limit {
   readonly rate?: { readonly count: number; readonly perMs: number } | undefined;
 }
 
+/** The limit of a limiter for each key, and the one for all keys together. */
+export interface LimiterOptions extends Limit {
+  /** A limit on the calls of all keys together. The keys take turns at it. */
+  readonly total?: Limit | undefined;
+}
+
 /** A limit without optional parts. Without a rate, `perMs` is 0. */
 export interface Bounds {
   readonly atOnce: number;
   readonly count: number;
   readonly perMs: number;
+}
+
+export interface LimiterBounds {
+  readonly bounds: Bounds;
+  readonly total?: Bounds | undefined;
 }
 
 export const UNBOUNDED: Bounds = { atOnce: Infinity, count: Infinity, perMs: 0 };
@@ -32,6 +43,15 @@ export function boundsOf(call: string, limit: Limit): Bounds {
   checkWhole('rate.count', rate.count, 1, COUNT_MAX);
   checkWhole('rate.perMs', rate.perMs, 1);
   return { atOnce: atOnce ?? Infinity, count: rate.count, perMs: rate.perMs };
+}
+
+/** @throws TypeError if a limit is invalid. */
+export function limiterBoundsOf(options: LimiterOptions): LimiterBounds {
+  checkRequiredOptions('limiter', options, ['atOnce', 'rate', 'total']);
+  const { atOnce, rate, total } = options;
+  if (total === undefined) return { bounds: boundsOf('limiter', { atOnce, rate }) };
+  const limitsKeys = atOnce !== undefined || rate !== undefined;
+  return { bounds: limitsKeys ? boundsOf('limiter', { atOnce, rate }) : UNBOUNDED, total: boundsOf('total', total) };
 }
 
 /** Returns the lower `atOnce` of two limits, with the slower rate. */

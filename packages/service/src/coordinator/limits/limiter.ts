@@ -4,7 +4,7 @@ import { checkBoolean, checkFunction, checkOptions } from '@quorate/protocol/int
 import { type AbortOptions, checkOptionalKey } from '../arguments.js';
 import type { Context } from '../context.js';
 import type { Task } from '../tasks.js';
-import type { Bounds } from './limit.js';
+import type { LimiterBounds } from './limit.js';
 import type { Permits } from './permits.js';
 
 /** The argument of a limited task. */
@@ -31,7 +31,7 @@ export interface Limiter {
    * Waits for a permit, runs the task, and resolves with its result. Callers are served in order.
    *
    * @throws the error of the task, or the signal's reason if the task has not started.
-   * @throws RecipeError FULL or DISPOSED.
+   * @throws RecipeError FULL or DISPOSED; CONFLICT if `total` cannot be used yet.
    */
   run<T>(task: (permit: Permit) => T, options?: PermitOptions & { readonly ifAvailable?: false | undefined }): Promise<Awaited<T>>;
   /** Runs the task if a permit is free now. Otherwise it says when to try again. */
@@ -40,7 +40,7 @@ export interface Limiter {
 }
 
 /** @param permits opens the limiter if it is not open. */
-export function limiterOf({ sessions }: Context, bounds: Bounds, permits: () => Permits): Limiter {
+export function limiterOf({ sessions }: Context, { bounds, total }: LimiterBounds, permits: () => Permits): Limiter {
   const run = (work: (permit: Permit) => unknown, options: PermitOptions = {}): Promise<unknown> =>
     new Promise((resolve) => {
       checkFunction('the task of a limiter', work);
@@ -64,6 +64,7 @@ export function limiterOf({ sessions }: Context, bounds: Bounds, permits: () => 
       permits().ask({
         key: key ?? null,
         bounds,
+        total,
         ifAvailable,
         signal,
         onGranted: bindContext((task, release) => resolve(perform(task, release))),

@@ -5,17 +5,24 @@ import type { Context, WaitOutcome } from '../context.js';
 import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
+import { noRoomText } from '../memory/room.js';
 import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
-import { type AskArguments, type LimiterCommands, type LimiterState, type LimiterUser, limiterMachine } from './limiter-machine.js';
 import { summarizeLimiter } from './limiter-summary.js';
+import { localRefusal, type TimeSample } from './local-refusal.js';
+import { footprintOf } from './machine/footprint.js';
+import { type LimiterCommands, limiterMachine } from './machine/limiter-machine.js';
+import type { Refusal } from './machine/refusals.js';
+import { type AnyState, type Demand, isVersion1, type LimiterUser } from './machine/state.js';
+import { lastReading } from './rate-window.js';
 
 /** The number of calls of one instance that may wait or run. */
 const CALLS_MAX = 100_000;
 
-type LimiterMember = Member<LimiterState, LimiterCommands>;
+type LimiterMember = Member<AnyState, LimiterCommands>;
 
-export interface PermitCall extends Pick<AskArguments, 'key' | 'bounds' | 'ifAvailable'> {
+export interface PermitCall extends Demand {
+  readonly ifAvailable: boolean;
   readonly signal: AbortSignal | undefined;
   /** Starts the work before it returns, and calls `release` when that has ended. */
   onGranted(task: Task, release: () => void): void;
@@ -32,7 +39,7 @@ interface WaitingCall {
 }
 
 export class Permits implements Registered {
-  readonly group: MemberGroup<LimiterState, LimiterCommands>;
+  readonly group: MemberGroup<AnyState, LimiterCommands>;
   readonly #context: Context;
   readonly #name: string;
   /** The calls that have not started, by their tickets and in their order. */
@@ -41,6 +48,7 @@ export class Permits implements Registered {
   #lastTicket = 0;
   #lastBounds: PermitCall['bounds'] | undefined;
   #member: LimiterMember | undefined;
+  #sample: TimeSample | undefined;
   #isServing = false;
   #refusal: RecipeError | undefined;
 
@@ -49,8 +57,9 @@ export class Permits implements Registered {
     this.#context = context;
     this.#name = name;
     context.metrics?.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
-    const summarize = (state: LimiterState) => summarizeLimiter(name, this.#lastBounds, state);
-    this.group = new MemberGroup(context, { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize });
+    const summarize = (state: AnyState) => summarizeLimiter(name, this.#lastBounds, state);
+    const spec = { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize, footprintOf };
+    this.group = new MemberGroup<AnyState, LimiterCommands>(context, spec);
   }
 
   /** @throws RecipeError FULL or DISPOSED. */
@@ -89,6 +98,7 @@ export class Permits implements Registered {
     const member = await this.group.enter();
     onAbort(member.ended, (reason) => {
       this.#member = undefined;
+      this.#sample = undefined;
       for (const task of this.#running) task.abort(reason);
     });
     await member.send('join', { member: member.znode.name, ...this.#context.instance });
@@ -99,9 +109,42 @@ export class Permits implements Registered {
     await untilAborted(member.ended);
   }
 
-  #send(member: LimiterMember, ticket: number, { key, bounds, ifAvailable }: PermitCall): void {
-    void member.send('ask', { member: member.znode.name, ticket, key, bounds, ifAvailable }).then((retryAfterMs) => {
-      if (retryAfterMs !== undefined) this.#take(ticket, 'refused')?.onRefused(retryAfterMs);
+  #send(member: LimiterMember, ticket: number, call: PermitCall): void {
+    const { key, bounds, total, ifAvailable } = call;
+    try {
+      if (total !== undefined) this.group.replica.requireVersion(2, 'the option total');
+    } catch (error) {
+      return this.#take(ticket, 'error')?.onFailure(error);
+    }
+    const sentMs = this.#context.sessions.clock.now();
+    const foreseen = this.#foresee(call, sentMs);
+    if (foreseen !== undefined) return this.#onRefusal(ticket, foreseen);
+    void member.send('ask', { member: member.znode.name, ticket, key, bounds, ifAvailable, ...(total && { total }) }).then((refusal) => {
+      if (ifAvailable && member === this.#member) this.#sampleTime(sentMs);
+      if (refusal !== undefined) this.#onRefusal(ticket, refusal);
+    });
+  }
+
+  /** Returns the refusal of a call, if that needs no write. */
+  #foresee(call: PermitCall, localMs: number): Refusal | undefined {
+    const state = this.group.replica.current?.state;
+    if (state === undefined) return undefined;
+    if (isVersion1(state)) return undefined;
+    return call.ifAvailable && this.#sample !== undefined ? localRefusal(state, call, this.#sample, localMs) : undefined;
+  }
+
+  #sampleTime(sentMs: number): void {
+    const state = this.group.replica.current?.state;
+    if (state === undefined || isVersion1(state)) return;
+    this.#sample = { steadyMs: lastReading(state.clock), sentMs, answeredMs: this.#context.sessions.clock.now() };
+  }
+
+  #onRefusal(ticket: number, refusal: Refusal): void {
+    const call = this.#take(ticket, typeof refusal === 'number' ? 'refused' : 'error');
+    // A caller that tries again at once must not keep the event loop from turning.
+    this.#context.sessions.clock.defer(() => {
+      if (typeof refusal === 'number') call?.onRefused(refusal);
+      else call?.onFailure(new RecipeError('FULL', noRoomText(this.group.spec.subject, refusal, 'use fewer keys or a shorter perMs')));
     });
   }
 
@@ -139,7 +182,7 @@ export class Permits implements Registered {
 
   #fail(ticket: number, error: unknown): void {
     this.#take(ticket, 'error')?.onFailure(error);
-    void this.#member?.send('release', { member: this.#member.znode.name, ticket });
+    void this.#member?.send('release', { member: this.#member.znode.name, ticket, isUnused: true });
   }
 
   #failAll(error: unknown): void {

@@ -33,7 +33,11 @@ export function newSteadyClock(now = 0): SteadyClock {
 export function advance(clock: SteadyClock, now: number): number {
   clock.lostMs += Math.max(0, clock.lastMs - now);
   clock.lastMs = now;
-  return now + clock.lostMs;
+  return lastReading(clock);
+}
+
+export function lastReading({ lastMs, lostMs }: SteadyClock): number {
+  return lastMs + lostMs;
 }
 
 export function newWindow(): RateWindow {
@@ -72,8 +76,8 @@ export function recordStarts(window: RateWindow, permits: number, kept: Rate, no
   unreserve(window, permits);
   for (let added = 0; added < permits; added++) startsMs.push(nowMs);
   const stale = startsMs.length - Math.min(kept.count, countStarts(window, kept.perMs, nowMs));
-  // A copy also sheds the spare room that `push` has made, which is most of a short array.
-  if (2 * stale >= startsMs.length || startsMs.length <= 16) window.startsMs = startsMs.slice(stale);
+  // At most as many are copied as are dropped, so a start takes constant time on average.
+  if (2 * stale >= startsMs.length) window.startsMs = startsMs.slice(stale);
 }
 
 /** Returns the number of recorded starts within the last `perMs`. */

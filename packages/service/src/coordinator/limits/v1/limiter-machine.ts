@@ -1,13 +1,13 @@
 /**
- * The machine of a limiter (docs/decisions/queues-and-limits.md). It stores no limit: each request
- * brings its own. A grant counts for the rate until `perMs` after its start was reported.
+ * Version 1 of a limiter's machine. Instances with Quorate 0.4 apply the same log, so its state and
+ * its commands must never change.
  */
 import { type ActingContext, defineMachine } from '@quorate/machine';
 import { assert } from '@quorate/protocol/internal';
 import type { InstanceId } from '@quorate/recipes/internal';
-import { append, type Chain, existing, type Link, unlink } from '../members/chain.js';
-import type { LeaveArguments, MemberTable } from '../members/member-table.js';
-import type { Bounds } from './limit.js';
+import { append, type Chain, existing, type Link, unlink } from '../../members/chain.js';
+import type { LeaveArguments, MemberTable } from '../../members/member-table.js';
+import type { Bounds } from '../limit.js';
 
 /** The time after which to ask again if only `atOnce` is in the way. Nobody knows the real one. */
 const GUESS_MS = 100;
@@ -22,7 +22,7 @@ export interface LimiterState extends MemberTable<LimiterUser> {
   lastNumber: number;
 }
 
-export interface LimiterUser extends InstanceId {
+interface LimiterUser extends InstanceId {
   /** The numbers of its requests, by the tickets under which it knows them. */
   readonly requests: Map<number, number>;
   /** The tickets that are granted, and whose start it has not reported. */
@@ -38,7 +38,7 @@ interface StoredRequest extends Link<number> {
 }
 
 /** The use of one key, and the chain of its waiting requests. */
-export interface Bucket extends Chain<number> {
+interface Bucket extends Chain<number> {
   waiting: number;
   running: number;
   /** The number of grants that count for the rate. */
@@ -47,7 +47,7 @@ export interface Bucket extends Chain<number> {
   readonly refills: Map<number, number>;
 }
 
-export interface AskArguments extends TicketArguments {
+interface AskArguments extends TicketArguments {
   readonly key: string | null;
   readonly bounds: Bounds;
   readonly ifAvailable: boolean;
@@ -114,8 +114,6 @@ export const limiterMachine = defineMachine({
     },
   },
 });
-
-export type LimiterCommands = typeof limiterMachine.commands;
 
 function allows({ running, spent }: Bucket, { atOnce, count }: Bounds): boolean {
   return running < atOnce && spent < count;

@@ -176,6 +176,17 @@ describe('ifAvailable', () => {
   });
 });
 
+test('a store that goes back forgets recent starts', async () => {
+  const { world, open, ask } = await start();
+  const limiter = await open(rate(1, 600_000));
+  await ask(limiter, 'b');
+  const copy = await world.pass(100).then(() => world.copyStore());
+  await ask(limiter);
+  await world.putBack(copy);
+  await world.pass(15_000);
+  expect([await ask(limiter), await ask(limiter, 'b')]).toEqual(['granted', expect.any(Number)]);
+});
+
 test('a full limiter refuses new keys, serves known ones while it can, and recovers', async () => {
   const { world, open, starts, ask } = await start();
   const limiter = await open(rate(1_000, 3_000));

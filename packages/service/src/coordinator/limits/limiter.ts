@@ -28,7 +28,7 @@ export type Admission<T> =
 /** A limit that all instances share. */
 export interface Limiter {
   /**
-   * Waits for a permit, runs the task, and resolves with its result. Callers are served in order.
+   * Waits for a permit, runs the task, and resolves with its result. Each key is served in order.
    *
    * @throws the error of the task, or the signal's reason if the task has not started.
    * @throws RecipeError FULL or DISPOSED; CONFLICT if `total` cannot be used yet.

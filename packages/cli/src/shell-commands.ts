@@ -143,8 +143,14 @@ async function removeAll({ client, values, args: [path = ''] }: Invocation): Pro
   const batch = typeof values.batch === 'string' ? numberOf('-b', values.batch) : BATCH;
   if (batch === 0) throw new UsageError('-b takes a number above 0');
   const paths = (await descendants(client, path)).reverse();
-  for (let at = 0; at < paths.length; at += batch)
-    await client.multi(paths.slice(at, at + batch).map((each) => ({ op: 'delete', path: each }) as const));
+  try {
+    for (let at = 0; at < paths.length; at += batch)
+      await client.multi(paths.slice(at, at + batch).map((each) => ({ op: 'delete', path: each }) as const));
+  } catch (error) {
+    if (!isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'NOT_EMPTY')) throw error;
+    // The subtree is in use, and has changed since it was listed.
+    await client.deleteSubtree(path);
+  }
   return { text: '', json: { deleted: paths.length } };
 }
 

@@ -53,13 +53,14 @@ export class Receipt {
    *
    * @param basis the signal of the connection whose reads the operations rely on, if they do. They
    * are sent on no other (one-connection.ts).
+   * @param onCreated is awaited after a receipt was created, and may throw to prevent the txn.
    * @throws MultiError if an operation is refused: nothing was done.
    * @throws ZooKeeperError CONNECTION_LOSS or THROTTLED_OP, only with `basis`: nothing was done.
    * @throws ZooKeeperError SESSION_EXPIRED or AUTH_FAILED: the outcome is unknown.
    * @throws RecipeError LOST if the receipt has gone meanwhile: the outcome is unknown.
    */
-  commit(operations: readonly Operation[], basis?: AbortSignal): Promise<void> {
-    const attempt = (): Promise<void> => this.#attempt(operations, basis);
+  commit(operations: readonly Operation[], basis?: AbortSignal, onCreated?: () => Promise<void>): Promise<void> {
+    const attempt = (): Promise<void> => this.#attempt(operations, basis, onCreated);
     const commit = this.#previous.then(basis === undefined ? () => persevere(this.#client, attempt) : attempt);
     this.#previous = commit.catch(() => {});
     return commit;
@@ -77,8 +78,11 @@ export class Receipt {
   }
 
   /** Sends a txn once. If the connection is lost, it throws only if the txn was not performed. */
-  async #attempt(operations: readonly Operation[], basis: AbortSignal | undefined): Promise<void> {
-    this.#path ??= await this.#createReceipt();
+  async #attempt(operations: readonly Operation[], basis: AbortSignal | undefined, onCreated?: () => Promise<void>): Promise<void> {
+    if (this.#path === undefined) {
+      this.#path = await this.#createReceipt();
+      await onCreated?.();
+    }
     const path = this.#path;
     basis?.throwIfAborted();
     try {
@@ -90,7 +94,7 @@ export class Receipt {
       if (error.code === 'BAD_VERSION') this.#discard(path);
       else if (error.code === 'NO_NODE') this.#path = undefined;
       else throw error;
-      return this.#attempt(operations, basis);
+      return this.#attempt(operations, basis, onCreated);
     }
   }
 

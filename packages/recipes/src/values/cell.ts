@@ -11,7 +11,7 @@ import {
   type Operation,
   unlessAborted,
 } from '@quorate/client/internal';
-import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath } from '@quorate/protocol/internal';
+import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath, ZooKeeperError } from '@quorate/protocol/internal';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { catchUp } from '../parts/persevere.js';
 import { Receipt } from '../parts/receipt.js';
@@ -44,8 +44,8 @@ export interface Reading extends Content {
 const NOTHING: Content = { data: new Uint8Array(0), version: 0 };
 
 /**
- * One znode, which the first change creates and nothing removes. The receipts of the clients that
- * change it are its children.
+ * One znode, which the first change creates. The receipts of the clients that change it are its
+ * children, so the znode cannot be deleted while a receipt lasts.
  *
  * Invariant: a change is only written over the content from which it was computed.
  */
@@ -145,9 +145,14 @@ export class Cell {
    */
   async #write({ data, alongside = [] }: Change, content: Reading, options: CallOptions | undefined): Promise<boolean> {
     const { version } = content;
-    for (let now = content, attempt = 0; now.version === version && hasSameItems(now.data, content.data); attempt++) {
+    const isSame = (other: Content): boolean => other.version === version && hasSameItems(other.data, content.data);
+    // Before the receipt, the znode may have been deleted, and have reached this version again.
+    const checkContent = async (): Promise<void> => {
+      if (version > 0 && !isSame(await this.#readFromServer(options))) throw new ZooKeeperError('BAD_VERSION', 'the data has changed');
+    };
+    for (let now = content, attempt = 0; isSame(now); attempt++) {
       try {
-        await this.#receipt.commit([{ op: 'setData', path: this.path, data, version }, ...alongside], now.connection);
+        await this.#receipt.commit([{ op: 'setData', path: this.path, data, version }, ...alongside], now.connection, checkContent);
         return true;
       } catch (error) {
         if (isZooKeeperError(error, 'BAD_VERSION')) return false;

@@ -135,7 +135,7 @@ export class Coordinator implements AsyncDisposable {
   job(name: string, schedule: JobSchedule, options: JobOptions, task: (run: JobRun) => unknown): Job;
   job(name: string, ...rest: unknown[]): JobHandle {
     checkName('a job', name);
-    if (rest.length === 0) return new SharedJob(this.#context, name);
+    if (rest.length === 0) return new SharedJob(this.#jobs, name);
     const [schedule, third, fourth] = rest;
     const [task, options = {}] = (typeof fourth === 'function' ? [fourth, third] : [third, fourth]) as [() => unknown, JobOptions?];
     checkFunction('the task of a job', task);

@@ -14,10 +14,14 @@ import {
 } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, signalOf } from './arguments.js';
 import type { Context } from './context.js';
+import { Deletion } from './deletion.js';
 import { namedPath, quoted } from './names.js';
 
 /** The pause after the servers have refused to show the value, in milliseconds. */
 const PAUSE_MS = 5_000;
+
+/** The number of times that a read writes the initial value, which others may delete at once. */
+const INITIAL_WRITES_MAX = 10;
 
 /** The version of a missing value, and of a copy whose znode was deleted. */
 const NO_VERSION = -1;
@@ -66,6 +70,11 @@ export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
    * @param options a `name` ends this value's earlier listener of that name, under any schema.
    */
   onChange(listener: (value: T) => unknown, options?: { readonly name?: string | undefined }): () => void;
+  /**
+   * Deletes the stored value. `current` becomes `initial`, or undefined. Other instances that have
+   * it open with an `initial` store that again, and so does the next `get` here.
+   */
+  delete(options?: AbortOptions): Promise<void>;
   /** Stops following the value, and ends the loops over it. */
   close(): Promise<void>;
 }
@@ -89,6 +98,10 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   readonly #listeners = new Set<(value: T) => void>();
   #copy: Copy<T> = { value: undefined as T, version: NO_VERSION, text: '', connection: undefined };
   #czxid: Zxid | undefined;
+  /** The value while none is stored: the output of the schema for `initial`. */
+  #fallback = undefined as T;
+  /** True from a call of `delete` until the next `get` or change. */
+  #isDeleted = false;
 
   constructor(context: Context, parts: ValueParts<T, Input>) {
     this.#context = context;
@@ -100,7 +113,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   async open(): Promise<this> {
     assert(this.#copy.connection === undefined, 'a value is opened once');
     const { initial } = this.#parts;
-    if (initial !== undefined) await this.#check(initial);
+    if (initial !== undefined) this.#fallback = (await this.#check(initial)).value;
     await this.get();
     assert(initial === undefined || this.#copy.text !== '', 'a value with an initial one is never missing');
     this.#context.telemetry.detached(() => void this.#follow());
@@ -113,6 +126,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
 
   async get(options?: AbortOptions): Promise<T> {
     const { sessions, telemetry } = this.#context;
+    this.#isDeleted = false;
     const read = (either: AbortSignal): Promise<void> => sessions.run((client, signal) => this.#read(client, { signal }), either);
     const ends = [signalOf('get', options), this.#closing.signal];
     await sessions.paced(telemetry.observe('value.get', this.#parts.name, () => withSignals(ends, read)));
@@ -139,6 +153,17 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       assert(checked !== undefined, 'an update is checked before it is written');
       return { value: checked.value, text, version };
     });
+  }
+
+  async delete(options?: AbortOptions): Promise<void> {
+    const { sessions } = this.#context;
+    const deletion = new Deletion(this.#path);
+    const remove = async (client: Client, signal: AbortSignal): Promise<void> => {
+      this.#isDeleted = true;
+      await deletion.perform(client, { signal }, async (receipts) => receipts);
+      await this.#read(client, { signal });
+    };
+    await sessions.paced(withSignals([signalOf('delete', options), this.#closing.signal], (either) => sessions.run(remove, either)));
   }
 
   onChange(listener: (value: T) => unknown, options: { readonly name?: string | undefined } = {}): () => void {
@@ -206,10 +231,10 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     const read = async (bound: CallOptions): Promise<void> => {
       const before = this.#copy;
       let found = await this.#fetch(client, bound);
-      if (found.version === NO_VERSION && initial !== undefined) {
+      for (let attempt = 0; found.version === NO_VERSION && initial !== undefined && !this.#isDeleted; attempt++) {
+        if (attempt === INITIAL_WRITES_MAX) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
         await this.#sharedOf(client).compareAndSet(0, initial, bound);
         found = await this.#fetch(client, bound);
-        if (found.version === NO_VERSION) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
       }
       // The connection may have ended while a slow schema was checking the value.
       bound.signal?.throwIfAborted();
@@ -224,7 +249,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     const connection = client.connectionSignal;
     await client.sync(this.#path, options);
     const found = await unless('NO_NODE', client.getData(this.#path, options));
-    if (found === undefined || found.data.length === 0) return { value: undefined as T, version: NO_VERSION, text: '', connection };
+    if (found === undefined || found.data.length === 0) return { value: this.#fallback, version: NO_VERSION, text: '', connection };
     const value = await decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>);
     return { value, version: found.stat.version, text: String(found.data), connection };
   }
@@ -235,6 +260,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     write: (shared: SharedValue<T, Input>, signal: AbortSignal) => Promise<Omit<Copy<T>, 'connection'>>,
   ): Promise<T> {
     const { sessions, telemetry } = this.#context;
+    this.#isDeleted = false;
     const work = async (signal: AbortSignal): Promise<T> => {
       const client = await sessions.connected(signal);
       try {

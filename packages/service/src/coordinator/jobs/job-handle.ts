@@ -36,17 +36,30 @@ export interface JobHandle {
   pause(options?: AbortOptions): Promise<void>;
   resume(options?: AbortOptions): Promise<void>;
   isPaused(options?: AbortOptions): Promise<boolean>;
+  /**
+   * Stops the job in this instance, and deletes all that is stored of it. A run in any instance is
+   * aborted, and awaited. If that run calls it, it resolves at once, and the job goes after the run.
+   * An instance that still schedules the job begins it anew.
+   */
+  delete(options?: AbortOptions): Promise<void>;
+}
+
+/** The jobs of this instance, as a handle needs them. */
+interface JobOwner {
+  readonly context: Context;
+  delete(name: string, signal: AbortSignal | undefined): Promise<void>;
 }
 
 export class SharedJob implements JobHandle {
   protected readonly store: JobStore;
   protected readonly historyStore: HistoryStore;
-  readonly #context: Context;
+  readonly #owner: JobOwner;
   readonly #name: string;
 
   /** @param schedule the schedule in this instance, if it has one. */
-  constructor(context: Context, name: string, schedule?: Schedule) {
-    this.#context = context;
+  constructor(owner: JobOwner, name: string, schedule?: Schedule) {
+    const { context } = owner;
+    this.#owner = owner;
     this.#name = name;
     this.store = new JobStore(context, name);
     this.historyStore = new HistoryStore(context, name, schedule);
@@ -97,13 +110,17 @@ export class SharedJob implements JobHandle {
     return this.#call('isPaused', options, async (client, signal) => (await this.store.readNewest(client, signal))?.isPaused === true);
   }
 
+  async delete(options?: AbortOptions): Promise<void> {
+    return this.#owner.context.sessions.paced(this.#owner.delete(this.#name, signalOf('delete', options)));
+  }
+
   /** Returns the record with which this instance begins a job that has none, if it does. */
   protected firstRecord(): JobRecord | undefined {
     return undefined;
   }
 
   async #call<T>(call: string, options: AbortOptions | undefined, work: (client: Client, signal: AbortSignal) => Promise<T>): Promise<T> {
-    const { sessions } = this.#context;
+    const { sessions } = this.#owner.context;
     return sessions.paced(sessions.run(work, signalOf(call, options)));
   }
 

@@ -13,7 +13,7 @@
  *
  * A leader with a timer would lose or repeat the time that falls into a change of leaders.
  */
-import { type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
+import { type Client, isTransient, type Operation, unless, type WatchOptions } from '@quorate/client/internal';
 import { baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import {
   decodeRecord,
@@ -25,11 +25,13 @@ import {
   PAUSED,
   RecipeError,
   type RunRecord,
-  untilGone,
+  untilFound,
 } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { namedPath } from '../names.js';
 import type { ObservedRecord } from './job-planner.js';
+
+export const MARKER_PREFIX = 'run-';
 
 const UNREADABLE = `is not the record of a job in format ${JOB_FORMAT}: upgrade Quorate, or delete the znode`;
 
@@ -105,7 +107,7 @@ export class JobStore {
    * done, because another instance was first, the job is paused or the connection has ended.
    */
   async claim(client: Client, record: Claim['record'], { stat: { version }, connection }: RecordVersion): Promise<Claim | undefined> {
-    const marker = joinPath(this.path, `run-${formatSessionId(client.sessionId)}`);
+    const marker = joinPath(this.path, MARKER_PREFIX + formatSessionId(client.sessionId));
     const pause = joinPath(this.path, PAUSED);
     // No operation checks that a znode is absent, but its creation does.
     const condition: Operation[] = record.run.isRequested
@@ -167,10 +169,15 @@ export class JobStore {
     await unless('NO_NODE', client.delete(marker));
   }
 
-  /** Calls `onLost` if the marker of a run is gone before the signal aborts. */
+  /** Calls `onLost` if the marker of a run is gone or written to before the signal aborts. */
   guard(client: Client, { marker }: Claim, signal: AbortSignal, onLost: (reason: RecipeError) => void): void {
-    untilGone(client, marker, { signal }).then(
-      () => onLost(new RecipeError('LOST', `${marker} is gone: somebody has removed it, or the store has gone back`)),
+    const findReason = async (watching: WatchOptions): Promise<RecipeError | false> => {
+      const found = await unless('NO_NODE', client.getData(marker, watching));
+      if (found === undefined) return new RecipeError('LOST', `${marker} is gone: somebody has removed it, or the store has gone back`);
+      return found.stat.version > 0 && new RecipeError('DISPOSED', 'the job is being deleted');
+    };
+    untilFound(client, marker, findReason, { signal }).then(
+      onLost,
       // The wait fails at the end of the run or the session.
       () => {},
     );

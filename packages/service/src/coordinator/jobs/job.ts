@@ -67,7 +67,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   constructor(jobs: Jobs, name: string, rules: NamedRules, work: (run: JobRun) => unknown, former: Promise<void> | undefined) {
     const { context } = jobs;
-    super(context, name, rules.schedule);
+    super(jobs, name, rules.schedule);
     this.#jobs = jobs;
     this.#name = name;
     this.#rules = rules;
@@ -92,7 +92,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   stop(): Promise<void> {
     const ended = this.withdraw();
-    return this.#isCalledByRun ? Promise.resolve() : ended;
+    return this.isCalledByRun ? Promise.resolve() : ended;
   }
 
   /** Stops the job, and resolves when nothing of it is left in this instance. */
@@ -108,7 +108,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
 
   /** Withdraws the job for a shutdown. Its run uses up no attempt, unless it has asked for that. */
   close(reason: RecipeError): Promise<void> {
-    if (this.#current !== undefined && !this.#isCalledByRun) this.#excuse(this.#current);
+    if (this.#current !== undefined && !this.isCalledByRun) this.#excuse(this.#current);
     return this.withdraw(reason);
   }
 
@@ -116,7 +116,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     return this.#isScheduled ? this.#planner.firstRecord(this.#jobs.context.sessions.clock.wallNow()) : undefined;
   }
 
-  get #isCalledByRun(): boolean {
+  get isCalledByRun(): boolean {
     return this.#jobs.context.scopes.isWithin(this.#current?.run);
   }
 

@@ -6,6 +6,7 @@ import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { inTurns } from '../turns.js';
 import { type Job, ScheduledJob } from './job.js';
+import { deleteJob } from './job-deletion.js';
 import type { NamedRules } from './job-planner.js';
 import type { JobRun } from './job-run.js';
 import { StepQueue } from './step-queue.js';
@@ -23,6 +24,8 @@ export class Jobs {
   /** True if no job starts any more. */
   isClosing = false;
   readonly #byName = new Map<string, ScheduledJob>();
+  /** The deletions that runs have asked for, and that no caller awaits. */
+  readonly #deletions = new Set<Promise<unknown>>();
 
   constructor(context: Context) {
     const { sessions } = context;
@@ -57,6 +60,20 @@ export class Jobs {
     return job;
   }
 
+  /** Stops a job here, and deletes it for all instances. */
+  async delete(name: string, signal: AbortSignal | undefined): Promise<void> {
+    const { context } = this;
+    signal?.throwIfAborted();
+    const job = this.#byName.get(name);
+    const ended = job?.withdraw() ?? Promise.resolve();
+    if (job?.isCalledByRun !== true) return deleteJob(context, name, ended, signal);
+    const deleted: Promise<unknown> = ended
+      .then(() => deleteJob(context, name, ended))
+      .catch((err) => context.logger.error({ err, job: name }, `the job ${quoted(name)} could not be deleted after its run`))
+      .then(() => this.#deletions.delete(deleted));
+    this.#deletions.add(deleted);
+  }
+
   /** Frees the name of a job that has ended. */
   forget(name: string, job: ScheduledJob): void {
     if (this.#byName.get(name) === job) this.#byName.delete(name);
@@ -68,6 +85,7 @@ export class Jobs {
     const ends: Promise<void>[] = [];
     await inTurns(this.context.sessions.clock, [...this.active], (job) => ends.push(job.close(reason)));
     await Promise.all(ends);
+    await Promise.all(this.#deletions);
   }
 
   #halt(): void {

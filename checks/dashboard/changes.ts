@@ -80,6 +80,15 @@ export async function checkOrders(visit: Visit, { hosts }: Shop, shoot: (name: s
   await visit.sees(page.getByRole('heading'), /Failed 2 tasks/);
   await order('Retry all', main);
   assert.equal((await mails.counts()).failed, 0);
+  const { id } = await mails.add({ to: 'bob@example.com' });
+  const search = page.getByRole('region', { name: 'Search' });
+  await search.getByRole('textbox').fill(id);
+  await visit.press('Find', search);
+  await visit.sees(search, /a waiting task/);
+  await shoot('search');
+  await order('Cancel task', search);
+  await visit.sees(search, /has no task/);
+  assert.equal(await mails.find(id), undefined);
   await order('Resume', main);
   await visit.sees(page.getByRole('heading'), /Failed 3 tasks/);
 

@@ -52,6 +52,8 @@ export interface Warning {
   readonly advice: string;
   /** The path of the job that it concerns. */
   readonly job?: string | undefined;
+  /** The path of the queue that it concerns. */
+  readonly queue?: string | undefined;
 }
 
 export interface History {
@@ -198,6 +200,8 @@ export interface Summarized {
   readonly isReadable: boolean;
   /** The time of the last report. One follows each change, while there is a reporter. */
   readonly reportedAtMs: number;
+  /** The memory that its state takes, and the amount from which on it refuses anything new. */
+  readonly memory?: { readonly bytes: number; readonly bytesMax: number } | undefined;
   /** Absent if no instance has it open. Then the figures may be old, and nothing can be changed. */
   readonly reporter?: Omit<Participant, 'path'> | undefined;
 }
@@ -222,6 +226,8 @@ export interface TaskQueue extends Summarized {
   readonly isPaused: boolean;
   /** The time since which the oldest waiting task has waited. */
   readonly oldestAtMs?: number | undefined;
+  /** The time at which a worker was last given a task; 0 if none ever was. */
+  readonly lastStartAtMs?: number | undefined;
   /** The size of its tasks, as `bytesMax` counts it. */
   readonly bytes: number;
   /** The strictest limit among its workers. */
@@ -253,6 +259,10 @@ export interface Task {
   readonly error?: string | undefined;
   readonly cause?: string | undefined;
   readonly stack?: string | undefined;
+}
+
+export interface FoundTask extends Task {
+  readonly state: TaskState;
 }
 
 export interface Limiter extends Summarized {

@@ -74,9 +74,17 @@ export function openDashboard(
 ): Host & { readonly monitor: HealthMonitor } {
   const { blueprint } = inspection;
   const monitor = new HealthMonitor(new SessionProbes(blueprint), blueprint().clock);
-  const inspector = new Inspector(blueprint, inspection.root);
   const names = [hostname(), ...(hosts ?? [])];
   let closed: Promise<unknown> | undefined;
+  const checkOpen = (): void => {
+    if (closed !== undefined) throw new ApiError('UNAVAILABLE', 'the dashboard was closed, or its coordinator or client was');
+  };
+  // A request that began before the close must open no session after it.
+  const blueprintUnlessClosed = (): Blueprint => {
+    checkOpen();
+    return blueprint();
+  };
+  const inspector = new Inspector(blueprintUnlessClosed, inspection.root);
   const close = async (): Promise<void> => {
     closed ??= Promise.all([monitor.close(), inspector.close()]);
     await closed;
@@ -88,14 +96,13 @@ export function openDashboard(
     checkRequest(request) {
       if ((hosts !== undefined || isLoopback(request)) && !namesKnownHost(request.headers, names))
         throw new ApiError('FORBIDDEN', `the Host header does not name this server: use its IP address, or add the name to ${setting}`);
-      if (closed !== undefined) throw new ApiError('UNAVAILABLE', 'the dashboard was closed, or its coordinator or client was');
+      checkOpen();
     },
     async checkChange(request) {
       if (allowChanges === undefined) throw new ApiError('FORBIDDEN', READ_ONLY);
       if ((await allowChanges(request)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to make changes');
     },
     monitorFor: () => monitor,
-    // A request that began before the close must open no session after it.
     mayInspect: () => closed === undefined,
     inspectorFor: () => inspector,
     onError(err) {

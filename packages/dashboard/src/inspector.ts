@@ -3,13 +3,14 @@ import { type Blueprint, type Client, unless, unlessAborted } from '@quorate/cli
 import type { Clock, Timer } from '@quorate/ports';
 import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
 import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
-import type { Coordination, JobDetail, TaskQueueDetail, Warning } from './answers.js';
+import type { Coordination, FoundTask, JobDetail, TaskQueueDetail, Warning } from './answers.js';
 import { ApiError } from './api-error.js';
 import { readCoordination } from './coordination/coordination.js';
-import { readJobWarnings } from './coordination/job-warnings.js';
 import { readJobDetail } from './coordination/jobs.js';
+import { findTask } from './coordination/orders.js';
 import { readTaskQueueDetail } from './coordination/summaries.js';
 import { pathsOf, type Survey, survey } from './coordination/survey.js';
+import { readWarnings } from './coordination/warnings.js';
 import { IDLE_MS } from './health/health-monitor.js';
 import { OwnSession, within } from './own-session.js';
 import { Reader } from './reader.js';
@@ -17,18 +18,21 @@ import { type Costed, ThrottledCache } from './throttled-cache.js';
 import { ChildLists } from './tree/children.js';
 import { readVirtual } from './virtual-znodes.js';
 
-/** The rates that the search of the tree, its findings and the warnings about jobs may cause. */
+/** The rates that the search of the tree, its findings and the warnings may cause. */
 const SURVEY_REQUESTS_PER_SECOND = 15;
 const COORDINATION_REQUESTS_PER_SECOND = 35;
-const JOB_REQUESTS_PER_SECOND = 10;
+const WARNING_REQUESTS_PER_SECOND = 10;
 
 const READ_MS_MAX = 10_000;
 
-/** The time for which the health waits for the jobs. */
+/** The time for which the health waits for the warnings. */
 const WARNINGS_MS_MAX = 1_000;
 
 /** The number of times that a session is taken over. Its client may take it back meanwhile. */
 const END_ATTEMPTS_MAX = 5;
+
+/** The number of searches for a task at a time. Each costs writes, and any visitor may ask. */
+const SEARCHES_MAX = 8;
 
 export class Inspector {
   readonly children = new ChildLists();
@@ -39,10 +43,11 @@ export class Inspector {
   readonly #outer: OwnSession;
   readonly #survey: ThrottledCache<Survey>;
   readonly #coordination: ThrottledCache<Coordination>;
-  readonly #jobWarnings: ThrottledCache<readonly Warning[]>;
+  readonly #warnings: ThrottledCache<readonly Warning[]>;
   #lastKnown: Coordination | undefined;
   #lastWarnings: readonly Warning[] = [];
   #tasks = 0;
+  #searches = 0;
   #idle: Timer | undefined;
 
   /** @param root the root of the host's coordinator, if it has one. */
@@ -57,9 +62,9 @@ export class Inspector {
       const found = await this.#survey.get();
       return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
     });
-    this.#jobWarnings = new ThrottledCache(clock, JOB_REQUESTS_PER_SECOND, async () => {
+    this.#warnings = new ThrottledCache(clock, WARNING_REQUESTS_PER_SECOND, async () => {
       const roots = root === undefined ? pathsOf(await this.#survey.get(), 'coordinator') : [root];
-      const read = await this.#costed((reader) => readJobWarnings(reader, roots));
+      const read = await this.#costed((reader) => readWarnings(reader, roots));
       this.#lastWarnings = read.value;
       return read;
     });
@@ -93,9 +98,15 @@ export class Inspector {
     return found;
   }
 
-  /** Returns the warnings about jobs; the last known ones if the servers are slow or fail. */
-  async jobWarnings(): Promise<readonly Warning[]> {
-    const read = (signal: AbortSignal) => unlessAborted(this.#jobWarnings.get(), { signal });
+  async task(queue: string, id: string): Promise<FoundTask> {
+    if (this.#searches >= SEARCHES_MAX) throw new ApiError('UNAVAILABLE', `${SEARCHES_MAX} searches for tasks are under way: try again`);
+    this.#searches++;
+    return this.use((client) => findTask(client, queue, id)).finally(() => this.#searches--);
+  }
+
+  /** Returns the warnings about coordinators; the last known ones if the servers are slow. */
+  async warnings(): Promise<readonly Warning[]> {
+    const read = (signal: AbortSignal) => unlessAborted(this.#warnings.get(), { signal });
     await within({ clock: this.#clock }, WARNINGS_MS_MAX, read).catch((error) => {
       if (ApiError.from(error) === undefined) throw error;
     });
@@ -169,7 +180,7 @@ export class Inspector {
   }
 
   #forget(): void {
-    for (const cache of [this.#survey, this.#coordination, this.#jobWarnings, this.children]) cache.forget();
+    for (const cache of [this.#survey, this.#coordination, this.#warnings, this.children]) cache.forget();
   }
 
   #costed<T>(work: (reader: Reader) => Promise<T>): Promise<Costed<T>> {

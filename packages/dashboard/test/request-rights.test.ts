@@ -51,6 +51,14 @@ test('a request that began before the close may not look at the tree', async () 
   expect(host.mayInspect(request)).toBe(false);
 });
 
+test('a change that is allowed only after the close opens no session', async () => {
+  const { client, host } = await started({ allowChanges: (): Promise<boolean> => host.close().then(() => true) });
+  await client.create('/a', 'old');
+  const call = await servedHandler(handlerOf(host));
+  expect((await call('set', posting({ path: '/a', text: 'new', version: 0 }))).status).toBe(503);
+  expect(host.inspectorFor({} as IncomingMessage).sessions).toEqual([]);
+});
+
 test("the dashboard outlives its client's session", async () => {
   const { ensemble, client } = await started();
   const call = await servedHandler(dashboard(client));

@@ -255,7 +255,7 @@ describe('jobs', () => {
     expect(await world.settled(job.isPaused())).toBe(true);
     expect(await dashboard.job()).toMatchObject({ pausedAtMs, isOverdue: false, history: [{ reason: 'paused', count: 3 }] });
     await dashboard.call('resume-job', { path: JOB });
-    expect(await world.settled(dashboard.inspector.jobWarnings())).toEqual([]);
+    expect(await world.settled(dashboard.inspector.warnings())).toEqual([]);
     await dashboard.call('run-job', { path: JOB });
     await world.pass(1_000);
     const lastRun = { outcome: 'succeeded', isRequested: true };
@@ -273,7 +273,7 @@ describe('jobs', () => {
     const dashboard = dashboardOf(world);
     await world.pass(200_000);
     expect(await dashboard.job()).toMatchObject({ isOverdue: false, lastRun: { retryAtMs: expect.any(Number) } });
-    expect((await world.settled(dashboard.inspector.jobWarnings()))[0]?.text).toContain('is tried again at');
+    expect((await world.settled(dashboard.inspector.warnings()))[0]?.text).toContain('is tried again at');
     await world.settled(job.pause().then(() => job.stop()));
     await world.pass(800_000);
     await dashboard.call('run-job', { path: JOB });

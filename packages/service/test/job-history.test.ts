@@ -244,7 +244,7 @@ test('the dashboard warns of a job that has failed, hangs, was missed or is sche
   await world.pass(700_000);
   coordinator.job('missed', EVERY_5_MINUTES, () => {});
   await world.pass(100);
-  const warnings = await world.settled(inspectorOf(member).jobWarnings());
+  const warnings = await world.settled(inspectorOf(member).warnings());
   expect(warnings.map(({ text, advice }) => `${text} ${advice}`)).toEqual(
     [
       /"failing" has failed at .* 00:15:00 UTC on .* Error: no paper/,

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Health, ServerHealth, ServerState } from '../../src/answers.js';
 import { post } from './api.js';
 import { Change, Dialog } from './dialogs.js';
-import { Badge, JobLink, type Tone, When } from './parts.js';
+import { Badge, JobLink, linkTo, type Tone, When } from './parts.js';
 import { Plots } from './plots.js';
 import { counted, localTime, size } from './words.js';
 
@@ -24,11 +24,11 @@ export function toneOf(mayFail: number | null): Tone {
 
 export function HealthView({ health }: { readonly health: Health }): JSX.Element {
   const { service, mayFail, servers, warnings, events, lastKnown } = health;
-  const hasJobTrouble = warnings.some(({ job }) => job);
+  const hasTrouble = troubled(health) !== undefined;
   return (
     <>
-      <section class={`verdict ${isAlone(health) && !hasJobTrouble ? 'green' : toneOf(mayFail)}`} aria-label="Verdict">
-        <strong>{isAlone(health) ? (hasJobTrouble ? '!' : '✓') : (mayFail ?? '✕')}</strong>
+      <section class={`verdict ${isAlone(health) && !hasTrouble ? 'green' : toneOf(mayFail)}`} aria-label="Verdict">
+        <strong>{isAlone(health) ? (hasTrouble ? '!' : '✓') : (mayFail ?? '✕')}</strong>
         <div>
           <h2>{headline(health)}</h2>
           <p class="muted">
@@ -42,9 +42,10 @@ export function HealthView({ health }: { readonly health: Health }): JSX.Element
       </section>
       {warnings.length > 0 && (
         <ul aria-label="Warnings">
-          {warnings.map(({ text, advice, job }) => (
-            <li key={text} class={`notice ${mayFail === null || job !== undefined ? 'red' : 'amber'}`}>
+          {warnings.map(({ text, advice, job, queue }) => (
+            <li key={text} class={`notice ${mayFail === null || (job ?? queue) !== undefined ? 'red' : 'amber'}`}>
               <b>{text}</b> {advice} {job !== undefined && <JobLink path={job}>Show its history</JobLink>}
+              {queue !== undefined && <a href={linkTo('queues', { path: queue })}>Show its tasks</a>}
             </li>
           ))}
         </ul>
@@ -78,9 +79,14 @@ function isAlone({ service, mayFail, servers }: Health): boolean {
   return service === undefined && mayFail !== null && servers.length === 1;
 }
 
+function troubled({ warnings }: Health): 'job' | 'queue' | undefined {
+  return (['job', 'queue'] as const).find((kind) => warnings.some((warning) => warning[kind] !== undefined));
+}
+
 function headline(health: Health): string {
-  const { mayFail, servers, warnings } = health;
-  if (isAlone(health)) return `The only server is up${warnings.some(({ job }) => job) ? ', but a job is in trouble' : ''}`;
+  const { mayFail, servers } = health;
+  const kind = troubled(health);
+  if (isAlone(health)) return `The only server is up${kind === undefined ? '' : `, but a ${kind} is in trouble`}`;
   if (mayFail !== null) return `more ${mayFail === 1 ? 'server' : 'servers'} may fail`;
   return servers.some(({ state }) => state === 'looking')
     ? 'The ensemble is down: it has no leader'

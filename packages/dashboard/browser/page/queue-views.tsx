@@ -1,7 +1,18 @@
 /** The lists of queues and of limiters, and the tasks of one queue. */
 import type { ComponentChildren, JSX } from 'preact';
-import { useContext } from 'preact/hooks';
-import type { KeyUse, Limit, Limiter, Queue, Summarized, Task, TaskQueue, TaskQueueDetail, TaskState } from '../../src/answers.js';
+import { useContext, useState } from 'preact/hooks';
+import type {
+  FoundTask,
+  KeyUse,
+  Limit,
+  Limiter,
+  Queue,
+  Summarized,
+  Task,
+  TaskQueue,
+  TaskQueueDetail,
+  TaskState,
+} from '../../src/answers.js';
 import { get, post, usePoll } from './api.js';
 import { Order } from './dialogs.js';
 import { Badge, Facts, Failure, linkTo, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
@@ -107,6 +118,7 @@ export function QueueView({ path }: { readonly path: string }): JSX.Element {
           )}
         </div>
       )}
+      {reporter !== undefined && queue.isReadable && <Search key={path} queue={queue} onChanged={again} />}
       {states.map((state) => (
         <Tasks key={state} queue={queue} state={state} onChanged={again} />
       ))}
@@ -121,10 +133,82 @@ interface TasksProps {
   readonly onChanged: () => void;
 }
 
-function Tasks({ queue: { path, counts, tasks, reporter }, state, onChanged }: TasksProps): JSX.Element {
-  const [heading, time, shown] = STATES[state];
+function Search({ queue, onChanged }: Omit<TasksProps, 'state'>): JSX.Element {
+  const [typed, setTyped] = useState('');
+  const [found, setFound] = useState<FoundTask | Error>();
+  const find = (id: string): void => void get<FoundTask>('task', { path: queue.path, id }).then(setFound, setFound);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    setFound(undefined);
+    find(typed);
+  };
+  const findAgain = ({ id }: Task): void => {
+    find(id);
+    onChanged();
+  };
+  return (
+    <section aria-label="Search">
+      <div class="bar">
+        <form onSubmit={submit}>
+          <input
+            aria-label="Id of a task"
+            placeholder="Id of a task"
+            required
+            spellcheck={false}
+            autocapitalize="off"
+            value={typed}
+            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          />
+          <button type="submit">Find</button>
+        </form>
+      </div>
+      {found instanceof Error ? (
+        <p class="notice amber" role="status">
+          {found.message}
+        </p>
+      ) : (
+        found !== undefined && (
+          <>
+            <h3>
+              Found <small>a {found.state} task</small>
+            </h3>
+            <TaskTable queue={queue} state={found.state} rows={[found]} onChanged={() => findAgain(found)} />
+          </>
+        )
+      )}
+    </section>
+  );
+}
+
+function Tasks({ queue, state, onChanged }: TasksProps): JSX.Element {
+  const { path, counts, tasks, reporter } = queue;
+  const [heading, , shown] = STATES[state];
   const [rows, count] = [tasks[state], counts[state]];
   const mayChange = useContext(Shared).mayChange && reporter !== undefined && isStuck(state);
+  const changeAll = async (route: string): Promise<void> => {
+    for (let left = count; left > 0; left -= ORDER_TASKS_MAX) await post(route, { path, state, count: Math.min(left, ORDER_TASKS_MAX) });
+    onChanged();
+  };
+  return (
+    <>
+      <div class="bar">
+        <h3>
+          {heading}{' '}
+          <small>
+            {count > rows.length && `the ${shown} ${rows.length} of `}
+            {counted(count, 'task')}
+          </small>
+        </h3>
+        {mayChange && <Mending what={counted(count, `${state} task`)} suffix=" all" act={changeAll} />}
+      </div>
+      <TaskTable queue={queue} state={state} rows={rows} onChanged={onChanged} />
+    </>
+  );
+}
+
+function TaskTable({ queue: { path, reporter }, state, rows, onChanged }: TasksProps & { readonly rows: readonly Task[] }): JSX.Element {
+  const [, time] = STATES[state];
+  const { mayChange } = useContext(Shared);
   const columns: Record<string, (task: Task) => ComponentChildren> = {
     Task: ({ id, key, priority, attempt }) => (
       <div class="task">
@@ -158,27 +242,17 @@ function Tasks({ queue: { path, counts, tasks, reporter }, state, onChanged }: T
     ),
   };
   if (rows.some(({ error }) => error !== undefined)) columns[isStuck(state) ? 'Error' : 'Last error'] = (task) => <Failure of={task} />;
-  if (mayChange)
-    columns.Action = ({ id }) => <Mending what={`the task ${id}`} suffix="" act={(route) => post(route, { path, id }).then(onChanged)} />;
-  const changeAll = async (route: string): Promise<void> => {
-    for (let left = count; left > 0; left -= ORDER_TASKS_MAX) await post(route, { path, state, count: Math.min(left, ORDER_TASKS_MAX) });
-    onChanged();
+  const actionsOf = ({ id }: Task): JSX.Element => {
+    const act = (route: string): Promise<void> => post(route, { path, id }).then(onChanged);
+    if (isStuck(state)) return <Mending what={`the task ${id}`} suffix="" act={act} />;
+    return (
+      <Order verb="Cancel task" title={`Cancel the task ${id}`} act={() => act('cancel-task')}>
+        The task is dropped, and its data is lost. If it runs, its signal aborts.
+      </Order>
+    );
   };
-  return (
-    <>
-      <div class="bar">
-        <h3>
-          {heading}{' '}
-          <small>
-            {count > rows.length && `the ${shown} ${rows.length} of `}
-            {counted(count, 'task')}
-          </small>
-        </h3>
-        {mayChange && <Mending what={counted(count, `${state} task`)} suffix=" all" act={changeAll} />}
-      </div>
-      <Table rows={rows} keyOf={({ id }) => id} columns={columns} />
-    </>
-  );
+  if (mayChange && reporter !== undefined) columns.Action = actionsOf;
+  return <Table rows={rows} keyOf={({ id }) => id} columns={columns} />;
 }
 
 interface MendingProps {

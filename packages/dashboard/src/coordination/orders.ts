@@ -2,12 +2,14 @@
 
 import { type Client, unless, type WatchOptions } from '@quorate/client/internal';
 import { type Acl, baseNameOf, CreateMode, formatSessionId, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
-import { fieldsOf, ORDER_STAGES, PAUSED, persevere, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
+import { type Fields, fieldsOf, ORDER_STAGES, PAUSED, persevere, SUMMARY_FORMAT, TASK_STATES, untilFound } from '@quorate/recipes/internal';
+import type { FoundTask } from '../answers.js';
 import { ApiError } from '../api-error.js';
 import { within } from '../own-session.js';
 import { isMasked } from '../tree/znodes.js';
 import { numberIn, textIn } from './fields.js';
 import { besideJob } from './jobs.js';
+import { taskOf } from './summaries.js';
 
 /** The time that an instance, or a server, gets for an order. */
 const ANSWER_MS_MAX = 10_000;
@@ -17,12 +19,25 @@ const WITHDRAW_MS_MAX = 2_000;
 
 export type QueueOrder =
   | { readonly command: 'pause' | 'resume' }
+  | { readonly command: 'find' | 'cancel'; readonly id: string }
   | ({ readonly command: 'retry' | 'remove' } & ({ readonly id: string } | { readonly state: string; readonly count: number }));
 
 export type JobOrder = 'run' | 'withdraw' | 'pause' | 'resume';
 
 /** Lets the reporter of a queue carry out an order. Returns the number of changed tasks. */
 export async function orderQueue(client: Client, queue: string, order: QueueOrder): Promise<number> {
+  return (await askReporter(client, queue, order)).changed as number;
+}
+
+/** Asks the reporter of a queue for a task, because the summary has only a few. */
+export async function findTask(client: Client, queue: string, id: string): Promise<FoundTask> {
+  const task: Fields = Object((await askReporter(client, queue, { command: 'find', id })).task);
+  const state = TASK_STATES.find((each) => each === task.state);
+  if (state !== undefined) return { ...taskOf(task), state };
+  throw new ApiError('NOT_FOUND', `the queue has no task ${JSON.stringify(id)}: it has succeeded, was dropped, or was never added`);
+}
+
+async function askReporter(client: Client, queue: string, order: QueueOrder): Promise<Fields> {
   const path = joinPath(joinPath(queue, 'orders'), `${formatSessionId(client.sessionId)}-${client.random.uint32().toString(36)}`);
   let isSent = false;
   const answer = await within(client, ANSWER_MS_MAX, async (signal) => {
@@ -37,7 +52,7 @@ export async function orderQueue(client: Client, queue: string, order: QueueOrde
     } as const;
     isSent = true;
     if ((await unless('NO_NODE', client.multi([{ op: 'check', path: joinPath(queue, 'reporter') }, create], { signal }))) === undefined)
-      throw new ApiError('CONFLICT', 'no instance has this queue open, so nothing can be changed: start one that opens it');
+      throw new ApiError('CONFLICT', 'no instance has this queue open, so nothing can be changed or found: start one that opens it');
     const findAnswer = (watching: WatchOptions) =>
       client.getData(path, watching).then((found) => found.stat.version >= ORDER_STAGES.answered && found);
     const { data } = await untilFound(client, path, findAnswer, { signal });
@@ -48,9 +63,11 @@ export async function orderQueue(client: Client, queue: string, order: QueueOrde
     })
     // If this fails, the end of the session removes the znode.
     .finally(() => void persevere(client, () => client.delete(path)).catch(() => {}));
-  const changed = numberIn(answer.changed);
-  if (changed === undefined) throw new ApiError('UNAVAILABLE', `the instance that has taken the order reports: ${textIn(answer.error)}`);
-  return changed;
+  if (numberIn(answer.changed) !== undefined) return answer;
+  const error = textIn(answer.error);
+  if (error?.includes('the command must be') === true)
+    throw new ApiError('UNSUPPORTED', `the instance that has taken the order does not know ${order.command}: upgrade its Quorate`);
+  throw new ApiError('UNAVAILABLE', `the instance that has taken the order reports: ${error}`);
 }
 
 /** Returns the error for an order without an answer. It says whether that has any effect. */

@@ -23,6 +23,7 @@ export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQ
     counts: byState(TASK_STATES.map((state) => countIn(counts[state]))),
     isPaused: fields.isPaused === true,
     oldestAtMs: timeIn(fields.oldestAtMs),
+    lastStartAtMs: timeIn(fields.lastStartAtMs),
     bytes: countIn(fields.bytes),
     limit: limitOf(fields.limit),
     workers,
@@ -60,7 +61,9 @@ async function readSummary(reader: Reader, path: string): Promise<{ readonly hea
   if (summary === undefined || numberIn(stored.format) === undefined) return undefined;
   const reporter = owner && { session: formatSessionId(owner.stat.ephemeralOwner), instance: instanceIn(fieldsOf(owner.text)) };
   const isReadable = stored.format === SUMMARY_FORMAT;
-  const head = { name: textIn(stored.name) ?? path, path, isReadable, reportedAtMs: summary.stat.mtime, reporter };
+  const { bytes, bytesMax }: Fields = Object(known(stored).memory);
+  const memory = numberIn(bytesMax) === undefined ? undefined : { bytes: countIn(bytes), bytesMax: countIn(bytesMax) };
+  const head = { name: textIn(stored.name) ?? path, path, isReadable, reportedAtMs: summary.stat.mtime, reporter, memory };
   return { head, fields: known(stored) };
 }
 
@@ -69,7 +72,7 @@ function known(fields: Fields): Fields {
   return fields.format === SUMMARY_FORMAT ? fields : {};
 }
 
-function taskOf(task: Fields): Task {
+export function taskOf(task: Fields): Task {
   return {
     id: textIn(task.id) ?? '',
     key: textIn(task.key),

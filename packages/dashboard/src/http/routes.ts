@@ -42,6 +42,7 @@ export const reads = new Map<string, Route>([
   ['coordination', coordination],
   ['job', (call) => call.inspector().job(pathIn(call))],
   ['queue', (call) => call.inspector().queue(pathIn(call))],
+  ['task', (call) => call.inspector().task(pathIn(call), taskIdIn(call))],
   ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
   ['children', children],
   ['count', countRoute],
@@ -55,6 +56,7 @@ export const changes = new Map<string, Route>([
   ['import', importRoute],
   ['retry-tasks', tasksRoute('retry')],
   ['remove-tasks', tasksRoute('remove')],
+  ['cancel-task', cancelRoute],
   ['pause-queue', orderRoute(orderQueue, { command: 'pause' })],
   ['resume-queue', orderRoute(orderQueue, { command: 'resume' })],
   ['run-job', orderRoute(orderJob, 'run')],
@@ -68,7 +70,7 @@ export const changes = new Map<string, Route>([
 async function health({ monitor, inspector, mayInspect }: ApiCall): Promise<Health> {
   const found = await monitor.health();
   if (found.mayFail === null || !mayInspect()) return found;
-  return { ...found, warnings: [...found.warnings, ...(await inspector().jobWarnings())] };
+  return { ...found, warnings: [...found.warnings, ...(await inspector().warnings())] };
 }
 
 async function coordination({ inspector, monitor }: ApiCall): Promise<Coordination> {
@@ -115,6 +117,13 @@ function tasksRoute(command: 'retry' | 'remove'): Route {
   };
 }
 
+async function cancelRoute(call: ApiCall): Promise<object> {
+  const [path, id] = [pathIn(call), taskIdIn(call)];
+  const changed = await call.inspector().change((client) => orderQueue(client, path, { command: 'cancel', id }));
+  if (changed === 0) throw new ApiError('NOT_FOUND', `the queue has no waiting, deferred or running task ${JSON.stringify(id)}`);
+  return { changed };
+}
+
 /** Returns a route that gives a fixed order to the queue or the job at `path`. */
 function orderRoute<Order>(give: (client: Client, path: string, order: Order) => Promise<unknown>, order: NoInfer<Order>): Route {
   return async (call) => {
@@ -132,6 +141,12 @@ function tasksIn(call: ApiCall): { id: string } | { state: string; count: number
   const count = wholeIn(call, 'count');
   if (count < 1 || count > ORDER_TASKS_MAX) throw badRequest(`count must be from 1 to ${ORDER_TASKS_MAX}`);
   return { state, count };
+}
+
+function taskIdIn({ fields: { id } }: ApiCall): string {
+  if (typeof id !== 'string' || id === '' || id.length > KEY_LENGTH_MAX)
+    throw badRequest(`id must be that of a task, with 1 to ${KEY_LENGTH_MAX} characters. In a URL, write # as %23`);
+  return id;
 }
 
 function pathIn({ fields: { path } }: ApiCall): string {

@@ -48,6 +48,9 @@ export function adminDashboard(view: ServerView): DashboardHandler {
   const inspectors = new Map<string, Inspector>();
   let isClosed = false;
 
+  const checkOpen = (): void => {
+    if (isClosed) throw new ApiError('UNAVAILABLE', 'this server is stopping');
+  };
   const admitted = (request: IncomingMessage): Visitor => {
     const visitor = visitorOf(view, request);
     if ('ids' in visitor) return visitor;
@@ -66,7 +69,7 @@ export function adminDashboard(view: ServerView): DashboardHandler {
     checkRequest(request) {
       if ((config.admin?.unrestricted === true || isLoopback(request)) && !namesThisServer(request.headers, config))
         throw new ApiError('FORBIDDEN', FOREIGN_HOST);
-      if (isClosed) throw new ApiError('UNAVAILABLE', 'this server is stopping');
+      checkOpen();
     },
     checkChange(request, route) {
       if (config.admin?.allowChanges !== true) throw new ApiError('FORBIDDEN', READ_ONLY);
@@ -76,7 +79,7 @@ export function adminDashboard(view: ServerView): DashboardHandler {
     inspectorFor(request) {
       const visitor = admitted(request);
       const key = JSON.stringify(visitor);
-      const inspector = inspectors.get(key) ?? inspectorWith(view, visitor);
+      const inspector = inspectors.get(key) ?? inspectorWith(view, visitor, checkOpen);
       inspectors.delete(key);
       inspectors.set(key, inspector);
       for (const [oldest, unused] of [...inspectors].slice(0, -INSPECTORS_MAX)) {
@@ -115,9 +118,13 @@ function authorizationOf({ headers: { authorization }, socket }: IncomingMessage
   return basic === undefined ? authorization : `digest ${Buffer.from(basic, 'base64').toString('latin1')}`;
 }
 
-function inspectorWith({ server }: ServerView, { ids, isAdministrator }: Visitor): Inspector {
+/** @param checkOpen is called before each session, because a request may outlast the close. */
+function inspectorWith({ server }: ServerView, { ids, isAdministrator }: Visitor, checkOpen: () => void): Inspector {
   const connector = inProcessConnector(() => ({
     accept: (link) => server.accept({ ...link, ids, isLocal: isAdministrator, isAdmitted: true }),
   }));
-  return new Inspector(() => ({ connector, credentials: [], chroot: '/', clock: realClock, random: realRandom }));
+  return new Inspector(() => {
+    checkOpen();
+    return { connector, credentials: [], chroot: '/', clock: realClock, random: realRandom };
+  });
 }

@@ -38,7 +38,7 @@ export interface JobHandle {
   isPaused(options?: AbortOptions): Promise<boolean>;
   /**
    * Stops the job in this instance, and deletes all that is stored of it. A run in any instance is
-   * aborted, and awaited. If that run calls it, it resolves at once, and the job goes after the run.
+   * aborted, and awaited. If that run calls it, it resolves at once, and the job goes afterwards.
    * An instance that still schedules the job begins it anew.
    */
   delete(options?: AbortOptions): Promise<void>;

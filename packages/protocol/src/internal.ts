@@ -17,6 +17,21 @@ export { Xid } from './messages.js';
 export { opCodeName } from './opcode.js';
 export { validatePath } from './path.js';
 export { permissionLetters, permissionsOf } from './permission-letters.js';
+export {
+  formatQuota,
+  formatQuotaNumbers,
+  freed,
+  limitsPathOf,
+  numberOf,
+  parseQuota,
+  QUOTA_PATH,
+  quotaOfStats,
+  quotaOver,
+  statsAfter,
+  statsPathOf,
+  type Usage,
+  usageOf,
+} from './quota.js';
 export { decodeRequestBody, writeRequest } from './request-codec.js';
 export { AddWatchMode } from './requests.js';
 export { hasSameItems } from './same-items.js';

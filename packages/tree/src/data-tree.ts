@@ -7,11 +7,13 @@ import {
   type JuteReader,
   NO_ZXID,
   ProtocolError,
+  QUOTA_PATH,
   type Stat,
   type Steps,
   type Txn,
   type TxnDigest,
   type TxnHeader,
+  type Usage,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { readApacheTree } from './apache-snapshot.js';
@@ -20,7 +22,6 @@ import { DigestUpkeep } from './digest-upkeep.js';
 import { PageLoader } from './page-loader.js';
 import { encodePages } from './page-snapshot.js';
 import type { PieceReader } from './piece-reader.js';
-import { QUOTA_PATH, type Usage } from './quota.js';
 import { recountStats, usageBelow } from './quota-stats.js';
 import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
 import { type DecodedTree, decodeTree, encodePieces } from './tree-snapshot.js';

@@ -13,7 +13,7 @@ export {
   /** @deprecated */ statsAfter,
   /** @deprecated */ statsPathOf,
   /** @deprecated */ usageOf,
-} from './quota.js';
+} from '@quorate/protocol/internal';
 export {
   /** @deprecated */ agree,
   /** @deprecated */ contentRemainder,

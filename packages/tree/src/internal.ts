@@ -1,7 +1,5 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export * from './index.js';
-export { PieceReader } from './piece-reader.js';
 export {
   formatQuota,
   formatQuotaNumbers,
@@ -15,5 +13,7 @@ export {
   statsAfter,
   statsPathOf,
   usageOf,
-} from './quota.js';
+} from '@quorate/protocol/internal';
+export * from './index.js';
+export { PieceReader } from './piece-reader.js';
 export { agree, contentRemainder, formatDigest, isDigested, TreeDigest, znodeDigest } from './tree-digest.js';

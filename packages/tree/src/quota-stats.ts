@@ -1,6 +1,15 @@
 /** Keeps the stats of the quotas of a tree up to date. It changes only the store. */
-import { joinPath } from '@quorate/protocol';
-import { formatQuota, QUOTA_PATH, quotaOfStats, quotaOver, statsAfter, statsPathOf, type Usage, usageOf } from './quota.js';
+import {
+  formatQuota,
+  joinPath,
+  QUOTA_PATH,
+  quotaOfStats,
+  quotaOver,
+  statsAfter,
+  statsPathOf,
+  type Usage,
+  usageOf,
+} from '@quorate/protocol/internal';
 import type { ZnodeStore } from './znode-store.js';
 
 /** Counts the stats of a new znode, if it is one that holds stats. */

@@ -11,6 +11,7 @@ import {
   type CloseSessionTxn,
   CONTAINER_OWNER,
   ErrorCode,
+  freed,
   type MultiTxn,
   OpCode,
   type OpResult,
@@ -20,13 +21,13 @@ import {
   type TxnHeader,
   ttlOwner,
   unreachable,
+  usageOf,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { isBuiltIn } from './built-in-znodes.js';
 import type { DataTree } from './data-tree.js';
 import type { DigestUpkeep } from './digest-upkeep.js';
 import { failedResults, opResult } from './multi-results.js';
-import { freed, usageOf } from './quota.js';
 import { beginStats, countUsage } from './quota-stats.js';
 import { type Creation, type ReplayTarget, replay } from './replay.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';

@@ -13,7 +13,7 @@
  * ZooKeeper counts the stats anew when it loads a snapshot. Here they are ordinary data, so that
  * they are the same on all servers.
  */
-import { encodeUtf8 } from '@quorate/protocol/internal';
+import { encodeUtf8 } from './utf8.js';
 
 /** The root of the quota subtree. */
 export const QUOTA_PATH = '/zookeeper/quota';

@@ -37,6 +37,7 @@ import { retryAfterNoNode } from './calls/expected-errors.js';
 import { type MultiResults, multiRequest, multiResults, type Operation } from './calls/multi.js';
 import { type MultiReadResults, multiReadRequest, multiReadResults, type ReadOperation } from './calls/multi-read.js';
 import { LenientCall, type Select } from './calls/promise-call.js';
+import { type QuotaRoom, readQuotaRoom } from './calls/quota-room.js';
 import type { ZnodeData } from './calls/readable.js';
 import {
   createRequest,
@@ -502,6 +503,15 @@ export class Client extends SessionHolder {
       checkWatch(options?.watch);
       const request = { type: OpCode.getData, path: configPath(this.dispatch.chroot), watch: options?.watch !== undefined };
       return this.dispatch.submit(new ConfigCall(request, options?.watch), options);
+    });
+  }
+
+  /** @internal Returns what the hard quota over a path still allows, if there is one. */
+  quotaRoom(path: string, options?: CallOptions): Promise<QuotaRoom | undefined> {
+    const read = (outer: string) => this.dispatch.call({ type: OpCode.getData, path: outer, watch: false }, select.data, options);
+    return attempt(() => {
+      signalOf(options, takes('quotaRoom'));
+      return readQuotaRoom(this.dispatch.chroot, path, read);
     });
   }
 

@@ -44,6 +44,7 @@ const calls: Record<string, () => unknown> = {
   childrenPages: () => client.childrenPages('/', misspelt).next(),
   config: () => client.config(misspelt),
   reconfig: () => client.reconfig({ leaving: [1] }, misspelt),
+  quotaRoom: () => client.quotaRoom('/a', misspelt),
   whoAmI: () => client.whoAmI(misspelt),
   sync: () => client.sync('/', misspelt),
   addAuth: () => client.addAuth('digest', 'a:b', misspelt),

@@ -6,6 +6,7 @@ export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
 export { type MemoryBudget, mibOf, STRETCH } from './core/memory-budget.js';
 export { LOG_BYTES } from './core/replica/state-copies.js';
 export { MEMORY, TIMER_BYTES } from './core/replica/state-memory.js';
+export { lagText } from './core/replica/troubles.js';
 export { MIGRATOR, type Migrator } from './core/state/versions.js';
 export { flattenResult } from './core/values/flattener.js';
 export { bytesOfText } from './core/values/heap-size.js';

@@ -153,12 +153,12 @@ export class MachineReplica<State = unknown, C = unknown> {
   }
 
   get status(): Required<MachineStatus> {
-    const { isConnected: connected, version, figures } = this.#core;
-    return { connected, version, ...figures };
+    const { isConnected: connected, version, figures, lag } = this.#core;
+    return { connected, version, ...figures, lagMs: lag.ms, lagging: lag.isLagging };
   }
 
   /**
-   * Calls a listener after each change of the connection, the version or the format, until the
+   * Calls a listener after each change of `connected`, `version`, `format` or `lagging`, until the
    * returned function is called. A member also reports its leader, its voters and its vote. An
    * error of the listener is logged.
    */

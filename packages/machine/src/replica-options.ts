@@ -74,4 +74,8 @@ export interface MachineStatus {
   readonly effects?: number;
   /** The size of the entries that this replica has yet to apply, to either copy of the state. */
   readonly backlogBytes?: number;
+  /** The time since this replica heard of the oldest entry that it has yet to apply. */
+  readonly lagMs?: number;
+  /** True once `lagMs` has stayed at 3 s or more for a second, until it is below 1.5 s. */
+  readonly lagging?: boolean;
 }

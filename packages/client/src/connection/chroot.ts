@@ -11,6 +11,7 @@ import {
   type CreateMode,
   isSequential,
   OpCode,
+  QUOTA_PATH,
   type Request,
   type Response,
   type ServerMessage,
@@ -20,14 +21,22 @@ import {
 import { abort, type Connection, type ConnectionHandler, type Connector } from './connection.js';
 
 /**
- * The internal name of `/zookeeper/config` in a client with a chroot. It is not a valid path, so it
- * differs from every znode below the chroot.
+ * The beginning of the internal names of znodes outside the chroot. They are not valid paths, so
+ * they differ from every znode below the chroot.
  */
-export const OUTER_CONFIG_PATH = `/..${CONFIG_PATH}`;
+const OUTSIDE = '/../';
+
+export const OUTER_CONFIG_PATH = OUTSIDE + CONFIG_PATH.slice(1);
+const OUTER_QUOTA_PATH = OUTSIDE + QUOTA_PATH.slice(1);
+
+/** Returns the path by which a client reads one of the servers' own znodes. */
+export function outerPath(chroot: string | undefined, path: string): string {
+  return chroot === undefined ? path : OUTSIDE + path.slice(1);
+}
 
 /** Returns the path by which a client reads the configuration. */
 export function configPath(chroot: string | undefined): string {
-  return chroot === undefined ? CONFIG_PATH : OUTER_CONFIG_PATH;
+  return outerPath(chroot, CONFIG_PATH);
 }
 
 /** Returns a path as the application sees it in events and errors. */
@@ -177,8 +186,8 @@ function isWithin(chroot: string, path: string): boolean {
   return path.startsWith(chroot) && (path.length === chroot.length || path[chroot.length] === '/');
 }
 
-function addChroot(chroot: string, path: string): string {
-  if (path === OUTER_CONFIG_PATH) return CONFIG_PATH;
+export function addChroot(chroot: string, path: string): string {
+  if (path === OUTER_CONFIG_PATH || path.startsWith(OUTER_QUOTA_PATH)) return path.slice(OUTSIDE.length - 1);
   return path === '/' ? chroot : chroot + path;
 }
 

@@ -9,6 +9,13 @@ import { numberIn, textIn } from './fields.js';
 
 const REPLICAS_MAX = 100;
 
+interface Report {
+  readonly replica: Replica;
+  readonly inForce: number;
+  /** True if the replica reports a position only while it lags. */
+  readonly keepsUp: boolean;
+}
+
 export async function readMachine(reader: Reader, path: string, name: string): Promise<Machine | undefined> {
   const layout = new ZnodeLayout(path);
   const names = (await reader.list(layout.replicas))?.names.toSorted().slice(0, REPLICAS_MAX) ?? [];
@@ -22,16 +29,17 @@ export async function readMachine(reader: Reader, path: string, name: string): P
   if (typeof id !== 'string' || pathFault(segmentPath) !== undefined) return undefined;
   const stat = await reader.stat(segmentPath);
   const version = Math.max(numberIn(Object(snapshot).version) ?? 0, ...found.map(({ inForce }) => inForce));
-  const replicas = found.map(({ replica }) => replica);
-  return { name, path, version: version === 0 ? null : version, segment, entries: stat === undefined ? 0 : entriesOf(stat), replicas };
+  const end = { segment, entries: stat === undefined ? 0 : entriesOf(stat) };
+  const replicas = found.map(({ replica, keepsUp }) => (keepsUp ? { ...replica, ...end } : replica));
+  return { name, path, version: version === 0 ? null : version, ...end, replicas };
 }
 
-async function readReplica(reader: Reader, layout: ZnodeLayout, name: string): Promise<{ replica: Replica; inForce: number }[]> {
+async function readReplica(reader: Reader, layout: ZnodeLayout, name: string): Promise<Report[]> {
   const path = joinPath(layout.replicas, name);
   const found = await reader.text(path);
   if (found === undefined) return [];
-  const { code, version, segment, entry } = fieldsOf(found.text);
+  const { code, version, segment, entry, keepsUp } = fieldsOf(found.text);
   const progress = { version: numberIn(code), segment: numberIn(segment), entries: numberIn(entry) };
   const replica = { name, path, session: formatSessionId(found.stat.ephemeralOwner), reportedAtMs: found.stat.mtime, ...progress };
-  return [{ replica, inForce: numberIn(version) ?? 0 }];
+  return [{ replica, inForce: numberIn(version) ?? 0, keepsUp: keepsUp === true }];
 }

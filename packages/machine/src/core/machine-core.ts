@@ -12,6 +12,7 @@ import { Alarm } from './replica/alarm.js';
 import type { PendingCall } from './replica/call.js';
 import { Comparison } from './replica/comparison.js';
 import { Dispatcher } from './replica/dispatcher.js';
+import { Lag } from './replica/lag.js';
 import { Outbox } from './replica/outbox.js';
 import { PendingCalls } from './replica/pending-calls.js';
 import { Planner } from './replica/planner.js';
@@ -19,7 +20,7 @@ import { Presence } from './replica/presence.js';
 import { HEADER_BYTES_MAX, Sender } from './replica/sender.js';
 import { type CopyEvents, StateCopies } from './replica/state-copies.js';
 import { MEMORY, type MemoryOptions, StateMemory } from './replica/state-memory.js';
-import { warnOfClock, warnOfForgetting, warnOfMismatch, warnOfReplay, warnOfSilence, warnOfTimer } from './replica/troubles.js';
+import { warnOfClock, warnOfForgetting, warnOfLag, warnOfMismatch, warnOfReplay, warnOfSilence, warnOfTimer } from './replica/troubles.js';
 import { Warnings } from './replica/warnings.js';
 import { WorkQueue } from './replica/work-queue.js';
 import { formatOf, idLifetimeOf, type Ledger } from './state/ledger.js';
@@ -46,7 +47,7 @@ export interface CoreOptions extends MachineOptions {
 export interface CoreEvents {
   /** Called after a turn in which the state or the replicas may have changed. */
   onChange(): void;
-  /** Called when the replica may have gained or lost its connection, or has another format. */
+  /** Called when the replica may have another connection or format, or begins or ends to lag. */
   onStatus(): void;
   onWarning(fields: object, message: string): void;
   /** Called if the machine's time is far ahead, and `onClockAhead` says to take it back. */
@@ -59,6 +60,7 @@ export class MachineCore implements LogHandler {
   readonly limits: Limits;
   readonly calls: PendingCalls;
   readonly dispatcher: Dispatcher;
+  readonly lag: Lag;
   readonly #machine: Machine;
   readonly #log: OrderedLog;
   readonly #clock: Clock;
@@ -101,6 +103,7 @@ export class MachineCore implements LogHandler {
     const warnings = new Warnings(clock, (fields, message) => events.onWarning(fields, `${this.#name}: ${message}`));
     this.#alarm = alarm;
     this.#warnings = warnings;
+    this.lag = new Lag(clock, () => this.#onLagging());
     const copies = new StateCopies(machine, queue, this.#copyEvents(), new StateMemory(options[MEMORY]));
     this.#copies = copies;
     const comparison = new Comparison(log, clock, correctionOf(machine), {
@@ -202,6 +205,7 @@ export class MachineCore implements LogHandler {
     this.#queue.stop();
     this.#copies.memory.release();
     this.#alarm.stop();
+    this.lag.stop();
     this.#comparison.reset();
     this.#leaving?.timer.cancel();
     this.calls.stop(error);
@@ -216,6 +220,7 @@ export class MachineCore implements LogHandler {
 
   deliver(entry: Uint8Array, timeMs: number): void {
     this.#planner.onEntry(timeMs);
+    this.lag.onDelivered();
     this.#copies.deliver(entry, timeMs);
   }
 
@@ -237,6 +242,18 @@ export class MachineCore implements LogHandler {
 
   get backlogBytes(): number {
     return this.#copies.backlogBytes;
+  }
+
+  get isSizeCurrent(): boolean {
+    return this.#copies.isSingle;
+  }
+
+  get isLagging(): boolean {
+    return this.lag.isLagging;
+  }
+
+  onUnread(sinceMs: number | undefined): void {
+    this.lag.onUnread(sinceMs);
   }
 
   onSynced(tag: number): void {
@@ -281,6 +298,7 @@ export class MachineCore implements LogHandler {
     const isNews = (): boolean => this.#sender.session !== 0;
     return {
       onApplied: (timeMs) => {
+        if (timeMs !== undefined) this.lag.onApplied();
         this.#sender.collect({ hasSkipped: timeMs === undefined });
         if (timeMs !== undefined && isNews()) this.#checkClock(timeMs);
       },
@@ -313,6 +331,12 @@ export class MachineCore implements LogHandler {
     // If this replica's clock does not agree, it may be the leader's that is wrong.
     if (onClockAhead === 'reset' && Math.abs(this.#clock.wallNow() - entryMs) <= AHEAD_MS_MAX) this.#events.onClockAhead();
     else warnOfClock(this.#warnings, aheadMs, onClockAhead);
+  }
+
+  #onLagging(): void {
+    if (this.lag.isLagging) warnOfLag(this.#warnings, this.lag.ms);
+    this.#log.onLagging?.();
+    this.#events.onStatus();
   }
 
   #endReplay(): void {
@@ -361,6 +385,7 @@ export class MachineCore implements LogHandler {
     if (this.#stage !== 'AGREEING' && this.#stage !== 'OPEN') return;
     const hasAgreed = sender.agree(ledger);
     if (hasAgreed) this.#stage = 'OPEN';
+    if (hasAgreed) this.lag.watch();
     this.#queue.pauses = this.#stage === 'OPEN';
     sender.sendCommands(ledger, hasAgreed);
     const tag = this.#stage === 'OPEN' ? this.calls.barriers.takeTag() : undefined;

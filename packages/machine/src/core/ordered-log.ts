@@ -33,6 +33,8 @@ export interface OrderedLog {
    * earlier ones, so the log should store a snapshot, and give no replica the entries before it.
    */
   onUpgraded?(): void;
+  /** @internal Reports that `isLagging` of the handler has changed. */
+  onLagging?(): void;
 }
 
 /** The machine, as its log sees it. No method throws, and none runs the user's code. */
@@ -73,6 +75,12 @@ export interface LogHandler {
    * does if the replica stops first.
    */
   afterBacklog(task: () => void): void;
+  /** @internal True if `stateBytes` follows each command. */
+  readonly isSizeCurrent?: boolean;
+  /** @internal */
+  readonly isLagging?: boolean;
+  /** @internal Reports since when the log knows of undelivered entries, if it does. */
+  onUnread?(sinceMs: number | undefined): void;
   onSynced(tag: number): void;
   /** Reports that `append` and `sync` work, and that earlier ones may be lost. It may repeat. */
   onConnected(): void;

@@ -28,6 +28,8 @@ export interface StoredSnapshot {
   readonly bytes: number;
   /** The number of entries that it covers in the segment before the open one. */
   readonly entries: number;
+  /** The weight of those entries. Releases before 0.5 leave it out. */
+  readonly weight?: number | undefined;
   /** The version of the machine. */
   readonly version: number;
 }
@@ -114,6 +116,11 @@ export function entriesOf({ cversion, numChildren }: Stat): number {
   return (cversion + numChildren) / 2;
 }
 
+/** Returns true if a segment may have lost the entries that the snapshot covers, to a quota. */
+export function isEmptied(segment: Stat | undefined): boolean {
+  return segment !== undefined && segment.version > 0;
+}
+
 /** Returns the number of a segment; undefined if the name is not that of a segment of this log. */
 export function segmentNamed(name: string, id: string): number | undefined {
   const [, owner, number] = /^(.*)-(\d+)$/.exec(name) ?? [];
@@ -140,6 +147,6 @@ function parseObject(data: Uint8Array): Readonly<Record<string, unknown>> {
 }
 
 function isSnapshot(value: unknown): value is StoredSnapshot {
-  const { name, pieces, bytes, entries, version } = Object(value) as Record<string, unknown>;
-  return typeof name === 'string' && [pieces, bytes, entries, version].every((number) => Number.isSafeInteger(number));
+  const { name, pieces, bytes, entries, weight = 0, version } = Object(value) as Record<string, unknown>;
+  return typeof name === 'string' && [pieces, bytes, entries, weight, version].every((number) => Number.isSafeInteger(number));
 }

@@ -4,11 +4,14 @@
  */
 import { type Head, type Position, pieceNamed, segmentNamed } from './znode-layout.js';
 
+/** The default of `segmentBytes`. */
+export const SEGMENT_BYTES = 4 * 1024 * 1024;
+
 /** The memory that a server needs for a znode besides its data. */
 const ZNODE_BYTES = 512;
 
 /** The rank from which on all replicas wait equally long before they write a snapshot. */
-const RANK_MAX = 3;
+export const RANK_MAX = 3;
 
 /** Returns the share of an entry in the weight of its segment. */
 export function weightOf(entry: Uint8Array): number {
@@ -23,6 +26,11 @@ export function weightOf(entry: Uint8Array): number {
  */
 export function mustRestore({ generation }: Head, position: Position | undefined): boolean {
   return position === undefined ? generation > 0 : position.segment < generation - 1;
+}
+
+/** Returns true if the snapshot covers the entry at a position in the last closed segment. */
+export function isCovered({ generation, snapshot }: Head, { segment, entry }: Position): boolean {
+  return segment === generation - 1 && entry < (snapshot?.entries ?? 0);
 }
 
 /** A replica that has reached the open segment. */

@@ -23,6 +23,7 @@ const GAUGES: readonly Gauge[] = [
   ['version', 'The version of the machine that is in force', 'min', ({ status }) => status().version],
   ['applied_index', 'The number of the last command that the replica has applied', 'min', ({ status }) => status().index],
   ['lag_bytes', 'Size of the entries that the replica has received and not applied', 'max', ({ status }) => status().backlogBytes],
+  ['lag_seconds', 'Time for which the oldest entry has waited to be applied', 'max', ({ status }) => (status().lagMs ?? 0) / 1_000],
   ['state_bytes', 'Size of the state when it was last measured', 'max', ({ status }) => status().stateBytes],
   ['timers', 'Timers that wait for their time', 'max', ({ status }) => status().timers],
   ['effects', 'Effects that wait to be handled', 'max', ({ status }) => status().effects],

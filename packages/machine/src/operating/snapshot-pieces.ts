@@ -5,7 +5,7 @@ import { decodeFormatted } from '../core/state/records.js';
 import { SectionReader } from '../core/state/snapshot-format.js';
 
 /** The size at which a block takes no further piece. A block fits into a znode. */
-const BLOCK_BYTES = 448 * 1024;
+export const BLOCK_BYTES = 448 * 1024;
 
 /**
  * Returns the next block of a snapshot; an empty one at the end. Each piece may cost a few
@@ -24,6 +24,20 @@ export async function nextBlock(pieces: Iterator<Uint8Array>, clock: Clock, sign
     await new Promise<void>((resolve) => clock.defer(resolve));
   }
   return concatBytes(taken);
+}
+
+/** Returns true if a snapshot has at most `bytesMax`. Keeps none of it, and reads no further. */
+export async function fitsInto(bytesMax: number, pieces: Iterator<Uint8Array>, clock: Clock, signal: AbortSignal): Promise<boolean> {
+  try {
+    for (let bytes = 0; bytes <= bytesMax; ) {
+      const { length } = await nextBlock(pieces, clock, signal);
+      if (length === 0) return true;
+      bytes += length;
+    }
+    return false;
+  } finally {
+    pieces.return?.();
+  }
 }
 
 /** @throws MachineError if no machine has written the snapshot, or a newer release has. */

@@ -3,7 +3,7 @@ import { bindContext, type Clock } from '@quorate/ports/internal';
 import { badCall } from '../core/machine-error.js';
 
 /** The parts of a status whose changes are events. Only a member has the last three. */
-const WATCHED = ['connected', 'version', 'format', 'leader', 'voters', 'votes'];
+const WATCHED = ['connected', 'version', 'format', 'lagging', 'leader', 'voters', 'votes'];
 
 interface Parts<Status> {
   readonly clock: Clock;

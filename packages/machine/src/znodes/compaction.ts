@@ -1,10 +1,11 @@
 /** Replaces the older part of a log with a snapshot. Several replicas may try that at once. */
 import type { Operation } from '@quorate/client';
-import { joinPath } from '@quorate/protocol/internal';
+import { baseNameOf, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { encodeHead, type Head, type StoredSnapshot } from '../core/znode-layout.js';
 import { obsoletePieces, obsoleteSegments } from '../core/znode-rules.js';
 import { headerOfSnapshot, nextBlock } from '../operating/snapshot-pieces.js';
 import { type Access, childrenOf, inGeneration, isOutdated } from './requests.js';
+import { carry } from './window.js';
 
 /** The number of znodes that one txn deletes. */
 const DELETES_MAX = 200;
@@ -14,7 +15,10 @@ export interface Draft {
   readonly name: string;
   /** The number of entries that it covers in the open segment. */
   readonly entries: number;
+  readonly weight?: number;
   readonly parts: Iterator<Uint8Array>;
+  /** True if a quota is used up. Entries then go as soon as a snapshot covers them. */
+  readonly isCramped?: boolean;
 }
 
 /**
@@ -29,18 +33,24 @@ export async function compact(access: Access, head: Head, draft: Draft): Promise
   try {
     // An earlier attempt may have ended before it could clean up.
     await trim(access, head);
-    const snapshot = await writePieces(access, head, draft);
+    if (draft.isCramped) await deleteCovered(access, head);
+    const { snapshot, unwritten } = await writePieces(access, head, draft);
     const { id, generation } = head;
     const pieces = Array.from({ length: snapshot.pieces }, (_, index) => layout.piece(snapshot.name, index));
     const publication: Operation[] = [
       { op: 'setData', path: layout.head, data: encodeHead(id, snapshot), version: generation },
+      ...(unwritten === undefined ? [] : [...roomForPiece(access, head, draft), unwritten]),
       ...[layout.segment(id, generation), ...pieces].map((path) => ({ op: 'check', path }) as const),
       { op: 'create', path: layout.segment(id, generation + 1), acl },
     ];
-    await client.multi(publication, once);
-    await trim(access, { id, generation: generation + 1, snapshot });
+    await carry(access, { bytes: unwritten?.data.length ?? 0, send: () => client.multi(publication, once) });
+    const next = { id, generation: generation + 1, snapshot };
+    await trim(access, next);
+    if (draft.isCramped) await deleteCovered(access, next);
     return true;
   } catch (error) {
+    // The pieces so far would take the last room from the entries.
+    if (isZooKeeperError(error, 'QUOTA_EXCEEDED')) await trim(access, head);
     if (!isOutdated(error)) throw error;
     return false;
   } finally {
@@ -48,23 +58,62 @@ export async function compact(access: Access, head: Head, draft: Draft): Promise
   }
 }
 
+type PieceCreation = Operation & { readonly data: Uint8Array };
+
+/** If the log is cramped, the last piece is left to the txn that publishes the snapshot. */
 async function writePieces(
-  { client, layout, acl, signal, once }: Access,
+  access: Access,
   head: Head,
-  { name, entries, parts }: Draft,
-): Promise<StoredSnapshot> {
+  { name, entries, weight, parts, isCramped }: Draft,
+): Promise<{ readonly snapshot: StoredSnapshot; readonly unwritten: PieceCreation | undefined }> {
+  const { client, layout, acl, signal, once } = access;
   let [pieces, bytes, version] = [0, 0, 0];
+  let unwritten: PieceCreation | undefined;
   const next = (): Promise<Uint8Array> => nextBlock(parts, client.clock, signal);
   for (let data = await next(); data.length > 0; data = await next()) {
     if (pieces === 0) ({ version } = headerOfSnapshot([data]));
-    await client.multi([inGeneration(layout, head.generation), { op: 'create', path: layout.piece(name, pieces++), data, acl }], once);
+    const piece: PieceCreation = { op: 'create', path: layout.piece(name, pieces++), data, acl };
+    const due = isCramped ? unwritten : piece;
+    if (isCramped) unwritten = piece;
+    if (due !== undefined)
+      await carry(access, { bytes: due.data.length, send: () => client.multi([inGeneration(layout, head.generation), due], once) });
     bytes += data.length;
   }
-  return { name, pieces, bytes, entries, version };
+  return { snapshot: { name, pieces, bytes, entries, weight, version }, unwritten };
+}
+
+/**
+ * Returns the operations by which a publication deletes entries that it covers. Quorate's servers
+ * give that room to the same txn. Apache's do not, and need the room of the segment before.
+ */
+function roomForPiece({ layout }: Access, { id, generation: segment }: Head, { entries }: Draft): Operation[] {
+  const paths = Array.from({ length: Math.min(entries, DELETES_MAX) }, (_, entry) => layout.entry(id, { segment, entry }));
+  return [markEmptied(layout.segment(id, segment)), ...paths.map((path) => ({ op: 'delete', path }) as const)];
+}
+
+/** Deletes the entries that the snapshot covers, unless another replica is doing that. */
+async function deleteCovered(access: Access, head: Head): Promise<void> {
+  const { client, layout, once } = access;
+  const { id, generation, snapshot } = head;
+  if (snapshot === undefined) return;
+  const segment = layout.segment(id, generation - 1);
+  const firstKept = baseNameOf(layout.entry(id, { segment: generation - 1, entry: snapshot.entries }));
+  try {
+    await client.multi([inGeneration(layout, generation), markEmptied(segment)], once);
+    const covered = (await childrenOf(access, segment)).filter((name) => name < firstKept);
+    await deleteChildren(access, head, segment, covered);
+  } catch (error) {
+    if (!isOutdated(error)) throw error;
+  }
+}
+
+/** Returns the operation that makes `isEmptied` true. It adds nothing that a quota counts. */
+function markEmptied(segment: string): Operation {
+  return { op: 'setData', path: segment, data: '' };
 }
 
 /** Deletes the obsolete znodes, unless another replica is doing that. */
-async function trim(access: Access, head: Head): Promise<void> {
+export async function trim(access: Access, head: Head): Promise<void> {
   const { layout, replica } = access;
   // A writer has registered before its first piece, so the replicas are listed last.
   const [segments, pieces, replicas] = await Promise.all([

@@ -14,6 +14,7 @@ import { backupToRestore } from '../operating/backup-file.js';
 import { nextBlock } from '../operating/snapshot-pieces.js';
 import { REPORT_MS } from './progress-report.js';
 import { type Access, childrenOf } from './requests.js';
+import { carry } from './window.js';
 
 /** The pause between two looks at something that another replica is writing, in milliseconds. */
 const LOOK_AGAIN_MS = 100;
@@ -95,7 +96,8 @@ async function writeBackup(access: Access, file: string, { machine, onWait }: Fo
     const path = layout.piece(name, pieces++);
     const [head, piece] = await Promise.all([client.exists(layout.head, once), client.exists(path, once)]);
     if (head !== undefined) return undefined;
-    if (piece === undefined) await unless('NODE_EXISTS', client.create(path, data, { ...once, acl }));
+    if (piece === undefined)
+      await unless('NODE_EXISTS', carry(access, { bytes: data.length, send: () => client.create(path, data, { ...once, acl }) }));
     bytes += data.length;
   }
 }

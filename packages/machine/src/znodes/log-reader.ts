@@ -2,26 +2,34 @@
  * Reads a log from its znodes, and gives each entry to the machine once and in order. It keeps its
  * position from one session to the next.
  */
-import { pause, unless } from '@quorate/client/internal';
+import { pause } from '@quorate/client/internal';
 import type { Stat } from '@quorate/protocol';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
-import { entriesOf, type Head, type Position, type StoredSnapshot } from '../core/znode-layout.js';
-import { mustRestore, weightOf } from '../core/znode-rules.js';
+import { entriesOf, type Head, isEmptied, type Position, type StoredSnapshot } from '../core/znode-layout.js';
+import { isCovered, mustRestore, weightOf } from '../core/znode-rules.js';
+import { BLOCK_BYTES } from '../operating/snapshot-pieces.js';
+import { readFirst, readOne, type Wanted, withSizes, type Znode } from './bulk-reads.js';
 import type { Access } from './requests.js';
+import { hasRoom } from './window.js';
 
-/** The number of znodes that are asked for at once. */
-const READS_MAX = 32;
+/** The number of entries whose sizes are asked for at once. */
+const MEASURED_MAX = 4_096;
+
+/** The number of entries that are read without asking for their sizes, which takes a round trip. */
+const GUESSED_MAX = 16;
+
+/** The size that such an entry is taken to have: at first, and after many small ones. */
+const FIRST_GUESS_BYTES = 128 * 1024;
+const GUESS_BYTES_MIN = 32 * 1024;
+
+/** The share of a guess that remains after a smaller entry. */
+const GUESS_DECAY = 0.9;
 
 /** The size of unapplied entries above which reading waits. */
 const BACKLOG_BYTES_MAX = 8 * 1024 * 1024;
 
 const BEGINNING: Position = { segment: 0, entry: 0 };
-
-interface Znode {
-  readonly data: Uint8Array;
-  readonly stat: Stat;
-}
 
 /** The txn that has created a znode. Servers that have gone back may use its zxid again. */
 type Creation = Pick<Stat, 'czxid' | 'ctime'>;
@@ -42,6 +50,11 @@ export class LogReader {
   head: Head | undefined;
   /** The weight of the entries that were read from the current segment. */
   weight = 0;
+  /** The weight of all entries that were read. */
+  totalWeight = 0;
+  /** The weight of the segment before the current one. */
+  #closedWeight = 0;
+  #guessBytes = FIRST_GUESS_BYTES;
 
   constructor(handler: LogHandler) {
     this.#handler = handler;
@@ -54,6 +67,11 @@ export class LogReader {
   /** True if the current segment was the open one when the head was last read. */
   get isInOpenSegment(): boolean {
     return this.#position !== undefined && this.#position.segment === this.head?.generation;
+  }
+
+  /** The weight of all that the servers keep, once the open segment is reached. */
+  get storedBytes(): number {
+    return (this.head?.snapshot?.bytes ?? 0) + this.#closedWeight + this.weight;
   }
 
   get hasUnread(): boolean {
@@ -75,9 +93,11 @@ export class LogReader {
    */
   readAhead(access: Access, before: number): void {
     const entry = Math.max(this.#known, this.position.entry) + before;
-    if (this.#early.size >= READS_MAX) return;
+    if (this.#early.size >= GUESSED_MAX) return;
     const path = access.layout.entry((this.head as Head).id, { segment: this.position.segment, entry });
-    this.#early.set(entry, readOne(access, path));
+    const read = readOne(access, path);
+    read.catch(() => {});
+    this.#early.set(entry, read);
   }
 
   /**
@@ -86,12 +106,17 @@ export class LogReader {
    * @throws MachineError if the znodes are damaged or foreign, or any error of a read.
    */
   async catchUp(access: Access): Promise<void> {
+    let wasOvertaken = false;
     for (let missing: string | undefined; ; ) {
       const before = this.head?.generation;
-      const { head, entries } = await this.#look(access);
-      // Replicas delete znodes only after the generation has changed.
-      if (missing !== undefined && head.generation === before) throw damage(access, `${missing} is missing`);
-      if (head.snapshot !== undefined && mustRestore(head, this.#position)) {
+      const { head, stat } = await this.#look(access);
+      const entries = stat && entriesOf(stat);
+      const isOvertaken = isEmptied(stat) && isCovered(head, this.position);
+      // Replicas delete znodes only after the generation has changed, or the segment was marked.
+      if (missing !== undefined && head.generation === before && isOvertaken === wasOvertaken)
+        throw damage(access, `${missing} is missing`);
+      wasOvertaken = isOvertaken;
+      if (head.snapshot !== undefined && (isOvertaken || mustRestore(head, this.#position))) {
         missing = await this.#restore(access, head.generation, head.snapshot);
         continue;
       }
@@ -112,18 +137,17 @@ export class LogReader {
    * @returns the path of an entry that has gone; undefined if all were read.
    */
   async readKnown(access: Access): Promise<string | undefined> {
-    const { client, layout, signal } = access;
-    const { id } = this.head as Head;
+    const { client, signal } = access;
+    let wanted: Wanted[] = [];
     for (const end = this.#known; this.position.entry < end; ) {
       while (this.#handler.backlogBytes > BACKLOG_BYTES_MAX) await pause(client.clock, 1, { signal });
-      const { segment, entry } = this.position;
-      const paths = nextOf(entry, end).map((number) => layout.entry(id, { segment, entry: number }));
-      for (const [at, read] of paths.map((path, at) => this.#read(access, path, entry + at)).entries()) {
-        const znode = await read;
-        signal.throwIfAborted();
-        if (znode === undefined) return paths[at];
-        this.#deliver(znode);
+      if (wanted.length === 0 && this.#early.has(this.position.entry)) {
+        await this.#takeEarly(access);
+        continue;
       }
+      if (wanted.length === 0) wanted = await this.#wantedBefore(access, end);
+      const missing = await readFirst(access, wanted, (znode) => this.#deliver(znode));
+      if (missing !== undefined) return missing;
     }
     return undefined;
   }
@@ -148,21 +172,23 @@ export class LogReader {
       landmarks.push({ segment: last.position.segment, path: layout.entry(head.id, last.position), creation: last.stat });
     const stats = await Promise.all(landmarks.map(({ path }) => client.exists(path, once)));
     const { generation } = (await this.#look(access)).head;
+    const wasEmptied = async (segment: number): Promise<boolean> => isEmptied(await client.exists(layout.segment(head.id, segment), once));
     for (const [at, { segment, creation }] of landmarks.entries()) {
       const now = stats[at];
       // Only the last two segments are kept. A missing name there may soon be given to other data.
-      if (now === undefined && segment >= generation - 1) throw damage(access, 'the log is shorter than it was');
+      if (now === undefined && segment >= generation - 1 && !(await wasEmptied(segment)))
+        throw damage(access, 'the log is shorter than it was');
       if (now !== undefined && (now.czxid !== creation.czxid || now.ctime !== creation.ctime))
         throw damage(access, 'the log has another history');
     }
   }
 
-  /** Reads the head, and then the number of entries in the current segment. */
-  async #look(access: Access): Promise<{ readonly head: Head; readonly entries: number | undefined }> {
+  /** Reads the head, and then the current segment. */
+  async #look(access: Access): Promise<{ readonly head: Head; readonly stat: Stat | undefined }> {
     const { layout, signal } = access;
     const known = this.head;
     const paths = known === undefined ? [layout.head] : [layout.head, layout.segment(known.id, this.position.segment)];
-    const [znode, segment] = await Promise.all(readAll(access, paths));
+    const [znode, segment] = await Promise.all(paths.map((path) => readOne(access, path)));
     signal.throwIfAborted();
     if (znode === undefined) throw damage(access, `${layout.head} is missing`);
     const head = layout.decodeHead(znode.data, znode.stat);
@@ -170,34 +196,46 @@ export class LogReader {
     if (known !== undefined && head.generation < known.generation) throw damage(access, 'the log is shorter than it was');
     this.head = head;
     this.#opening = { czxid: znode.stat.mzxid, ctime: znode.stat.mtime };
-    return known === undefined ? this.#look(access) : { head, entries: segment && entriesOf(segment.stat) };
+    return known === undefined ? this.#look(access) : { head, stat: segment?.stat };
   }
 
   /** Returns the path of a piece that has gone; undefined if the snapshot was restored. */
   async #restore(access: Access, generation: number, snapshot: StoredSnapshot): Promise<string | undefined> {
     const pieces: Uint8Array[] = [];
-    while (pieces.length < snapshot.pieces) {
-      const paths = nextOf(pieces.length, snapshot.pieces).map((index) => access.layout.piece(snapshot.name, index));
-      const znodes = await Promise.all(readAll(access, paths));
-      access.signal.throwIfAborted();
-      for (const [at, znode] of znodes.entries()) {
-        if (znode === undefined) return paths[at];
-        if (znode.stat.version !== 0) throw damage(access, `${paths[at]} was changed`);
-        pieces.push(znode.data);
-      }
+    const bytes = Math.min(snapshot.bytes, BLOCK_BYTES);
+    const wanted = Array.from({ length: snapshot.pieces }, (_, index) => ({ path: access.layout.piece(snapshot.name, index), bytes }));
+    while (wanted.length > 0) {
+      const missing = await readFirst(access, wanted, ({ data, stat }, path) => {
+        if (stat.version !== 0) throw damage(access, `${path} was changed`);
+        pieces.push(data);
+      });
+      if (missing !== undefined) return missing;
     }
     this.#moveTo({ segment: generation - 1, entry: snapshot.entries });
+    this.weight = snapshot.weight ?? (snapshot.entries > 0 ? access.segmentBytes : 0);
     this.#last = undefined;
     this.#handler.restore(pieces);
     return undefined;
   }
 
-  /** Reads an entry that is known to exist. An early read may have come before it. */
-  #read(access: Access, path: string, entry: number): Promise<Znode | undefined> {
-    const read = this.#early.get(entry)?.then((znode) => znode ?? readOne(access, path)) ?? readOne(access, path);
-    this.#early.delete(entry);
-    read.catch(() => {});
-    return read;
+  /** Delivers the next entry from its early read, unless that came before the entry. */
+  async #takeEarly({ signal }: Access): Promise<void> {
+    const read = this.#early.get(this.position.entry);
+    this.#early.delete(this.position.entry);
+    const znode = await read;
+    signal.throwIfAborted();
+    if (znode !== undefined) this.#deliver(znode);
+  }
+
+  /** Returns the next entries, with the room that each needs in the window. */
+  #wantedBefore(access: Access, end: number): Wanted[] | Promise<Wanted[]> {
+    const { id } = this.head as Head;
+    const { segment, entry: first } = this.position;
+    const paths: string[] = [];
+    for (let entry = first; entry < Math.min(end, first + MEASURED_MAX); entry++) paths.push(access.layout.entry(id, { segment, entry }));
+    const bytes = this.#guessBytes;
+    const mayGuess = paths.length <= GUESSED_MAX && hasRoom(access, paths.length * bytes);
+    return mayGuess ? paths.map((path) => ({ path, bytes })) : withSizes(access, paths);
   }
 
   #deliver({ data, stat }: Znode): void {
@@ -206,31 +244,17 @@ export class LogReader {
     this.#last = { position, stat };
     this.#position = { segment: position.segment, entry: position.entry + 1 };
     this.weight += weightOf(data);
+    this.totalWeight += weightOf(data);
+    this.#guessBytes = Math.max(GUESS_BYTES_MIN, data.length, Math.floor(GUESS_DECAY * this.#guessBytes));
     this.#handler.deliver(data, stat.ctime);
   }
 
   #moveTo(position: Position): void {
     this.#position = position;
+    this.#closedWeight = this.weight;
     this.#known = this.weight = 0;
     this.#early.clear();
   }
-}
-
-/** Returns the numbers from `first` on that are read together. */
-function nextOf(first: number, end: number): number[] {
-  return Array.from({ length: Math.min(READS_MAX, end - first) }, (_, at) => first + at);
-}
-
-/** Sends a read for each path, in order. */
-function readAll(access: Access, paths: readonly string[]): Promise<Znode | undefined>[] {
-  return paths.map((path) => readOne(access, path));
-}
-
-/** Resolves with undefined if there is no such znode. A caller may abandon the promise. */
-function readOne({ client, once }: Access, path: string): Promise<Znode | undefined> {
-  const read = unless('NO_NODE', client.getData(path, once));
-  read.catch(() => {});
-  return read;
 }
 
 function damage({ layout, replica }: Access, fact: string): MachineError {

@@ -3,43 +3,31 @@
  * compacts. One loop does all the reading. Events only note what is due, and wake it.
  */
 import { isFinal, type Operation, onAbort, type PersistentWatch, pause, unless, type WatchEvent } from '@quorate/client/internal';
-import { CreateMode, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol';
+import { CreateMode, hasSameItems, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol/internal';
 import { persevere } from '@quorate/recipes';
 import type { Machine } from '../core/definition.js';
 import { messageOf } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
-import { type Head, snapshotName } from '../core/znode-layout.js';
-import { isSegmentFull, isSnapshotDue } from '../core/znode-rules.js';
-import type { SnapshotMeter } from '../operating/snapshot-meter.js';
-import { compact } from './compaction.js';
+import type { Head } from '../core/znode-layout.js';
+import { type Compacted, Compactor } from './compactor.js';
 import { foundOrFind } from './founding.js';
 import type { LogReader } from './log-reader.js';
 import { ProgressReport } from './progress-report.js';
-import { type Access, childrenOf, inGeneration, isOutdated, mayPass, onceOn } from './requests.js';
-
-/** The pause after a request has failed, in milliseconds. */
-const RETRY_MS = 100;
+import { type Access, childrenOf, inGeneration, isOutdated, mayPass, onceOn, RETRY_MS } from './requests.js';
+import { carry } from './window.js';
 
 /** The size of unanswered appends above which more are dropped. The machine repeats them. */
 const UNANSWERED_BYTES_MAX = 8 * 1024 * 1024;
 
 /** The things that a replica keeps from one session to the next. */
-export interface Lasting {
-  readonly handler: LogHandler;
-  readonly reader: LogReader;
-  /** The names of all replicas, sorted. */
-  replicas: readonly string[];
-  /** The number of snapshots that this replica has begun. */
-  attempts: number;
-  /** The version whose beginning this replica has applied last; 0 if there is none. */
-  begunVersion: number;
+export interface Lasting extends Compacted {
   readonly machine: Machine;
   /** The file of the backup with which a new machine begins. */
   readonly restore: string | undefined;
-  readonly snapshots: SnapshotMeter;
 }
 
 export class LogSession {
+  readonly compactor: Compactor;
   #access: Access;
   readonly #lasting: Lasting;
   readonly #reader: LogReader;
@@ -54,10 +42,13 @@ export class LogSession {
   #mustList = true;
   /** The tag of the newest `sync` that is not yet served. */
   #tag: number | undefined;
-  /** The number and the size of the appends that have no reply yet. */
-  #unanswered = 0;
+  /** The appends that have no reply yet, their size, and how many of them were sent. */
+  readonly #appends = new Set<{ readonly generation: number; readonly data: Uint8Array }>();
   #unansweredBytes = 0;
-  #compaction: Promise<void> | undefined;
+  #sent = 0;
+  /** The time of the first news of entries: before the reading that is under way, and since. */
+  #readingSinceMs: number | undefined;
+  #newsSinceMs: number | undefined;
   /** The callers of `beforeClose` that wait. */
   readonly #closers: (() => void)[] = [];
   /** The error of the last request if that has failed, or the reason why the start waits. */
@@ -70,6 +61,14 @@ export class LogSession {
     this.#reader = lasting.reader;
     this.#handler = lasting.handler;
     this.#progress = new ProgressReport(access, lasting);
+    this.compactor = new Compactor(access, lasting, {
+      wake: () => this.#lookAgain(),
+      onRoom: () => {
+        this.#mustList = true;
+        this.#connectedIn = undefined;
+      },
+      onError: (error) => this.#onError(error),
+    });
   }
 
   get obstacle(): string | undefined {
@@ -79,18 +78,22 @@ export class LogSession {
     if (state !== 'CONNECTED') return `no server can be reached${disconnectReason ? `: ${disconnectReason.message}` : ''}`;
     if (this.#trouble !== undefined) return messageOf(this.#trouble);
     if (this.#connectedIn === undefined) return `the log at ${layout.root} is still being read`;
-    return this.#isFull ? `the log at ${layout.root} is full until a snapshot is written` : undefined;
+    return this.compactor.isFull ? `the log at ${layout.root} is full until a snapshot is written` : undefined;
   }
 
-  /** Returns a wait for the snapshot that is being written, or that a new version still lacks. */
+  /** Returns a wait for the snapshots that are being written, or that this replica owes. */
   beforeClose(): Promise<void> | undefined {
     if (this.#mayClose) return undefined;
     this.#lookAgain();
     return new Promise((resolve) => this.#closers.push(resolve));
   }
 
+  onLagging(): void {
+    this.#progress.writeNow();
+  }
+
   onUpgraded(): void {
-    this.#progress.onUpgraded();
+    this.#progress.writeNow();
     this.#lookAgain();
   }
 
@@ -107,26 +110,40 @@ export class LogSession {
     unsubscribe();
     this.#releaseClosers();
     this.#progress.stop();
+    this.compactor.stop();
     this.#startOver();
     await this.#leave();
   }
 
   /** Appends to the segment that is being read. If that has ended, the machine repeats. */
   append(data: Uint8Array): void {
-    const { client, layout, acl, once } = this.#access;
-    if (!this.#reader.isInOpenSegment || this.#isFull || this.#unansweredBytes > UNANSWERED_BYTES_MAX) return;
+    const access = this.#access;
+    const { client, layout, acl, once } = access;
+    if (!this.#reader.isInOpenSegment || this.compactor.isFull || this.#unansweredBytes > UNANSWERED_BYTES_MAX) return;
     const { id, generation } = this.#reader.head as Head;
+    // On a slow link, a repetition would only take the room of the next entries.
+    for (const other of this.#appends) if (other.generation === generation && hasSameItems(other.data, data)) return;
+    const append = { generation, data };
+    this.#appends.add(append);
     const create: Operation = { op: 'create', path: layout.nextEntry(id, generation), data, acl, mode: CreateMode.PERSISTENT_SEQUENTIAL };
     this.#unansweredBytes += data.length;
     const settle = (error?: unknown): void => {
-      this.#unanswered--;
+      this.#appends.delete(append);
       this.#unansweredBytes -= data.length;
-      if (error === undefined) return;
-      if (!isOutdated(error)) this.#onError(error);
+      if (error === undefined) return this.compactor.onAppended();
+      if (isZooKeeperError(error, 'QUOTA_EXCEEDED')) this.compactor.onRefused(error);
+      else if (!isOutdated(error)) this.#onError(error);
       this.#lookAgain();
     };
-    client.multi([inGeneration(layout, generation), create], once).then(() => settle(), settle);
-    this.#reader.readAhead(this.#access, this.#unanswered++);
+    const send = (): Promise<unknown> => {
+      const reply = client.multi([inGeneration(layout, generation), create], once);
+      const count = (): void => void this.#sent--;
+      reply.then(count, count);
+      if (this.#reader.position.segment === generation) this.#reader.readAhead(access, this.#sent);
+      this.#sent++;
+      return reply;
+    };
+    carry(access, { bytes: data.length, send }).then(() => settle(), settle);
   }
 
   sync(tag: number): void {
@@ -134,20 +151,8 @@ export class LogSession {
     this.#wake();
   }
 
-  get #isFull(): boolean {
-    const { head, weight } = this.#reader;
-    // A state that has outgrown its last snapshot needs more time for the next one.
-    const segmentBytes = Math.max(this.#access.segmentBytes, this.#handler.stateBytes);
-    return head !== undefined && isSegmentFull(head, { weight, segmentBytes });
-  }
-
-  /** True if new replicas need the definition of a version that is over. */
-  get owesSnapshot(): boolean {
-    return this.#lasting.begunVersion > (this.#reader.head?.snapshot?.version ?? 1);
-  }
-
   get #mayClose(): boolean {
-    return this.#access.client.state !== 'CONNECTED' || (this.#compaction === undefined && !this.owesSnapshot);
+    return this.#access.client.state !== 'CONNECTED' || this.compactor.mayClose;
   }
 
   #releaseClosers(): void {
@@ -172,6 +177,8 @@ export class LogSession {
     if (!this.#hasJoined) await this.#join();
     if (this.#mustList) await this.#listReplicas();
     const tag = this.#tag;
+    this.#readingSinceMs ??= this.#newsSinceMs;
+    this.#newsSinceMs = undefined;
     if (tag === undefined && !this.#mustLook) {
       if ((await reader.readKnown(access)) !== undefined) this.#mustLook = true;
     } else {
@@ -184,8 +191,11 @@ export class LogSession {
       this.#announce();
     }
     this.#trouble = undefined;
+    this.#readingSinceMs = undefined;
+    if (!this.#mustLook && !reader.hasUnread) this.#newsSinceMs = undefined;
+    this.#handler.onUnread?.(this.#newsSinceMs);
     this.#progress.schedule();
-    this.#compactIfDue();
+    this.compactor.look(access, this.#closers.length > 0);
   }
 
   /**
@@ -206,6 +216,7 @@ export class LogSession {
     await this.#reader.checkHistory(this.#access);
     this.#watch ??= await client.addWatch(layout.root, { ...once, recursive: true, watch: (event) => this.#onEvent(event) });
     this.#hasJoined = true;
+    this.#onNews();
   }
 
   /** Reads the names of the replicas, and registers this one if it is missing. */
@@ -217,7 +228,10 @@ export class LogSession {
     if (!names.includes(replica)) {
       const create = client.create(joinPath(layout.replicas, replica), undefined, { ...once, mode: CreateMode.EPHEMERAL, acl });
       // If the machine was deleted, the reader says so.
-      await unless('NO_NODE', unless('NODE_EXISTS', create));
+      await unless('NO_NODE', unless('NODE_EXISTS', create)).catch((error) => {
+        if (!isZooKeeperError(error, 'QUOTA_EXCEEDED')) throw error;
+        this.compactor.onRefused(error);
+      });
       names.push(replica);
       this.#progress.forget();
     }
@@ -233,25 +247,11 @@ export class LogSession {
     this.#handler.onConnected();
   }
 
-  #compactIfDue(): void {
-    const { client, replica, segmentBytes, signal } = this.#access;
-    const { head, weight, position, isInOpenSegment } = this.#reader;
-    if (this.#compaction !== undefined || head === undefined || !isInOpenSegment || signal.aborted) return;
-    const rank = this.#lasting.replicas.indexOf(replica);
-    const isClosing = this.#closers.length > 0;
-    const isOwed = this.owesSnapshot && (rank === 0 || isClosing);
-    if (!isOwed && (isClosing || !isSnapshotDue(head, { weight, segmentBytes, rank, version: this.#handler.version }))) return;
-    const beganMs = client.clock.now();
-    const name = snapshotName(head.generation + 1, replica, ++this.#lasting.attempts);
-    const parts = this.#handler.snapshot()[Symbol.iterator]();
-    this.#compaction = compact(this.#access, head, { name, entries: position.entry, parts })
-      .then((isPublished) => isPublished && this.#lasting.snapshots.onStored(client.clock.now() - beganMs))
-      .catch((error) => this.#onError(error))
-      .then(() => pause(client.clock, this.#reader.head?.generation === head.generation ? RETRY_MS : 0, { signal }).catch(() => {}))
-      .then(() => {
-        this.#compaction = undefined;
-        this.#lookAgain();
-      });
+  /** Notes that there may be entries to read. */
+  #onNews(): void {
+    if (this.#newsSinceMs !== undefined) return;
+    this.#newsSinceMs = this.#access.client.clock.now();
+    this.#handler.onUnread?.(this.#readingSinceMs ?? this.#newsSinceMs);
   }
 
   #onEvent({ type, path }: WatchEvent): void {
@@ -265,13 +265,15 @@ export class LogSession {
     else if (type === 'NODE_DATA_CHANGED') return;
     else if (path !== '/' && parentOf(path) === layout.replicas) this.#mustList = true;
     else if (type !== 'NODE_CREATED' || !this.#reader.onCreated(this.#access, path)) return;
+    if (this.#hasWork) this.#onNews();
     this.#wake();
   }
 
   /** Treats everything that was under way as lost. */
   #startOver(): void {
     this.#mustLook = this.#mustList = true;
-    this.#connectedIn = undefined;
+    this.#connectedIn = this.#readingSinceMs = this.#newsSinceMs = undefined;
+    this.#handler.onUnread?.(undefined);
     this.#handler.onDisconnected();
     this.#wake();
   }

@@ -4,6 +4,7 @@ import { type Acl, checkOptions, checkString, checkWhole, formatSessionId, pathF
 import { checkMachine, type Machine } from '../core/definition.js';
 import { abortError } from '../core/machine-error.js';
 import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
+import { SEGMENT_BYTES } from '../core/znode-rules.js';
 import { MachineReplica } from '../machine-replica.js';
 import { checkBackupFile } from '../operating/backup-file.js';
 import type { MetricsRegistry } from '../operating/shared-metric.js';
@@ -21,7 +22,7 @@ export interface OpenMachineOptions extends MachineOptions {
   readonly registry?: MetricsRegistry | undefined;
   /** The file of a backup with which the machine begins, if the path has none. */
   readonly restore?: string | undefined;
-  /** The least growth of the log between two snapshots. Default: 4 MiB. */
+  /** The growth of a busy log between two snapshots of a small state. Default: 4 MiB. */
   readonly segmentBytes?: number | undefined;
   /** Ends the wait for the replica to open. */
   readonly signal?: AbortSignal | undefined;
@@ -32,10 +33,8 @@ const OPTIONS: readonly string[] = [...MACHINE_OPTIONS, 'acl', 'label', 'logger'
 /** The servers keep several times the state in their memory. */
 const STATE_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Every replica appends a vote for each comparison, and every replica reads them all. */
+/** Each comparison appends several entries, and every replica reads them all. */
 const COMPARE_EVERY_MS = 1_000;
-
-const SEGMENT_BYTES = 4 * 1024 * 1024;
 
 /** The length of the longest path of a machine. Hundreds of paths must fit into one request. */
 const PATH_LENGTH_MAX = 1_000;

@@ -1,6 +1,9 @@
 /**
  * Writes to a replica's znode how far it has applied the log, for people to look at. A starting
  * replica reads only the version. An idle replica writes nothing.
+ *
+ * Every replica hears of each report. So only the first few replicas report all their progress. The
+ * others say once that they keep up, and report a position only while they lag.
  */
 import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';
@@ -13,7 +16,11 @@ import { type Access, onceOn } from './requests.js';
 /** The time between two reports of a busy replica. */
 export const REPORT_MS = 1_000;
 
+/** The number of replicas that always report their position. */
+const REPORTERS = 3;
+
 interface Sources {
+  readonly replicas: readonly string[];
   readonly handler: LogHandler;
   readonly reader: LogReader;
   readonly machine: Machine;
@@ -42,8 +49,8 @@ export class ProgressReport {
     this.#timer.unref?.();
   }
 
-  /** Reports a new version at once, with the position of the last report. */
-  onUpgraded(): void {
+  /** Reports a new version or a lag at once, with the last position that was applied. */
+  writeNow(): void {
     this.#write(this.#position);
   }
 
@@ -59,8 +66,9 @@ export class ProgressReport {
   #write(position: Position | undefined): void {
     this.#position = position;
     const { client, layout, replica, signal } = this.#access;
-    const { handler, machine } = this.#sources;
-    const report = JSON.stringify({ ...position, version: handler.version, code: machine.version });
+    const { handler, machine, replicas } = this.#sources;
+    const keepsUp = position !== undefined && handler.isLagging !== true && replicas.indexOf(replica) >= REPORTERS;
+    const report = JSON.stringify({ ...(keepsUp ? { keepsUp } : position), version: handler.version, code: machine.version });
     if (report === this.#reported || signal.aborted || client.state !== 'CONNECTED') return;
     this.#reported = report;
     // Whatever makes this fail is reported by the requests that matter.

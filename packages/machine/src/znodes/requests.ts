@@ -3,6 +3,9 @@ import { type CallOptions, type Client, isTransient, type Operation, unless } fr
 import { type Acl, isZooKeeperError } from '@quorate/protocol';
 import type { ZnodeLayout } from '../core/znode-layout.js';
 
+/** The pause after a request has failed, in milliseconds. */
+export const RETRY_MS = 100;
+
 /** The way of one replica to its znodes, during one connection of a session. */
 export interface Access {
   readonly client: Client;

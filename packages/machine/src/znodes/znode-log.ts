@@ -27,6 +27,9 @@ const ASK_AGAIN_MS = 100;
 /** The longest time that each step of closing waits for the servers, in milliseconds. */
 const CLOSE_MS_MAX = 1_000;
 
+/** The same for the step that frees the log. */
+const TIDYING_MS_MAX = 3_000;
+
 interface ZnodeLogOptions {
   readonly client: Client;
   /** The source of later clients; undefined if the log ends with the first. */
@@ -93,6 +96,10 @@ export class ZnodeLog implements ClosableLog {
     this.#session?.sync(tag);
   }
 
+  onLagging(): void {
+    this.#session?.onLagging();
+  }
+
   onUpgraded(): void {
     const lasting = this.#lasting as Lasting;
     lasting.begunVersion = lasting.handler.version;
@@ -105,7 +112,8 @@ export class ZnodeLog implements ClosableLog {
    */
   beforeClose(): Promise<void> | undefined {
     const stored = this.#session?.beforeClose();
-    return stored === undefined || this.#session?.owesSnapshot === true ? stored : this.#briefly(stored);
+    const { owesSnapshot, owesTidying } = this.#session?.compactor ?? {};
+    return stored === undefined || owesSnapshot ? stored : this.#briefly(stored, owesTidying ? TIDYING_MS_MAX : CLOSE_MS_MAX);
   }
 
   /** Stops reading. If no server answers, this replica's znode is removed in the background. */
@@ -154,9 +162,9 @@ export class ZnodeLog implements ClosableLog {
     return nextClient(ask, { clock: this.#client.clock, pauseMs: ASK_AGAIN_MS, signal, onUnreachable: (error) => (this.#refusal = error) });
   }
 
-  /** Waits for a task while a server is connected, and for `CLOSE_MS_MAX` at most. */
-  async #briefly(task: Promise<void> | undefined): Promise<void> {
-    if (task !== undefined && this.#client.state === 'CONNECTED') await endsWithin(this.#client.clock, CLOSE_MS_MAX, task);
+  /** Waits for a task while a server is connected, and for `msMax` at most. */
+  async #briefly(task: Promise<void> | undefined, msMax = CLOSE_MS_MAX): Promise<void> {
+    if (task !== undefined && this.#client.state === 'CONNECTED') await endsWithin(this.#client.clock, msMax, task);
   }
 }
 

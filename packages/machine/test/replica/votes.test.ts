@@ -127,6 +127,7 @@ test.each([
   comparison.reset({ roundIndex: 0, index });
   for (let count = 0; count < 3_000; count++) comparison.onCommand('add', count);
   end(1);
+  comparison.volunteer();
   expect(comparison.takeVotes(1).map((vote) => vote[4]?.length)).toEqual([bytes]);
 });
 
@@ -144,6 +145,20 @@ test.each([
   vote('b', { round: 3, results: 1 });
   comparison.onVote(9, 'c', [Type.VOTE, 3, 1, 0, Uint8Array.from(trail), 0]);
   expect(verdicts).toEqual([expect.stringContaining(`from replica b and replica c: the result of ${place} differs`)]);
+});
+
+test.each([
+  ['agree', 'b0', [0, 0]],
+  ['differ from its digests', 'b1', [1, 0]],
+  ['differ from each other', 'b0 c0 d0 h1', [1, 0]],
+  ['are missing', '', [0, 1]],
+])('a later replica, if the votes %s (%s), sends %j: at once and after the wait', (_, votes, expected) => {
+  const { comparison, vote, wait } = voting('bcdefgha');
+  for (const [name = '', value] of votes.split(' ')) vote(name, { state: Number(value) });
+  const atOnce = comparison.takeVotes(99).length;
+  wait();
+  expect([atOnce, comparison.takeVotes(99).length]).toEqual(expected);
+  expect(comparison.owesVote(99)).toBe(expected.includes(1));
 });
 
 describe('a replay', () => {

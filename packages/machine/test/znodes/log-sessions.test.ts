@@ -57,11 +57,19 @@ describe('an append', () => {
       expect(listener.heard).toEqual(['a', 'synced 1']);
     }));
 
+  test('is dropped while an equal one is unanswered, and only then', () =>
+    connected(async ({ log, listener, sleep }) => {
+      for (const text of ['a', 'b', 'a']) log.append(encodeUtf8(text));
+      await sleep(10);
+      log.append(encodeUtf8('a'));
+      await sleep(10);
+      expect(listener.heard).toEqual(['a', 'b', 'a']);
+    }));
+
   test('is dropped while too much is unanswered, and only then', () =>
     connected(async ({ tap, log, listener, publish, sleep }) => {
       void tap.before(APPEND, () => publish());
-      const entry = new Uint8Array(log.entryBytesMax);
-      for (let count = 0; count < 10; count++) log.append(entry);
+      for (let count = 0; count < 10; count++) log.append(new Uint8Array(log.entryBytesMax - count));
       await sleep(10);
       expect(tap.count(APPEND)).toBe(9);
       log.append(encodeUtf8('a'));

@@ -13,6 +13,7 @@ import { type JobHandle, SharedJob } from './jobs/job-handle.js';
 import { type JobOptions, type JobSchedule, jobRulesOf } from './jobs/job-options.js';
 import type { JobRun } from './jobs/job-run.js';
 import { Jobs } from './jobs/jobs.js';
+import { worstLag } from './lag.js';
 import { LeaderCandidate, type Leadership, type Term } from './leader-candidate.js';
 import { type LimiterOptions, limiterBoundsOf } from './limits/limit.js';
 import { type Limiter, limiterOf } from './limits/limiter.js';
@@ -45,7 +46,14 @@ export interface CloseOptions {
 }
 
 /** The answer to a readiness probe. */
-export type Health = { readonly isReady: true; readonly reason?: undefined } | { readonly isReady: false; readonly reason: string };
+export type Health =
+  | { readonly isReady: true; readonly reason?: undefined; readonly lagMs?: undefined }
+  | {
+      readonly isReady: false;
+      readonly reason: string;
+      /** The time by which a queue, a limiter or a machine is behind, if that is the reason. */
+      readonly lagMs?: number;
+    };
 
 /** Jobs, queues, limits, locks, leaders and values among the instances of a service. */
 export class Coordinator implements AsyncDisposable {
@@ -91,7 +99,9 @@ export class Coordinator implements AsyncDisposable {
   get health(): Health {
     if (this.#closed !== undefined) return { isReady: false, reason: 'the coordinator was closed' };
     const reason = this.#context.sessions.problem ?? this.#machines.problem ?? this.#queues.problem ?? this.#limiters.problem;
-    return reason === undefined ? { isReady: true } : { isReady: false, reason };
+    if (reason !== undefined) return { isReady: false, reason };
+    const lag = worstLag([...this.#machines.running, ...this.#queues.running, ...this.#limiters.running]);
+    return lag === undefined ? { isReady: true } : { isReady: false, ...lag };
   }
 
   /** @internal The things that `quorate/dashboard` and an `Ensemble` read. */

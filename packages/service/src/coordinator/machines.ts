@@ -13,6 +13,7 @@ import { checkOption, checkOptions } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import type { AbortOptions } from './arguments.js';
 import type { Context } from './context.js';
+import type { NamedReplica } from './lag.js';
 import { namedPath, quoted } from './names.js';
 
 /** The number of replicas that one coordinator runs. */
@@ -23,6 +24,7 @@ const OPTIONS = [...MACHINE_OPTIONS, 'restore', 'signal'];
 export interface ReplicaOptions extends MachineOptions, AbortOptions, Pick<OpenMachineOptions, 'restore'> {}
 
 export class Machines {
+  readonly running = new Set<NamedReplica>();
   readonly #context: Context;
   /** The replicas that are open or opening, by their definition. */
   readonly #replicas = new Map<Machine, Promise<MachineReplica>>();
@@ -79,7 +81,10 @@ export class Machines {
     const live = async (replica: MachineReplica): Promise<void> => {
       replica.isPaced = true;
       this.#failures.delete(name);
+      const named = { subject: `the machine ${quoted(name)}`, replica };
+      this.running.add(named);
       const failure = await replica.ended;
+      this.running.delete(named);
       if (failure !== undefined) this.#failures.set(name, failure.message);
     };
     const forget = (): void => void this.#replicas.delete(machine);

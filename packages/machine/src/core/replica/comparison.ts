@@ -5,6 +5,9 @@
  * votes are right, and among equals the first in the log. That is decided once all have voted, or
  * after `VOTES_WAIT_MS`. A replica that is not right stops.
  *
+ * Every replica reads every vote. So only the first few replicas always vote. Another one votes if
+ * it sees a vote that differs from its digests, or sees none in time. One dissent makes all vote.
+ *
  * Votes stay in the log, and a replica that starts meets them again. It is judged by one of those
  * rounds only, the last that compared the state. If all replicas have stopped over a bad value,
  * that round has no votes, so repaired code is free. Votes of another correction of the machine are
@@ -23,8 +26,10 @@ const VOTES_WAIT_MS = 3_000;
 const ROUNDS_MAX = 64;
 /** The number of commands of a round that a vote describes one by one. */
 const TRAIL_COMMANDS_MAX = 65_536;
-/** The number of replicas that send a trail. Any majority of up to five includes one of them. */
-const TRAIL_SENDERS = 3;
+/** The number of replicas that always vote, with a trail. Any majority of five includes one. */
+const FIRST_VOTERS = 3;
+/** The number of rounds after which one without a dissent gives up its trail. */
+const TRAIL_ROUNDS = 8;
 
 /** The commands of a round that this replica has run. It may have restored the earlier ones. */
 interface Trail {
@@ -39,11 +44,16 @@ interface Round extends RoundEnd {
   readonly firstIndex: number;
   /** The number of the round's commands before the trail. */
   readonly skipped: number;
-  readonly trail: Trail;
+  trail: Trail;
   /** The votes by session, in the order of the log. */
   readonly votes: Map<number, Vote>;
   /** The session under which this replica has last sent its vote. */
   sentIn: number | undefined;
+  /** True if this replica is to vote. */
+  isAsked: boolean;
+  /** The wait for the first vote, in a replica that is not asked. */
+  silence: Timer | undefined;
+  /** The wait for more votes, after one against this replica. */
   timer: Timer | undefined;
 }
 
@@ -70,6 +80,7 @@ export class Comparison {
   /** True if no vote has judged the state with which this replica has started. */
   isUnjudged = false;
   #isReplaying = true;
+  #newest: Round | undefined;
   /** The last past round that has compared the state. */
   #judge: Round | undefined;
   /** The first place at which the replay has differed from the votes. */
@@ -117,7 +128,12 @@ export class Comparison {
 
   onRoundEnd(end: RoundEnd): void {
     const own = { firstIndex: this.#firstIndex, skipped: this.#skipped, trail: this.#trail };
-    const round: Round = { ...end, ...own, isPast: this.#isReplaying, votes: new Map(), sentIn: undefined, timer: undefined };
+    const voting = { isAsked: this.#isFirstVoter, sentIn: undefined, silence: undefined, timer: undefined };
+    const round: Round = { ...end, ...own, ...voting, isPast: this.#isReplaying, votes: new Map() };
+    if (!round.isPast && !round.isAsked) this.#awaitFirstVote(round);
+    const aged = this.#rounds.get(end.round - TRAIL_ROUNDS);
+    if (aged?.isPast === false && aged.votes.size > 1 && aged.timer === undefined) aged.trail = { names: [], digests: [] };
+    this.#newest = round;
     this.#rounds.set(end.round, round);
     this.#begin(end.index, 0);
     if (round.isPast && end.state !== null) this.#judge = round;
@@ -133,15 +149,23 @@ export class Comparison {
   onVote(session: number, replica: string, [, number, results, state, trail, correction, hasCodec]: VoteRecord): void {
     const round = this.#rounds.get(number);
     if (round === undefined || correction !== this.#correction || (hasCodec ?? false) !== round.hasCodec) return;
-    round.votes.set(session, { replica, results, state, trail });
+    const vote = { replica, results, state, trail };
+    round.votes.set(session, vote);
+    round.silence?.cancel();
+    round.isAsked ||= !agrees(round, vote);
     if (!this.#isReplaying) this.#consider(round);
+  }
+
+  /** Lets this replica vote in the newest round, although nobody needs that vote. */
+  volunteer(): void {
+    if (this.#newest !== undefined) this.#newest.isAsked = true;
   }
 
   /** Returns the votes that this replica has not sent under this session. */
   takeVotes(session: number): VoteRecord[] {
     const votes: VoteRecord[] = [];
     for (const round of this.#rounds.values()) {
-      if (round.isPast || round.sentIn === session || round.votes.has(session)) continue;
+      if (round.isPast || !round.isAsked || round.sentIn === session || round.votes.has(session)) continue;
       round.sentIn = session;
       const state = round.state?.digest ?? null;
       votes.push([Type.VOTE, round.round, round.results, state, this.#trailBytes(round), this.#correction, round.hasCodec]);
@@ -151,13 +175,23 @@ export class Comparison {
 
   /** Returns true if a vote of this session is still missing from the log. */
   owesVote(session: number): boolean {
-    for (const { isPast, votes } of this.#rounds.values()) if (!isPast && !votes.has(session)) return true;
+    for (const { isPast, isAsked, votes } of this.#rounds.values()) if (!isPast && isAsked && !votes.has(session)) return true;
     return false;
   }
 
   /** Lets `takeVotes` return the missing votes again. */
   repeatVotes(): void {
     for (const round of this.#rounds.values()) round.sentIn = undefined;
+  }
+
+  get #isFirstVoter(): boolean {
+    return this.#log.replicas.slice(0, FIRST_VOTERS).includes(this.#log.replica);
+  }
+
+  #awaitFirstVote(round: Round): void {
+    const stepIn = (): void => void (round.isAsked ||= round.votes.size === 0);
+    round.silence = this.#clock.setTimer(VOTES_WAIT_MS, () => this.#host.afterBacklog(stepIn));
+    round.silence.unref?.();
   }
 
   #begin(afterIndex: number, skipped: number): void {
@@ -167,8 +201,8 @@ export class Comparison {
   }
 
   #trailBytes({ skipped, trail: { digests } }: Round): Uint8Array | null {
-    const { replicas, replica, entryBytesMax } = this.#log;
-    if (skipped > 0 || !replicas.slice(0, TRAIL_SENDERS).includes(replica)) return null;
+    const { entryBytesMax } = this.#log;
+    if (skipped > 0 || !this.#isFirstVoter) return null;
     const count = Math.min(digests.length, Math.floor(entryBytesMax / 4));
     const view = new DataView(new ArrayBuffer(2 * count));
     for (let at = 0; at < count; at++) view.setUint16(2 * at, digests[at] as number);
@@ -220,6 +254,7 @@ export class Comparison {
 
   #drop(round: Round): void {
     round.timer?.cancel();
+    round.silence?.cancel();
     this.#rounds.delete(round.round);
     if (round === this.#judge) this.#judge = undefined;
   }

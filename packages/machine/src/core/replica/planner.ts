@@ -15,7 +15,9 @@ import type { StateMemory } from './state-memory.js';
 /** The number of commands after which a round is ended without waiting. */
 const ROUND_COMMANDS = 32_768;
 /** The size of state that earns a millisecond between two comparisons of it. */
-const STATE_BYTES_PER_MS = 500;
+export const STATE_BYTES_PER_MS = 500;
+/** The same for a state without a second copy, whose comparison holds up the commands. */
+const SINGLE_COPY_BYTES_PER_MS = 50;
 /** The time by which each replica lets the one before it go first. */
 export const RANK_MS = 100;
 /** The longest wait for a timer without a look at the wall clock, which may jump. */
@@ -26,7 +28,7 @@ interface PlannerParts {
   readonly alarm: Alarm;
   readonly proposals: Proposals;
   readonly limits: Limits;
-  readonly memory?: Pick<StateMemory, 'spareBytes'>;
+  readonly memory?: Pick<StateMemory, 'spareBytes' | 'copies'>;
 }
 
 export class Planner {
@@ -55,7 +57,8 @@ export class Planner {
   planCheck({ round, index, roundIndex, measured, unmeasuredBytes, timeMs }: Ledger, rank: number, isUnjudged: boolean): void {
     const { clock, alarm, proposals, limits } = this.#parts;
     if (index === 0 || (index === measured.index && !isUnjudged)) return;
-    const stateWaitMs = measured.timeMs + measured.bytes / STATE_BYTES_PER_MS - timeMs;
+    const bytesPerMs = this.#parts.memory?.copies === 1 ? SINGLE_COPY_BYTES_PER_MS : STATE_BYTES_PER_MS;
+    const stateWaitMs = measured.timeMs + measured.bytes / bytesPerMs - timeMs;
     const bytesMax = Math.min(limits.stateBytesMax, measured.bytes + Math.max(0, this.#parts.memory?.spareBytes ?? Infinity));
     const mayBeFull = unmeasuredBytes > Math.max(bytesMax - measured.bytes, bytesMax / 8);
     // An idle round waits only to compare the state. Its first command makes a new plan.

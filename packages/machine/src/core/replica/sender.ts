@@ -9,7 +9,7 @@ import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
 import type { OrderedLog } from '../ordered-log.js';
 import { NEEDS_FORMAT_2 } from '../state/command-runner.js';
-import { formatOf, type Ledger, type Session } from '../state/ledger.js';
+import { formatOf, type Ledger, SESSION_IDLE_MS, type Session } from '../state/ledger.js';
 import { type Header, type HelloRecord, type LogRecord, Type } from '../state/records.js';
 import type { ReplicatedState } from '../state/replicated-state.js';
 import { pack } from '../values/tokens.js';
@@ -127,7 +127,11 @@ export class Sender {
   }
 
   sendVotes(): void {
-    for (const vote of this.#parts.comparison.takeVotes(this.session)) this.#appendRecords([vote]);
+    const { comparison, live } = this.#parts;
+    const { own } = this;
+    // A replica that only listens would lose its session. One vote keeps it.
+    if (own !== undefined && (live.ledger as Ledger).timeMs - own.lastSeenMs > SESSION_IDLE_MS / 2) comparison.volunteer();
+    for (const vote of comparison.takeVotes(this.session)) this.#appendRecords([vote]);
   }
 
   /** Proposes the version and the terms that all replicas have. Returns true once they hold. */

@@ -52,6 +52,16 @@ export function warnOfClock(warnings: Warnings, aheadMs: number, onClockAhead: '
   warnings.lasting('clock', { aheadMs }, `${fact}. ${advice}`);
 }
 
+/** Returns the words for a lag, which follow the name of what lags. */
+export function lagText(lagMs: number): string {
+  const advice = 'look for code that blocks the event loop, a lack of processor time, or a slow link to the servers';
+  return `is ${(lagMs / 1_000).toFixed(1)} s behind its log: ${advice}`;
+}
+
+export function warnOfLag(warnings: Warnings, lagMs: number): void {
+  warnings.event('lag', { lagMs }, `it ${lagText(lagMs)}`);
+}
+
 export function warnOfSilence(warnings: Warnings): void {
   const fact = 'it was counted as gone, so its monitors have fired and others may handle its effects';
   warnings.event('gone', {}, `${fact}. If it was only slow or cut off, raise goneAfterMs`);

@@ -11,7 +11,7 @@ import { missingCommands, noTimers, rewindTimers, type Timers, triggerMonitors }
 import { CROWDED_LIFETIME_MS, dropOldIds, forgetIds, ID_WINDOW_MS, noIds, rewindIds, sizeOfIds, type UsedIds } from './used-ids.js';
 
 /** The silence after which a session ends, unless it holds something. Its replica opens another. */
-const SESSION_IDLE_MS = 600_000;
+export const SESSION_IDLE_MS = 600_000;
 
 /** The limits on the outcomes that are kept for ids. They may be exceeded by a tenth. */
 const ANSWERS_MAX = 100_000;

@@ -1,5 +1,6 @@
 /** The queues, or the limiters, that a coordinator has open. Each stays until it closes. */
 import { RecipeError } from '@quorate/recipes';
+import type { NamedReplica } from '../lag.js';
 import { quoted } from '../names.js';
 
 /** The number of machines of one kind. Each has a replica, a watch and a znode here. */
@@ -8,7 +9,9 @@ const OPEN_MAX = 1_000;
 export interface Registered {
   readonly group: {
     readonly reporter: { leave(): Promise<void> };
+    readonly spec: Pick<NamedReplica, 'subject'>;
     readonly replica: {
+      readonly current: Pick<NamedReplica, 'replica'> | undefined;
       readonly problem: string | undefined;
       ready(): Promise<unknown>;
       close(reason: unknown): Promise<void>;
@@ -31,6 +34,12 @@ export class Registry<Open extends Registered> {
 
   get all(): Open[] {
     return [...this.#byName.values()];
+  }
+
+  get running(): NamedReplica[] {
+    return this.all.flatMap(({ group: { spec, replica } }) =>
+      replica.current ? { subject: spec.subject, replica: replica.current.replica } : [],
+    );
   }
 
   /** The reason why one of them has failed; undefined if all work. */

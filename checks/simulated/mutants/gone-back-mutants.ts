@@ -23,7 +23,13 @@ export const GONE_BACK_MUTANTS: readonly Mutant[] = [
     title: 'an update is written over a version that an earlier connection has shown',
     origin: ORIGIN,
     level: 'gone-back shared-value',
-    edits: [{ file: 'packages/recipes/src/values/cell.ts', find: '...alongside], now.connection);', replace: '...alongside]);' }],
+    edits: [
+      {
+        file: 'packages/recipes/src/values/cell.ts',
+        find: '...alongside], now.connection, checkContent);',
+        replace: '...alongside], undefined, checkContent);',
+      },
+    ],
     test: { file: 'packages/recipes/test/gone-back.test.ts', name: 'an update does not overwrite another value of the same version' },
     survives: 'rare: others must reach the same version between the read and the write of one update',
   },

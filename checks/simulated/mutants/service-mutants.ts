@@ -83,7 +83,7 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/service/src/coordinator/jobs/job.ts',
-        find: 'return this.#isCalledByRun ? Promise.resolve() : ended;',
+        find: 'return this.isCalledByRun ? Promise.resolve() : ended;',
         replace: 'return ended;',
       },
     ],

@@ -69,7 +69,7 @@ export function limiterOf({ sessions }: Context, { bounds, total }: LimiterBound
         signal,
         onGranted: bindContext((task, release) => resolve(perform(task, release))),
         onRefused: (retryAfterMs) => resolve({ isGranted: false, retryAfterMs }),
-        onFailure: (error) => resolve(Promise.reject(error).catch(sessions.explain)),
+        onFailure: (error) => resolve(sessions.paced(Promise.reject(error).catch(sessions.explain))),
       });
     });
   return { run } as Limiter;

@@ -8,6 +8,7 @@ import type { Registered } from '../members/registry.js';
 import { noRoomText } from '../memory/room.js';
 import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
+import { startInTurn } from '../turns.js';
 import { summarizeLimiter } from './limiter-summary.js';
 import { localRefusal, type TimeSample } from './local-refusal.js';
 import { footprintOf } from './machine/footprint.js';
@@ -142,7 +143,7 @@ export class Permits implements Registered {
   #onRefusal(ticket: number, refusal: Refusal): void {
     const call = this.#take(ticket, typeof refusal === 'number' ? 'refused' : 'error');
     // A caller that tries again at once must not keep the event loop from turning.
-    this.#context.sessions.clock.defer(() => {
+    startInTurn(this.#context.sessions.clock, () => {
       if (typeof refusal === 'number') call?.onRefused(refusal);
       else call?.onFailure(new RecipeError('FULL', noRoomText(this.group.spec.subject, refusal, 'use fewer keys or a shorter perMs')));
     });
@@ -153,7 +154,7 @@ export class Permits implements Registered {
       const waiting = this.#waiting.get(ticket);
       if (waiting === undefined || waiting.grantee === member) continue;
       waiting.grantee = member;
-      this.#context.sessions.clock.defer(() => member.withLease(() => this.#start(member, ticket)));
+      startInTurn(this.#context.sessions.clock, () => member.withLease(() => this.#start(member, ticket)));
     }
   }
 

@@ -4,6 +4,7 @@
  */
 import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/internal';
 import type { ArgumentsOf, ResultOf } from '@quorate/machine';
+import { pace } from '@quorate/ports/internal';
 import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { OpenReplica, Submitter } from '../reopening-replica.js';
 import type { LeaveArguments, MemberCommands, MemberTable } from './member-table.js';
@@ -64,7 +65,7 @@ export class Member<State extends MemberTable, C extends MemberCommands> {
     this.#untilLease ??= untilLeaseIsGood(client, { signal: this.ended })
       .catch((error) => this.end(error))
       .finally(() => (this.#untilLease = undefined));
-    void this.#untilLease.then(() => this.withLease(task));
+    void this.#untilLease.then(() => pace(client.clock, () => this.withLease(task)));
   }
 
   /** Gives back what this member has, and ends it when the log has that. Never rejects. */

@@ -15,6 +15,7 @@ export { checkSchema, describeIssues, validate } from './high-level/standard-sch
 export { withUnknownFields, withUnknownInItems } from './high-level/unknown-fields.js';
 export * from './index.js';
 export { checkedController } from './lease/checked-signal.js';
+export { isStall } from './lease/lease-signal.js';
 export { Listeners } from './listeners.js';
 export { ClientMachine } from './machine/client-machine.js';
 export { GoneBackError } from './machine/ephemeral-audit.js';

@@ -103,7 +103,7 @@ export abstract class SessionHolder {
       pathPrefixBytes: encodeUtf8(chroot ?? '').length,
       auditsEphemerals: true,
       onState: (state) => inRootContext(() => this.#onState(state)),
-      onLeaseOver: (code) => inRootContext(() => this.#lease.abort(code)),
+      onLeaseOver: (code, hasStalled) => inRootContext(() => this.#lease.abort(code, hasStalled)),
     });
     const rule = retryRule(options.retry);
     this.dispatch = new Dispatch({ machine: this.#machine, clock: this.clock, random: this.random, requestBytesMax, chroot, rule });

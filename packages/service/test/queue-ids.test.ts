@@ -1,7 +1,7 @@
 /** The ids that a queue keeps after their tasks have succeeded. */
 import { expect, test } from 'vitest';
-import { emptyQueue, type QueueContext, type StoredTask } from '../src/coordinator/queues/machine/state.js';
-import { forgetIds, isIdTaken, keepId, STEP_ENTRIES, USED_IDS_MAX } from '../src/coordinator/queues/machine/tasks.js';
+import { forgetIds, hasSucceeded, keepId, USED_IDS_MAX } from '../src/coordinator/queues/machine/ids.js';
+import { emptyQueue, type QueueContext, STEP_ENTRIES, type StoredTask } from '../src/coordinator/queues/machine/state.js';
 
 const DAY_MS = 86_400_000;
 
@@ -10,7 +10,7 @@ function start() {
   const delays: number[] = [];
   const at = (now: number) => ({ now, after: (delayMs: number) => void delays.push(delayMs) }) as unknown as QueueContext;
   const succeed = (id: number, now: number): boolean =>
-    keepId(state, { more: { id: String(id), idLifetimeMs: DAY_MS } } as StoredTask, at(now));
+    keepId(state, { extras: { id: String(id), idLifetimeMs: DAY_MS } } as StoredTask, at(now));
   return { state, delays, at, succeed };
 }
 
@@ -31,5 +31,5 @@ test('the newest million are kept, and an early loss of older ones is reported',
   const reports: number[] = [];
   for (let id = 1; id <= USED_IDS_MAX + STEP_ENTRIES; id++) if (succeed(id, 0)) reports.push(id);
   expect([reports, state.usedIds.size]).toEqual([[USED_IDS_MAX + STEP_ENTRIES], USED_IDS_MAX]);
-  expect([STEP_ENTRIES, STEP_ENTRIES + 1].map((id) => isIdTaken(state, String(id), 1))).toEqual([false, true]);
+  expect([STEP_ENTRIES, STEP_ENTRIES + 1].map((id) => hasSucceeded(state, String(id), 1))).toEqual([false, true]);
 });

@@ -3,7 +3,7 @@
  * session.
  */
 import { allowManyListeners } from '@quorate/ports/internal';
-import { ZooKeeperError } from '@quorate/protocol';
+import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { checkedController } from './checked-signal.js';
 
 export class LeaseSignal {
@@ -22,9 +22,14 @@ export class LeaseSignal {
     return this.#controller.signal;
   }
 
-  abort(code: 'CONNECTION_LOSS' | 'SESSION_EXPIRED'): void {
-    this.#controller.abort(new ZooKeeperError(code, reasons[code]));
+  abort(code: 'CONNECTION_LOSS' | 'SESSION_EXPIRED', hasStalled = false): void {
+    this.#controller.abort(new ZooKeeperError(code, reasons[hasStalled ? 'STALL' : code]));
   }
+}
+
+/** Returns true for the reason of a lease that is over because this process has stood still. */
+export function isStall(reason: unknown): boolean {
+  return isZooKeeperError(reason) && reason.message === reasons.STALL;
 }
 
 /** Returns a controller whose signal may have any number of the application's listeners. */
@@ -36,5 +41,6 @@ function newController(check: () => void): AbortController {
 
 const reasons = {
   CONNECTION_LOSS: 'the lease of the session is over: no leader has answered for two thirds of its timeout, so its ephemerals may go',
+  STALL: 'the lease of the session is over: this process was blocked or frozen. Raise sessionTimeoutMs to three times the longest block',
   SESSION_EXPIRED: 'the session has ended, and its ephemerals with it',
 } as const;

@@ -34,8 +34,12 @@ export interface LeaseOptions {
    * is connected.
    */
   readonly onDue: () => void;
-  /** Called when the lease is over, once after each time that `keep` has found it good. */
-  readonly onOver: () => void;
+  /**
+   * Called when the lease is over, once after each time that `keep` has found it good.
+   *
+   * @param hasStalled true if this process has stood still when it should have renewed the lease.
+   */
+  readonly onOver: (hasStalled: boolean) => void;
 }
 
 export class Lease {
@@ -57,6 +61,7 @@ export class Lease {
   #wallMarkedAt = -Infinity;
   #pingsUnanswered = 0;
   #timer: Timer | undefined;
+  #timerDueAt = Infinity;
 
   constructor(options: LeaseOptions) {
     this.#options = options;
@@ -130,7 +135,7 @@ export class Lease {
   look(): void {
     if (!this.#isReliedOn || this.#isOverTold || this.#holds) return;
     this.#isOverTold = true;
-    this.#options.onOver();
+    this.#options.onOver(this.#connected && this.#options.clock.now() - this.#timerDueAt > this.#timeoutMs / 10);
   }
 
   /**
@@ -162,7 +167,7 @@ export class Lease {
     this.#timer?.cancel();
     if (this.#isOverTold) return;
     this.#isOverTold = true;
-    this.#options.onOver();
+    this.#options.onOver(false);
   }
 
   get #holds(): boolean {
@@ -192,6 +197,7 @@ export class Lease {
     if (!this.#isReliedOn || this.#ended) return;
     this.#timer?.cancel();
     const at = Math.min(this.#isOverTold ? Infinity : this.#endsAt, this.#mayAsk ? this.#dueAt : Infinity);
+    this.#timerDueAt = at;
     if (at === Infinity) return;
     this.#timer = this.#options.clock.setTimer(Math.max(0, at - this.#options.clock.now()), () => this.#onTimer());
     this.#timer.unref?.();

@@ -48,7 +48,7 @@ export interface ClientMachineOptions
    * it good, and when the session ends.
    *
    * The code is CONNECTION_LOSS if no leader has answered for too long, and SESSION_EXPIRED if the
-   * session ends.
+   * session ends. `hasStalled` is true if this process has stood still meanwhile.
    */
-  readonly onLeaseOver?: ((code: Extract<ErrorName, 'CONNECTION_LOSS' | 'SESSION_EXPIRED'>) => void) | undefined;
+  readonly onLeaseOver?: ((code: Extract<ErrorName, 'CONNECTION_LOSS' | 'SESSION_EXPIRED'>, hasStalled: boolean) => void) | undefined;
 }

@@ -96,7 +96,7 @@ export class ClientMachine {
     this.#lease = new Lease({
       clock: this.#heartbeatClock,
       onDue: () => this.#askLeader(),
-      onOver: () => options.onLeaseOver?.(this.#isEnding ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS'),
+      onOver: (hasStalled) => options.onLeaseOver?.(this.#isEnding ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS', hasStalled),
     });
     this.#link = new ServerLink(options, {
       session: this.#session,

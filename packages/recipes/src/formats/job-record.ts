@@ -51,10 +51,14 @@ export interface RunRecord extends InstanceId, Failure {
   readonly startedAtMs: number;
   readonly endedAtMs?: number;
   readonly attempt: number;
-  /** The number of attempts so far that overlapped a shutdown. They do not use up the repeats. */
+  /** The number of attempts so far that a shutdown or an outage has ended. They are free. */
   readonly excused?: number | undefined;
   /** The number of earlier attempts that have failed. */
   readonly failures?: number | undefined;
+  /** The number of earlier attempts that were postponed. */
+  readonly postponements?: number | undefined;
+  /** True if this one has `failed` by a `PostponeError`, and so is no failure for `attempts`. */
+  readonly isPostponed?: true | undefined;
   /** True if somebody has asked for this attempt, outside the schedule. */
   readonly isRequested?: true | undefined;
   readonly outcome: JobOutcome;

@@ -18,9 +18,9 @@ export interface ObservedTask {
   readonly trace: string | undefined;
 }
 
-export const TASK_MISHAPS = ['retried', 'failed', 'rejected', 'interrupted', 'abandoned'] as const;
+export const FAILURE_KINDS = ['retried', 'failed', 'rejected', 'interrupted', 'abandoned', 'postponed'] as const;
 
-export type TaskMishap = (typeof TASK_MISHAPS)[number];
+export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 export interface QueueFigures extends TaskCounts {
   readonly isPaused: boolean;
@@ -61,7 +61,7 @@ export interface Metrics {
   leading(name: string, change: -1 | 0 | 1): void;
   /** @param read is called at each scrape. It returns undefined while there is no replica. */
   queueOpened(queue: string, read: () => QueueFigures | undefined): void;
-  mishap(queue: string, kind: TaskMishap, tasks?: number): void;
+  countFailure(queue: string, kind: FailureKind, tasks?: number): void;
   limiterOpened(limiter: string, read: () => LimiterFigures): void;
   /** @param read returns undefined while this instance holds no copy of the machine. */
   memoryOpened(path: string, read: () => MemoryFigures | undefined): void;

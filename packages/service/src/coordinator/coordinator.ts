@@ -211,9 +211,13 @@ export class Coordinator implements AsyncDisposable {
    * mails.work(({ data, signal }) => sendMail(data.to, { signal }), { concurrency: 10 });
    * await mails.add({ to: 'ann@example.com' });
    */
-  queue<Input, T>(name: string, schema: StandardSchema<Input, T>, options?: QueueOptions): Promise<Queue<T, Input>>;
+  queue<Input, T, Result = unknown>(
+    name: string,
+    schema: StandardSchema<Input, T>,
+    options?: QueueOptions<Result>,
+  ): Promise<Queue<T, Input, Result>>;
   /** Opens a queue that takes any JSON. Nothing checks that its data has the type `T`. */
-  queue<T = unknown>(name: string, schema?: undefined, options?: QueueOptions): Promise<Queue<T>>;
+  queue<T = unknown, Result = unknown>(name: string, schema?: undefined, options?: QueueOptions<Result>): Promise<Queue<T, T, Result>>;
   async queue(name: string, schema: StandardSchema = ANY_JSON, options: QueueOptions = {}): Promise<Queue<unknown>> {
     checkName('a queue', name);
     checkSchema('schema', schema);

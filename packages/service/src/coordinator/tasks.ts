@@ -3,6 +3,7 @@ import { type Client, checkedController, onAbort } from '@quorate/client/interna
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes/internal';
+import { fieldOf } from './runs/failure.js';
 
 const RELEASED = new RecipeError('RELEASED', 'the callback has ended, so it holds nothing any more');
 
@@ -101,5 +102,5 @@ export class Tasks {
 
 /** Returns true if an error only says that the signal has aborted. */
 export function isCausedBy(signal: AbortSignal, error: unknown): boolean {
-  return signal.aborted && (error === signal.reason || (error as Error | undefined)?.name === 'AbortError');
+  return signal.aborted && (error === signal.reason || fieldOf(error, 'name') === 'AbortError');
 }

@@ -4,12 +4,12 @@ import type { Clock } from '@quorate/ports';
 import { Counter, Gauge, Histogram, type Metric, type Registry } from 'prom-client';
 import {
   type Activity,
+  FAILURE_KINDS,
+  type FailureKind,
   type LimiterFigures,
   type MemoryFigures,
   type Metrics,
   type QueueFigures,
-  TASK_MISHAPS,
-  type TaskMishap,
   type WaitOutcome,
 } from '../coordinator/context.js';
 
@@ -79,7 +79,7 @@ export class PromMetrics implements Metrics {
   readonly #durations: Partial<Record<Activity, Histogram>> = {};
   readonly #skipped: Counter;
   readonly #leaders: Gauge;
-  readonly #mishaps: Counter;
+  readonly #failures: Counter;
   readonly #permits: Histogram;
 
   constructor(registry: Registry, clock: Clock, state: StateReader) {
@@ -102,7 +102,7 @@ export class PromMetrics implements Metrics {
     this.#gauges('quorate_queue', QUEUE_GAUGES, 'max', this.#queues);
     this.#duration('queue.add', 'quorate_queue_add_seconds', 'Time until an add was answered');
     this.#duration('task', 'quorate_queue_run_seconds', 'Duration of the runs of tasks in this instance');
-    this.#mishaps = this.#counter('quorate_queue_failures_total', 'Runs of tasks that have not succeeded', ['name', 'kind']);
+    this.#failures = this.#counter('quorate_queue_failures_total', 'Runs of tasks that have not succeeded', ['name', 'kind']);
     this.#gauges('quorate_limiter', LIMITER_GAUGES, 'sum', this.#limiters);
     this.#gauges('quorate_memory_used', MEMORY_GAUGES, 'max', this.#memories);
     this.#permits = this.#histogram('quorate_limiter_wait_seconds', 'Time until a request for a permit was answered', ['name', 'outcome']);
@@ -127,11 +127,11 @@ export class PromMetrics implements Metrics {
   queueOpened(name: string, read: () => QueueFigures | undefined): void {
     this.#queues.set(name, read);
     // Without a count of 0, Prometheus sees no increase at the first failure.
-    for (const kind of TASK_MISHAPS) this.mishap(name, kind, 0);
+    for (const kind of FAILURE_KINDS) this.countFailure(name, kind, 0);
   }
 
-  mishap(name: string, kind: TaskMishap, tasks = 1): void {
-    this.#mishaps.inc({ name, kind }, tasks);
+  countFailure(name: string, kind: FailureKind, tasks = 1): void {
+    this.#failures.inc({ name, kind }, tasks);
   }
 
   limiterOpened(name: string, read: () => LimiterFigures): void {

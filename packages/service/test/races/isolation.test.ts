@@ -14,7 +14,7 @@ async function start(...names: string[]) {
       queue.work(({ signal }) => world.sleep(Infinity, signal));
       await world.settled(queue.add(null, { id: name }));
     }
-    await world.pass(10);
+    await world.pass(1_500);
     await world.settled(client().close());
   }
   const member = await joinByWire(world);
@@ -29,7 +29,7 @@ async function start(...names: string[]) {
     await world.settled(queue.pause());
     queue.work(work, { concurrency: 5 });
   }
-  await world.pass(10);
+  await world.pass(1_500);
   return { world, member, queues, queue: queues[0] as Queue<unknown>, events };
 }
 
@@ -57,7 +57,7 @@ test('a death during its run uses up an attempt', async () => {
   await world.pass(10);
   await world.settled(member.client().close());
   await world.pass(10);
-  expect(await world.settled(other.find('a'))).toMatchObject({ state: 'waiting', attempt: 2 });
+  expect(await world.settled(other.find('a'))).toMatchObject({ state: 'deferred', attempt: 2 });
 });
 
 test('it begins only when the log says so, because it may end the process at once', async () => {

@@ -26,22 +26,29 @@ describe('a queue', () => {
       ...queue,
       add: (...tasks: object[]) => queue.apply('add', { tasks: tasks.map((task) => ({ data: '0', ...task })), tasksMax: 9, bytesMax: 999 }),
       join: (member: string, settings = {}) => queue.apply('join', { ...workerOf(member), ...settings }),
-      die: (member: string) => queue.apply('leave', { member, isOrderly: false }),
+      /** Lets a worker die, and the pause after that pass. */
+      die(member: string) {
+        queue.apply('leave', { member, isOrderly: false });
+        for (let timer = queue.timers.shift(); timer !== undefined; timer = queue.timers.shift()) queue.apply(timer[1], timer[2]);
+      },
       running: () => [...queue.state.running.keys()],
     };
   }
 
-  test.each(['start', 'isolate', 'succeed', 'fail', 'reject', 'giveBack'])('ignores %s for a run that the sender does not have', (name) => {
-    const { add, join, die, apply, copy } = start();
-    add({});
-    join('old');
-    die('old');
-    join('new');
-    join('idle');
-    const before = copy();
-    for (const [member, token] of Object.entries({ old: 1, new: 1, idle: 2 })) apply(name, { member, token, tokens: [token], failure });
-    expect(copy()).toEqual(before);
-  });
+  test.each(['start', 'isolate', 'succeed', 'fail', 'reject', 'giveBack', 'interrupt', 'blame'])(
+    'ignores %s for a run that the sender does not have',
+    (name) => {
+      const { add, join, die, apply, copy } = start();
+      add({});
+      join('old');
+      die('old');
+      join('new');
+      join('idle');
+      const before = copy();
+      for (const [member, token] of Object.entries({ old: 1, new: 1, idle: 2 })) apply(name, { member, token, tokens: [token], failure });
+      expect(copy()).toEqual(before);
+    },
+  );
 
   test.each<[string, unknown]>([
     ['join', workerOf('w')],
@@ -49,7 +56,10 @@ describe('a queue', () => {
     ['isolate', { member: 'w', token: 1 }],
     ['leave', { member: 'gone', isOrderly: false }],
     ['retire', 'gone'],
-    ['due', { number: 1 }],
+    ['due', { sequence: 1 }],
+    ['claim', { member: 'w', sequences: [1] }],
+    ['takeNotices', { member: 'gone', done: [1] }],
+    ['stopWaiting', ['gone']],
     ['retry', 'gone'],
     ['remove', 'gone'],
     ['retry', 'a'],
@@ -99,21 +109,21 @@ describe('a queue', () => {
   });
 
   test('counts a run for the rate whose worker has died without a word', () => {
-    const { add, join, die, timers } = start();
+    const { add, join, die, state } = start();
     join('w', { bounds: { atOnce: 1, count: 1, perMs: 100 } });
     add({});
     die('w');
-    expect(timers).toEqual([[100, 'refill', 1]]);
+    expect(state.startsInWindow).toEqual({ reserved: 0, startsMs: [0] });
   });
 
-  test('does not blame a task for a death before it has begun to run alone', () => {
+  test('counts no further death at a worker that has not announced the run', () => {
     const { state, add, join, die } = start();
     add({});
     for (const member of 'abcde') {
       join(member, { attempts: 1 });
       die(member);
     }
-    expect(state.waiting.get(1)?.more).toEqual({ deaths: 2 });
+    expect(state.waiting.get(1)?.extras).toEqual({ deaths: 1 });
   });
 });
 

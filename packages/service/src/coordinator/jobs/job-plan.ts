@@ -65,13 +65,14 @@ function stepInPause({ schedule, catchUp }: Pick<JobRules, 'schedule' | 'catchUp
 }
 
 /** Returns true if `rerun` makes another attempt at a run. */
-export function isRepeated({ outcome, attempt, excused = 0, failures = 0 }: RunRecord): boolean {
-  return outcome === 'interrupted' && attempt - excused < ATTEMPTS_MAX + failures && attempt < ATTEMPTS_IN_ALL_MAX + failures;
+export function isRepeated({ outcome, attempt, excused = 0, failures = 0, postponements = 0 }: RunRecord): boolean {
+  const interrupted = attempt - failures - postponements;
+  return outcome === 'interrupted' && interrupted - excused < ATTEMPTS_MAX && interrupted < ATTEMPTS_IN_ALL_MAX;
 }
 
 /** Returns the number of attempts of a run that have failed, up to and including this one. */
-export function failuresOf({ outcome, failures = 0 }: RunRecord): number {
-  return outcome === 'failed' ? failures + 1 : failures;
+export function failuresOf({ outcome, failures = 0, isPostponed }: RunRecord): number {
+  return outcome === 'failed' && !isPostponed ? failures + 1 : failures;
 }
 
 /** Returns the time from which this instance makes another attempt at a run, if it does. */

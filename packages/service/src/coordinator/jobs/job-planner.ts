@@ -66,7 +66,7 @@ export type Notice =
   | { readonly type: 'outranked' | 'rescheduled'; readonly other: JobRecord };
 
 /** The part of a run that is known before its claim. */
-type PlannedRun = Pick<RunRecord, 'scheduledAtMs' | 'attempt' | 'excused' | 'failures' | 'isRequested'>;
+type PlannedRun = Pick<RunRecord, 'scheduledAtMs' | 'attempt' | 'excused' | 'failures' | 'postponements' | 'isRequested'>;
 
 /** A write or a claim, which also creates the marker of a run. */
 export type Decision = { readonly notice?: Notice | undefined } & (
@@ -295,7 +295,8 @@ function writeBack(lost: JobRecord): Decision {
 
 function repeat(record: JobRecord, last: RunRecord, isRequested?: true): Decision {
   const { scheduledAtMs, attempt, excused } = last;
-  const run = { scheduledAtMs, attempt: attempt + 1, excused, failures: failuresOf(last) || undefined, isRequested };
+  const postponements = last.isPostponed ? (last.postponements ?? 0) + 1 : last.postponements;
+  const run = { scheduledAtMs, attempt: attempt + 1, excused, failures: failuresOf(last) || undefined, postponements, isRequested };
   return { type: 'claim', record: { ...record, skips: [] }, run };
 }
 

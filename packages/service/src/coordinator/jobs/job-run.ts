@@ -5,6 +5,7 @@ import { dateOf, TIME_MS_MAX } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
+import { type Cost, endOf, type StopCause } from '../runs/ends.js';
 import { failureOf, textOf } from '../runs/failure.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
@@ -18,7 +19,7 @@ export interface JobRun {
   readonly signal: AbortSignal;
   /**
    * A signal that aborts when `close` or `stop` is called, while the run still has time to save its
-   * progress. A task that then throws its reason counts as interrupted, and uses up no attempt.
+   * progress. A task that then throws counts as interrupted, and uses up no attempt.
    */
   readonly stopping: AbortSignal;
   /** A number greater than that of every earlier run. */
@@ -26,6 +27,14 @@ export interface JobRun {
   /** 1, or more if the run is repeated because of `attempts` or `rerun`. */
   readonly attempt: number;
 }
+
+const OUTCOMES: Readonly<Record<Cost, RunRecord['outcome']>> = {
+  nothing: 'succeeded',
+  attempt: 'failed',
+  postponement: 'failed',
+  interruption: 'interrupted',
+  death: 'interrupted',
+};
 
 interface RunOptions {
   readonly name: string;
@@ -43,7 +52,8 @@ export class Run {
   readonly #context: Context;
   readonly #options: RunOptions;
   readonly #attempt: Attempt;
-  #isExcused = false;
+  /** The cost of the run. While it goes on, that which it has if the process is killed. */
+  #cost: Cost = endOf({ exit: 'lost' }).cost;
   #ended: RunRecord | undefined;
 
   constructor(context: Context, options: RunOptions) {
@@ -56,17 +66,13 @@ export class Run {
   /** The run as it stands. */
   get record(): RunRecord {
     const record = this.#ended ?? this.#options.record;
-    return this.#isExcused && record.outcome !== 'failed' ? { ...record, excused: (record.excused ?? 0) + 1 } : record;
+    return this.#cost === 'interruption' ? { ...record, excused: (record.excused ?? 0) + 1 } : record;
   }
 
   /** Tells the task that its job is stopped. */
-  stop(reason: unknown): void {
-    this.#attempt.stop(reason);
-  }
-
-  /** Notes that an interruption is not the fault of the task. */
-  excuse(): void {
-    this.#isExcused = true;
+  stop(reason: unknown, cause: StopCause): void {
+    this.#attempt.stop(reason, cause);
+    if (this.#ended === undefined) this.#cost = endOf({ exit: 'lost', stop: this.#attempt.stopCause }).cost;
   }
 
   /** Runs the task. Never rejects. */
@@ -85,23 +91,23 @@ export class Run {
     await inTurn(sessions.clock, () => this.#recordResult(result));
   }
 
-  #recordResult(result: AttemptResult): void {
+  #recordResult({ cost, thrown, reason, repeatsReason }: AttemptResult): void {
     const { record, task } = this.#options;
-    const { outcome } = result;
-    const thrown = outcome === 'failed' ? result : outcome === 'interrupted' ? result.thrown : undefined;
+    const outcome = OUTCOMES[cost];
+    const isPostponed = cost === 'postponement' || undefined;
     const failure = thrown && failureOf(thrown.err);
     let cause = failure?.cause;
     const endedAtMs = this.#context.sessions.clock.wallNow();
-    const retryAtMs = outcome === 'failed' ? this.#retryAtMs(result.err, endedAtMs) : undefined;
-    if (retryAtMs !== undefined) this.#log('warn', `has failed, and is tried again in ${retryAtMs - endedAtMs} ms`, { err: thrown?.err });
-    else if (thrown !== undefined && !(outcome === 'interrupted' && result.repeatsReason))
-      this.#log('error', 'has failed', { err: thrown.err });
+    const retryAtMs = outcome === 'failed' ? this.#retryAtMs(thrown?.err, endedAtMs) : undefined;
+    const fact = isPostponed ? 'is postponed' : 'has failed';
+    if (retryAtMs !== undefined) this.#log('warn', `${fact}, and is tried again in ${retryAtMs - endedAtMs} ms`, { err: thrown?.err });
+    else if (thrown !== undefined && !(outcome === 'interrupted' && repeatsReason)) this.#log('error', fact, { err: thrown.err });
     if (outcome === 'interrupted') {
-      this.#log('warn', 'was interrupted', { reason: textOf(result.reason) });
-      if (result.wasStopped) this.excuse();
-      cause ??= failureOf(result.reason).error;
+      this.#log('warn', 'was interrupted', { reason: textOf(reason) });
+      cause ??= failureOf(reason).error;
     }
-    this.#ended = { ...record, ...failure, cause, outcome, endedAtMs, retryAtMs };
+    this.#cost = cost;
+    this.#ended = { ...record, ...failure, cause, outcome, endedAtMs, retryAtMs, isPostponed };
     task.end();
   }
 

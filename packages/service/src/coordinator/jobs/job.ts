@@ -8,6 +8,7 @@ import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol/internal';
 import { type JobRecord, RecipeError, type RunRecord, untilLeaseIsGood } from '@quorate/recipes/internal';
 import { quoted } from '../names.js';
+import type { StopCause } from '../runs/ends.js';
 import { inTurn } from '../turns.js';
 import { type JobHandle, SharedJob } from './job-handle.js';
 import { logIfGivenUp, logIfOvertaken, logNotice } from './job-log.js';
@@ -101,14 +102,14 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     let end!: () => void;
     this.#stopped = { reason, ended: new Promise((resolve) => (end = resolve)), end };
     this.#deciding?.abort(reason);
-    this.#current?.run.stop(reason);
+    this.#stopRun(reason, this.isCalledByRun ? 'ownStop' : 'shutdown');
     this.#endIfStopped();
     return this.#stopped.ended;
   }
 
   /** Withdraws the job for a shutdown. Its run uses up no attempt, unless it has asked for that. */
   close(reason: RecipeError): Promise<void> {
-    if (this.#current !== undefined && !this.isCalledByRun) this.#excuse(this.#current);
+    this.#stopRun(reason, this.isCalledByRun ? 'ownClose' : 'shutdown');
     return this.withdraw(reason);
   }
 
@@ -209,8 +210,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     const current: ActiveRun = { run, claim, before, needsRecording: false };
     assert(this.#current === undefined, 'an instance has one run of a job at a time');
     this.#current = current;
-    if (this.#stopped !== undefined) run.stop(this.#stopped.reason);
-    if (this.#jobs.isClosing) this.#excuse(current);
+    if (this.#stopped !== undefined) this.#stopRun(this.#stopped.reason, 'shutdown');
     void inTurn(client.clock, () => run.perform(this.#work)).then(() => this.#requestRecording(current));
   }
 
@@ -226,10 +226,11 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     }
   }
 
-  /** Records the excuse at once, because the process may be killed before the task ends. */
-  #excuse(current: ActiveRun): void {
-    current.run.excuse();
-    if (this.#rules.rerun) this.#requestRecording(current);
+  /** Records a shutdown at once, because the process may be killed before the task ends. */
+  #stopRun(reason: unknown, cause: StopCause): void {
+    const current = this.#current;
+    current?.run.stop(reason, cause);
+    if (current?.run.record.outcome === 'running' && this.#rules.rerun) this.#requestRecording(current);
   }
 
   #requestRecording(current: ActiveRun): void {

@@ -34,7 +34,7 @@ export function unlink<Key>(chain: Chain<Key>, links: Links<Key>, key: Key): voi
 }
 
 /** Returns an entry that has to exist. */
-export function existing<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key): Value {
+export function existing<Key, Value>(map: Pick<ReadonlyMap<Key, Value>, 'get'>, key: Key): Value {
   const value = map.get(key);
   assert(value !== undefined, 'the state has every entry that it refers to');
   return value;

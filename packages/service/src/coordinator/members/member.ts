@@ -39,6 +39,11 @@ export class Member<State extends MemberTable, C extends MemberCommands> {
     return this.#ending.signal;
   }
 
+  /** The state as its replica has it now. */
+  get state(): State {
+    return this.#opened.state;
+  }
+
   /** Submits a command. Resolves with undefined if that fails, which ends this member. */
   send<Name extends keyof C & string>(name: Name, args: ArgumentsOf<C[Name]>): Promise<ResultOf<C[Name]> | undefined> {
     return this.#opened.replica.submit(name, args).catch((error) => void this.end(error));
@@ -69,10 +74,12 @@ export class Member<State extends MemberTable, C extends MemberCommands> {
   }
 
   /** Gives back what this member has, and ends it when the log has that. Never rejects. */
-  async leave(reason: RecipeError): Promise<void> {
+  async leave(reason: RecipeError): Promise<ResultOf<C['leave']> | undefined> {
     const args: LeaveArguments = { member: this.znode.name, isOrderly: true };
-    if (!this.ended.aborted) await submitLeave<C>(this.#opened.replica, args).catch((error) => this.end(error));
+    if (this.ended.aborted) return undefined;
+    const left = await submitLeave<C>(this.#opened.replica, args).catch((error) => void this.end(error));
     this.end(reason);
+    return left;
   }
 
   /** Gives up the znode. Whoever sees that lets the member leave, unless it has left. */

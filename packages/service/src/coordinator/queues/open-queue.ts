@@ -1,16 +1,21 @@
 /** A queue as this instance has it open: one replica, which all its producers and workers share. */
 import type { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
+import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
 import { namedPath, quoted } from '../names.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
-import type { QueueState } from './machine/state.js';
+import { figuresOf, queries } from './queries.js';
 import { QueueLog } from './queue-log.js';
 import { executeQueueOrder, summarizeQueue } from './queue-summary.js';
+import { Results } from './results.js';
 import { TaskSubmitter } from './task-submitter.js';
-import { figuresOf } from './views.js';
+import { type AnyQueue, viewOf } from './view.js';
 import { Worker, type WorkerConfig } from './worker.js';
+
+export type QueueGroup = MemberGroup<AnyQueue, QueueCommands, typeof queries>;
+export type QueueMember = Member<AnyQueue, QueueCommands>;
 
 /** Runs work after all that it was given before. The queues of a coordinator share one. */
 export type Isolation = (work: () => Promise<void>) => Promise<void>;
@@ -22,10 +27,11 @@ export function isolation(): Isolation {
 
 export class OpenQueue implements Registered {
   readonly name: string;
-  readonly group: MemberGroup<QueueState, QueueCommands>;
+  readonly group: QueueGroup;
   readonly log: QueueLog;
   readonly isolated: Isolation;
   readonly submitter: TaskSubmitter;
+  readonly results: Results;
   readonly #context: Context;
   readonly #workers = new Set<Worker>();
 
@@ -35,11 +41,14 @@ export class OpenQueue implements Registered {
     this.name = name;
     this.isolated = isolated;
     this.log = new QueueLog(context, name);
-    const reporting = { summarize: (state: QueueState) => summarizeQueue(name, state), execute: executeQueueOrder };
-    this.group = new MemberGroup(context, { machine: queueMachine, path, subject: `the queue ${quoted(name)}`, ...reporting }, (left) =>
-      this.log.workerDied(left),
+    const reporting = { summarize: (state: AnyQueue) => summarizeQueue(name, viewOf(state)), queries, execute: executeQueueOrder };
+    this.group = new MemberGroup<AnyQueue, QueueCommands, typeof queries>(
+      context,
+      { machine: queueMachine, path, subject: `the queue ${quoted(name)}`, ...reporting },
+      (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);
+    this.results = new Results(context, this.group);
     const { replica } = this.group;
     context.metrics?.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
   }
@@ -56,11 +65,12 @@ export class OpenQueue implements Registered {
   }
 
   retire(reason: RecipeError): void {
-    for (const worker of this.#workers) worker.retire(reason);
+    for (const worker of this.#workers) worker.retire(reason, 'ownClose');
   }
 
   async leave(reason: RecipeError): Promise<void> {
     this.submitter.flush();
+    this.results.close(reason);
     await Promise.all([...[...this.#workers].map((worker) => worker.leave(reason)), this.group.replica.flushed()]);
   }
 }

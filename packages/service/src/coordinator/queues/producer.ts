@@ -1,27 +1,35 @@
 /** Checks the tasks for a queue, and hands them on in the order of the calls. */
 import { type SchemaResult, type StandardSchema, validate } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
-import { checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
+import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import { msOfDate } from '../../dates.js';
 import { type AbortOptions, checkOptionalKey } from '../arguments.js';
 import type { Context } from '../context.js';
-import type { Capacity, NewTask } from './machine/queue-machine.js';
-import { OWN_ID_PREFIX, sizeOf } from './machine/tasks.js';
+import { type RetryOptions, retryRulesOf } from '../runs/retries.js';
+import type { Capacity, TaskWithOptions } from './machine/admission.js';
+import { sizeOf } from './machine/footprint.js';
+import { OWN_ID_PREFIX } from './machine/ids.js';
 import type { OpenQueue } from './open-queue.js';
 import type { AddedTask } from './task-submitter.js';
 
-/** The length of the longest JSON of a task. As UTF-8 it fits into a command. */
-const DATA_LENGTH_MAX = 128 * 1024;
+/** The length of the longest JSON of a task or a result. As UTF-8 it fits into a command. */
+export const DATA_LENGTH_MAX = 128 * 1024;
 
 const PRIORITY_MAX = 1_000;
 
 /** The difference between two clocks that is taken for normal. */
 const SKEW_MS_MAX = 60_000;
 
-export interface AddOptions extends AbortOptions {
+/** `attempts` and `backoff` take the place of the worker's, for this task. */
+export interface AddOptions extends AbortOptions, Pick<RetryOptions, 'attempts' | 'backoff'> {
   /** A name for the task. While the queue knows it, another `add` with it adds nothing. */
   readonly id?: string | undefined;
+  /**
+   * If true, the task takes the place of the one with its id, or follows that if it runs. An
+   * earlier success of the id does not matter.
+   */
+  readonly replace?: boolean | undefined;
   /** Tasks with one key run one after the other, in order. Keys take turns. */
   readonly key?: string | undefined;
   /** The time before which the task does not start. */
@@ -37,7 +45,14 @@ export interface ProducerSettings extends Capacity {
   readonly idLifetimeMs: number;
 }
 
-const OPTIONS = ['id', 'key', 'at', 'delayMs', 'priority', 'signal'];
+const OPTIONS = ['id', 'replace', 'key', 'at', 'delayMs', 'priority', 'attempts', 'backoff', 'signal'];
+
+interface Origin {
+  /** The context of the caller's span. */
+  readonly trace: string | undefined;
+  /** The name of the call, if it waits for the result. */
+  readonly waiter?: string;
+}
 
 export class Producer {
   readonly #clock: Clock;
@@ -52,8 +67,7 @@ export class Producer {
     this.#settings = settings;
   }
 
-  /** @param trace the context of the caller's span. */
-  add(input: unknown, options: AddOptions | undefined, trace: string | undefined): Promise<AddedTask> {
+  add(input: unknown, options: AddOptions | undefined, origin: Origin): Promise<AddedTask> {
     return new Promise((resolve, reject) => {
       const subject = `a task of ${this.#queue.group.spec.subject}`;
       const data = jsonOf(subject, input);
@@ -61,7 +75,7 @@ export class Producer {
         const fact = `${subject} has ${data.length} characters as JSON, and may have ${DATA_LENGTH_MAX}`;
         throw new RecipeError('INVALID_DATA', `${fact}: store the data elsewhere, and add a task that names it`);
       }
-      const task = options === undefined && trace === undefined ? data : this.#taskOf(data, trace, options);
+      const task = options === undefined && (origin.trace ?? origin.waiter) === undefined ? data : this.#taskOf(data, origin, options);
       const bytes = sizeOf(data, typeof task === 'string' ? null : task);
       const accept = (result: SchemaResult<unknown>): void => {
         outputOf(`${subject}, as JSON,`, result);
@@ -80,8 +94,8 @@ export class Producer {
     });
   }
 
-  #taskOf(data: string, trace: string | undefined, options: AddOptions = {}): NewTask {
-    checkOptions('add', options, OPTIONS);
+  #taskOf(data: string, { trace, waiter }: Origin, options: AddOptions = {}): TaskWithOptions {
+    checkOptions(waiter === undefined ? 'add' : 'run', options, OPTIONS);
     const { id, key, at, delayMs, priority = 0 } = options;
     checkOptionalKey('id', id);
     checkOption(id !== '', 'id', 'a name, or undefined', id);
@@ -103,6 +117,23 @@ export class Producer {
       ...(untilAtMs > SKEW_MS_MAX && { delayMs: untilAtMs }),
       ...(delayMs !== undefined && { delayMs: Math.ceil(delayMs) }),
       ...(trace !== undefined && { trace }),
+      ...(waiter !== undefined && { waiter }),
+      ...this.#rulesOf(options),
     };
+  }
+
+  /** Checks the options that version 1 of the machine would ignore. */
+  #rulesOf({ id, replace = false, attempts, backoff }: AddOptions): Pick<TaskWithOptions, 'replace' | 'attempts' | 'backoff'> {
+    if (replace === false && attempts === undefined && backoff === undefined) return {};
+    checkBoolean('replace', replace);
+    checkOption(!replace || id !== undefined, 'id', 'given if replace is true', id);
+    const { firstMs, maxMs } = retryRulesOf({ attempts, backoff }, { attempts: 1 });
+    const rules = {
+      ...(replace && { replace }),
+      ...(attempts !== undefined && { attempts }),
+      ...(backoff && { backoff: { firstMs, maxMs } }),
+    };
+    this.#queue.group.replica.requireVersion(2, `the option ${Object.keys(rules)[0]} of add`);
+    return rules;
   }
 }

@@ -2,8 +2,10 @@
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { textOf } from '../runs/failure.js';
-import type { LeftWorker } from './machine/queue-machine.js';
-import { USED_IDS_MAX } from './machine/tasks.js';
+import { USED_IDS_MAX } from './machine/ids.js';
+import { NOTICE_DEATHS_MAX } from './machine/notices.js';
+import type { Casualty } from './machine/runs.js';
+import type { LeftWorker } from './machine/worker-commands.js';
 
 /** The least time between two lines about the same lasting trouble. */
 const REPEAT_MS = 60_000;
@@ -27,33 +29,62 @@ export class QueueLog {
   }
 
   failed(run: LoggedRun, err: unknown, pauseMs: number | undefined): void {
-    this.#context.metrics?.mishap(this.#queue, pauseMs === undefined ? 'failed' : 'retried');
+    this.#context.metrics?.countFailure(this.#queue, pauseMs === undefined ? 'failed' : 'retried');
     if (pauseMs === undefined) this.#ofTask('error', run, `has failed in attempt ${run.attempt}, which was its last`, { err });
     else this.#ofTask('warn', run, `has failed in attempt ${run.attempt}, and is tried again in ${pauseMs} ms`, { err });
   }
 
+  postponed(run: LoggedRun, err: unknown, pauseMs: number | undefined): void {
+    this.#context.metrics?.countFailure(this.#queue, 'postponed');
+    if (this.#isDue('postponed')) this.#ofTask('warn', run, `is postponed for ${pauseMs} ms. This is logged once a minute`, { err });
+  }
+
+  /** Logs the error of a task that was cancelled or replaced. */
+  withdrawn(run: LoggedRun, err: unknown): void {
+    this.#ofTask('warn', run, `is cancelled or replaced, and does not run again: ${textOf(err)}`, { err });
+  }
+
+  handlerFailed(run: LoggedRun, err: unknown): void {
+    this.#ofTask('error', run, 'has failed, and so has its onFailed, which is not called again', { err });
+  }
+
+  /** Logs what a worker does in place of something that needs version 2. */
+  notYet(what: string, meanwhile: string): void {
+    const cause = "an instance with Quorate 0.4, or with the option compatibleWith: '0.4', has it open";
+    if (this.#isDue(what))
+      this.#warn(`${what} cannot be used yet with ${this.#subject}, because ${cause}. Until those are gone, ${meanwhile}`);
+  }
+
   rejected(run: LoggedRun, err: unknown): void {
-    this.#context.metrics?.mishap(this.#queue, 'rejected');
-    this.#ofTask('error', run, 'is rejected, and kept: deploy a schema that accepts it, or remove it', { err });
+    this.#context.metrics?.countFailure(this.#queue, 'rejected');
+    this.#ofTask('error', run, 'is rejected, and kept for a worker whose schema accepts it: deploy one, or remove the task', { err });
   }
 
   interrupted(run: LoggedRun, reason: string, err: unknown): void {
-    this.#context.metrics?.mishap(this.#queue, 'interrupted');
+    this.#context.metrics?.countFailure(this.#queue, 'interrupted');
     this.#ofTask('warn', run, 'was interrupted, and will run again', err === undefined ? { reason } : { reason, err });
   }
 
   workerDied(left: LeftWorker | undefined): void {
-    if (left === undefined || left.runs === 0) return;
-    const { host, pid, runs, failed, dropped } = left;
+    if (left === undefined) return;
+    const { host, pid, runs, failed, unnotified } = left;
     const { logger, metrics } = this.#context;
-    metrics?.mishap(this.#queue, 'abandoned', failed === undefined ? runs : runs - 1);
-    if (failed !== undefined) metrics?.mishap(this.#queue, 'failed');
     const fields = { queue: this.#queue, instance: { host, pid } };
     const worker = `the instance ${quoted(`${host}:${pid}`)} has died, or has lost its session`;
-    const advice = 'see whether it ends its process, or blocks it for longer than a session lasts';
-    if (failed === undefined) logger.warn({ ...fields, tasks: runs }, `${worker}, so its tasks of ${this.#subject} run again`);
-    else
-      logger.error({ ...fields, task: failed }, `the task ${quoted(failed)} of ${this.#subject} has failed: again, ${worker}: ${advice}`);
+    const tasks = failed === undefined ? runs : runs - 1;
+    metrics?.countFailure(this.#queue, 'abandoned', tasks);
+    if (tasks > 0) logger.warn({ ...fields, tasks }, `${worker}, so its tasks of ${this.#subject} run again`);
+    this.casualty({ error: `again, ${worker}: see whether it ends its process, or needs a longer sessionTimeoutMs`, ...left }, fields);
+    if (unnotified === undefined) return;
+    const fact = `onFailed is given up for the task ${quoted(unnotified)} of ${this.#subject}`;
+    logger.error({ ...fields, task: unnotified }, `${fact} after ${NOTICE_DEATHS_MAX} deaths: see whether it ends its process`);
+  }
+
+  /** Logs a task that has failed by a death, if there is one. */
+  casualty({ failed, error, dropped = 0 }: Casualty = {}, fields: object = { queue: this.#queue }): void {
+    if (failed === undefined) return;
+    this.#context.metrics?.countFailure(this.#queue, 'failed');
+    this.#context.logger.error({ ...fields, task: failed }, `the task ${quoted(failed)} of ${this.#subject} has failed: ${error}`);
     this.dropped(dropped);
   }
 

@@ -5,10 +5,11 @@ import { existing } from '../members/chain.js';
 import type { ExecuteOrder } from '../summaries/orders.js';
 import { LIST_MAX, listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from '../summaries/summary.js';
 import { take } from '../take.js';
+import { idOf } from './machine/ids.js';
 import type { QueueCommands } from './machine/queue-machine.js';
-import type { QueueState, StoredTask } from './machine/state.js';
-import { idOf } from './machine/tasks.js';
-import { countsOf, oldestAtMs } from './views.js';
+import type { StoredTask } from './machine/state.js';
+import { countsOf, oldestAtMs } from './queries.js';
+import { type AnyQueue, type QueueView, viewOf } from './view.js';
 
 /** The number of characters of a task's JSON that a summary has. */
 const DATA_LENGTH_MAX = 300;
@@ -16,10 +17,10 @@ const DATA_LENGTH_MAX = 300;
 /** The time after which the commands of an order are given up. */
 const SUBMIT_OPTIONS = { timeoutMs: 5_000 };
 
-export function summarizeQueue(name: string, state: QueueState): Summary {
-  const { members, isPaused, bounds, bytes } = state;
+export function summarizeQueue(name: string, state: QueueView): Summary {
+  const { members, isPaused, limit, bytes } = state;
   const workers = listOf(members, ([member, { host, pid, slots, runs }]) => ({ member, host, pid, slots, running: runs.size }));
-  const newestOf = (tasks: Map<number, StoredTask>) => take(tasks.values(), SCAN_MAX).slice(-LIST_MAX).reverse();
+  const newestOf = (tasks: QueueView['failed']) => take(tasks.values(), SCAN_MAX).slice(-LIST_MAX).reverse();
   return {
     fields: {
       name: name.slice(0, NAME_LENGTH_MAX),
@@ -27,22 +28,22 @@ export function summarizeQueue(name: string, state: QueueState): Summary {
       isPaused,
       oldestAtMs: oldestAtMs(state),
       bytes,
-      limit: bounds,
+      limit,
       workers,
       workerCount: members.size,
     },
     children: {
-      waiting: { tasks: listOf(state.waiting.values(), viewOf) },
-      deferred: { tasks: listOf(newestOf(state.deferred), viewOf) },
-      running: { tasks: listOf(longestRuns(state), ({ task, host, pid }) => ({ ...viewOf(task), host, pid })) },
-      failed: { tasks: listOf(newestOf(state.failed), failedViewOf) },
-      rejected: { tasks: listOf(newestOf(state.rejected), viewOf) },
+      waiting: { tasks: listOf(state.waiting.values(), summaryOf) },
+      deferred: { tasks: listOf(newestOf(state.deferred), summaryOf) },
+      running: { tasks: listOf(longestRuns(state), ({ task, host, pid }) => ({ ...summaryOf(task), host, pid })) },
+      failed: { tasks: listOf(newestOf(state.failed), failedSummaryOf) },
+      rejected: { tasks: listOf(newestOf(state.rejected), summaryOf) },
     },
   };
 }
 
 /** @throws TypeError if the order is invalid. */
-export const executeQueueOrder: ExecuteOrder<QueueState, QueueCommands> = async (opened, { command, id, state, count }) => {
+export const executeQueueOrder: ExecuteOrder<AnyQueue, QueueCommands> = async (opened, { command, id, state, count }) => {
   const { replica } = opened;
   checkOneOf('the command', command as string, ['pause', 'resume', 'retry', 'remove']);
   if (command === 'pause' || command === 'resume') return replica.submit('pause', command === 'pause', SUBMIT_OPTIONS).then(() => 0);
@@ -53,26 +54,26 @@ export const executeQueueOrder: ExecuteOrder<QueueState, QueueCommands> = async 
   }
   checkOneOf('the state', state as string, ['failed', 'rejected']);
   checkWhole('the count', count as number, 1, ORDER_TASKS_MAX);
-  const ids = take(opened.state[state as 'failed' | 'rejected'].values(), count as number).map(idOf);
+  const ids = take(viewOf(opened.state)[state as 'failed' | 'rejected'].values(), count as number).map(idOf);
   return (await Promise.all(ids.map(change))).filter(Boolean).length;
 };
 
 /** Returns the oldest runs. Each worker has its own in the order of their tokens. */
-function longestRuns({ members, running }: QueueState): { task: StoredTask; host: string; pid: number }[] {
+function longestRuns({ members, running }: QueueView): { task: StoredTask; host: string; pid: number }[] {
   return [...members.values()]
     .flatMap(({ runs, host, pid }) =>
-      take(runs, LIST_MAX).map(([token, { number }]) => ({ token, task: existing(running, number), host, pid })),
+      take(runs, LIST_MAX).map(([token, { sequence }]) => ({ token, task: existing(running, sequence), host, pid })),
     )
     .sort((a, b) => a.token - b.token);
 }
 
-function viewOf(task: StoredTask): object {
-  const { key, priority, attempt, failure } = task.more ?? {};
+function summaryOf(task: StoredTask): object {
+  const { key, priority, attempt, failure } = task.extras ?? {};
   const { data, atMs } = task;
   const shown = { key: key?.slice(0, NAME_LENGTH_MAX), data: data.slice(0, DATA_LENGTH_MAX), dataLength: data.length };
   return { id: idOf(task), ...shown, priority, attempt, atMs, error: failure?.error };
 }
 
-function failedViewOf(task: StoredTask): object {
-  return { ...viewOf(task), ...task.more?.failure };
+function failedSummaryOf(task: StoredTask): object {
+  return { ...summaryOf(task), ...task.extras?.failure };
 }

@@ -1,25 +1,27 @@
 /** The calls of a queue. Each object has its own schema and options. */
-import { type StandardSchema, unlessAborted } from '@quorate/client/internal';
+import { checkSchema, type StandardSchema, unlessAborted } from '@quorate/client/internal';
 import { checkFunction, checkMs, checkOneOf, checkOptions, checkString, checkWhole } from '@quorate/protocol/internal';
 import { KEY_LENGTH_MAX, TASK_STATES, type TaskCounts, type TaskState } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { boundsOf, type Limit, UNBOUNDED } from '../limits/limit.js';
 import { RETRY_OPTIONS, retryRulesOf } from '../runs/retries.js';
-import { take } from '../take.js';
-import type { QueueState } from './machine/state.js';
-import { find } from './machine/tasks.js';
+import { allTasks, firstTasks, infoOf, type TaskInfo } from './listing.js';
+import type { Sweep } from './machine/queue-machine.js';
 import type { OpenQueue } from './open-queue.js';
 import { type AddOptions, Producer, type ProducerSettings } from './producer.js';
+import { resultOf } from './results.js';
 import type { AddedTask } from './task-submitter.js';
-import { countsOf, infoOf, type TaskInfo } from './views.js';
 import type { QueueWorker, TaskRun, WorkerConfig, WorkOptions } from './worker.js';
 
 const ATTEMPTS = 5;
 const CONCURRENCY_MAX = 10_000;
 const LIST_MAX = 1_000;
+const CLEARED_STATES = TASK_STATES.filter((state) => state !== 'running');
 
-export interface QueueOptions extends AbortOptions {
+export interface QueueOptions<Result = unknown> extends AbortOptions {
+  /** A schema for the results of tasks. It gives `run` its type, and checks what that returns. */
+  readonly result?: StandardSchema<unknown, Result> | undefined;
   /** A limit for all workers of the queue together. The strictest among them holds. */
   readonly limit?: Limit | undefined;
   /** The number of tasks at which `add` rejects with FULL. The default is 2,000,000. */
@@ -33,7 +35,7 @@ export interface QueueOptions extends AbortOptions {
 }
 
 /** Tasks that the instances of a service share. Producers add inputs of the schema. */
-export interface Queue<T, Input = T> {
+export interface Queue<T, Input = T, Result = unknown> {
   /**
    * Adds a task. Once this has resolved, the task runs at least once.
    *
@@ -41,14 +43,25 @@ export interface Queue<T, Input = T> {
    * @throws RecipeError LOST or DISPOSED, or the signal's reason: the task may have been added.
    */
   add(data: Input, options?: AddOptions): Promise<AddedTask>;
+  /**
+   * Adds a task, and resolves with its result, which has been JSON. A signal only ends the wait.
+   *
+   * @throws the error of the task's last attempt, or as `add`.
+   * @throws RecipeError DISPOSED if the task is dropped, or CONFLICT if its id has succeeded before.
+   */
+  run(data: Input, options?: AddOptions): Promise<Result>;
   /** Runs tasks in this instance until the worker is stopped. Their errors go to the logger. */
-  work(task: (run: TaskRun<T>) => unknown, options?: WorkOptions): QueueWorker;
+  work(task: (run: TaskRun<T>) => Result | PromiseLike<Result>, options?: WorkOptions<T>): QueueWorker;
   /** Drops a task that has not ended, and aborts it if it runs. Returns false if there is none. */
   cancel(id: string, options?: AbortOptions): Promise<boolean>;
   /** Gives a failed or rejected task all its attempts again. Returns false if there is none. */
   retry(id: string, options?: AbortOptions): Promise<boolean>;
   /** Drops a failed or rejected task. Returns false if there is none. */
   remove(id: string, options?: AbortOptions): Promise<boolean>;
+  /** Gives every failed task all its attempts again. Returns their number. */
+  retryAll(options?: AbortOptions): Promise<number>;
+  /** Drops the tasks that are in a state now. Returns their number. */
+  clear(state: Exclude<TaskState, 'running'>, options?: AbortOptions): Promise<number>;
   /** Lets no instance get a further task, until `resume`. Tasks can still be added. */
   pause(options?: AbortOptions): Promise<void>;
   resume(options?: AbortOptions): Promise<void>;
@@ -58,19 +71,30 @@ export interface Queue<T, Input = T> {
   find(id: string, options?: AbortOptions): Promise<TaskInfo | undefined>;
   /** Returns the tasks that have been in a state for longest: 100, or `limit` up to 1,000. */
   list(state: TaskState, options?: AbortOptions & { readonly limit?: number | undefined }): Promise<TaskInfo[]>;
+  /** Yields the tasks that are in a state when the loop begins, unless they leave it first. */
+  tasks(state: TaskState, options?: AbortOptions): AsyncIterableIterator<TaskInfo>;
 }
 
-export type QueueSettings = ProducerSettings & Pick<WorkerConfig, 'bounds' | 'failedMax'>;
+export type QueueSettings = ProducerSettings & Pick<WorkerConfig, 'bounds' | 'failedMax'> & Pick<QueueOptions, 'result'>;
 
 /** @throws TypeError if an option is invalid. */
 export function queueSettingsOf(schema: StandardSchema, options: QueueOptions): QueueSettings {
-  checkOptions('queue', options, ['limit', 'tasksMax', 'bytesMax', 'failedMax', 'idLifetimeMs', 'signal']);
-  const { limit, tasksMax = 2_000_000, bytesMax = 256 * 1024 * 1024, failedMax = 10_000, idLifetimeMs = 86_400_000 } = options;
+  checkOptions('queue', options, ['result', 'limit', 'tasksMax', 'bytesMax', 'failedMax', 'idLifetimeMs', 'signal']);
+  const { result, limit, tasksMax = 2_000_000, bytesMax = 256 * 1024 * 1024, failedMax = 10_000, idLifetimeMs = 86_400_000 } = options;
   checkWhole('tasksMax', tasksMax, 1);
   checkWhole('bytesMax', bytesMax, 1);
   checkWhole('failedMax', failedMax, 0);
   checkMs('idLifetimeMs', idLifetimeMs);
-  return { schema, tasksMax, bytesMax, failedMax, idLifetimeMs, bounds: limit === undefined ? UNBOUNDED : boundsOf('limit', limit) };
+  if (result !== undefined) checkSchema('result', result);
+  return {
+    schema,
+    result,
+    tasksMax,
+    bytesMax,
+    failedMax,
+    idLifetimeMs,
+    bounds: limit === undefined ? UNBOUNDED : boundsOf('limit', limit),
+  };
 }
 
 /** @param checkOpen throws RecipeError DISPOSED once the coordinator is closing. */
@@ -85,8 +109,22 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
     queue.submitter.flush();
     return unlessAborted(begin(), { signal }).catch(sessions.explain);
   };
-  const read = <Result>(signal: AbortSignal | undefined, query: (state: QueueState) => Result): Promise<Result> =>
-    call(signal, () => replica.flushed().then(() => replica.read(query)));
+  const queryWith =
+    (signal: AbortSignal | undefined): typeof replica.query =>
+    (name, args) =>
+      call(signal, () => replica.flushed().then(() => replica.query(name, args)));
+  const sweep = async (name: string, what: Sweep, options: AbortOptions | undefined): Promise<number> => {
+    const signal = signalOf(name, options);
+    replica.requireVersion(2, `${name}()`);
+    let count = 0;
+    for (let through: number | undefined; ; ) {
+      const args = { ...what, through };
+      const step = await call(signal, () => replica.submit('sweep', args));
+      count += step.count;
+      if (step.isDone) return count;
+      through = step.through;
+    }
+  };
   const change = (name: 'cancel' | 'retry' | 'remove') => async (id: string, options?: AbortOptions) => {
     checkString('the id of a task', id);
     const signal = signalOf(name, options);
@@ -96,38 +134,56 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
   return {
     add: (data, options) =>
       telemetry.observe('queue.add', queue.name, () => {
-        const added = producer.add(data, options, telemetry.traceContext());
+        const added = producer.add(data, options, { trace: telemetry.traceContext() });
         return typeof options?.signal?.throwIfAborted === 'function' ? unlessAborted(added, options).catch(sessions.explain) : added;
       }),
+    async run(data, options) {
+      replica.requireVersion(2, 'run()');
+      const add = (waiter: string): Promise<AddedTask> =>
+        telemetry.observe('queue.add', queue.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
+      const answer = await queue.results.wait(add, options?.signal).catch(sessions.explain);
+      return resultOf(answer, queue.group.spec.subject, settings.result);
+    },
     work(work, options = {}) {
       checkFunction('the task of a worker', work);
-      checkOptions('work', options, ['concurrency', ...RETRY_OPTIONS]);
-      const { concurrency = 1 } = options;
+      checkOptions('work', options, ['concurrency', 'onFailed', ...RETRY_OPTIONS]);
+      const { concurrency = 1, onFailed } = options as WorkOptions;
+      if (onFailed !== undefined) checkFunction('onFailed', onFailed);
       checkWhole('concurrency', concurrency, 1, CONCURRENCY_MAX);
       const rules = retryRulesOf(options, { attempts: ATTEMPTS });
       checkOpen();
-      return queue.work({ ...settings, work: work as WorkerConfig['work'], concurrency, rules });
+      return queue.work({ ...settings, work: work as WorkerConfig['work'], onFailed, concurrency, rules });
     },
     cancel: change('cancel'),
     retry: change('retry'),
     remove: change('remove'),
+    retryAll: (options) => sweep('retryAll', { action: 'retry', of: 'failed' }, options),
+    async clear(state, options) {
+      checkOneOf('the state to clear', state, CLEARED_STATES);
+      return sweep('clear', { action: 'remove', of: state }, options);
+    },
     pause: async (options) => call(signalOf('pause', options), () => replica.submit('pause', true)),
     resume: async (options) => call(signalOf('resume', options), () => replica.submit('pause', false)),
-    isPaused: async (options) => read(signalOf('isPaused', options), ({ isPaused }) => isPaused),
-    counts: async (options) => read(signalOf('counts', options), countsOf),
+    isPaused: async (options) => queryWith(signalOf('isPaused', options))('isPaused', undefined),
+    counts: async (options) => queryWith(signalOf('counts', options))('counts', undefined),
     async find(id, options) {
       checkString('the id of a task', id);
-      return read(signalOf('find', options), (state) => {
-        const found = find(state, id);
-        return found && infoOf(found.task, found.at);
-      });
+      const query = queryWith(signalOf('find', options));
+      const found = id.length > KEY_LENGTH_MAX ? undefined : await query('find', id);
+      return found && infoOf(found);
     },
-    async list(at, options = {}) {
-      checkOneOf('the state of a task', at, TASK_STATES);
+    async list(state, options = {}) {
+      checkOneOf('the state of a task', state, TASK_STATES);
       checkOptions('list', options, ['limit', 'signal']);
       const { limit = 100, signal } = options;
       checkWhole('limit', limit, 1, LIST_MAX);
-      return read(signal, (state) => take(state[at].values(), limit).map((task) => infoOf(task, at)));
+      return firstTasks(queryWith(signal), state, limit);
+    },
+    async *tasks(state, options) {
+      checkOneOf('the state of a task', state, TASK_STATES);
+      const query = queryWith(signalOf('tasks', options));
+      replica.requireVersion(2, 'tasks()');
+      yield* allTasks(query, state);
     },
   };
 }

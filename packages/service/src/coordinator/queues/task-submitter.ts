@@ -1,10 +1,9 @@
 /** Sends the new tasks of a queue to its machine: those of one turn together, and in order. */
 import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
-import type { MemberGroup } from '../members/member-group.js';
-import type { AddResult, Capacity, NewTask, QueueCommands } from './machine/queue-machine.js';
-import type { QueueState } from './machine/state.js';
-import { OWN_ID_PREFIX } from './machine/tasks.js';
+import type { AddResult, Capacity, NewTask } from './machine/admission.js';
+import { OWN_ID_PREFIX } from './machine/ids.js';
+import type { QueueGroup } from './open-queue.js';
 import { TurnBatch } from './turn-batch.js';
 
 /** The size of the tasks that share a command. */
@@ -27,13 +26,13 @@ export interface PendingAdd {
 }
 
 export class TaskSubmitter {
-  readonly #group: MemberGroup<QueueState, QueueCommands>;
+  readonly #group: QueueGroup;
   readonly #inNextTurn: Context['inNextTurn'];
   readonly #batch: TurnBatch<PendingAdd>;
   /** The size of the tasks whose `add` has no outcome yet. */
   #unsettledBytes = 0;
 
-  constructor({ atEndOfTurn, inNextTurn }: Context, group: MemberGroup<QueueState, QueueCommands>) {
+  constructor({ atEndOfTurn, inNextTurn }: Context, group: QueueGroup) {
     this.#group = group;
     this.#inNextTurn = inNextTurn;
     this.#batch = new TurnBatch(atEndOfTurn, (all) => this.#sendAll(all));

@@ -1,206 +1,203 @@
 /** The work of a worker as one member of its queue: it runs what the state gives that member. */
-import { onAbort, validate } from '@quorate/client/internal';
+import { onAbort, type SchemaResult, validate } from '@quorate/client/internal';
 import { inRootContext } from '@quorate/ports/internal';
 import { outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { existing } from '../members/chain.js';
-import type { Member } from '../members/member.js';
 import { quoted } from '../names.js';
-import { Attempt, type AttemptResult } from '../runs/attempt.js';
-import { failureOf, textOf } from '../runs/failure.js';
-import { pauseAfter } from '../runs/retries.js';
-import type { Task } from '../tasks.js';
-import type { QueueCommands } from './machine/queue-machine.js';
-import type { QueueState, StoredRun, StoredTask, WorkerEntry } from './machine/state.js';
-import { idOf } from './machine/tasks.js';
-import type { OpenQueue } from './open-queue.js';
-import { TurnBatch } from './turn-batch.js';
+import type { Attempt, AttemptResult } from '../runs/attempt.js';
+import type { StopCause } from '../runs/ends.js';
+import type { RetryRules } from '../runs/retries.js';
+import { FailureNotifier } from './failure-notifier.js';
+import { type LiveRun, LiveRuns } from './live-runs.js';
+import { idOf } from './machine/ids.js';
+import type { StoredRun, StoredTask, TaskExtras } from './machine/state.js';
+import { isAwaited } from './machine/waiters.js';
+import type { OpenQueue, QueueMember } from './open-queue.js';
+import { RejectedSearch } from './rejected-search.js';
+import { RunReports } from './run-reports.js';
+import { type AnyQueue, isVersion2, viewOf } from './view.js';
 import type { TaskRun, WorkerConfig } from './worker.js';
 
-type QueueMember = Member<QueueState, QueueCommands>;
+export interface SessionParts {
+  readonly context: Context;
+  readonly queue: OpenQueue;
+  readonly config: WorkerConfig;
+  /** A member that has joined. */
+  readonly member: QueueMember;
+  readonly live: LiveRuns;
+}
 
 /** A run, from its assignment until the state has its end. */
-interface AssignedRun {
+export interface AssignedRun {
   readonly token: number;
   readonly id: string;
   readonly data: string;
   readonly key: string | undefined;
   readonly trace: string | undefined;
   readonly attempt: number;
-  readonly countsForRate: boolean;
-  stage: 'assigned' | 'running' | 'ended';
-  live?: { readonly task: Task; readonly attempt: Attempt } | undefined;
-  isCancelled: boolean;
+  readonly rules: RetryRules;
+  readonly hasPermit: boolean;
+  stage: 'assigned' | 'running' | 'rejected' | 'ended';
+  live?: LiveRun | undefined;
+  withdrawn: TaskExtras['withdrawn'];
+  isAwaited: boolean;
   /** Called when it has ended, or will never start. */
   onEnd?(): void;
 }
 
 export class WorkerSession {
-  readonly #context: Context;
-  readonly #queue: OpenQueue;
-  readonly #config: WorkerConfig;
-  readonly #member: QueueMember;
+  readonly #parts: SessionParts;
   readonly #runs = new Map<number, AssignedRun>();
-  readonly #started: TurnBatch<number>;
-  readonly #succeeded: TurnBatch<number>;
-  readonly #returned: TurnBatch<number>;
-  /** The tasks that run now, and those that wait until there is none. */
-  #running = 0;
-  readonly #idleListeners: (() => void)[] = [];
-  #stopped: RecipeError | undefined;
+  readonly #reports: RunReports;
+  readonly #search: RejectedSearch;
+  readonly #notifier: FailureNotifier | undefined;
 
-  /** @param member one that has joined. */
   constructor(context: Context, queue: OpenQueue, config: WorkerConfig, member: QueueMember) {
-    this.#context = context;
-    this.#queue = queue;
-    this.#config = config;
-    this.#member = member;
-    const { name } = member.znode;
-    const { atEndOfTurn } = context;
-    this.#started = new TurnBatch(atEndOfTurn, (tokens) => void member.send('start', { member: name, tokens }));
-    this.#returned = new TurnBatch(atEndOfTurn, (tokens) => void member.send('giveBack', { member: name, tokens }));
-    this.#succeeded = new TurnBatch(atEndOfTurn, (tokens) => {
-      void member.send('succeed', { member: name, tokens }).then((hasForgotten) => hasForgotten === true && queue.log.idsForgotten());
-    });
+    const parts = { context, queue, config, member, live: new LiveRuns(context, member, config.rules.timeoutMs) };
+    this.#parts = parts;
+    this.#reports = new RunReports(parts);
+    this.#search = new RejectedSearch(context.sessions.clock, member, config.schema);
+    this.#notifier = config.onFailed && new FailureNotifier(parts);
+    if (config.onFailed !== undefined && !isVersion2(member.state)) queue.log.notYet('onFailed', 'its calls are put off');
     onAbort(member.ended, (reason) => this.abort(reason));
-    member.follow((entry, state) => this.#onStateChange(entry, state));
+    member.follow((_, state) => this.#onStateChange(state));
+  }
+
+  get isCalledByTask(): boolean {
+    return this.#parts.live.calling !== undefined;
   }
 
   /** Starts no further task, and tells those that run. */
-  retire(reason: RecipeError): void {
-    if (this.#stopped !== undefined) return;
-    this.#stopped = reason;
-    void this.#member.send('retire', this.#member.znode.name);
+  retire(reason: RecipeError, ownCause: StopCause): void {
+    const { member, live } = this.#parts;
+    if (!live.isStopped) void member.send('retire', member.znode.name);
+    live.stop(reason, ownCause);
     for (const run of this.#runs.values()) {
       if (run.stage === 'assigned') this.#giveBack(run);
-      else run.live?.attempt.stop(reason);
+      else if (run.live?.attempt.stopCause === 'ownClose') this.#reports.closing(run);
     }
   }
 
   abort(reason: unknown): void {
-    for (const run of this.#runs.values()) {
-      if (run.stage === 'assigned') this.#close(run);
-      else run.live?.task.abort(reason);
-    }
+    for (const run of this.#runs.values()) if (run.stage === 'assigned') this.#close(run);
+    this.#parts.live.abort(reason);
   }
 
   /** Resolves when no task runs. */
   idle(): Promise<void> {
-    return new Promise((resolve) => (this.#running === 0 ? resolve() : void this.#idleListeners.push(resolve)));
+    return this.#parts.live.idle();
   }
 
   /** Reports what has ended, and gives back the rest. Never rejects. */
-  leave(reason: RecipeError): Promise<void> {
+  async leave(reason: RecipeError): Promise<void> {
+    const { member, queue } = this.#parts;
     this.abort(reason);
-    this.#succeeded.flush();
-    return this.#member.leave(reason);
+    this.#notifier?.flush();
+    await this.#reports.flush();
+    queue.log.casualty(await member.leave(reason));
   }
 
-  #onStateChange({ runs }: WorkerEntry, { running }: QueueState): void {
-    for (const token of this.#runs.keys()) if (!runs.has(token)) this.#runs.delete(token);
-    for (const [token, stored] of runs) {
-      const task = existing(running, stored.number);
+  #onStateChange(state: AnyQueue): void {
+    const { members, running } = viewOf(state);
+    const worker = existing(members, this.#parts.member.znode.name);
+    for (const token of this.#runs.keys()) if (!worker.runs.has(token)) this.#runs.delete(token);
+    for (const [token, stored] of worker.runs) {
+      const task = existing(running, stored.sequence);
       const run = this.#runs.get(token) ?? this.#receive(token, stored, task);
-      if (task.more?.isCancelled === true && !run.isCancelled) this.#cancel(run);
+      run.isAwaited = isAwaited(task);
+      if (task.extras?.withdrawn !== run.withdrawn) this.#withdraw(run, task.extras?.withdrawn);
     }
+    if (!isVersion2(state)) return;
+    this.#search.onChange(worker, state);
+    this.#notifier?.onChange(worker, state);
   }
 
-  #receive(token: number, { perMs, isolation }: StoredRun, task: StoredTask): AssignedRun {
-    const { key, trace, attempt = 1 } = task.more ?? {};
-    const { data } = task;
+  #receive(token: number, { hasPermit, isUnannounced, isAlone }: StoredRun, task: StoredTask): AssignedRun {
+    const { config, live } = this.#parts;
+    const { key, trace, attempt = 1, attempts = config.rules.attempts, backoff } = task.extras ?? {};
     const run: AssignedRun = {
       token,
       id: idOf(task),
-      data,
+      data: task.data,
       key,
       trace,
       attempt,
-      countsForRate: perMs > 0,
+      rules: { ...config.rules, ...backoff, attempts },
+      hasPermit,
       stage: 'assigned',
-      isCancelled: false,
+      withdrawn: undefined,
+      isAwaited: false,
     };
     this.#runs.set(token, run);
-    if (this.#stopped !== undefined) this.#giveBack(run);
-    else this.#context.sessions.clock.defer(() => (isolation === 'none' ? this.#startSoon(run) : void this.#startAlone(run)));
+    if (live.isStopped) this.#giveBack(run);
+    else if (isAlone) void this.#startAlone(run);
+    else if (isUnannounced) void this.#announce(run);
+    else this.#startSoon(run);
     return run;
   }
 
-  #cancel(run: AssignedRun): void {
-    run.isCancelled = true;
+  #withdraw(run: AssignedRun, withdrawn: AssignedRun['withdrawn']): void {
+    run.withdrawn = withdrawn;
     if (run.stage === 'assigned') this.#giveBack(run);
-    else run.live?.task.abort(new RecipeError('DISPOSED', `the task ${quoted(run.id)} was cancelled`));
+    else if (withdrawn === 'cancelled') run.live?.attempt.abort(new RecipeError('DISPOSED', `the task ${quoted(run.id)} was cancelled`));
   }
 
   #startSoon(run: AssignedRun): void {
-    this.#member.withLease(() => inRootContext(() => void this.#perform(run)));
+    const { context, member } = this.#parts;
+    context.sessions.clock.defer(() => member.withLease(() => inRootContext(() => this.#start(run))));
+  }
+
+  async #announce(run: AssignedRun): Promise<void> {
+    const { member } = this.#parts;
+    await member.send('isolate', { member: member.znode.name, token: run.token });
+    this.#startSoon(run);
   }
 
   /** Runs a task that may kill the process: after this worker's others, and beside no such task. */
   async #startAlone(run: AssignedRun): Promise<void> {
-    const member = this.#member;
-    if (run.stage !== 'assigned') return;
-    const ended = new Promise<void>((resolve) => (run.onEnd = resolve));
-    // Runs that were assigned before it may still wait for the lease.
-    await Promise.race([new Promise<void>((resolve) => member.withLease(resolve)), ended]);
-    await this.idle();
-    await this.#queue.isolated(async () => {
+    const others = [...this.#runs.values()].filter((other) => other.token < run.token);
+    await Promise.all(others.map(untilEnded));
+    await this.#parts.queue.isolated(async () => {
       if (run.stage !== 'assigned') return;
-      await member.send('isolate', { member: member.znode.name, token: run.token });
-      this.#startSoon(run);
-      await ended;
+      await this.#announce(run);
+      await untilEnded(run);
     });
   }
 
-  async #perform(run: AssignedRun): Promise<void> {
+  #start(run: AssignedRun): void {
+    const { context, queue, live } = this.#parts;
     if (run.stage !== 'assigned') return;
-    const { sessions, tasks, telemetry } = this.#context;
-    const { schema, work, rules } = this.#config;
-    const task = tasks.begin(this.#member.znode.client);
-    const attempt = new Attempt({ clock: sessions.clock, task, timeoutMs: rules.timeoutMs });
-    let isAccepted = false;
-    const call = (data: unknown): unknown => {
-      isAccepted = true;
-      if (run.countsForRate) this.#started.add(run.token);
-      return work(argumentOf(run, data, attempt));
-    };
-    const checkAndCall = (): unknown => {
-      const result = validate('its data', schema, JSON.parse(run.data));
-      if (!(result instanceof Promise)) return call(outputOf('its data, as JSON,', result));
-      return result.then((later) => (task.check() ? call(outputOf('its data, as JSON,', later)) : task.signal.throwIfAborted()));
-    };
     run.stage = 'running';
-    run.live = { task, attempt };
-    this.#running++;
-    const result = await attempt.perform((limited) => telemetry.observe('task', this.#queue.name, async () => limited(checkAndCall), run));
-    task.end();
-    this.#close(run);
-    this.#report(run, result, isAccepted);
-    if (--this.#running === 0) for (const listener of this.#idleListeners.splice(0)) listener();
+    void live.perform(
+      (own, limited) => context.telemetry.observe('task', queue.name, () => limited(() => this.#checkAndCall(run, own)), run),
+      (result) => this.#end(run, result),
+    );
   }
 
-  #report(run: AssignedRun, result: AttemptResult, isAccepted: boolean): void {
-    const member = this.#member;
-    const { log } = this.#queue;
-    if (result.outcome === 'succeeded') return this.#succeeded.add(run.token);
-    if (result.outcome === 'interrupted') {
-      if (!run.isCancelled) log.interrupted(run, textOf(result.reason), result.repeatsReason ? undefined : result.thrown?.err);
-      // If the session has ended, this is a death: the task may have blocked the process.
-      return member.withLease(() => this.#returned.add(run.token));
-    }
-    const { err } = result;
-    const report = { member: member.znode.name, tokens: [run.token], failure: failureOf(err) };
-    if (!isAccepted) {
-      log.rejected(run, err);
-      return void member.send('reject', report);
-    }
-    const pauseMs = pauseAfter(this.#config.rules, { attempt: run.attempt, err }, member.znode.client.random);
-    log.failed(run, err, pauseMs);
-    void member.send('fail', { ...report, pauseMs }).then((dropped) => log.dropped(dropped ?? 0));
+  #checkAndCall(run: AssignedRun, live: LiveRun): unknown {
+    const { schema, work } = this.#parts.config;
+    const { task, attempt } = live;
+    run.live = live;
+    const call = (result: SchemaResult<unknown>): unknown => {
+      if (result.issues) run.stage = 'rejected';
+      const data = outputOf('its data, as JSON,', result);
+      this.#reports.started(run);
+      return work(argumentOf(run, data, attempt));
+    };
+    const result = validate('its data', schema, JSON.parse(run.data));
+    return result instanceof Promise ? result.then((later) => (task.check() ? call(later) : task.signal.throwIfAborted())) : call(result);
+  }
+
+  #end(run: AssignedRun, result: AttemptResult): void {
+    if (run.stage === 'rejected') this.#reports.rejected(run, result.thrown?.err);
+    else this.#reports.ended(run, result);
+    this.#close(run);
   }
 
   #giveBack(run: AssignedRun): void {
+    this.#reports.unstarted(run);
     this.#close(run);
-    this.#returned.add(run.token);
   }
 
   #close(run: AssignedRun): void {
@@ -208,6 +205,11 @@ export class WorkerSession {
     run.live = undefined;
     run.onEnd?.();
   }
+}
+
+/** Only the newest wait for a run resolves. An older one was for a task that has been withdrawn. */
+function untilEnded(run: AssignedRun): Promise<void> {
+  return new Promise((resolve) => (run.stage === 'ended' ? resolve() : (run.onEnd = resolve)));
 }
 
 function argumentOf({ id, key, attempt, token }: AssignedRun, data: unknown, signals: Attempt): TaskRun<unknown> {

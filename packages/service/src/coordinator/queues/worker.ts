@@ -5,7 +5,9 @@ import { timeoutOf } from '../arguments.js';
 import { finishOrAbort, LEAVE_MS } from '../closing.js';
 import type { Context } from '../context.js';
 import type { Bounds } from '../limits/limit.js';
+import type { StopCause } from '../runs/ends.js';
 import type { RetryOptions, RetryRules } from '../runs/retries.js';
+import type { FailedTask } from './failure-notifier.js';
 import type { OpenQueue } from './open-queue.js';
 import { WorkerSession } from './worker-session.js';
 
@@ -27,20 +29,23 @@ export interface TaskRun<T> {
   readonly signal: AbortSignal;
   /**
    * A signal that aborts when `close` or `stop` is called, while the run still has time to save its
-   * progress. A task that then throws its reason is given back, and uses up no attempt.
+   * progress. A task that then throws is given back, and uses up no attempt.
    */
   readonly stopping: AbortSignal;
 }
 
-export interface WorkOptions extends RetryOptions {
+export interface WorkOptions<T = unknown> extends RetryOptions {
   /** The number of tasks that this worker runs at the same time. The default is 1. */
   readonly concurrency?: number | undefined;
+  /** Called at least once for each task that has failed its last attempt, at any worker. */
+  readonly onFailed?: ((task: FailedTask<T>) => unknown) | undefined;
 }
 
 export interface QueueWorker extends AsyncDisposable {
   /**
    * Takes no further task, and lets those that run finish. After the timeout they are aborted and
-   * given back. The default is the coordinator's `closeTimeoutMs`.
+   * given back. The default is the coordinator's `closeTimeoutMs`. If one of this worker's tasks
+   * calls it, it resolves at once.
    */
   stop(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
 }
@@ -49,6 +54,7 @@ export interface QueueWorker extends AsyncDisposable {
 export interface WorkerConfig {
   readonly schema: StandardSchema;
   readonly work: (run: TaskRun<unknown>) => unknown;
+  readonly onFailed: WorkOptions['onFailed'];
   readonly concurrency: number;
   readonly rules: RetryRules;
   readonly bounds: Bounds;
@@ -59,6 +65,7 @@ export class Worker implements QueueWorker {
   readonly #context: Context;
   readonly #queue: OpenQueue;
   readonly #config: WorkerConfig;
+  readonly #onFailedSinceMs: number | undefined;
   readonly #retiring = new AbortController();
   /** The newest session, and the earlier ones that still have a task running. */
   readonly #sessions = new Set<WorkerSession>();
@@ -70,6 +77,7 @@ export class Worker implements QueueWorker {
     this.#context = context;
     this.#queue = queue;
     this.#config = config;
+    this.#onFailedSinceMs = config.onFailed && context.sessions.clock.wallNow();
     const repetition = { signal: this.#retiring.signal, pauseMs: PAUSE_MS, onError: (error: unknown) => queue.log.cannotJoin(error) };
     void context.telemetry.detached(() => context.sessions.repeat(repetition, () => this.#work()));
   }
@@ -77,17 +85,21 @@ export class Worker implements QueueWorker {
   async stop(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     const timeoutMs = timeoutOf('stop', options) ?? this.#context.closeTimeoutMs;
     this.#stopped ??= this.#stop(timeoutMs);
-    return this.#stopped;
+    if (![...this.#sessions].some((session) => session.isCalledByTask)) await this.#stopped;
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
   }
 
-  /** Starts no further task. */
-  retire(reason: RecipeError): void {
+  /**
+   * Starts no further task.
+   *
+   * @param ownCause the cause for a task from which this call comes.
+   */
+  retire(reason: RecipeError, ownCause: StopCause): void {
     this.#retiring.abort(reason);
-    for (const session of this.#sessions) session.retire(reason);
+    for (const session of this.#sessions) session.retire(reason, ownCause);
   }
 
   /** Gives back what is left, and resolves when the log has that. Never rejects. */
@@ -100,7 +112,7 @@ export class Worker implements QueueWorker {
   async #stop(timeoutMs: number): Promise<void> {
     const { clock } = this.#context.sessions;
     const reason = new RecipeError('DISPOSED', `the worker of ${this.#queue.group.spec.subject} was stopped`);
-    this.retire(reason);
+    this.retire(reason, 'ownStop');
     const idle = Promise.all([...this.#sessions].map((session) => session.idle()));
     await finishOrAbort(clock, timeoutMs, idle, () => {
       this.#queue.log.overdue(timeoutMs);
@@ -116,11 +128,18 @@ export class Worker implements QueueWorker {
     const member = await this.#queue.group.enter();
     if (signal.aborted) return member.end(signal.reason);
     const { name, fencingToken } = member.znode;
-    const settings = { ...this.#context.instance, slots, attempts: rules.attempts, failedMax, bounds };
+    const settings = {
+      ...this.#context.instance,
+      slots,
+      attempts: rules.attempts,
+      failedMax,
+      bounds,
+      onFailedSinceMs: this.#onFailedSinceMs,
+    };
     const joining = member.send('join', { member: name, fencingToken, ...settings }).then(() => {
       const session = new WorkerSession(this.#context, this.#queue, this.#config, member);
       this.#sessions.add(session);
-      if (signal.aborted) session.retire(signal.reason);
+      if (signal.aborted) session.retire(signal.reason, 'shutdown');
       return session;
     });
     this.#joining = joining;

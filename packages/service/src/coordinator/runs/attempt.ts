@@ -1,32 +1,27 @@
 /** One call of the task of a job or a queue: its signals, its time limit, and how it has ended. */
-import { checkedController } from '@quorate/client/internal';
+import { checkedController, isStall } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
-import { RecipeError } from '@quorate/recipes';
+import { isZooKeeperError } from '@quorate/protocol';
+import { isRecipeError, RecipeError } from '@quorate/recipes';
 import { mayHaveListeners } from '../../signal-listeners.js';
 import { isCausedBy, type Task } from '../tasks.js';
+import { endOf, type RunEnd, type RunFacts, type StopCause } from './ends.js';
+import { causesOf } from './failure.js';
+import { choosesPause, postponedBy } from './retries.js';
 
-/** The time that a task gets to end after its timeout. Then nothing waits for it any more. */
+/** The time that a task gets to end after its timeout, or a cancel. Then nothing waits for it. */
 const ABANDON_MS = 5_000;
 
-/** The error of a task, which may be any value. */
-interface Thrown {
-  readonly err: unknown;
+export interface AttemptResult extends RunEnd {
+  /** The result of the task, if it has returned. */
+  readonly value?: unknown;
+  /** Its error, which may be any value. */
+  readonly thrown?: { readonly err: unknown } | undefined;
+  /** The reason of its signal or of `stopping`, if one has aborted. */
+  readonly reason: unknown;
+  /** True if what it has thrown only repeats such a reason. */
+  readonly repeatsReason: boolean;
 }
-
-export type AttemptResult =
-  | { readonly outcome: 'succeeded' }
-  | { readonly outcome: 'failed'; readonly err: unknown }
-  | {
-      readonly outcome: 'interrupted';
-      readonly reason: unknown;
-      /** True if the task has thrown the reason of `stopping`. */
-      readonly wasStopped: boolean;
-      readonly thrown: Thrown | undefined;
-      /** True if what it has thrown only repeats the reason. */
-      readonly repeatsReason: boolean;
-    };
-
-const SUCCEEDED: AttemptResult = { outcome: 'succeeded' };
 
 interface AttemptOptions {
   readonly clock: Clock;
@@ -43,9 +38,11 @@ export class Attempt {
   /** True if the task may know that its signal has aborted. */
   #isAware = false;
   #stopping: AbortController | undefined;
-  #stopped: { readonly reason: unknown } | undefined;
+  #stopped: { readonly reason: unknown; readonly cause: StopCause } | undefined;
   /** The reason of the abort, if the time limit has caused it. */
   #timeout: RecipeError | undefined;
+  #timer: Timer | undefined;
+  #abandon: ((error: RecipeError) => void) | undefined;
 
   constructor(options: AttemptOptions) {
     this.#options = options;
@@ -73,10 +70,22 @@ export class Attempt {
     return this.#stopping.signal;
   }
 
+  get stopCause(): StopCause | undefined {
+    return this.#stopped?.cause;
+  }
+
   /** Aborts `stopping`. */
-  stop(reason: unknown): void {
-    this.#stopped ??= { reason };
+  stop(reason: unknown, cause: StopCause): void {
+    // A task that has stopped its own worker can still meet a shutdown, or cause one.
+    if (this.stopCause !== 'ownClose' && (this.#stopped === undefined || cause !== 'ownStop')) this.#stopped = { reason, cause };
     this.#stopping?.abort(reason);
+  }
+
+  /** Aborts the signal, and soon stops waiting for a task that ignores it. */
+  abort(reason: RecipeError): void {
+    const advice = 'It still runs, and is left behind: pass its signal to whatever it waits for';
+    this.#setTimer(ABANDON_MS, () => this.#abandon?.(new RecipeError(reason.code, `${reason.message}. ${advice}`)));
+    this.#options.task.abort(reason);
   }
 
   /**
@@ -84,49 +93,60 @@ export class Attempt {
    *
    * @param work gets a function that limits the time of the task. Its error is that of the attempt.
    */
-  async perform(work: (limited: (task: () => unknown) => unknown) => unknown): Promise<AttemptResult> {
-    const { timeoutMs } = this.#options;
+  async perform(work: (limited: (task: () => unknown) => Promise<unknown>) => unknown): Promise<AttemptResult> {
     try {
-      await work(timeoutMs === undefined ? (task) => task() : (task) => this.#within(timeoutMs, task));
-      return this.#resultOf(undefined);
+      return this.#resultOf({ value: await work((task) => this.#limited(task)) });
     } catch (err) {
-      return this.#resultOf({ err });
+      return this.#resultOf({ thrown: { err } });
+    } finally {
+      this.#timer?.cancel();
     }
   }
 
-  #within(timeoutMs: number, work: () => unknown): Promise<unknown> {
-    const { clock, task } = this.#options;
-    const fact = `the run has taken more than ${timeoutMs} ms, which is its timeoutMs`;
-    let timer: Timer;
-    return new Promise((resolve, reject) => {
-      timer = clock.setTimer(timeoutMs, () => {
-        const advice = 'pass its signal to whatever it waits for';
-        const abandon = (): void => reject(new RecipeError('TIMEOUT', `${fact}. It still runs, and is left behind: ${advice}`));
-        timer = clock.setTimer(ABANDON_MS, abandon);
-        timer.unref?.();
-        if (task.wasAborted) return;
-        this.#timeout = new RecipeError('TIMEOUT', fact);
-        task.abort(this.#timeout);
+  #limited(work: () => unknown): Promise<unknown> {
+    const { task, timeoutMs } = this.#options;
+    if (timeoutMs !== undefined)
+      this.#setTimer(timeoutMs, () => {
+        const timeout = new RecipeError('TIMEOUT', `the run has taken more than ${timeoutMs} ms, which is its timeoutMs`);
+        if (!task.wasAborted) this.#timeout = timeout;
+        this.abort(timeout);
       });
-      // A task that hangs must not keep the process alive after `close`.
-      timer.unref?.();
-      (async () => work())().then(
+    return new Promise((resolve, reject) => {
+      this.#abandon = reject;
+      Promise.resolve(work()).then(
         (result) => (this.#timeout === undefined ? resolve(result) : reject(this.#timeout)),
-        (err) => reject(this.#timeout !== undefined && isCausedBy(task.signal, err) ? this.#timeout : err),
+        (err) => reject(this.#timeout !== undefined && (isCausedBy(task.signal, err) || postponedBy(err)) ? this.#timeout : err),
       );
-    }).finally(() => timer.cancel());
+    });
   }
 
-  #resultOf(thrown: Thrown | undefined): AttemptResult {
+  #setTimer(delayMs: number, onDue: () => void): void {
+    this.#timer?.cancel();
+    this.#timer = this.#options.clock.setTimer(delayMs, onDue);
+    // A task that hangs must not keep the process alive after `close`.
+    this.#timer.unref?.();
+  }
+
+  #resultOf({ value, thrown }: Pick<AttemptResult, 'value' | 'thrown'>): AttemptResult {
     const { task } = this.#options;
     // A task that has returned is done, unless it may have returned early because of an abort.
-    if (this.#timeout === undefined && task.wasAborted && (thrown !== undefined || this.#isAware)) {
-      const repeatsReason = thrown !== undefined && isCausedBy(task.signal, thrown.err);
-      return { outcome: 'interrupted', reason: task.signal.reason, wasStopped: false, thrown, repeatsReason };
-    }
-    if (thrown === undefined) return SUCCEEDED;
-    const stopping = this.#stopping?.signal;
-    if (stopping === undefined || !isCausedBy(stopping, thrown.err)) return { outcome: 'failed', err: thrown.err };
-    return { outcome: 'interrupted', reason: stopping.reason, wasStopped: true, thrown, repeatsReason: true };
+    const signal = task.wasAborted && (thrown !== undefined || this.#isAware) ? task.signal : undefined;
+    const abort = this.#timeout === undefined ? signal && abortOf(signal.reason) : 'timeout';
+    const exit = thrown === undefined ? 'returned' : this.#exitOf(thrown.err);
+    const repeatsReason = exit === 'echoed' || (signal !== undefined && thrown !== undefined && isCausedBy(signal, thrown.err));
+    const { end, cost } = endOf({ exit, abort, stop: this.stopCause });
+    return { end, cost, value, thrown, reason: (signal ?? this.#stopped)?.reason, repeatsReason };
   }
+
+  #exitOf(err: unknown): RunFacts['exit'] {
+    if (this.#stopped !== undefined && [err, ...causesOf(err)].some((each) => isCausedBy(this.stopping, each))) return 'echoed';
+    if (postponedBy(err) !== undefined) return 'postponed';
+    return choosesPause(err) ? 'decided' : 'threw';
+  }
+}
+
+function abortOf(reason: unknown): RunFacts['abort'] {
+  if (isRecipeError(reason, 'DISPOSED')) return 'order';
+  if (isStall(reason)) return 'stall';
+  return isZooKeeperError(reason, 'CONNECTION_LOSS') ? 'outage' : 'loss';
 }

@@ -23,6 +23,13 @@ export function failureOf(thrown: unknown): Failure {
   };
 }
 
+/** Returns an error with the name, message, causes and stack of one that was stored. */
+export function errorOf({ error = '', cause, stack }: Failure): Error {
+  const [, name = 'Error', message = error] = /^(\w*(?:Error|Exception)): (.*)$/s.exec(error) ?? [];
+  const rebuilt = new Error(message, cause === undefined ? undefined : { cause });
+  return Object.assign(rebuilt, { name, stack: stack === undefined ? error : `${error}\n${stack}` });
+}
+
 export function textOf(thrown: unknown): string {
   try {
     const text = String(thrown);
@@ -40,7 +47,7 @@ export function jsonBytes(value: unknown): number {
 }
 
 /** Follows `cause`, and the `errors` of an AggregateError, the nearest first. */
-function causesOf(thrown: unknown): unknown[] {
+export function causesOf(thrown: unknown): unknown[] {
   const found = new Set([thrown]);
   for (const error of found) {
     const errors = fieldOf(error, 'errors');

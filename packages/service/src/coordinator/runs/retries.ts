@@ -1,10 +1,14 @@
 /** The options and the errors that decide whether, and when, a task that has thrown runs again. */
 import type { Random } from '@quorate/ports';
-import { checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
+import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { fieldOf } from './failure.js';
 
 /** `instanceof` fails between two copies of a package, and a registered symbol does not. */
 const PAUSE = Symbol.for('quorate.retryPauseMs');
+const POSTPONES = Symbol.for('quorate.postpones');
+
+/** The shortest pause after a `PostponeError`, which a task may throw without end. */
+const POSTPONE_MS_MIN = 100;
 
 const FIRST_MS = 1_000;
 const MAX_MS = 3_600_000;
@@ -26,10 +30,13 @@ export interface RetryOptions {
 
 export const RETRY_OPTIONS: readonly (keyof RetryOptions)[] = ['attempts', 'backoff', 'timeoutMs'];
 
-export interface RetryRules {
-  readonly attempts: number;
+export interface Backoff {
   readonly firstMs: number;
   readonly maxMs: number;
+}
+
+export interface RetryRules extends Backoff {
+  readonly attempts: number;
   readonly timeoutMs: number | undefined;
 }
 
@@ -56,6 +63,37 @@ export class RetryAfterError extends Error {
   }
 }
 
+/** The error of a task that is to run again later, and uses up no attempt. */
+export class PostponeError extends Error {
+  override readonly name = 'PostponeError';
+  readonly delayMs: number;
+  /** True if no other task of the queue starts during the delay either. */
+  readonly wholeQueue: boolean;
+
+  constructor(message: string, delayMs: number, options: ErrorOptions & { readonly wholeQueue?: boolean | undefined } = {}) {
+    super(message, options);
+    checkMs('the delay of a PostponeError', delayMs);
+    checkOptions('PostponeError', options, ['wholeQueue', 'cause']);
+    const { wholeQueue = false } = options;
+    checkBoolean('wholeQueue', wholeQueue);
+    this.delayMs = delayMs;
+    this.wholeQueue = wholeQueue;
+    Object.defineProperty(this, PAUSE, { value: Math.max(delayMs, POSTPONE_MS_MIN) });
+    Object.defineProperty(this, POSTPONES, { value: wholeQueue ? 'queue' : 'task' });
+  }
+}
+
+/** Returns what an error postpones, if it is a `PostponeError`. */
+export function postponedBy(err: unknown): 'task' | 'queue' | undefined {
+  const postpones = fieldOf(err, POSTPONES);
+  return postpones === 'task' || postpones === 'queue' ? postpones : undefined;
+}
+
+/** Returns true for the errors by which a task chooses when it runs again. */
+export function choosesPause(err: unknown): boolean {
+  return typeof fieldOf(err, PAUSE) === 'number';
+}
+
 /** @throws TypeError if an option is invalid. */
 export function retryRulesOf(options: RetryOptions, defaults: Pick<RetryRules, 'attempts'>): RetryRules {
   const { attempts = defaults.attempts, backoff = {}, timeoutMs } = options;
@@ -73,8 +111,8 @@ export function retryRulesOf(options: RetryOptions, defaults: Pick<RetryRules, '
 /** Returns the pause after an attempt that has thrown; undefined if there is no further attempt. */
 export function pauseAfter(rules: RetryRules, { attempt, err }: { attempt: number; err: unknown }, random: Random): number | undefined {
   const chosenMs = fieldOf(err, PAUSE);
-  if (attempt >= rules.attempts || chosenMs === Infinity) return undefined;
+  if ((attempt >= rules.attempts && postponedBy(err) === undefined) || chosenMs === Infinity) return undefined;
   if (typeof chosenMs === 'number') return Math.ceil(chosenMs);
   const grownMs = rules.firstMs * 2 ** Math.min(attempt - 1, 64);
-  return Math.ceil(Math.min(rules.maxMs, grownMs * (1 + (JITTER * random.uint32()) / 2 ** 32)));
+  return Math.ceil(Math.min(rules.maxMs, grownMs) * (1 + (JITTER * random.uint32()) / 2 ** 32));
 }

@@ -1,214 +1,105 @@
 /**
- * The commands of a queue (docs/decisions/queues-and-limits.md). The machine gives tasks to workers
- * by itself, so a task starts with the entry that adds it, or with the one that frees a slot.
+ * The machine of a queue (docs/decisions/queues-and-limits.md). It gives tasks to workers by itself,
+ * so a task starts with the entry that adds it, or with the one that frees a slot. A command that
+ * version 1 has takes its arguments too, because it may be on its way when version 2 begins.
  */
 import { defineMachine } from '@quorate/machine';
-import type { Failure } from '@quorate/recipes/internal';
-import type { LeaveArguments } from '../../members/member-table.js';
+import type { TaskState } from '@quorate/recipes/internal';
+import { setRoom } from '../../memory/room.js';
 import { take } from '../../take.js';
-import { dequeue, enqueue, freeKey } from './lines.js';
-import { assign, endRuns, giveBack, noteStarts, onWorkersChanged, recordDeath } from './runs.js';
-import {
-  type DueArguments,
-  emptyQueue,
-  extrasOf,
-  type QueueContext,
-  type QueueState,
-  type TaskOptions,
-  type WorkerSettings,
-} from './state.js';
-import { countOf, defer, drop, find, forgetIds, idOf, isIdTaken, keepFailed, keepId, STEP_ENTRIES, sizeOf } from './tasks.js';
+import { queueMachine as previous } from '../v1/queue-machine.js';
+import { type AddResult, admit, type Capacity, type NewTask } from './admission.js';
+import { assign } from './assignment.js';
+import { type FoundTask, find, forgetIds } from './ids.js';
+import { enqueue } from './lines.js';
+import { migrate } from './migration.js';
+import { placeAfterPause } from './runs.js';
+import { type DueArguments, emptyQueue, type QueueContext, type QueueState, STEP_ENTRIES, type Wake } from './state.js';
+import { defer, remove, retry, takeOut, withdraw } from './tasks.js';
+import { answerWaiters, removeWaiter } from './waiters.js';
+import { workerCommands } from './worker-commands.js';
 
-/**
- * A task to add. One without options is only the JSON of its data. Beside `atMs`, the delay counts
- * only if the machine's time has passed that.
- */
-export type NewTask = string | (TaskOptions & { readonly data: string; readonly atMs?: number; readonly delayMs?: number });
-
-export interface Capacity {
-  readonly tasksMax: number;
-  readonly bytesMax: number;
-}
-
-/** The number of a new task, or the reason why there is none. */
-export type AddResult = number | 'KNOWN' | keyof Capacity;
-
-export interface LeftWorker {
-  readonly host: string;
-  readonly pid: number;
-  /** The number of runs that the worker had. */
-  readonly runs: number;
-  /** The id of a task that has failed by this death. */
-  readonly failed: string | undefined;
-  /** The number of failed tasks that were dropped for it. */
-  readonly dropped: number;
-}
-
-interface RunsArguments {
-  readonly member: string;
-  readonly tokens: readonly number[];
-}
-
-interface FailArguments extends RunsArguments {
-  readonly failure: Failure;
-  /** The pause before the next attempt; undefined if there is none. */
-  readonly pauseMs?: number | undefined;
-}
+export type Sweep =
+  | { readonly action: 'retry'; readonly of: 'failed' }
+  | { readonly action: 'remove'; readonly of: Exclude<TaskState, 'running'> };
 
 export const queueMachine = defineMachine({
   name: 'queue',
+  version: 2,
+  previous,
+  migrate,
   initial: emptyQueue,
   commands: {
+    ...workerCommands,
+    setRoom,
+
     add(state, { tasks, ...capacity }: Capacity & { tasks: readonly NewTask[] }, context: QueueContext): AddResult[] {
       const results = tasks.map((task) => admit(state, task, capacity, context));
-      assign(state, context.now);
+      assign(state, context);
       return results;
     },
 
-    /** A task that runs keeps its key until its worker has ended the run. */
+    /** Cancels the task with an id, and then a running one that it was to follow. */
     cancel(state, id: string, context: QueueContext): boolean {
+      const hasCancelled = cancelOne(state, id, context);
+      cancelOne(state, id, context);
+      assign(state, context);
+      return hasCancelled;
+    },
+
+    retry(state, id: string, context: QueueContext): boolean {
       const found = find(state, id);
-      if (found === undefined || found.at === 'failed' || found.at === 'rejected' || found.task.more?.isCancelled === true) return false;
-      const { task, at } = found;
-      if (at === 'running') extrasOf(task).isCancelled = true;
-      else {
-        if (at === 'waiting') dequeue(state, task);
-        else if (state.deferred.delete(task.number)) context.cancel(task.number);
-        drop(state, task);
-        assign(state, context.now);
-      }
+      if (found === undefined || !isSetAside(found)) return false;
+      retry(state, found, context);
+      assign(state, context);
       return true;
     },
 
-    retry(state, id: string, { now }): boolean {
+    remove(state, id: string, context: QueueContext): boolean {
       const found = find(state, id);
-      if (found === undefined || (found.at !== 'failed' && found.at !== 'rejected')) return false;
-      state[found.at].delete(found.task.number);
-      Object.assign(extrasOf(found.task), { attempt: 1, deaths: 0 });
-      enqueue(state, found.task, now);
-      assign(state, now);
+      if (found === undefined || !isSetAside(found)) return false;
+      remove(state, found, context);
       return true;
     },
 
-    remove(state, id: string): boolean {
-      const found = find(state, id);
-      if (found === undefined || (found.at !== 'failed' && found.at !== 'rejected')) return false;
-      state[found.at].delete(found.task.number);
-      drop(state, found.task);
-      return true;
+    /** Takes a step through the tasks that have entered a state up to the ordinal `through`. */
+    sweep(state, { action, of, through = state.lastOrdinal }: Sweep & { through: number | undefined }, context: QueueContext) {
+      const tasks = take(state[of].values(), STEP_ENTRIES).filter(({ ordinal }) => ordinal <= through);
+      for (const task of tasks) (action === 'retry' ? retry : remove)(state, { task, state: of }, context);
+      assign(state, context);
+      return { count: tasks.length, through, isDone: tasks.length < STEP_ENTRIES };
     },
 
-    pause(state, isPaused: boolean, { now }) {
+    pause(state, isPaused: boolean, context: QueueContext) {
       state.isPaused = isPaused;
-      assign(state, now);
+      if (!isPaused) state.postponedUntilMs = null;
+      assign(state, context);
     },
 
-    join(state, { member, fencingToken, ...settings }: WorkerSettings & { member: string; fencingToken: number }, context: QueueContext) {
-      if (state.members.has(member)) return;
-      state.joins++;
-      state.members.set(member, { ...settings, runs: new Map(), isReserved: false });
-      // The machine's own count would begin anew if its data were lost.
-      state.lastToken = Math.max(state.lastToken, fencingToken);
-      onWorkersChanged(state, context);
+    stopWaiting(state, waiters: readonly string[], context: QueueContext) {
+      for (const waiter of waiters) removeWaiter(state, waiter, context);
     },
 
-    /** Gives a worker no further task. */
-    retire(state, member: string) {
-      const worker = state.members.get(member);
-      if (worker !== undefined) worker.slots = 0;
-    },
-
-    leave(state, { member, isOrderly }: LeaveArguments, context: QueueContext): LeftWorker | undefined {
-      const worker = state.members.get(member);
-      if (worker === undefined) return undefined;
-      const { host, pid, runs } = worker;
-      const { size } = runs;
-      state.members.delete(member);
-      if (isOrderly) giveBack(state, endRuns(state, worker, [...runs.keys()], context), context.now);
-      const { failed, dropped } = recordDeath(state, worker, context);
-      onWorkersChanged(state, context);
-      return { host, pid, runs: size, failed: failed && idOf(failed), dropped };
-    },
-
-    /** Reports that runs which count for the rate have started. */
-    start(state, { member, tokens }: RunsArguments, context: QueueContext) {
-      noteStarts(state.members.get(member), tokens, context);
-    },
-
-    /** Announces that a run is about to start alone, so that a death is its fault. */
-    isolate(state, { member, token }: { member: string; token: number }) {
-      const run = state.members.get(member)?.runs.get(token);
-      if (run?.isolation === 'due') run.isolation = 'begun';
-    },
-
-    /** Returns true if ids were forgotten before their time. */
-    succeed(state, { member, tokens }: RunsArguments, context: QueueContext): boolean {
-      let hasForgotten = false;
-      for (const task of endRuns(state, state.members.get(member), tokens, context)) {
-        drop(state, task);
-        hasForgotten = keepId(state, task, context) || hasForgotten;
-      }
-      assign(state, context.now);
-      return hasForgotten;
-    },
-
-    /** Returns the number of failed tasks that were dropped. */
-    fail(state, { member, tokens, failure, pauseMs }: FailArguments, context: QueueContext): number {
-      const worker = state.members.get(member);
-      let dropped = 0;
-      for (const task of endRuns(state, worker, tokens, context)) {
-        const more = Object.assign(extrasOf(task), { failure: { ...failure }, deaths: 0 });
-        if (pauseMs === undefined) dropped += keepFailed(state, task, worker?.failedMax as number, context.now);
-        else {
-          more.attempt = (more.attempt ?? 1) + 1;
-          defer(state, task, { delayMs: pauseMs }, context);
-        }
-      }
-      assign(state, context.now);
-      return dropped;
-    },
-
-    /** Sets tasks aside whose data the schema of a worker does not accept. */
-    reject(state, { member, tokens, failure }: Omit<FailArguments, 'pauseMs'>, context: QueueContext) {
-      for (const task of endRuns(state, state.members.get(member), tokens, context)) {
-        freeKey(state, task);
-        extrasOf(task).failure = { ...failure };
-        task.atMs = context.now;
-        state.rejected.set(task.number, task);
-      }
-      assign(state, context.now);
-    },
-
-    /** Ends runs that were interrupted, or have not started. They use up no attempt. */
-    giveBack(state, { member, tokens }: RunsArguments, context: QueueContext) {
-      giveBack(state, endRuns(state, state.members.get(member), tokens, context), context.now);
-      assign(state, context.now);
-    },
-
-    due(state, { number, atMs }: DueArguments, context: QueueContext) {
-      const { now } = context;
-      const task = state.deferred.get(number);
+    due(state, { sequence, atMs }: DueArguments, context: QueueContext) {
+      const { now, after } = context;
+      const task = state.deferred.get(sequence);
       if (task === undefined) return;
+      const place = placeAfterPause(task);
+      const mayBeOvertaken = state.deferred.size > 1 && (state.deferredWithPriority > 0 || place === 'front');
+      takeOut(state, { task, state: 'deferred' }, context);
       // A timer is early if the machine's time was taken back, by a clock that was behind.
       if (atMs !== undefined && atMs > now) return defer(state, task, { delayMs: atMs - now, atMs }, context);
-      state.deferred.delete(number);
-      enqueue(state, task, now);
-      assign(state, now);
+      enqueue(state, task, now, place);
+      // This timer fires after all that are due by now. It costs a write.
+      if (mayBeOvertaken && !state.isGathering) after(0, 'wake', 'gathered', { key: 'gathered' });
+      state.isGathering ||= mayBeOvertaken;
+      assign(state, context);
     },
 
-    refill(state, count: number, { now }) {
-      state.spent -= count;
-      assign(state, now);
-    },
-
-    /** Lets the oldest rejected tasks wait again. */
-    reoffer(state, count: number, { now, after }: QueueContext) {
-      for (const task of take(state.rejected.values(), Math.min(count, STEP_ENTRIES))) {
-        state.rejected.delete(task.number);
-        enqueue(state, task, now);
-      }
-      if (count > STEP_ENTRIES) after(0, 'reoffer', count - STEP_ENTRIES, { key: 'reoffer' });
-      assign(state, now);
+    wake(state, reason: Wake, context: QueueContext) {
+      if (reason === 'gathered') state.isGathering = false;
+      if (reason === 'postponed') state.postponedUntilMs = null;
+      assign(state, context);
     },
 
     forget(state, _: undefined, context: QueueContext) {
@@ -219,18 +110,15 @@ export const queueMachine = defineMachine({
 
 export type QueueCommands = typeof queueMachine.commands;
 
-function admit(state: QueueState, given: NewTask, { tasksMax, bytesMax }: Capacity, context: QueueContext): AddResult {
-  const { now } = context;
-  const { data, atMs, delayMs = 0, ...options }: Exclude<NewTask, string> = typeof given === 'string' ? { data: given } : given;
-  const more = Object.keys(options).length > 0 ? options : null;
-  if (more?.id !== undefined && isIdTaken(state, more.id, now)) return 'KNOWN';
-  if (countOf(state) >= tasksMax) return 'tasksMax';
-  if (state.bytes + sizeOf(data, more) > bytesMax) return 'bytesMax';
-  const task = { number: ++state.lastNumber, data, atMs: now, previous: null, next: null, more };
-  state.bytes += sizeOf(data, more);
-  if (more?.id !== undefined) state.ids.set(more.id, task.number);
-  const waitMs = atMs !== undefined && atMs > now ? atMs - now : delayMs;
-  if (waitMs > 0) defer(state, task, { delayMs: waitMs, atMs }, context);
-  else enqueue(state, task, now);
-  return task.number;
+function isSetAside({ state }: FoundTask): boolean {
+  return state === 'failed' || state === 'rejected';
+}
+
+function cancelOne(state: QueueState, id: string, context: QueueContext): boolean {
+  const found = find(state, id);
+  if (found === undefined || isSetAside(found) || found.task.extras?.withdrawn === 'cancelled') return false;
+  answerWaiters(state, found.task, { type: 'dropped' }, context);
+  if (found.state === 'running') withdraw(state, found.task, 'cancelled');
+  else remove(state, found, context);
+  return true;
 }

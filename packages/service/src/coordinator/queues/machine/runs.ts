@@ -1,107 +1,137 @@
-/** The runs of a queue: which worker gets a task, and what becomes of it if that worker dies. */
-import { assert } from '@quorate/protocol/internal';
-import { stricterOf, UNBOUNDED } from '../../limits/limit.js';
+/** Ends runs, and charges their tasks with what that costs. */
+import type { Failure } from '@quorate/recipes/internal';
 import { existing } from '../../members/chain.js';
-import { enqueue, takeNext } from './lines.js';
-import { extrasOf, type QueueContext, type QueueState, type StoredTask, type WorkerEntry } from './state.js';
-import { drop, keepFailed } from './tasks.js';
+import { endOf, type RunEnd } from '../../runs/ends.js';
+import { returnPermits, usePermits } from './assignment.js';
+import { idOf } from './ids.js';
+import { enqueue } from './lines.js';
+import { extrasOf, type QueueContext, type QueueState, type StoredRun, type StoredTask, type WorkerEntry } from './state.js';
+import { defer, drop, giveUp, setFailure } from './tasks.js';
 
-/** The number of deaths that a task may share with others. After them it runs alone. */
-const SHARED_DEATHS = 2;
-
-/** The number of deaths, those included, after which it has failed. */
+/** The number of deaths after which a task has failed. */
 const DEATHS_MAX = 4;
 
-/** Gives waiting tasks to workers, while the limit and their slots allow it. */
-export function assign(state: QueueState, now: number): void {
-  const { atOnce, count, perMs } = state.bounds;
-  while (!state.isPaused && state.priorities.length > 0 && state.running.size < atOnce && state.spent < count) {
-    const worker = leastBusy(state);
-    if (worker === undefined) return;
-    const task = takeNext(state);
-    task.atMs = now;
-    state.running.set(task.number, task);
-    if (perMs > 0) state.spent++;
-    worker.isReserved = (task.more?.deaths ?? 0) >= SHARED_DEATHS;
-    worker.runs.set(++state.lastToken, { number: task.number, perMs, isolation: worker.isReserved ? 'due' : 'none' });
-  }
+/** The number of interruptions after which a task goes on at once, and ahead of the others. */
+const FREE_INTERRUPTIONS = 3;
+
+/**
+ * The pause after a death, in which the other workers that die with it are found out. That after
+ * an interruption doubles from there.
+ */
+const PAUSE_MS = 1_000;
+const PAUSE_MS_MAX = 60_000;
+
+export interface RunsArguments {
+  readonly member: string;
+  readonly tokens: readonly number[];
 }
 
-/** Lets runs count for the rate from now on, because they have started by now if they ever do. */
-export function noteStarts(worker: WorkerEntry | undefined, tokens: readonly number[], { after }: QueueContext): void {
-  let [count, perMs] = [0, 0];
-  for (const token of tokens) {
-    const run = worker?.runs.get(token);
-    if (run === undefined || run.perMs === 0) continue;
-    count++;
-    perMs = Math.max(perMs, run.perMs);
-    run.perMs = 0;
-  }
-  if (count > 0) after(perMs, 'refill', count);
+interface EndedRun {
+  readonly worker: WorkerEntry;
+  readonly run: StoredRun;
+  /** Its task, which is in no state. */
+  readonly task: StoredTask;
 }
 
-/** Ends runs, if the worker still has them. Returns their tasks, unless they are cancelled. */
-export function endRuns(
-  state: QueueState,
-  worker: WorkerEntry | undefined,
-  tokens: readonly number[],
-  context: QueueContext,
-): StoredTask[] {
-  const tasks: StoredTask[] = [];
-  if (worker === undefined) return tasks;
-  noteStarts(worker, tokens, context);
+/** A task that has failed by a death. Of a worker's tasks, only the one that ran alone can. */
+export interface Casualty {
+  readonly failed?: string | undefined;
+  readonly error?: string;
+  /** The number of failed tasks that were dropped for it. */
+  readonly dropped?: number;
+}
+
+/** Ends runs, if the worker still has them. */
+export function endRuns(state: QueueState, { member, tokens }: RunsArguments, now: number): EndedRun[] {
+  const worker = state.members.get(member);
+  const ended: EndedRun[] = [];
+  if (worker === undefined) return ended;
+  usePermits(state, worker, tokens, now);
   for (const token of tokens) {
     const run = worker.runs.get(token);
     if (run === undefined) continue;
-    const task = existing(state.running, run.number);
+    ended.push({ worker, run, task: existing(state.running, run.sequence) });
     worker.runs.delete(token);
-    state.running.delete(run.number);
-    if (run.isolation !== 'none') worker.isReserved = false;
-    if (task.more?.isCancelled === true) drop(state, task);
-    else tasks.push(task);
+    state.running.delete(run.sequence);
+    if (run.isAlone) worker.isReserved = false;
   }
-  return tasks;
+  return ended;
 }
 
-/** Lets tasks wait again, ahead of the others and in their order. */
-export function giveBack(state: QueueState, tasks: readonly StoredTask[], now: number): void {
-  for (const task of tasks.toReversed()) enqueue(state, task, now, true);
-}
-
-/** Counts a death against the tasks of a worker. Returns the task that has failed by it, if any. */
-export function recordDeath(state: QueueState, worker: WorkerEntry, context: QueueContext): { failed?: StoredTask; dropped: number } {
-  const alone = [...worker.runs.values()].find(({ isolation }) => isolation === 'begun')?.number;
-  const tasks = endRuns(state, worker, [...worker.runs.keys()], context);
-  const failed = tasks.find((task) => task.number === alone && hasNoAttemptLeft(task, worker));
-  for (const task of tasks) {
-    const more = extrasOf(task);
-    const { deaths = 0, attempt = 1 } = more;
-    if (deaths < SHARED_DEATHS || task.number === alone) more.deaths = deaths + 1;
-    if (task.number !== alone) continue;
-    const fact = `its instance ${worker.host}:${worker.pid} has died or lost its session, as ${deaths} others had`;
-    more.failure = { error: `${fact}: see whether the task ends its process, or blocks it for longer than a session lasts` };
-    if (task !== failed) more.attempt = attempt + 1;
+/** Ends runs that have not succeeded. Drops the tasks that are withdrawn, and returns the others. */
+export function endUnfinished(state: QueueState, runs: RunsArguments, context: QueueContext): EndedRun[] {
+  const kept: EndedRun[] = [];
+  for (const ended of endRuns(state, runs, context.now)) {
+    if (ended.task.extras?.withdrawn === undefined) kept.push(ended);
+    else drop(state, ended.task, context);
   }
-  const others = tasks.filter((task) => task !== failed);
-  giveBack(state, others, context.now);
-  assert(worker.runs.size === 0, 'a worker that has died has no run');
-  return failed === undefined ? { dropped: 0 } : { failed, dropped: keepFailed(state, failed, worker.failedMax, context.now) };
+  return kept;
 }
 
-/** Applies a change of the workers: their limit, and their schemas, which may be others now. */
-export function onWorkersChanged(state: QueueState, { now, after }: QueueContext): void {
-  state.bounds = [...state.members.values()].reduce((bounds, worker) => stricterOf(bounds, worker.bounds), UNBOUNDED);
-  if (state.rejected.size > 0 && state.members.size > 0) after(0, 'reoffer', state.rejected.size, { key: 'reoffer' });
-  assign(state, now);
+/** The same for runs whose task was never called. They do not count for the rate. */
+export function endUnstarted(state: QueueState, runs: RunsArguments, context: QueueContext): EndedRun[] {
+  const worker = state.members.get(runs.member);
+  if (worker !== undefined) returnPermits(state, worker, runs.tokens);
+  return endUnfinished(state, runs, context);
 }
 
-function hasNoAttemptLeft({ more }: StoredTask, { attempts }: WorkerEntry): boolean {
-  return (more?.deaths ?? 0) + 1 >= DEATHS_MAX || (more?.attempt ?? 1) >= attempts;
+/** Notes the error of a task that has ended by itself, which clears it of earlier deaths. */
+export function recordOwnEnd(state: QueueState, task: StoredTask, failure: Failure): void {
+  setFailure(state, task, failure);
+  Object.assign(extrasOf(task), { deaths: 0, interruptions: 0 });
 }
 
-function leastBusy({ members }: QueueState): WorkerEntry | undefined {
-  let least: WorkerEntry | undefined;
-  for (const worker of members.values())
-    if (!worker.isReserved && worker.runs.size < Math.min(worker.slots, least?.runs.size ?? Infinity)) least = worker;
-  return least;
+/** Ends the runs of a worker that leaves without having reported them. */
+export function abandonRuns(state: QueueState, member: string, isShutdown: boolean, context: QueueContext): Casualty {
+  const tokens = [...existing(state.members, member).runs.keys()];
+  const stop = isShutdown ? 'shutdown' : undefined;
+  const endOfRun = ({ hasClosed }: StoredRun): RunEnd => endOf({ exit: 'lost', stop: hasClosed ? 'ownClose' : stop });
+  return repeatRuns(state, { member, tokens }, endOfRun, context);
+}
+
+/** Ends runs that were cut short. Their tasks keep their order. */
+export function repeatRuns(state: QueueState, runs: RunsArguments, endOfRun: (run: StoredRun) => RunEnd, context: QueueContext): Casualty {
+  let casualty: Casualty = {};
+  for (const ended of endUnfinished(state, runs, context).reverse()) {
+    const { end, cost } = endOfRun(ended.run);
+    if (ended.run.isUnannounced) enqueue(state, ended.task, context.now, 'front');
+    else if (cost === 'death') casualty = chargeDeath(state, ended, end, context) ?? casualty;
+    else chargeInterruption(state, ended.task, context);
+  }
+  return casualty;
+}
+
+/** Returns the place of a task after its pause. Only what can happen a few times goes first. */
+export function placeAfterPause({ extras }: StoredTask): 'front' | 'back' {
+  return (extras?.deaths ?? 0) > 0 && (extras?.interruptions ?? 0) <= FREE_INTERRUPTIONS ? 'front' : 'back';
+}
+
+function chargeInterruption(state: QueueState, task: StoredTask, context: QueueContext): void {
+  const extras = extrasOf(task);
+  const earlier = extras.interruptions ?? 0;
+  extras.interruptions = earlier + 1;
+  if (earlier < FREE_INTERRUPTIONS) enqueue(state, task, context.now, 'front');
+  else defer(state, task, { delayMs: Math.min(PAUSE_MS * 2 ** (earlier - FREE_INTERRUPTIONS), PAUSE_MS_MAX) }, context);
+}
+
+function chargeDeath(state: QueueState, { worker, run, task }: EndedRun, end: RunEnd['end'], context: QueueContext): Casualty | undefined {
+  const extras = extrasOf(task);
+  const { attempt = 1, attempts = worker.attempts } = extras;
+  extras.deaths = (extras.deaths ?? 0) + 1;
+  if (run.isAlone) {
+    const error = `it has seen ${extras.deaths} deaths. In the last, its instance ${worker.host}:${worker.pid} ${explanationOf(end)}`;
+    setFailure(state, task, { error });
+    if (extras.deaths >= DEATHS_MAX || attempt >= attempts)
+      return { failed: idOf(task), error, dropped: giveUp(state, task, worker, context) };
+    extras.attempt = attempt + 1;
+  }
+  defer(state, task, { delayMs: PAUSE_MS }, context);
+  return undefined;
+}
+
+function explanationOf(end: RunEnd['end']): string {
+  const ifBlocking = 'raise sessionTimeoutMs to three times the longest block, or compute in a worker thread';
+  if (end === 'blocked') return `was blocked until its lease was over: ${ifBlocking}`;
+  if (end === 'crashed') return 'was closed from within the task: see whether the task causes an uncaught error';
+  return `has died or lost its session: see whether the task ends its process. If it blocks the event loop, ${ifBlocking}`;
 }

@@ -1,103 +1,106 @@
-/** The way of a task into a queue and out of it, and the ids by which it is known. */
-import { TASK_STATES, type TaskState } from '@quorate/recipes/internal';
+/** The ways of a task from one state to another, and out of the queue. */
+import { assert } from '@quorate/protocol/internal';
+import type { Failure } from '@quorate/recipes/internal';
 import { take } from '../../take.js';
-import { freeKey } from './lines.js';
-import type { QueueContext, QueueState, StoredTask, TaskOptions } from './state.js';
+import { sizeOf, sizeOfFailure } from './footprint.js';
+import { type FoundTask, ownerOf } from './ids.js';
+import { dequeue, enqueue, freeKey } from './lines.js';
+import { addNotice } from './notices.js';
+import { enter, extrasOf, type QueueContext, type QueueState, STEP_ENTRIES, type StoredTask, type WorkerEntry } from './state.js';
+import { answerWaiters, moveWaiters } from './waiters.js';
 
-/** The beginning of the id of a task that was given none. Its number follows. */
-export const OWN_ID_PREFIX = 'quorate#';
-
-/** The number of ids that are kept after their tasks have succeeded. */
-export const USED_IDS_MAX = 1_000_000;
-
-/** The number of entries that one command moves or drops in passing. */
-export const STEP_ENTRIES = 1_000;
-
-/** The least time between two looks for ids whose lifetime is over. */
-const FORGET_MS = 60_000;
-
-/** The size of a task in a snapshot, besides its texts. */
-const TASK_BYTES = 64;
-
-export function idOf({ number, more }: StoredTask): string {
-  return more?.id ?? OWN_ID_PREFIX + number;
+export interface Delay {
+  readonly delayMs: number;
+  /** The time that the user has named. */
+  readonly atMs?: number | undefined;
 }
 
-export function sizeOf(data: string, options: TaskOptions | null): number {
-  return TASK_BYTES + data.length + (options?.id?.length ?? 0) + (options?.key?.length ?? 0) + (options?.trace?.length ?? 0);
+/** Lets a task that is in no state wait for a time. It keeps its key, if it has that. */
+export function defer(state: QueueState, task: StoredTask, { delayMs, atMs }: Delay, { now, after }: QueueContext): void {
+  const { sequence } = task;
+  enterDeferred(state, task, now + delayMs);
+  after(delayMs, 'due', atMs === undefined ? { sequence } : { sequence, atMs }, { key: sequence });
 }
 
-export function countOf(state: QueueState): number {
-  return state.waiting.size + state.deferred.size + state.running.size + state.failed.size + state.rejected.size;
+export function enterDeferred(state: QueueState, task: StoredTask, dueMs: number): void {
+  enter(state, 'deferred', task, dueMs);
+  if (task.extras?.priority !== undefined) state.deferredWithPriority++;
 }
 
-export function find(state: QueueState, id: string): { readonly task: StoredTask; readonly at: TaskState } | undefined {
-  const number = state.ids.get(id) ?? Number(id.slice(OWN_ID_PREFIX.length));
-  for (const at of TASK_STATES) {
-    const task = state[at].get(number);
-    if (task !== undefined) return idOf(task) === id ? { task, at } : undefined;
+/** Takes a task that is not running out of its state. It keeps its key, if it has that. */
+export function takeOut(state: QueueState, found: FoundTask, { cancel }: QueueContext): void {
+  const { task } = found;
+  assert(found.state !== 'running', 'only its worker ends a run');
+  if (found.state === 'waiting') return dequeue(state, task);
+  state[found.state].delete(task.sequence);
+  if (found.state === 'rejected') for (const { claims } of state.members.values()) claims.delete(task.sequence);
+  if (found.state !== 'deferred') return;
+  cancel(task.sequence);
+  if (task.extras?.priority !== undefined) state.deferredWithPriority--;
+}
+
+/** Drops a task that is not running. */
+export function remove(state: QueueState, found: FoundTask, context: QueueContext): void {
+  takeOut(state, found, context);
+  drop(state, found.task, context);
+}
+
+/** Lets a failed or rejected task begin anew. */
+export function retry(state: QueueState, found: FoundTask, context: QueueContext): void {
+  takeOut(state, found, context);
+  Object.assign(extrasOf(found.task), { attempt: 1, deaths: 0, interruptions: 0 });
+  enqueue(state, found.task, context.now);
+}
+
+/** Frees the id of a running task, which is dropped when its run ends. It has its key until then. */
+export function withdraw(state: QueueState, task: StoredTask, reason: 'cancelled' | 'replaced'): void {
+  const extras = extrasOf(task);
+  if (extras.id !== undefined && state.ids.get(extras.id) === task.sequence) {
+    assert(!state.withdrawnIds.has(extras.id), 'two tasks with one id never run together');
+    state.ids.delete(extras.id);
+    state.withdrawnIds.set(extras.id, task.sequence);
   }
-  return undefined;
-}
-
-export function isIdTaken({ ids, usedIds }: QueueState, id: string, now: number): boolean {
-  return ids.has(id) || (usedIds.get(id) ?? now) > now;
-}
-
-export function defer(
-  state: QueueState,
-  task: StoredTask,
-  time: { delayMs: number; atMs?: number | undefined },
-  { now, after }: QueueContext,
-): void {
-  const { number } = task;
-  const { delayMs, atMs } = time;
-  task.atMs = now + delayMs;
-  state.deferred.set(number, task);
-  after(delayMs, 'due', atMs === undefined ? { number } : { number, atMs }, { key: number });
+  extras.withdrawn = reason;
 }
 
 /** Forgets a task that is in no state any more. */
-export function drop(state: QueueState, task: StoredTask): void {
+export function drop(state: QueueState, task: StoredTask, context: QueueContext): void {
+  const { data, extras } = task;
+  state.bytes -= sizeOf(data, extras);
+  if (extras === null) return;
+  state.otherBytes -= sizeOfFailure(extras.failure);
   freeKey(state, task);
-  state.bytes -= sizeOf(task.data, task.more);
-  if (task.more?.id !== undefined) state.ids.delete(task.more.id);
+  if (extras.id !== undefined) (extras.withdrawn === undefined ? state.ids : state.withdrawnIds).delete(extras.id);
+  if (extras.withdrawn !== undefined) handOver(state, task, context);
+  answerWaiters(state, task, { type: 'dropped' }, context);
 }
 
-/** Keeps a task as failed. Returns the number of older ones that are dropped for it. */
-export function keepFailed(state: QueueState, task: StoredTask, failedMax: number, now: number): number {
-  const { failed } = state;
+export function setFailure(state: QueueState, task: StoredTask, failure: Failure): void {
+  const extras = extrasOf(task);
+  state.otherBytes += sizeOfFailure(failure) - sizeOfFailure(extras.failure);
+  extras.failure = { ...failure };
+}
+
+/** Ends a task after its last attempt. Returns the number of older ones that are dropped for it. */
+export function giveUp(state: QueueState, task: StoredTask, { failedMax }: WorkerEntry, context: QueueContext): number {
+  const { failed, members } = state;
   freeKey(state, task);
-  task.atMs = now;
-  failed.set(task.number, task);
-  const excess = Math.max(0, Math.min(failed.size - failedMax, STEP_ENTRIES));
-  for (const oldest of take(failed.values(), excess)) {
-    failed.delete(oldest.number);
-    drop(state, oldest);
-  }
-  return excess;
+  enter(state, 'failed', task, context.now);
+  answerWaiters(state, task, { type: 'failed', failure: { ...task.extras?.failure } }, context);
+  if ([...members.values()].some(({ hasOnFailed }) => hasOnFailed)) addNotice(state, task);
+  const excess = take(failed.values(), Math.min(failed.size - failedMax, STEP_ENTRIES));
+  for (const oldest of excess) remove(state, { task: oldest, state: 'failed' }, context);
+  return excess.length;
 }
 
-/** Keeps the id of a task that has succeeded. Returns true if others are forgotten early for it. */
-export function keepId({ usedIds }: QueueState, { more }: StoredTask, { now, after }: QueueContext): boolean {
-  const { id, idLifetimeMs = 0 } = more ?? {};
-  if (id === undefined || idLifetimeMs === 0) return false;
-  if (usedIds.size === 0) after(Math.max(idLifetimeMs, FORGET_MS), 'forget', undefined, { key: 'forget' });
-  usedIds.delete(id);
-  usedIds.set(id, now + idLifetimeMs);
-  // Finding the first entry of a Map passes over the deleted ones, so many are dropped at once.
-  if (usedIds.size < USED_IDS_MAX + STEP_ENTRIES) return false;
-  const oldest = take(usedIds.entries(), STEP_ENTRIES);
-  for (const [each] of oldest) usedIds.delete(each);
-  return oldest.some(([, untilMs]) => untilMs > now);
-}
-
-/** Drops the oldest ids whose lifetime is over, and plans the next look. */
-export function forgetIds({ usedIds }: QueueState, { now, after }: QueueContext): void {
-  let dropped = 0;
-  for (const [id, untilMs] of usedIds) {
-    const delayMs = untilMs > now ? Math.max(untilMs - now, FORGET_MS) : 0;
-    if (delayMs > 0 || dropped++ === STEP_ENTRIES) return after(delayMs, 'forget', undefined, { key: 'forget' });
-    usedIds.delete(id);
-  }
+/** Lets the task go on that has taken the id of a withdrawn one. */
+function handOver(state: QueueState, withdrawn: StoredTask, context: QueueContext): void {
+  const heir = ownerOf(state, withdrawn.extras?.id);
+  if (heir === undefined) return;
+  const extras = extrasOf(heir.task);
+  moveWaiters(state, withdrawn, heir.task);
+  if (extras.isBehindNamesake !== true) return;
+  extras.isBehindNamesake = false;
+  takeOut(state, heir, context);
+  enqueue(state, heir.task, context.now, 'front');
 }

@@ -1,0 +1,102 @@
+/** Calls a worker's `onFailed` for the notices that it takes from the queue. */
+import { onAbort, validate } from '@quorate/client/internal';
+import { inRootContext } from '@quorate/ports/internal';
+import type { AttemptResult } from '../runs/attempt.js';
+import { errorOf } from '../runs/failure.js';
+import type { LiveRun } from './live-runs.js';
+import { nextNotified } from './machine/notices.js';
+import type { FailureNotice, QueueState, WorkerEntry } from './machine/state.js';
+import { TurnBatch } from './turn-batch.js';
+import type { SessionParts } from './worker-session.js';
+
+/** The argument of `onFailed`. */
+export interface FailedTask<T> {
+  readonly id: string;
+  /** The output of the schema; or the data as it was added, if the schema fails or rejects it. */
+  readonly data: T;
+  readonly key: string | undefined;
+  /** The number of its last attempt. */
+  readonly attempt: number;
+  /** An error with the name, message and stack of the last one. */
+  readonly error: Error;
+  /** A signal that aborts before another worker can be called for this failure. */
+  readonly signal: AbortSignal;
+}
+
+export class FailureNotifier {
+  readonly #parts: SessionParts;
+  /** The notices that this worker has taken, until the state has their end. */
+  readonly #begun = new Set<number>();
+  readonly #done: TurnBatch<number>;
+  /** The number of commands on their way, each of which takes notices. */
+  #asking = 0;
+
+  constructor(parts: SessionParts) {
+    this.#parts = parts;
+    this.#done = new TurnBatch(parts.context.atEndOfTurn, (done) => void this.#take(done));
+  }
+
+  onChange({ notices }: WorkerEntry, state: QueueState): void {
+    for (const ordinal of this.#begun) if (!notices.has(ordinal)) this.#begun.delete(ordinal);
+    for (const [ordinal, notice] of notices) {
+      if (this.#begun.has(ordinal)) continue;
+      this.#begun.add(ordinal);
+      // A handler that may kill the process must not get a task blamed that runs alone.
+      void (notice.deaths === 0 ? this.#notify(ordinal, notice) : this.#parts.queue.isolated(() => this.#notify(ordinal, notice)));
+    }
+    this.#takeIfNext(state);
+  }
+
+  flush(): void {
+    this.#done.flush();
+  }
+
+  #takeIfNext(state: QueueState): void {
+    const { member, live } = this.#parts;
+    if (this.#asking === 0 && !live.isStopped && nextNotified(state) === member.znode.name) void this.#take([]);
+  }
+
+  async #take(done: readonly number[]): Promise<void> {
+    const { member } = this.#parts;
+    this.#asking++;
+    await member.send('takeNotices', { member: member.znode.name, done });
+    this.#asking--;
+    this.#takeIfNext(member.state as QueueState);
+  }
+
+  /** Calls the handler until an outage no longer interrupts it. After a shutdown another does. */
+  async #notify(ordinal: number, notice: FailureNotice): Promise<void> {
+    const report = ({ cost, end, thrown }: AttemptResult): boolean => {
+      // A handler that blocks would lose its lease again.
+      if (cost === 'interruption' || end === 'died') return false;
+      if (thrown !== undefined) this.#parts.queue.log.handlerFailed(notice, thrown.err);
+      this.#done.add(ordinal);
+      return true;
+    };
+    while (!this.#parts.live.isStopped) if (await this.#callWithLease(notice, report)) return;
+  }
+
+  /** Resolves with the answer of `report`, or with false if the worker ends first. */
+  #callWithLease(notice: FailureNotice, report: (result: AttemptResult) => boolean): Promise<boolean> {
+    const { context, member, live } = this.#parts;
+    return new Promise((resolve) => {
+      const stopListening = onAbort(member.ended, () => resolve(false));
+      const start = (): void => {
+        stopListening();
+        if (live.isStopped) return resolve(false);
+        void live.perform(
+          (run, limited) => limited(() => this.#call(notice, run)),
+          (result) => resolve(report(result)),
+        );
+      };
+      context.sessions.clock.defer(() => member.withLease(() => inRootContext(start)));
+    });
+  }
+
+  async #call({ id, data: json, key, attempt, failure }: FailureNotice, run: LiveRun): Promise<void> {
+    const { schema, onFailed } = this.#parts.config;
+    const checked = await (async () => validate('its data', schema, JSON.parse(json)))().catch(() => undefined);
+    const data: unknown = checked === undefined || checked.issues ? JSON.parse(json) : checked.value;
+    await onFailed?.({ id, data, key, attempt, error: errorOf(failure), signal: run.attempt.signal });
+  }
+}

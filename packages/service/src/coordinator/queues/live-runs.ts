@@ -1,0 +1,70 @@
+/** The calls of the application that one session of a worker has under way. */
+import type { RecipeError } from '@quorate/recipes';
+import type { Context } from '../context.js';
+import { Attempt, type AttemptResult } from '../runs/attempt.js';
+import type { StopCause } from '../runs/ends.js';
+import type { Task } from '../tasks.js';
+import type { QueueMember } from './open-queue.js';
+
+export interface LiveRun {
+  readonly task: Task;
+  readonly attempt: Attempt;
+}
+
+/** Calls the application through `limited`. */
+type Work = (live: LiveRun, limited: (call: () => unknown) => Promise<unknown>) => unknown;
+
+export class LiveRuns {
+  readonly #context: Context;
+  readonly #member: QueueMember;
+  readonly #timeoutMs: number | undefined;
+  readonly #all = new Set<LiveRun>();
+  readonly #idleListeners: (() => void)[] = [];
+  #isStopped = false;
+
+  constructor(context: Context, member: QueueMember, timeoutMs: number | undefined) {
+    this.#context = context;
+    this.#member = member;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** True if no further run may begin. */
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
+  /** The run from which the present call comes. */
+  get calling(): LiveRun | undefined {
+    return [...this.#all].find((live) => this.#context.scopes.isWithin(live));
+  }
+
+  /** Runs work, and reports its end before the session counts as idle. Never rejects. */
+  async perform(work: Work, report: (result: AttemptResult) => void): Promise<void> {
+    const { sessions, tasks, scopes } = this.#context;
+    const task = tasks.begin(this.#member.znode.client);
+    const live = { task, attempt: new Attempt({ clock: sessions.clock, task, timeoutMs: this.#timeoutMs }) };
+    this.#all.add(live);
+    const result = await live.attempt.perform((limited) => scopes.run(live, () => work(live, limited)));
+    task.end();
+    this.#all.delete(live);
+    report(result);
+    if (this.#all.size === 0) for (const listener of this.#idleListeners.splice(0)) listener();
+  }
+
+  /** @param ownCause the cause for the run from which this call comes. */
+  stop(reason: RecipeError, ownCause: StopCause): void {
+    const { calling } = this;
+    this.#isStopped = true;
+    for (const live of this.#all) live.attempt.stop(reason, live === calling ? ownCause : 'shutdown');
+  }
+
+  abort(reason: unknown): void {
+    this.#isStopped = true;
+    for (const { task } of this.#all) task.abort(reason);
+  }
+
+  /** Resolves when nothing runs. */
+  idle(): Promise<void> {
+    return new Promise((resolve) => (this.#all.size === 0 ? resolve() : void this.#idleListeners.push(resolve)));
+  }
+}

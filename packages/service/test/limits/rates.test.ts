@@ -1,4 +1,4 @@
-/** A limiter's rates: for all keys together, across releases, without writes, and without memory. */
+/** A limiter's rates: for all keys together, across releases, without writes, and when full. */
 import { openMachine } from '@quorate/machine';
 import { SeededRandom } from 'quorate';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** What becomes of a limiter's call in each of its stages. */
+/** The fate of a limiter's call in each of its stages. */
 import { describe, expect, test } from 'vitest';
 import type { LimiterOptions } from '../../src/index.js';
 import { joinByWire } from '../support/wire.js';
@@ -10,7 +10,7 @@ const STAGES = ['waiting', 'granted', 'running'] as const;
 
 type Stage = (typeof STAGES)[number];
 
-/** Brings a call into a stage. Two others start before it, so it needs the last start of the rate. */
+/** Brings a call into a stage. Two others start before it, so it needs the rate's last start. */
 async function callIn(stage: Stage, limit: LimiterOptions, { besideVersion1 = false } = {}) {
   const world = await World.start();
   const old = besideVersion1 ? await world.join({ compatibleWith: '0.4' }) : undefined;

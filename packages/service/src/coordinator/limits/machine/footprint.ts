@@ -2,7 +2,7 @@
 import { bytesOfText, TIMER_BYTES } from '../../memory/room.js';
 import { type AnyState, type Demand, type History, isVersion1, type Scope, scopeOf } from './state.js';
 
-const REQUEST_BYTES = 540;
+const REQUEST_BYTES = 440;
 const BOUNDS_BYTES = 150;
 const LINE_BYTES = 270;
 const HISTORY_BYTES = 220;

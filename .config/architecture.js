@@ -88,7 +88,7 @@ export const folders = {
   'client/src': ['waiting', 'connection', 'lease', 'calls', 'watches', 'routing', 'machine', 'persistent-watches', 'high-level'],
   'recipes/src': ['formats', 'parts', 'locks', 'elections', 'barriers', 'decisions', 'queues', 'values', 'groups'],
   'machine/src': ['core', 'operating', 'zab', 'znodes'],
-  'machine/src/core': ['values', 'state', 'replica'],
+  'machine/src/core': ['values', 'state', 'replica', 'callers'],
   'testkit/src': [
     'platform',
     'world',

@@ -21,5 +21,6 @@ export type { ClosableLog, MachineReplicaOptions, MachineStatus, ReadOptions, Su
 export { MachineMember, type MemberStatus } from './zab/machine-member.js';
 export type { MemberChange } from './zab/member-changes.js';
 export type { MachineMemberOptions, MemberSettings } from './zab/member-options.js';
+export type { CurrentClient } from './znodes/clients.js';
+export { type MachineCaller, openCaller } from './znodes/open-caller.js';
 export { type OpenMachineOptions, openMachine } from './znodes/open-machine.js';
-export type { CurrentClient } from './znodes/znode-log.js';

@@ -1,6 +1,9 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export type { EffectsOf } from './core/acting-context.js';
+export { ASK_OWN_REPLICA } from './core/callers/caller-core.js';
+export { QUERIES, type Queries } from './core/callers/messages.js';
+export type { Query } from './core/callers/questions.js';
 export { checkMachine, takesPending } from './core/definition.js';
 export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
 export { type MemoryBudget, mibOf, STRETCH } from './core/memory-budget.js';
@@ -20,3 +23,4 @@ export { BACKUP_MAGIC as MACHINE_BACKUP_MAGIC, hasMachineHistory, machineOfMark 
 export { budgetOfProcess } from './process-budget.js';
 export type { MemberHost } from './zab/member-options.js';
 export { examineMachine, historyOf } from './zab/stored-machine.js';
+export { ZnodeCaller } from './znodes/znode-caller.js';

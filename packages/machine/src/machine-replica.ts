@@ -1,15 +1,15 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
-import { endsWithin, onAbort } from '@quorate/client/internal';
+import { endsWithin } from '@quorate/client/internal';
 import { type Clock, realClock, realRandom } from '@quorate/ports';
 import { paced, platformWarning } from '@quorate/ports/internal';
-import { checkNames } from '@quorate/protocol/internal';
+import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
 import { MachineCore } from './core/machine-core.js';
 import { abortError, badCall, isMachineError, MachineError, messageOf } from './core/machine-error.js';
 import { type PendingCall, resolveCall } from './core/replica/call.js';
 import { type Encoded, encodeReset } from './core/replica/command-encoding.js';
-import type { Submission } from './core/replica/outbox.js';
+import { failCall, type Submission } from './core/replica/outbox.js';
 import { checkEffectName } from './core/state/command-runner.js';
 import { assemble } from './core/values/assembler.js';
 import { flatten } from './core/values/flattener.js';
@@ -24,9 +24,7 @@ import type { ClosableLog, MachineReplicaOptions, MachineStatus, ReadOptions, Su
 /** The parameters of `submit` after the name. The argument is optional if it may be undefined. */
 type SubmitParameters<Args> = undefined extends Args ? [args?: Args, options?: SubmitOptions] : [args: Args, options?: SubmitOptions];
 
-const NO_OPTIONS = {};
 const WAIT_OPTIONS: readonly (keyof WaitOptions)[] = ['signal', 'timeoutMs'];
-const SUBMIT_OPTIONS: readonly (keyof SubmitOptions)[] = ['id', 'shrinks', 'signal', 'timeoutMs'];
 const READ_OPTIONS: readonly (keyof ReadOptions)[] = ['stale', 'signal', 'timeoutMs'];
 
 /** The longest time for which `close` waits for the first snapshot of a new version. */
@@ -125,7 +123,7 @@ export class MachineReplica<State = unknown, C = unknown> {
         onClockAhead: () => this.#followClock(),
         onStopped: (error) => {
           this.#stopped = error;
-          for (const call of [...this.#followers, ...this.#waits]) this.#core.calls.cancel(call, error);
+          for (const call of [...this.#followers, ...this.#waits]) failCall(call, error);
           this.#metrics?.close();
           this.#listeners.look();
           end(error.code === 'CLOSED' ? undefined : error);
@@ -309,6 +307,14 @@ export class MachineReplica<State = unknown, C = unknown> {
     return this.close();
   }
 
+  /** @internal Submits the commands that a caller has not sent. */
+  takeOver(submissions: readonly Submission[]): void {
+    for (const submission of submissions) {
+      if (this.#stopped === undefined) this.#core.calls.submit(submission);
+      else failCall(submission, this.#stopped);
+    }
+  }
+
   /** Stops at once, without a word to the others. */
   protected halt(): void {
     this.#core.stop(closedError());
@@ -333,7 +339,7 @@ export class MachineReplica<State = unknown, C = unknown> {
     return new Promise((resolve, reject) => {
       const call: PendingCall = { resolve: () => resolve(), reject, deadlineMs: this.#deadlineOf(options), isSettled: false };
       this.#core.calls.checkRoom();
-      this.#core.calls.sync(this.#abortable(call, options.signal));
+      this.#core.calls.sync(abortable(call, options.signal));
     });
   }
 
@@ -380,28 +386,13 @@ export class MachineReplica<State = unknown, C = unknown> {
       .then(() => (this.#isResetting = false));
   }
 
-  /** Returns a call that the signal cancels. */
-  #abortable<Kind extends PendingCall>(plain: Kind, signal: AbortSignal | undefined): Kind {
-    if (signal === undefined) return plain;
-    let ignoreSignal = (): void => {};
-    const ending =
-      <Value>(settle: (value: Value) => void) =>
-      (value: Value): void => {
-        ignoreSignal();
-        settle(value);
-      };
-    const call: Kind = { ...plain, resolve: ending(plain.resolve), reject: ending(plain.reject) };
-    ignoreSignal = onAbort(signal, (reason) => this.#core.calls.cancel(call, abortError(reason)));
-    return call;
-  }
-
   #send(
     { record, isExtended }: Encoded,
     { resolve, reject, deadlineMs }: Omit<PendingCall, 'isSettled'>,
     signal: AbortSignal | undefined,
   ): void {
     const submission: Submission = { resolve, reject, deadlineMs, isSettled: false, record, isExtended, isSent: false };
-    this.#core.calls.submit(this.#abortable(submission, signal));
+    this.#core.calls.submit(abortable(submission, signal));
   }
 
   #run(query: (state: Readonly<State>) => unknown): Token[] {
@@ -413,7 +404,7 @@ export class MachineReplica<State = unknown, C = unknown> {
       if (this.#stopped !== undefined) throw this.#stopped;
       const deadlineMs = this.#deadlineOf(options);
       const leave = (): boolean => calls.delete(call);
-      const call: PendingCall = this.#abortable(
+      const call: PendingCall = abortable(
         { resolve: (value) => leave() && resolve(value), reject: (error) => leave() && reject(error), deadlineMs, isSettled: false },
         options.signal,
       );
@@ -424,21 +415,7 @@ export class MachineReplica<State = unknown, C = unknown> {
 
   /** @throws MachineError if an option is invalid, or the signal has aborted. */
   #deadlineOf(options: WaitOptions): number {
-    if (typeof options !== 'object' || options === null) throw badCall('the options must be an object, as in { id }');
-    const { signal, timeoutMs = this.#core.limits.timeoutMs } = options;
-    if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) throw badCall('timeoutMs must be a number above 0');
-    if (signal !== undefined && typeof signal?.addEventListener !== 'function') throw badCall('signal must be an AbortSignal');
-    if (signal?.aborted === true) throw abortError(signal.reason);
-    return this.#clock.now() + timeoutMs;
-  }
-}
-
-/** Refuses an unknown option as BAD_CALL. A misspelt `id` would let a retry be applied twice. */
-function checkOptionNames(call: string, options: object, names: readonly string[]): void {
-  try {
-    if (options !== NO_OPTIONS && typeof options === 'object' && options !== null) checkNames(call, options, names);
-  } catch (error) {
-    throw badCall(messageOf(error));
+    return this.#clock.now() + timeoutOf(options, this.#core.limits.timeoutMs);
   }
 }
 

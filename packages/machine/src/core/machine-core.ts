@@ -4,6 +4,8 @@
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
 import type { Steps } from '@quorate/protocol/internal';
+import { Answerer } from './callers/answerer.js';
+import { QUERIES, type Queries } from './callers/messages.js';
 import { checkMachine, correctionOf, type Machine, versionsOf } from './definition.js';
 import { isMachineError, MachineError, messageOf } from './machine-error.js';
 import { type Limits, limitsOf, type MachineOptions } from './machine-options.js';
@@ -38,6 +40,7 @@ const AHEAD_MS_MAX = 60_000;
 const FOLLOWING_MS_MAX = 1_000;
 
 export interface CoreOptions extends MachineOptions {
+  readonly [QUERIES]?: Queries | undefined;
   readonly clock: Clock;
   /** The source of session nonces. It must differ between two runs of a replica. */
   readonly random: Random;
@@ -73,6 +76,7 @@ export class MachineCore implements LogHandler {
   readonly #sender: Sender;
   readonly #planner: Planner;
   readonly #presence: Presence;
+  readonly #answerer: Answerer;
   /**
    * A replica replays the log up to its own greeting, tries its migration, checks itself against
    * the others, and agrees with them on the version and the terms. Only then does it send calls.
@@ -122,6 +126,7 @@ export class MachineCore implements LogHandler {
     this.#planner = new Planner({ clock, alarm, proposals, limits, memory: copies.memory });
     this.#presence = new Presence({ clock, alarm, proposals, replica: log.replica, goneAfterMs: limits.goneAfterMs });
     this.dispatcher = new Dispatcher({ clock, alarm, proposals, warnings, wake, presence: this.#presence });
+    this.#answerer = new Answerer({ log, clock, alarm, live: copies.live, calls: this.calls, queries: options[QUERIES] ?? {} });
   }
 
   /** The version that is in force, as far as this replica has read the log. */
@@ -297,8 +302,10 @@ export class MachineCore implements LogHandler {
     // What a replay finds was reported when it happened.
     const isNews = (): boolean => this.#sender.session !== 0;
     return {
-      onApplied: (timeMs) => {
+      onApplied: (timeMs, header) => {
         if (timeMs !== undefined) this.lag.onApplied();
+        if (header === undefined) this.#answerer.onRestored();
+        else this.#answerer.onApplied(header);
         this.#sender.collect({ hasSkipped: timeMs === undefined });
         if (timeMs !== undefined && isNews()) this.#checkClock(timeMs);
       },
@@ -406,6 +413,7 @@ export class MachineCore implements LogHandler {
     if (this.#planner.planForgetting(ledger, this.stateBytes) && idLifetimeOf(ledger) > CROWDED_LIFETIME_MS)
       warnOfForgetting(this.#warnings);
     dispatcher.report(ledger);
+    if (this.#stage === 'OPEN' && !this.#copies.isMending) this.#answerer.answer(this.stateBytes);
     if (this.#leaving !== undefined && dispatcher.isIdle) return proposals.propose('leave', [Type.GONE, session, null]);
     if (ledger.timers.monitors.size + ledger.effects.queues.size > 0) this.#presence.beat(ledger, session, dispatcher.names);
     this.#presence.watch(ledger, session, rank);

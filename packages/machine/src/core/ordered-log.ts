@@ -35,6 +35,8 @@ export interface OrderedLog {
   onUpgraded?(): void;
   /** @internal Reports that `isLagging` of the handler has changed. */
   onLagging?(): void;
+  /** @internal Tries to bring an answer to a caller. Called only while the log is connected. */
+  answer?(caller: string, answer: Uint8Array): void;
 }
 
 /** The machine, as its log sees it. No method throws, and none runs the user's code. */

@@ -11,6 +11,14 @@ import { MachineError } from './machine-error.js';
 /** The format of these znodes. */
 const FORMAT = 1;
 
+/** Servers take requests of up to 1 MiB, unless `jute.maxbuffer` says otherwise. */
+export const ENTRY_BYTES_MAX = 1_000_000;
+/** The number of entries with commands that a replica or a caller keeps on their way. */
+export const APPENDS_MAX = 2;
+
+/** The end of the name of a replica that answers callers. Those of release 0.4 do not. */
+export const ANSWERS_SUFFIX = '.a';
+
 const ENTRY_PREFIX = 'entry-';
 /** The number of digits that a server appends to the name of a sequential znode. */
 const SEQUENCE_DIGITS = 10;
@@ -57,6 +65,9 @@ export class ZnodeLayout {
   readonly log: string;
   readonly snapshots: string;
   readonly replicas: string;
+  readonly callers: string;
+  /** The ephemeral of the caller that is opening a replica. */
+  readonly standIn: string;
 
   constructor(root: string) {
     this.root = root;
@@ -64,6 +75,8 @@ export class ZnodeLayout {
     this.log = joinPath(root, 'log');
     this.snapshots = joinPath(root, 'snapshots');
     this.replicas = joinPath(root, 'replicas');
+    this.callers = joinPath(root, 'callers');
+    this.standIn = joinPath(root, 'stand-in');
   }
 
   segment(id: string, segment: number): string {
@@ -102,6 +115,10 @@ export class ZnodeLayout {
     }
     throw new MachineError('WRONG_MACHINE', `${this.head} was not written by a machine: give the machine a path of its own`);
   }
+}
+
+export function canAnswer(replica: string): boolean {
+  return replica.endsWith(ANSWERS_SUFFIX);
 }
 
 export function encodeHead(id: string, snapshot?: StoredSnapshot): string {

@@ -146,6 +146,15 @@ export class LogSession {
     carry(access, { bytes: data.length, send }).then(() => settle(), settle);
   }
 
+  /** Writes to the znode of a caller. If that is lost, the caller asks again. */
+  answer(caller: string, data: Uint8Array): void {
+    const { client, layout, once } = this.#access;
+    const path = `${layout.callers}/${caller}`;
+    client.setData(path, data, once).catch((err) => {
+      if (!mayPass(err) && !isOutdated(err)) client.logger?.warn({ err, path }, `the caller at ${path} gets no answer: ${messageOf(err)}`);
+    });
+  }
+
   sync(tag: number): void {
     this.#tag = tag;
     this.#wake();

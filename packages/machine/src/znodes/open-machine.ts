@@ -5,11 +5,13 @@ import { checkMachine, type Machine } from '../core/definition.js';
 import { abortError } from '../core/machine-error.js';
 import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
 import { SEGMENT_BYTES } from '../core/znode-rules.js';
+import { ANSWERS_SUFFIX } from '../core/znode-layout.js';
 import { MachineReplica } from '../machine-replica.js';
 import { checkBackupFile } from '../operating/backup-file.js';
 import type { MetricsRegistry } from '../operating/shared-metric.js';
 import { memoryOptionsOf } from '../process-budget.js';
-import { type CurrentClient, ZnodeLog } from './znode-log.js';
+import type { CurrentClient } from './clients.js';
+import { ZnodeLog } from './znode-log.js';
 
 export interface OpenMachineOptions extends MachineOptions {
   /** The ACL of the znodes that this replica creates. Default: `OPEN_ACL_UNSAFE`. */
@@ -60,16 +62,14 @@ export async function openMachine<State, C>(
   machine: Machine<State, C>,
   options: OpenMachineOptions = {},
 ): Promise<MachineReplica<State, C>> {
-  checkArguments(path, machine, options);
+  checkArguments('openMachine', path, machine, options);
   const { acl, label = 'replica', restore, segmentBytes = SEGMENT_BYTES, signal, ...rest } = options;
   const { stateBytesMax = STATE_BYTES_MAX, compareEveryMs = COMPARE_EVERY_MS, ...limits } = rest;
-  const next = typeof source === 'function' ? source : undefined;
-  const client = next === undefined ? (source as Client) : await firstClient(next, signal);
-  if (typeof client?.multi !== 'function')
-    throw new TypeError('the first argument of openMachine must be a connected Client, or a function that returns one');
+  const { client, next } = await clientsOf('openMachine', source, signal);
   const { clock, random } = client;
   const { logger = client.logger } = options;
-  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, machine, restore, logger, replica: nameOf(label, client) });
+  const name = nameOf(label, client) + ANSWERS_SUFFIX;
+  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, machine, restore, logger, replica: name });
   const replica = new MachineReplica(machine, log, {
     ...limits,
     ...memoryOptionsOf(clock, options),
@@ -89,12 +89,12 @@ export async function openMachine<State, C>(
   }
 }
 
-function checkArguments(path: string, machine: Machine, options: OpenMachineOptions): void {
+export function checkArguments(call: string, path: string, machine: Machine, options: OpenMachineOptions): void {
   const fault = typeof path === 'string' ? pathFault(path) : `it is ${typeof path}`;
   if (fault !== undefined) throw new TypeError(`the path of a machine must be that of a znode, such as '/bank': ${fault}`);
   if (path.length > PATH_LENGTH_MAX) throw new TypeError(`the path of a machine must have at most ${PATH_LENGTH_MAX} characters`);
   checkMachine(machine);
-  checkOptions('openMachine', options, OPTIONS);
+  checkOptions(call, options, OPTIONS);
   limitsOf(options);
   const { acl, label, logger, restore, segmentBytes = SEGMENT_BYTES } = options;
   checkWhole('segmentBytes', segmentBytes, 1);
@@ -103,6 +103,19 @@ function checkArguments(path: string, machine: Machine, options: OpenMachineOpti
   if (logger !== undefined && (typeof logger?.warn !== 'function' || typeof logger.error !== 'function'))
     throw new TypeError('logger must have the methods warn and error, like a logger of pino');
   if (restore !== undefined) checkBackupFile(restore, 'restore');
+}
+
+/** Returns the first client, and the source of later ones. */
+export async function clientsOf(
+  call: string,
+  source: Client | CurrentClient,
+  signal: AbortSignal | undefined,
+): Promise<{ client: Client; next: CurrentClient | undefined }> {
+  const next = typeof source === 'function' ? source : undefined;
+  const client = next === undefined ? (source as Client) : await firstClient(next, signal);
+  if (typeof client?.multi !== 'function')
+    throw new TypeError(`the first argument of ${call} must be a connected Client, or a function that returns one`);
+  return { client, next };
 }
 
 async function firstClient(current: CurrentClient, signal = new AbortController().signal): Promise<Client> {
@@ -114,8 +127,8 @@ async function firstClient(current: CurrentClient, signal = new AbortController(
   }
 }
 
-/** Returns a name that no other replica has, not even one over the same client. */
-function nameOf(label: string, { sessionId, random }: Client): string {
+/** Returns a name that no other replica or caller has, not even one over the same client. */
+export function nameOf(label: string, { sessionId, random }: Client): string {
   const safe = label.slice(0, LABEL_LENGTH_MAX).replace(/[^\w.:@-]/g, '_');
   return `${safe}-${formatSessionId(sessionId)}-${random.uint32().toString(36)}`;
 }

@@ -1,6 +1,7 @@
 /** The common parts of the requests of a log in znodes. */
-import { type CallOptions, type Client, isTransient, type Operation, unless } from '@quorate/client/internal';
+import { type CallOptions, type Client, isFinal, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { type Acl, isZooKeeperError } from '@quorate/protocol';
+import { persevere } from '@quorate/recipes';
 import type { ZnodeLayout } from '../core/znode-layout.js';
 
 /** The pause after a request has failed, in milliseconds. */
@@ -47,4 +48,16 @@ export function inGeneration({ head }: ZnodeLayout, generation: number): Operati
 /** Returns the names of the children of a znode; none if it does not exist. */
 export async function childrenOf({ client, once }: Access, path: string): Promise<string[]> {
   return (await unless('NO_NODE', client.getChildren(path, once)))?.children ?? [];
+}
+
+/** Deletes an ephemeral from a session that goes on. Never rejects. */
+export async function removeOwn(client: Client, path: string, isOwn?: () => Promise<boolean>): Promise<void> {
+  const remove = async (): Promise<unknown> => (isOwn === undefined || (await isOwn())) && client.delete(path, { retry: false });
+  try {
+    if (!isFinal(client.state)) await unless('NO_NODE', persevere(client, remove));
+  } catch (err) {
+    // A client that is being closed refuses calls before its state says so.
+    if (isFinal(client.state) || isZooKeeperError(err, 'SESSION_EXPIRED')) return;
+    client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
+  }
 }

@@ -1,4 +1,6 @@
 import type { MachineError } from '../machine-error.js';
+import { errorOf, type Outcome } from '../state/outcome.js';
+import { assemble } from '../values/assembler.js';
 
 /** A submit or a read that waits for the log. It is settled once. */
 export interface PendingCall {
@@ -19,4 +21,9 @@ export function rejectCall(call: PendingCall, error: MachineError): void {
   if (call.isSettled) return;
   call.isSettled = true;
   call.reject(error);
+}
+
+export function settleCall(call: PendingCall, outcome: Outcome): void {
+  if (Array.isArray(outcome)) resolveCall(call, assemble(outcome));
+  else rejectCall(call, errorOf(outcome));
 }

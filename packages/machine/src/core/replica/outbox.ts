@@ -6,9 +6,8 @@
 import { assert } from '@quorate/protocol/internal';
 import { inDoubt, type MachineError } from '../machine-error.js';
 import type { Session } from '../state/ledger.js';
-import { errorOf, type Outcome } from '../state/outcome.js';
-import { assemble } from '../values/assembler.js';
-import { type PendingCall, rejectCall, resolveCall } from './call.js';
+import type { Outcome } from '../state/outcome.js';
+import { type PendingCall, rejectCall, settleCall } from './call.js';
 import type { Encoded } from './command-encoding.js';
 
 /** The size above which a batch takes no further command. */
@@ -55,7 +54,7 @@ export class Outbox {
 
   /** Fails the waiting commands that need format 2. */
   refuseExtended(error: () => MachineError): void {
-    if (this.#hasExtended) for (const submission of this.#waiting) if (submission.isExtended) this.fail(submission, error());
+    if (this.#hasExtended) for (const submission of this.#waiting) if (submission.isExtended) failCall(submission, error());
     this.#hasExtended = false;
   }
 
@@ -86,7 +85,7 @@ export class Outbox {
   }
 
   /** Settles the commands whose outcomes the session has. */
-  settle({ answered, outcomes }: Session): void {
+  settle({ answered, outcomes }: Pick<Session, 'answered' | 'outcomes'>): void {
     assert(answered <= this.answered, 'the ledger keeps each outcome until its replica has confirmed it');
     assert(answered + outcomes.length <= this.#lastSent, 'the log applies only commands that were sent');
     while (this.answered < answered + outcomes.length) {
@@ -94,8 +93,7 @@ export class Outbox {
       const outcome = outcomes[this.answered - answered] as Outcome;
       const submission = submissions[++this.answered - first] as Submission;
       this.#forget(submission);
-      if (Array.isArray(outcome)) resolveCall(submission, assemble(outcome));
-      else rejectCall(submission, errorOf(outcome));
+      settleCall(submission, outcome);
       if (this.answered < first + submissions.length - 1) continue;
       this.#sent.shift();
       this.#sentBytes -= bytes;
@@ -109,7 +107,7 @@ export class Outbox {
   renumber(doubt: MachineError | undefined): void {
     const unanswered = this.#sent.flatMap(({ first, submissions }) => submissions.slice(Math.max(0, this.answered + 1 - first)));
     for (const submission of unanswered) {
-      if (doubt !== undefined) this.fail(submission, doubt);
+      if (doubt !== undefined) failCall(submission, doubt);
       submission.isSent = false;
     }
     this.#waiting = [...unanswered, ...this.#waiting];
@@ -117,14 +115,16 @@ export class Outbox {
     this.#sentBytes = this.#lastSent = this.answered = 0;
   }
 
-  fail(submission: Submission, error: MachineError): void {
-    if (!submission.isSettled) rejectCall(submission, submission.isSent ? inDoubt(error) : error);
+  /** Removes and returns the commands that were never sent. */
+  takeWaiting(): Submission[] {
+    for (const submission of this.#waiting) this.#forget(submission);
+    return this.#waiting.splice(0);
   }
 
   /** Fails the commands whose deadline is before `nowMs`, and drops the settled ones that wait. */
   failOverdue(nowMs: number, error: () => MachineError): void {
     for (const submissions of [...this.#sent.map((batch) => batch.submissions), this.#waiting])
-      for (const submission of submissions) if (!submission.isSettled && submission.deadlineMs <= nowMs) this.fail(submission, error());
+      for (const submission of submissions) if (!submission.isSettled && submission.deadlineMs <= nowMs) failCall(submission, error());
     for (const submission of this.#waiting) if (submission.isSettled) this.#forget(submission);
     this.#waiting = this.#waiting.filter(({ isSettled }) => !isSettled);
   }
@@ -133,4 +133,9 @@ export class Outbox {
     this.count--;
     this.bytes -= record.length;
   }
+}
+
+/** Ends the wait of a call. A command that was sent is then in doubt. */
+export function failCall(call: PendingCall & { readonly isSent?: boolean }, error: MachineError): void {
+  if (!call.isSettled) rejectCall(call, call.isSent === true ? inDoubt(error) : error);
 }

@@ -7,7 +7,8 @@ import { mibOf } from '../memory-budget.js';
 import type { Ledger } from '../state/ledger.js';
 import { sizeOfIds } from '../state/used-ids.js';
 import { Barriers } from './barriers.js';
-import { type PendingCall, rejectCall, resolveCall } from './call.js';
+import { type PendingCall, resolveCall } from './call.js';
+import { checkCallBytes, checkCalls } from './call-limits.js';
 import { type Command, type Encoded, encodeCommand } from './command-encoding.js';
 import type { Outbox, Submission } from './outbox.js';
 import type { Sender } from './sender.js';
@@ -47,9 +48,8 @@ export class PendingCalls {
 
   /** @throws MachineError if the replica takes no further call. */
   checkRoom(): void {
-    const { callsMax } = this.#parts.limits;
     this.#parts.checkRunning();
-    if (this.#count >= callsMax) throw new MachineError('BUSY', `${callsMax} calls wait, which is callsMax: await some before the next`);
+    checkCalls(this.#parts.limits, this.#count);
   }
 
   /**
@@ -58,25 +58,30 @@ export class PendingCalls {
    * @throws MachineError if the command is refused.
    */
   encode(command: Command, shrinks: boolean): Encoded {
-    const { machine, limits, queue, copies, outbox } = this.#parts;
-    const { commandBytesMax, stateBytesMax, callBytesMax } = limits;
+    const { machine, limits, queue, outbox } = this.#parts;
     this.checkRoom();
-    const encoded = encodeCommand(machine, command, commandBytesMax);
-    if (copies.stateBytes > stateBytesMax && !shrinks) {
+    const encoded = encodeCommand(machine, command, limits.commandBytesMax);
+    const refusal = shrinks ? undefined : this.stateRefusal;
+    if (refusal !== undefined) {
       // There may be ids to forget by now.
       queue.schedule();
-      const size = `${copies.stateBytes} bytes, about ${sizeOfIds((copies.live.ledger as Ledger).ids)} of them for used ids`;
-      const advice = 'raise the limit, lower idLifetimeMs, or submit commands that remove data with { shrinks: true }';
-      throw new MachineError('STATE_TOO_LARGE', `the state has ${size}, and stateBytesMax is ${stateBytesMax}: ${advice}`);
+      throw new MachineError('STATE_TOO_LARGE', refusal);
     }
-    if (!shrinks && copies.memory.spareBytes < 0) {
-      const fact = `the two copies of the state take about ${mibOf(copies.memory.bytes)} MiB, which is all that this process has for them`;
-      const advice = 'give it more memory, set stateBytesMax, or submit commands that remove data with { shrinks: true }';
-      throw new MachineError('STATE_TOO_LARGE', `${fact}: ${advice}`);
-    }
-    if (outbox.bytes + encoded.record.length > callBytesMax)
-      throw new MachineError('BUSY', `${outbox.bytes} bytes of commands wait, and callBytesMax is ${callBytesMax}: await some first`);
+    checkCallBytes(limits, outbox.bytes, encoded);
     return encoded;
+  }
+
+  /** The reason why the state must not grow; undefined if it may. */
+  get stateRefusal(): string | undefined {
+    const { limits, copies } = this.#parts;
+    const shrink = 'or submit commands that remove data with { shrinks: true }';
+    if (copies.stateBytes > limits.stateBytesMax) {
+      const size = `${copies.stateBytes} bytes, about ${sizeOfIds((copies.live.ledger as Ledger).ids)} of them for used ids`;
+      return `the state has ${size}, and stateBytesMax is ${limits.stateBytesMax}: raise the limit, lower idLifetimeMs, ${shrink}`;
+    }
+    if (copies.memory.spareBytes >= 0) return undefined;
+    const fact = `the two copies of the state take about ${mibOf(copies.memory.bytes)} MiB, which is all that this process has for them`;
+    return `${fact}: give it more memory, set stateBytesMax, ${shrink}`;
   }
 
   submit(submission: Submission): void {
@@ -88,12 +93,6 @@ export class PendingCalls {
   sync(call: PendingCall): void {
     this.barriers.add(call);
     this.#parts.queue.schedule();
-  }
-
-  /** Ends the wait of a call. */
-  cancel(call: PendingCall | Submission, error: MachineError): void {
-    if ('record' in call) this.#parts.outbox.fail(call, error);
-    else rejectCall(call, error);
   }
 
   onSynced(tag: number): void {

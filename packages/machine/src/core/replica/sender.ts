@@ -196,6 +196,6 @@ export class Sender {
   }
 }
 
-function nonceOf(random: Random): number {
+export function nonceOf(random: Random): number {
   return (random.uint32() >>> 11) * 2 ** 32 + random.uint32();
 }

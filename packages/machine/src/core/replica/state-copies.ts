@@ -10,7 +10,7 @@ import { assert, finish, type Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { isMachineError, MachineError } from '../machine-error.js';
 import type { Invocation } from '../state/command-runner.js';
-import { decodeEntry, type Records } from '../state/records.js';
+import { decodeEntry, type Header, type Records } from '../state/records.js';
 import { ReplicatedState, type RoundEnd, type StateHost } from '../state/replicated-state.js';
 import { type Measure, measureState } from '../values/state-codec.js';
 import { type PendingCall, rejectCall, resolveCall } from './call.js';
@@ -34,7 +34,7 @@ const NOT_READY = new Uint8Array(0);
 
 export interface CopyEvents extends Required<Pick<StateHost, 'onGap' | 'onUpgraded' | 'onTimerFailed' | 'onSilent'>> {
   /** Called when the live copy has applied an entry of this time, or else restored a snapshot. */
-  onApplied(timeMs: number | undefined): void;
+  onApplied(timeMs: number | undefined, header?: Header): void;
   /** The events of the copy that speaks for the replica. */
   readonly speaker: Required<Pick<StateHost, 'onCommand' | 'onRoundEnd' | 'onVote'>> & {
     onApplied(): void;
@@ -259,7 +259,7 @@ export class StateCopies {
     const applied: Applied = { entry, timeMs, results: [], state: undefined };
     this.#ahead = applied;
     yield* this.live.apply({ records, bytes: entry.length, timeMs });
-    this.#events.onApplied(timeMs);
+    this.#events.onApplied(timeMs, records[0]);
     this.memory.onChanged(this.live);
     if (this.#dormant === undefined)
       return trailing.add(this.#follow(applied, trailing.backlogBytes > DECODED_BYTES_MAX ? undefined : records), entry.length);

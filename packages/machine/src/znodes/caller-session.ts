@@ -1,0 +1,212 @@
+/**
+ * The requests of a caller during one session of a client. It follows the head, the names of the
+ * replicas, and its own znode, which gets the answers. After any loss it reads all three anew.
+ */
+import {
+  type CallOptions,
+  type Client,
+  forwardAbort,
+  type Operation,
+  onAbort,
+  pause,
+  unless,
+  untilAborted,
+  type WatchOptions,
+  waitFor,
+} from '@quorate/client/internal';
+import { type Acl, CreateMode, decodeUtf8, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
+import { persevere, untilGone } from '@quorate/recipes/internal';
+import type { CallerCore } from '../core/callers/caller-core.js';
+import { canAnswer, type Head, type ZnodeLayout } from '../core/znode-layout.js';
+import { inGeneration, mayPass, removeOwn } from './requests.js';
+
+/** The pause after a request has failed, in milliseconds. */
+const RETRY_MS = 100;
+
+/** The things that a caller keeps from one session to the next. */
+export interface CallerHost {
+  readonly core: CallerCore;
+  readonly layout: ZnodeLayout;
+  readonly acl: readonly Acl[] | undefined;
+  readonly name: string;
+  /** The head as it was last read. */
+  head: Head | undefined;
+  /** Reports that another process has a replica, or is opening one. */
+  onServed(): void;
+  /** Reports that this caller is the one to become a replica. */
+  onChosen(): void;
+  onFailure(error: unknown): void;
+}
+
+/** A time in which no request has failed. It lies within one connection. */
+interface Attempt {
+  readonly once: CallOptions & { readonly signal: AbortSignal };
+  readonly end: (error?: unknown) => void;
+  isListening: boolean;
+}
+
+export class CallerSession {
+  readonly #client: Client;
+  readonly #signal: AbortSignal;
+  readonly #host: CallerHost;
+  #attempt: Attempt | undefined;
+  #candidacy: Promise<void> | undefined;
+  /** True if this session may have the znode for answers, and the znode `stand-in`. */
+  #mayHaveZnode = false;
+  #mayHaveClaim = false;
+
+  constructor(client: Client, signal: AbortSignal, host: CallerHost) {
+    this.#client = client;
+    this.#signal = signal;
+    this.#host = host;
+  }
+
+  /** Works until the signal aborts, and then leaves. A failure goes to the host. */
+  async run(): Promise<void> {
+    const [client, signal] = [this.#client, this.#signal];
+    const { layout, name } = this.#host;
+    while (!signal.aborted) {
+      const step = client.state === 'CONNECTED' ? this.#try() : waitFor(signal, (resolve) => client.onState(resolve));
+      await step.catch(this.#onError);
+    }
+    await Promise.all([
+      this.#mayHaveZnode && removeOwn(client, joinPath(layout.callers, name)),
+      this.#mayHaveClaim && removeOwn(client, layout.standIn, () => this.#hasClaim()),
+    ]);
+  }
+
+  append(data: Uint8Array, serial: number): void {
+    const { core, layout, acl, head } = this.#host;
+    const attempt = this.#attempt as Attempt;
+    const { id, generation } = head as Head;
+    if (!attempt.isListening) this.#listen(attempt);
+    const create: Operation = { op: 'create', path: layout.nextEntry(id, generation), data, acl, mode: CreateMode.PERSISTENT_SEQUENTIAL };
+    // The last entry of a caller must outlast its attempt.
+    this.#client.multi([inGeneration(layout, generation), create], { retry: false, signal: this.#client.connectionSignal }).then(
+      () => core.onAppended(serial),
+      (error) => attempt.end(isZooKeeperError(error, 'NO_NODE') ? damage(`${layout.segment(id, generation)} is missing`) : error),
+    );
+  }
+
+  /** Tries to be the one caller that becomes a replica, for as long as that is needed. */
+  stand(): void {
+    const options = { signal: this.#signal };
+    this.#candidacy ??= persevere(this.#client, () => this.#stand(options), options)
+      .catch(this.#onError)
+      .finally(() => (this.#candidacy = undefined));
+  }
+
+  async #try(): Promise<void> {
+    const client = this.#client;
+    const ending = new AbortController();
+    const { signal } = ending;
+    let failure: unknown;
+    const end = (error?: unknown): void => {
+      if (!signal.aborted) failure = error;
+      ending.abort();
+    };
+    onAbort(signal, () => this.#host.core.onDisconnected());
+    onAbort(signal, forwardAbort(ending, this.#signal, client.connectionSignal));
+    this.#attempt = { once: { retry: false, signal }, end, isListening: false };
+    this.#join(this.#attempt).catch(end);
+    await untilAborted(signal);
+    // A new segment has begun.
+    if (failure === undefined || isZooKeeperError(failure, 'BAD_VERSION')) return;
+    this.#onError(failure);
+    await pause(client.clock, RETRY_MS, { signal: this.#signal });
+  }
+
+  async #join(attempt: Attempt): Promise<void> {
+    const client = this.#client;
+    const { core, layout, head } = this.#host;
+    const { once } = attempt;
+    // A server that lags behind would seem to have lost the machine.
+    if (head !== undefined) await unless('NO_NODE', client.multi([{ op: 'check', path: layout.head }], once));
+    await Promise.all([
+      this.#follow(attempt, layout.head, (watching) => this.#readHead(attempt, watching)),
+      this.#follow(attempt, layout.replicas, (watching) => this.#list(watching)),
+    ]);
+    if (this.#host.head === undefined || once.signal.aborted) return;
+    core.onConnected();
+    if (!core.needsReplica) this.#host.onServed();
+  }
+
+  /** Reads a path now, and again after each change, until the attempt ends. */
+  #follow({ once, end }: Attempt, path: string, read: (watching: WatchOptions) => Promise<void>): Promise<void> {
+    const watch = (): void => void read(watching).catch(end);
+    const watching = { ...once, watch };
+    onAbort(once.signal, () => this.#client.unwatch(path, watch));
+    return read(watching);
+  }
+
+  async #readHead(attempt: Attempt, watching: WatchOptions): Promise<void> {
+    const host = this.#host;
+    const { layout } = host;
+    const znode = await unless('NO_NODE', this.#client.getData(layout.head, watching));
+    const head = znode && layout.decodeHead(znode.data, znode.stat);
+    if (host.head !== undefined && head?.id !== host.head.id)
+      throw damage(head === undefined ? `${layout.head} is missing` : 'the machine was deleted and created again');
+    host.head = head;
+    if (head?.snapshot !== undefined) host.core.onSnapshot(head.snapshot);
+    if (head !== undefined) return;
+    // Once the machine has been created, its replicas can be watched too.
+    await this.#follow(attempt, layout.head, async (options) => (await this.#client.exists(layout.head, options)) && attempt.end());
+  }
+
+  async #list(options: WatchOptions): Promise<void> {
+    const { core, layout } = this.#host;
+    const listed = await unless('NO_NODE', this.#client.getChildren(layout.replicas, options));
+    core.onReplicas(listed?.children.filter(canAnswer).sort() ?? []);
+    if (core.needsReplica) this.stand();
+  }
+
+  /** Makes the znode for answers. The server works in order, so the first append need not wait. */
+  #listen(attempt: Attempt): void {
+    const client = this.#client;
+    const { core, layout, acl, name } = this.#host;
+    const path = joinPath(layout.callers, name);
+    const create = (operation: Operation): Promise<unknown> =>
+      unless('NO_NODE', unless('NODE_EXISTS', client.multi([{ op: 'check', path: layout.head }, operation], attempt.once)));
+    const read = async (watching: WatchOptions): Promise<void> => {
+      const znode = await unless('NO_NODE', client.getData(path, watching));
+      if (znode === undefined) attempt.end();
+      else core.onAnswer(znode.data);
+    };
+    attempt.isListening = this.#mayHaveZnode = true;
+    Promise.all([
+      create({ op: 'create', path: layout.callers, acl }),
+      create({ op: 'create', path, acl, mode: CreateMode.EPHEMERAL }),
+      this.#follow(attempt, path, read),
+    ]).catch(attempt.end);
+  }
+
+  async #stand(options: CallOptions): Promise<void> {
+    const client = this.#client;
+    const { core, layout, acl, name } = this.#host;
+    do {
+      if (this.#host.head === undefined) await client.ensurePath(layout.root, { ...options, acl });
+      this.#mayHaveClaim = true;
+      await unless('NO_NODE', unless('NODE_EXISTS', client.create(layout.standIn, name, { ...options, acl, mode: CreateMode.EPHEMERAL })));
+      [this.#mayHaveClaim] = await Promise.all([this.#hasClaim(options), this.#list(options)]);
+      if (this.#mayHaveClaim && core.needsReplica) return this.#host.onChosen();
+      this.#host.onServed();
+      if (this.#mayHaveClaim) await removeOwn(client, layout.standIn, () => this.#hasClaim());
+      await untilGone(client, layout.standIn, options);
+      core.onStandIn();
+      await this.#list(options);
+    } while (core.needsReplica);
+  }
+
+  async #hasClaim(options?: CallOptions): Promise<boolean> {
+    const znode = await unless('NO_NODE', this.#client.getData(this.#host.layout.standIn, options));
+    return znode !== undefined && decodeUtf8(znode.data) === this.#host.name;
+  }
+
+  readonly #onError = (error: unknown): void => {
+    if (!mayPass(error) && !this.#signal.aborted) this.#host.onFailure(error);
+  };
+}
+
+function damage(fact: string): Error {
+  return new Error(`${fact}. Somebody has changed its znodes, or the servers have lost data`);
+}

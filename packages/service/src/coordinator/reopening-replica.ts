@@ -1,7 +1,11 @@
-/** The replica of a machine of the coordinator's own. If it fails, another takes its place. */
+/**
+ * This instance's way to a machine of the coordinator's own: a replica, or a caller until the state
+ * is needed here. If either fails, another takes its place.
+ */
 import { pause, unlessAborted, waitFor, withSignals } from '@quorate/client/internal';
 import {
   type ArgumentsOf,
+  ASK_OWN_REPLICA,
   isMachineError,
   type Machine,
   type MachineOptions,
@@ -9,7 +13,11 @@ import {
   type Observation,
   observe,
   openMachine,
+  QUERIES,
+  type Queries,
+  type Query,
   type ResultOf,
+  ZnodeCaller,
 } from '@quorate/machine/internal';
 import { allowManyListeners, inRootContext } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes/internal';
@@ -30,9 +38,6 @@ const OPTIONS: MachineOptions = {
   onClockAhead: 'follow',
 };
 
-/** Functions that change nothing, and return plain data. The state may be of an earlier version. */
-export type Queries<State> = Readonly<Record<string, (state: State, args: never) => unknown>>;
-
 export interface Submitter<C> {
   submit<Name extends keyof C & string>(name: Name, args: ArgumentsOf<C[Name]>): Promise<ResultOf<C[Name]>>;
 }
@@ -49,9 +54,22 @@ export interface MachineSpec<State, C, Q = unknown> {
   readonly queries?: Q & Queries<State>;
   /** Returns the heap that a state of any version takes, with its timers. */
   readonly footprintOf?: (state: State) => number;
+  /** True if this instance holds no state before `opened` is called, unless no other does. */
+  readonly beginsAsCaller?: boolean;
   readonly path: string;
   /** The words for the machine in a message, such as `the queue "mails"`. */
   readonly subject: string;
+}
+
+/** One attempt to reach the machine, until that fails. */
+interface Link<State, C> {
+  readonly ready: Promise<Submitter<C>>;
+  readonly opened: Promise<OpenReplica<State, C>>;
+  caller?: ZnodeCaller<State, C>;
+  /** The replica. It may be there before the caller has handed over. */
+  adopted?: OpenReplica<State, C>;
+  /** The result of `ready`. */
+  target?: Submitter<C>;
 }
 
 export class ReopeningReplica<State, C, Q = unknown> {
@@ -59,11 +77,12 @@ export class ReopeningReplica<State, C, Q = unknown> {
   readonly #spec: MachineSpec<State, C, Q>;
   readonly #onOpened: (opened: OpenReplica<State, C>) => void;
   readonly #closing = new AbortController();
-  #opening: Promise<OpenReplica<State, C>>;
+  #link: Link<State, C>;
+  #needsState: boolean;
   /** The outcome of the newest command. Those before it have theirs by then. */
   #newest: Promise<unknown> = Promise.resolve();
   #lastVersion = 0;
-  /** Undefined while a replica is being opened. */
+  /** Undefined while this instance has no replica. */
   current: OpenReplica<State, C> | undefined;
   /** The reason why the last replica has failed, until another has caught up. */
   problem: string | undefined;
@@ -72,7 +91,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
     this.#context = context;
     this.#spec = spec;
     this.#onOpened = onOpened;
-    this.#opening = this.#open(0);
+    this.#needsState = spec.beginsAsCaller !== true || context.compatibleWith !== undefined;
+    this.#link = this.#open(0);
   }
 
   /** The version of the machine that is in force, as far as this instance knows; 0 before `ready`. */
@@ -97,32 +117,39 @@ export class ReopeningReplica<State, C, Q = unknown> {
 
   /** Resolves when calls can be made. */
   async ready(): Promise<void> {
-    await this.#opening;
+    await this.#link.ready;
   }
 
-  /** @throws the reason why the next attempt to open a replica has failed. */
+  /**
+   * Makes this instance a replica.
+   *
+   * @throws the reason why the next attempt to open one has failed.
+   */
   opened(): Promise<OpenReplica<State, C>> {
-    return this.#opening;
+    this.#needsState = true;
+    this.#link.caller?.becomeReplica();
+    return this.#link.opened;
   }
 
   /** @throws RecipeError LOST or DISPOSED if the outcome is unknown, or as `opened`. */
   submit<Name extends keyof C & string>(name: Name, args: ArgumentsOf<C[Name]>): Promise<ResultOf<C[Name]>> {
-    const send = ({ replica }: OpenReplica<State, C>) => replica.submit(name, args).catch(this.#explain);
-    const outcome = this.current === undefined ? this.#opening.then(send) : send(this.current);
+    const link = this.#link;
+    const send = (target: Submitter<C>) => target.submit(name, args).catch(this.#explain);
+    const outcome = link.target === undefined ? link.ready.then(send) : send(link.target);
     this.#newest = outcome;
     return outcome;
   }
 
   /** Runs a query that changes nothing, on a state that has every command completed so far. */
   async read<Result>(query: (state: State) => Result): Promise<Result> {
-    const opened = await this.#opening;
+    const opened = await this.opened();
     await opened.replica.ready().catch(this.#explain);
     return query(opened.state);
   }
 
   /** Runs a query on a state that has every command completed so far. */
   query<Name extends keyof Q & string>(name: Name, args: ArgumentsOf<Q[Name]>): Promise<ResultOf<Q[Name]>> {
-    return this.read((state) => this.#run(state, name, args));
+    return this.#ask(this.#link, { name, args, waits: false }).catch(this.#explain) as Promise<ResultOf<Q[Name]>>;
   }
 
   /** Resolves with the first answer of a query that is not undefined. It begins like `query`. */
@@ -132,22 +159,14 @@ export class ReopeningReplica<State, C, Q = unknown> {
     signal?: AbortSignal,
   ): Promise<Exclude<ResultOf<Q[Name]>, undefined>> {
     for (;;) {
-      const opened = await unlessAborted(this.#opening, { signal });
-      const watch = (resolve: (answer: never) => void): (() => void) => {
-        const look = (): void => {
-          const answer = this.#run(opened.state, name, args);
-          if (answer !== undefined) resolve(answer as never);
-        };
-        look();
-        return opened.onChange(look);
-      };
+      const link = this.#link;
+      await unlessAborted(link.ready, { signal });
       try {
-        await opened.replica.ready({ signal });
-        return await withSignals([signal, opened.ended], (either) => waitFor(either, watch));
+        return (await this.#ask(link, { name, args, waits: true }, signal)) as Exclude<ResultOf<Q[Name]>, undefined>;
       } catch (error) {
         for (const each of [signal, this.#closing.signal, this.#context.sessions.ended]) each?.throwIfAborted();
-        if (!isMachineError(error) && !opened.ended.aborted) throw error;
-        await opened.replica.ended;
+        if (isMachineError(error, 'FAILED') || isMachineError(error, 'DIVERGED')) await (link.caller ?? (await link.opened).replica).ended;
+        if (link === this.#link) this.#explain(error);
       }
     }
   }
@@ -160,59 +179,104 @@ export class ReopeningReplica<State, C, Q = unknown> {
   /** Never rejects. */
   async close(reason: unknown): Promise<void> {
     this.#closing.abort(reason);
-    await this.#opening.then(({ replica }) => replica.close()).catch(() => {});
+    const { caller, opened } = this.#link;
+    await (caller?.close() ?? opened.then(({ replica }) => replica.close())).catch(() => {});
   }
 
-  #run<Name extends keyof Q & string>(state: State, name: Name, args: unknown): ResultOf<Q[Name]> {
-    return this.#spec.queries?.[name]?.(state, args as never) as ResultOf<Q[Name]>;
+  async #ask(link: Link<State, C>, query: Query, signal?: AbortSignal): Promise<unknown> {
+    await link.ready;
+    const answer = link.caller === undefined ? ASK_OWN_REPLICA : await link.caller.ask(query, signal);
+    if (answer !== ASK_OWN_REPLICA) return answer;
+    const opened = await link.opened;
+    await opened.replica.ready({ signal });
+    const run = (): unknown => this.#spec.queries?.[query.name]?.(opened.state, query.args as never);
+    return query.waits ? untilDefined(opened, run, signal) : run();
   }
 
-  #open(pauseMs: number): Promise<OpenReplica<State, C>> {
-    const { sessions, telemetry, compatibleWith } = this.#context;
+  #open(pauseMs: number): Link<State, C> {
+    const { clock } = this.#context.sessions;
+    const { signal } = this.#closing;
+    const connect = async (): Promise<Submitter<C>> => {
+      await (pauseMs > 0 && pause(clock, pauseMs, { signal }));
+      signal.throwIfAborted();
+      const target = await (this.#needsState ? this.#openReplica(link, signal) : this.#openCaller(link));
+      this.problem = undefined;
+      return target as Submitter<C>;
+    };
+    const ready = this.#detached(connect).catch(this.#explain);
+    const opened = ready.then(() => link.caller?.replaced.catch(this.#explain)).then(() => link.adopted as OpenReplica<State, C>);
+    const link: Link<State, C> = { ready, opened };
+    opened.catch(() => {});
+    // If the first one fails, its callers hear of that, and the owner closes this object.
+    ready.then(
+      (target) => (link.target = target),
+      (error) => pauseMs > 0 && this.#replace(link, error, Math.min(2 * pauseMs, PAUSE_MS_MAX)),
+    );
+    return link;
+  }
+
+  async #openCaller(link: Link<State, C>): Promise<ZnodeCaller<State, C>> {
+    const { current } = this.#context.sessions;
+    const { machine, path } = this.#spec;
+    const openReplica = (signal: AbortSignal) => this.#detached(() => this.#openReplica(link, signal));
+    const caller = new ZnodeCaller({ client: current(), next: current, path, machine, options: this.#options, openReplica });
+    link.caller = caller;
+    await caller.served;
+    if (caller.version !== machine.version) await caller.greet(undefined);
+    // Only a replica learns at once that the newest version has begun.
+    if (caller.version !== machine.version) {
+      caller.becomeReplica();
+      await caller.replaced;
+    }
+    this.#lastVersion = caller.version;
+    void caller.ended.then((failure) => failure && this.#replace(link, failure, PAUSE_MS));
+    return caller;
+  }
+
+  async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<MachineReplica<State, C>> {
+    const { sessions, compatibleWith } = this.#context;
     const { machine: newest, path } = this.#spec;
     const machine = compatibleWith === undefined ? newest : ((newest.previous ?? newest) as typeof newest);
-    const { signal } = this.#closing;
-    const options = {
-      ...OPTIONS,
-      ...replicaOptionsOf(this.#context, this.#spec.footprintOf),
-      formatMax: compatibleWith && (2 as const),
-      signal,
-    };
-    const open = async (): Promise<OpenReplica<State, C>> => {
-      if (pauseMs > 0) await pause(sessions.clock, pauseMs, { signal });
-      return this.#adopt(await openMachine(sessions.current, path, machine, options));
-    };
-    const opening = new Promise<OpenReplica<State, C>>((resolve) =>
-      inRootContext(() => resolve(telemetry.detached(open).catch(this.#explain))),
-    );
-    // If the first one fails, its callers hear of that, and the owner closes this object.
-    opening.catch((error) => pauseMs > 0 && this.#replace(error, Math.min(2 * pauseMs, PAUSE_MS_MAX)));
-    return opening;
+    link.adopted = this.#adopt(link, await openMachine(sessions.current, path, machine, { ...this.#options, signal }));
+    return link.adopted.replica;
   }
 
-  #adopt(replica: MachineReplica<State, C>): OpenReplica<State, C> {
+  get #options(): MachineOptions & { readonly [QUERIES]: Queries | undefined } {
+    const { footprintOf, queries } = this.#spec;
+    return {
+      ...OPTIONS,
+      ...replicaOptionsOf(this.#context, footprintOf),
+      formatMax: this.#context.compatibleWith && 2,
+      [QUERIES]: queries,
+    };
+  }
+
+  #detached<T>(work: () => Promise<T>): Promise<T> {
+    return new Promise((resolve) => inRootContext(() => resolve(this.#context.telemetry.detached(work))));
+  }
+
+  #adopt(link: Link<State, C>, replica: MachineReplica<State, C>): OpenReplica<State, C> {
     const ending = new AbortController();
     allowManyListeners(ending.signal);
     const opened = Object.assign(observe(replica), { replica: replica as typeof replica & Submitter<C>, ended: ending.signal });
     void replica.ended.then((failure) => {
       this.#lastVersion = replica.status.version;
       this.current = undefined;
-      if (failure !== undefined) this.#replace(failure, PAUSE_MS);
+      if (failure !== undefined) this.#replace(link, failure, PAUSE_MS);
       ending.abort(new RecipeError('LOST', `this instance has lost its copy of ${this.#spec.subject}`, { cause: failure }));
     });
     this.current = opened;
-    this.problem = undefined;
     this.#onOpened(opened);
     return opened;
   }
 
-  #replace(err: unknown, pauseMs: number): void {
+  #replace(link: Link<State, C>, err: unknown, pauseMs: number): void {
     const { sessions, logger } = this.#context;
-    if (this.#closing.signal.aborted || sessions.ended.aborted) return;
+    if (link !== this.#link || this.#closing.signal.aborted || sessions.ended.aborted) return;
     const problem = `${this.#spec.subject} has failed, and is opened again: ${textOf(err)}`;
     if (problem !== this.problem) logger.warn({ path: this.#spec.path }, problem);
     this.problem = problem;
-    this.#opening = this.#open(pauseMs);
+    this.#link = this.#open(pauseMs);
   }
 
   readonly #explain = (cause: unknown): never => {
@@ -227,4 +291,17 @@ export class ReopeningReplica<State, C, Q = unknown> {
     if (!isInDoubt || cause.code === 'COMMAND_FAILED') throw cause;
     throw new RecipeError('LOST', `${doubt}, because this instance has lost track of it: ${cause.message}`, { cause });
   };
+}
+
+/** Resolves with the first result that is not undefined: now, or after a change of the state. */
+function untilDefined<State, C>(opened: OpenReplica<State, C>, run: () => unknown, signal: AbortSignal | undefined): Promise<unknown> {
+  const watch = (resolve: (result: unknown) => void): (() => void) => {
+    const look = (): void => {
+      const result = run();
+      if (result !== undefined) resolve(result);
+    };
+    look();
+    return opened.onChange(look);
+  };
+  return withSignals([signal, opened.ended], (either) => waitFor(either, watch));
 }

@@ -32,6 +32,7 @@ const GROUPS = {
     sim: { shows: 'the guarantees hold under random faults', hasHelp: true },
     'join-faults': { shows: 'a service with joinEnsemble survives deployments and disasters' },
     'machine-faults': { shows: 'a replicated machine stays correct under faults' },
+    'caller-faults': { shows: 'a caller without state gets each answer once, while replicas die', needs: `for --apache: ${APACHE}` },
     recipes: { shows: 'every recipe keeps its guarantees', needs: `for --apache: ${APACHE}` },
     'coordinator-faults': { shows: 'a service runs no job twice, loses no task, has no two holders, and recovers' },
     lives: { shows: 'jobs, values and queues live through years of releases, outages, summer time and wrong clocks' },

@@ -11,8 +11,9 @@
  */
 import { parseArgs } from 'node:util';
 import { runSimulated } from '@quorate/testkit';
-import { faultSchedules, underFaults } from '@quorate/testkit/fast-check';
+import { underFaults } from '@quorate/testkit/fast-check';
 import { command, whole } from '../../harness/command-line.ts';
+import { goneBackSchedules, RUN_MS } from '../gone-back/scenarios.ts';
 import { playAgainstApache } from '../recipes/apache-run.ts';
 import { turn } from '../recipes/turn.ts';
 import { callersScenario, EVENTS } from './scenario.ts';
@@ -31,7 +32,8 @@ async function runCampaign(first: number, runs: number): Promise<boolean> {
       console.log(`To repeat it: npm run check caller-faults -- --first ${seed} --runs 1`);
       return false;
     }
-    for (const [event, count] of counts) if (sometimes.some(([name, times]) => name.endsWith(event) && times > 0)) counts.set(event, count + 1);
+    for (const [event, count] of counts)
+      if (sometimes.some(([name, times]) => name.endsWith(event) && times > 0)) counts.set(event, count + 1);
   }
   console.log(`${runs} schedules: each call was applied once and in order, and got its answer. Runs with`);
   for (const [event, count] of counts) console.log(`${String(count).padStart(8)} ${event}`);
@@ -50,7 +52,7 @@ await command(async () => {
   const [runs, first] = [whole('runs', values.runs, 1), whole('first', values.first, 0)];
   if (values.apache) return playAgainstApache([callersScenario], first);
   if (!values['goes-back']) return runCampaign(first, runs);
-  await underFaults(faultSchedules({ goesBack: true }), { play: callersScenario.play, runs, seed: first });
+  await underFaults(goneBackSchedules(1), { play: callersScenario.play, servers: 1, runMs: RUN_MS, runs, seed: first });
   console.log(`${runs} schedules: no call was applied twice, and each got its answer or an error`);
   return true;
 });

@@ -1,6 +1,14 @@
 /** Callers without state, beside replicas that come, go and die. Every call has to end. */
 import { type Client, isFinal } from '@quorate/client/internal';
-import { ASK_OWN_REPLICA, defineMachine, isMachineError, openCaller, openMachine, QUERIES, type ZnodeCaller } from '@quorate/machine/internal';
+import {
+  ASK_OWN_REPLICA,
+  defineMachine,
+  isMachineError,
+  openCaller,
+  openMachine,
+  QUERIES,
+  type ZnodeCaller,
+} from '@quorate/machine/internal';
 import type { Actor, Scenario, Stage } from '@quorate/testkit';
 
 const PATH = '/journal';
@@ -160,7 +168,8 @@ class Source {
   }
 
   readonly current = async (): Promise<Client> => {
-    if (isFinal(this.client.state)) this.client = await (this.#connecting ??= this.#actor.connect().finally(() => (this.#connecting = undefined)));
+    if (isFinal(this.client.state))
+      this.client = await (this.#connecting ??= this.#actor.connect().finally(() => (this.#connecting = undefined)));
     return this.client;
   };
 }

@@ -286,7 +286,7 @@ describe('znodes that others have touched', () => {
     'do not stop a replica if only its watch or its name has gone',
     virtually(async () => {
       const replica = await openMachine(client, '/bank', bank, { label: 'web/1' });
-      await client.removeWatches('/bank');
+      for (const name of ['head', 'log', 'replicas']) await client.removeWatches(`/bank/${name}`);
       await client.delete(`/bank/replicas/${(await childrenOf('/bank/replicas'))[0]}`);
       expect(await replica.submit('deposit', ONE)).toBe(1);
       expect(await childrenOf('/bank/replicas')).toEqual([expect.stringMatching(/^web_1-/)]);

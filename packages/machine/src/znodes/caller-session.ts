@@ -18,10 +18,13 @@ import { type Acl, CreateMode, decodeUtf8, isZooKeeperError, joinPath } from '@q
 import { persevere, untilGone } from '@quorate/recipes/internal';
 import type { CallerCore } from '../core/callers/caller-core.js';
 import { canAnswer, type Head, type ZnodeLayout } from '../core/znode-layout.js';
-import { inGeneration, mayPass, removeOwn } from './requests.js';
+import { type Access, inGeneration, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
+import { carry } from './window.js';
 
-/** The pause after a request has failed, in milliseconds. */
-const RETRY_MS = 100;
+/** The pause after a quota has refused a request, in which the replicas can make room. */
+const QUOTA_PAUSE_MS = 1_000;
+/** The number of such refusals without an outcome between them, after which a caller gives up. */
+const REFUSALS_MAX = 15;
 
 /** The things that a caller keeps from one session to the next. */
 export interface CallerHost {
@@ -42,6 +45,8 @@ export interface CallerHost {
 interface Attempt {
   readonly once: CallOptions & { readonly signal: AbortSignal };
   readonly end: (error?: unknown) => void;
+  /** The way of the entries. It lasts as long as the connection, for the sake of the last one. */
+  readonly sender: Pick<Access, 'client' | 'once' | 'signal'>;
   isListening: boolean;
 }
 
@@ -54,6 +59,7 @@ export class CallerSession {
   /** True if this session may have the znode for answers, and the znode `stand-in`. */
   #mayHaveZnode = false;
   #mayHaveClaim = false;
+  #refusals = { answered: 0, count: 0 };
 
   constructor(client: Client, signal: AbortSignal, host: CallerHost) {
     this.#client = client;
@@ -81,8 +87,8 @@ export class CallerSession {
     const { id, generation } = head as Head;
     if (!attempt.isListening) this.#listen(attempt);
     const create: Operation = { op: 'create', path: layout.nextEntry(id, generation), data, acl, mode: CreateMode.PERSISTENT_SEQUENTIAL };
-    // The last entry of a caller must outlast its attempt.
-    this.#client.multi([inGeneration(layout, generation), create], { retry: false, signal: this.#client.connectionSignal }).then(
+    const send = (): Promise<unknown> => this.#client.multi([inGeneration(layout, generation), create], attempt.sender.once);
+    carry(attempt.sender, { bytes: data.length, send }).then(
       () => core.onAppended(serial),
       (error) => attempt.end(isZooKeeperError(error, 'NO_NODE') ? damage(`${layout.segment(id, generation)} is missing`) : error),
     );
@@ -92,7 +98,8 @@ export class CallerSession {
   stand(): void {
     const options = { signal: this.#signal };
     this.#candidacy ??= persevere(this.#client, () => this.#stand(options), options)
-      .catch(this.#onError)
+      // Only a replica can make room below a quota.
+      .catch((error) => (isZooKeeperError(error, 'QUOTA_EXCEEDED') ? this.#host.onChosen() : this.#onError(error)))
       .finally(() => (this.#candidacy = undefined));
   }
 
@@ -107,13 +114,22 @@ export class CallerSession {
     };
     onAbort(signal, () => this.#host.core.onDisconnected());
     onAbort(signal, forwardAbort(ending, this.#signal, client.connectionSignal));
-    this.#attempt = { once: { retry: false, signal }, end, isListening: false };
+    const sender = { client, once: onceOn(client), signal: client.connectionSignal };
+    this.#attempt = { once: { retry: false, signal }, end, sender, isListening: false };
     this.#join(this.#attempt).catch(end);
     await untilAborted(signal);
     // A new segment has begun.
     if (failure === undefined || isZooKeeperError(failure, 'BAD_VERSION')) return;
+    if (isZooKeeperError(failure, 'QUOTA_EXCEEDED')) return this.#waitForRoom(failure);
     this.#onError(failure);
     await pause(client.clock, RETRY_MS, { signal: this.#signal });
+  }
+
+  #waitForRoom(cause: unknown): Promise<void> {
+    const { answered } = this.#host.core.outbox;
+    if (answered !== this.#refusals.answered) this.#refusals = { answered, count: 0 };
+    if (++this.#refusals.count < REFUSALS_MAX) return pause(this.#client.clock, QUOTA_PAUSE_MS, { signal: this.#signal });
+    throw new Error('a hard quota is used up (QUOTA_EXCEEDED): raise it, or delete other znodes below it', { cause });
   }
 
   async #join(attempt: Attempt): Promise<void> {

@@ -2,9 +2,8 @@
  * The work of a replica during one session of a client: it registers, watches, reads, appends and
  * compacts. One loop does all the reading. Events only note what is due, and wake it.
  */
-import { isFinal, type Operation, onAbort, type PersistentWatch, pause, unless, type WatchEvent } from '@quorate/client/internal';
-import { CreateMode, hasSameItems, isZooKeeperError, joinPath, parentOf } from '@quorate/protocol/internal';
-import { persevere } from '@quorate/recipes';
+import { isFinal, type Operation, onAbort, pause, unless, type WatchEvent } from '@quorate/client/internal';
+import { CreateMode, hasSameItems, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import type { Machine } from '../core/definition.js';
 import { messageOf } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
@@ -12,8 +11,9 @@ import type { Head } from '../core/znode-layout.js';
 import { type Compacted, Compactor } from './compactor.js';
 import { foundOrFind } from './founding.js';
 import type { LogReader } from './log-reader.js';
+import { LogWatches } from './log-watches.js';
 import { ProgressReport } from './progress-report.js';
-import { type Access, childrenOf, inGeneration, isOutdated, mayPass, onceOn, RETRY_MS } from './requests.js';
+import { type Access, inGeneration, isOutdated, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
 import { carry } from './window.js';
 
 /** The size of unanswered appends above which more are dropped. The machine repeats them. */
@@ -33,7 +33,7 @@ export class LogSession {
   readonly #reader: LogReader;
   readonly #handler: LogHandler;
   readonly #progress: ProgressReport;
-  #watch: PersistentWatch | undefined;
+  readonly #watches = new LogWatches((event) => this.#onEvent(event));
   /** True once the history was checked on this connection, and the watch is set. */
   #hasJoined = false;
   /** The segment for which the machine was last told `onConnected`; undefined while it is not. */
@@ -72,10 +72,7 @@ export class LogSession {
   }
 
   get obstacle(): string | undefined {
-    const { client, layout } = this.#access;
-    const { state, disconnectReason } = client;
-    if (state === 'CONNECTED_READ_ONLY') return 'the connected server has lost its ensemble';
-    if (state !== 'CONNECTED') return `no server can be reached${disconnectReason ? `: ${disconnectReason.message}` : ''}`;
+    const { layout } = this.#access;
     if (this.#trouble !== undefined) return messageOf(this.#trouble);
     if (this.#connectedIn === undefined) return `the log at ${layout.root} is still being read`;
     return this.compactor.isFull ? `the log at ${layout.root} is full until a snapshot is written` : undefined;
@@ -148,10 +145,11 @@ export class LogSession {
 
   /** Writes to the znode of a caller. If that is lost, the caller asks again. */
   answer(caller: string, data: Uint8Array): void {
-    const { client, layout, once } = this.#access;
+    const { client, layout, once, signal } = this.#access;
     const path = `${layout.callers}/${caller}`;
-    client.setData(path, data, once).catch((err) => {
-      if (!mayPass(err) && !isOutdated(err)) client.logger?.warn({ err, path }, `the caller at ${path} gets no answer: ${messageOf(err)}`);
+    carry(this.#access, { bytes: data.length, send: () => client.setData(path, data, once) }).catch((err) => {
+      if (!mayPass(err) && !isOutdated(err) && !signal.aborted)
+        client.logger?.warn({ err, path }, `the caller at ${path} gets no answer: ${messageOf(err)}`);
     });
   }
 
@@ -185,6 +183,7 @@ export class LogSession {
     const [access, reader] = [this.#access, this.#reader];
     if (!this.#hasJoined) await this.#join();
     if (this.#mustList) await this.#listReplicas();
+    while (!this.#watches.areSet) await this.#watches.set(access);
     const tag = this.#tag;
     this.#readingSinceMs ??= this.#newsSinceMs;
     this.#newsSinceMs = undefined;
@@ -223,7 +222,7 @@ export class LogSession {
       await foundOrFind(this.#access, { ...this.#lasting, onWait: (reason) => (this.#trouble = reason) });
     this.#trouble = undefined;
     await this.#reader.checkHistory(this.#access);
-    this.#watch ??= await client.addWatch(layout.root, { ...once, recursive: true, watch: (event) => this.#onEvent(event) });
+    await this.#watches.set(this.#access);
     this.#hasJoined = true;
     this.#onNews();
   }
@@ -232,7 +231,7 @@ export class LogSession {
   async #listReplicas(): Promise<void> {
     const { client, layout, acl, replica, once } = this.#access;
     this.#mustList = false;
-    const names = await childrenOf(this.#access, layout.replicas);
+    const names = await this.#watches.listReplicas(this.#access);
     // The znode of an earlier session stays until that has expired, and is then created again.
     if (!names.includes(replica)) {
       const create = client.create(joinPath(layout.replicas, replica), undefined, { ...once, mode: CreateMode.EPHEMERAL, acl });
@@ -265,14 +264,9 @@ export class LogSession {
 
   #onEvent({ type, path }: WatchEvent): void {
     const { layout } = this.#access;
-    if (type === 'PERSISTENT_WATCH_REMOVED') {
-      this.#watch = undefined;
-      this.#hasJoined = false;
-      this.#mustLook = this.#mustList = true;
-    } else if (type === 'EVENTS_MISSED') this.#mustLook = this.#mustList = true;
+    if (type === 'PERSISTENT_WATCH_REMOVED' || type === 'EVENTS_MISSED') this.#mustLook = this.#mustList = true;
     else if (path === layout.head) this.#mustLook = true;
-    else if (type === 'NODE_DATA_CHANGED') return;
-    else if (path !== '/' && parentOf(path) === layout.replicas) this.#mustList = true;
+    else if (path === layout.replicas) this.#mustList = true;
     else if (type !== 'NODE_CREATED' || !this.#reader.onCreated(this.#access, path)) return;
     if (this.#hasWork) this.#onNews();
     this.#wake();
@@ -303,14 +297,6 @@ export class LogSession {
   async #leave(): Promise<void> {
     const { client, layout, replica } = this.#access;
     if (isFinal(client.state)) return;
-    const path = joinPath(layout.replicas, replica);
-    const unregister = (): Promise<unknown> => persevere(client, () => client.delete(path));
-    try {
-      await Promise.all([this.#watch?.remove(), unless('NO_NODE', unregister())]);
-    } catch (err) {
-      // A client that is being closed refuses calls before its state says so.
-      if (isFinal(client.state) || isZooKeeperError(err, 'SESSION_EXPIRED')) return;
-      client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
-    }
+    await Promise.all([this.#watches.remove(this.#access), removeOwn(client, joinPath(layout.replicas, replica))]);
   }
 }

@@ -4,8 +4,8 @@ import { type Acl, checkOptions, checkString, checkWhole, formatSessionId, pathF
 import { checkMachine, type Machine } from '../core/definition.js';
 import { abortError } from '../core/machine-error.js';
 import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
-import { SEGMENT_BYTES } from '../core/znode-rules.js';
 import { ANSWERS_SUFFIX } from '../core/znode-layout.js';
+import { SEGMENT_BYTES } from '../core/znode-rules.js';
 import { MachineReplica } from '../machine-replica.js';
 import { checkBackupFile } from '../operating/backup-file.js';
 import type { MetricsRegistry } from '../operating/shared-metric.js';

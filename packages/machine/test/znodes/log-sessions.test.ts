@@ -228,7 +228,7 @@ describe('a new connection', () => {
 describe('an idle replica', () => {
   test('follows entries, segments and replicas, also after its watch was removed', () =>
     connected(async ({ client, other, log, listener, append, publish, sleep }) => {
-      await client.removeWatches('/m');
+      for (const name of ['head', 'log', 'replicas']) await client.removeWatches(`/m/${name}`);
       await sleep(10);
       await publish();
       await append('a');

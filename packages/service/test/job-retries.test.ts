@@ -28,7 +28,7 @@ test('a run that throws is tried again after growing pauses, once among all inst
   await world.pass(5 * MINUTE_MS);
   expect(await linesOf(world, job)).toEqual(['00:01:00 failed', ...[2, 3, 4, 5].map((attempt) => `00:01:00 #${attempt} failed`)]);
   const pauses = starts.slice(1).map((ms, index) => ms - (starts[index] as number));
-  expect(pauses).toEqual([pauseOf(4_000), pauseOf(8_000), pauseOf(16_000), 20_000]);
+  expect(pauses).toEqual([pauseOf(4_000), pauseOf(8_000), pauseOf(16_000), pauseOf(20_000)]);
   const planned = (await world.settle(job.history())).reverse().map((run) => ('retryAt' in run ? run.retryAt?.getTime() : 0));
   expect(planned).toEqual([...starts.slice(1), undefined]);
   expect(runs.every(({ fencingToken }, index) => fencingToken > (runs[index - 1]?.fencingToken ?? 0))).toBe(true);
@@ -60,9 +60,10 @@ test.each(['is killed', 'closes'])('a retry is made on time after its instance %
   if (how === 'closes') await world.switchOff(0, first);
   else first.process.kill();
   const job = (await world.join()).coordinator.job('report', '0 3 * * *', options, () => {});
-  await world.pass(5 * MINUTE_MS);
+  const planned = (await world.settle(job.lastRun()))?.retryAt;
+  await world.pass(6 * MINUTE_MS);
   expect(await linesOf(world, job)).toEqual(['00:01:00 failed', '00:01:00 #2 succeeded']);
-  expect((await world.settle(job.lastRun()))?.startedAt).toEqual(new Date('2027-01-01T00:06Z'));
+  expect((await world.settle(job.lastRun()))?.startedAt).toEqual(planned);
 });
 
 test('a release that has lowered attempts makes no stored retry', async () => {

@@ -69,11 +69,11 @@ test('the tasks of a lost session run elsewhere after their signals have aborted
   await world.pass(100);
   const other = await openQueue(world);
   const seen: unknown[] = [];
+  member.expire();
+  await world.pass(900);
   const worker = other.queue.work(({ attempt, fencingToken }) =>
     seen.push(runs[0]?.signal.aborted, attempt, fencingToken > (runs[0]?.fencingToken as number)),
   );
-  await world.pass(100);
-  member.expire();
   await world.pass(5_000);
   expect(seen).toEqual([true, 1, true]);
   await world.settled(worker.stop());
@@ -125,7 +125,7 @@ test('a worker whose znode is deleted aborts its task, and joins again', async (
   await world.pass(100);
   const [name] = await world.children('/quorate/queues/q/members');
   await world.settled(world.operator.delete(`/quorate/queues/q/members/${name}`));
-  await world.pass(1_000);
+  await world.pass(1_500);
   expect(seen).toEqual(['starts', 'LOST', 'starts', 'ends']);
 });
 

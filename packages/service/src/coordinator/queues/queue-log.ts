@@ -57,7 +57,7 @@ export class QueueLog {
 
   rejected(run: LoggedRun, err: unknown): void {
     this.#context.metrics?.countFailure(this.#queue, 'rejected');
-    this.#ofTask('error', run, 'is rejected, and kept for a worker whose schema accepts it: deploy one, or remove the task', { err });
+    this.#ofTask('error', run, 'is rejected, and kept: deploy a schema that accepts it, or remove it', { err });
   }
 
   interrupted(run: LoggedRun, reason: string, err: unknown): void {

@@ -3,11 +3,11 @@ import { stricterOf, UNBOUNDED } from '../../limits/limit.js';
 import { advance, recordStarts, reserve, timeUntilRoom, unreserve } from '../../limits/rate-window.js';
 import { existing } from '../../members/chain.js';
 import { takeKey, takeNext } from './lines.js';
-import { enter, type QueueContext, type QueueState, type StoredTask, type WorkerEntry } from './state.js';
+import { enter, type QueueContext, type QueueState, type StoredTask, type TaskExtras, type WorkerEntry } from './state.js';
 import { enterDeferred, takeOut } from './tasks.js';
 
 /** The number of deaths that a task may share with others. After them it runs alone. */
-export const SHARED_DEATHS = 2;
+const SHARED_DEATHS = 2;
 
 /** Gives tasks to workers, while the limit and their slots allow it. */
 export function assign(state: QueueState, context: QueueContext): void {
@@ -22,7 +22,7 @@ export function assign(state: QueueState, context: QueueContext): void {
     if (extras?.id !== undefined && state.withdrawnIds.has(extras.id)) {
       extras.isBehindNamesake = true;
       enterDeferred(state, task, context.now);
-    } else beginRun(state, task, extras?.deaths || extras?.interruptions ? newestWithRoom(state) : worker, context.now);
+    } else beginRun(state, task, extras?.deaths || extras?.interruptions ? safestFor(state, extras) : worker, context.now);
   }
 }
 
@@ -94,7 +94,10 @@ function leastBusy({ members }: QueueState): WorkerEntry | undefined {
   return least;
 }
 
-/** A deployment that has interrupted a task is least likely to end the newest worker next. */
-function newestWithRoom({ members }: QueueState): WorkerEntry {
-  return [...members.values()].findLast(hasRoom) as WorkerEntry;
+/**
+ * Chooses the worker for a task that was cut short. A deployment ends the oldest worker next, and a
+ * release that crashes the newest. So the task tries the newest, and if that dies too, the oldest.
+ */
+function safestFor({ members }: QueueState, { deaths }: TaskExtras): WorkerEntry {
+  return [...members.values()].filter(hasRoom).at(deaths === SHARED_DEATHS ? 0 : -1) as WorkerEntry;
 }

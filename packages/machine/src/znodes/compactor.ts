@@ -60,6 +60,8 @@ export class Compactor {
   readonly #events: CompactorEvents;
   readonly #gauge: QuotaGauge;
   #isWorking = false;
+  /** True once the whole log was read in this session. */
+  #hasLooked = false;
   /** The generation that is to end early. */
   #ending: number | undefined;
   /** The head that this replica has replaced last. The reader may not have the new one yet. */
@@ -118,6 +120,7 @@ export class Compactor {
     const { client, segmentBytes, signal } = access;
     if (this.#isWorking || head === undefined || head === this.#ended || !reader.isInOpenSegment || signal.aborted) return;
     if (this.#refusal !== undefined) return this.#run(this.#rescue(access, head, this.#refusal));
+    this.#hasLooked = true;
     const rank = this.#rank;
     const isOwed = this.owesSnapshot && (rank === 0 || isClosing);
     const isDue = !isClosing && isSnapshotDue(head, { weight, segmentBytes, rank, version: handler.version });
@@ -177,7 +180,8 @@ export class Compactor {
       // Entries may still fit, and may shrink the state.
       else this.#nextWriteMs = client.clock.now() + TIDY_MS;
     }
-    if (this.#generation === head.generation && this.#ended?.generation !== head.generation) await pause(client.clock, RETRY_MS, { signal });
+    if (this.#generation === head.generation && this.#ended?.generation !== head.generation)
+      await pause(client.clock, RETRY_MS, { signal });
   }
 
   /** Waits for this replica's turn. In the next call it makes room, unless another one has. */
@@ -247,7 +251,7 @@ export class Compactor {
 
   #worthwhileBytes(pace: Pace): number {
     const { reader, handler } = this.#lasting;
-    if (this.#rank !== 0) return 0;
+    if (this.#rank !== 0 || !this.#hasLooked) return 0;
     const { stateBytes, isSizeCurrent = false } = handler;
     return worthwhileBytes(pace, { storedBytes: reader.storedBytes, stateBytes, isSizeCurrent, segmentBytes: this.#session.segmentBytes });
   }

@@ -70,6 +70,10 @@ const GROUPS = {
       shows: 'one service works in every place and under process managers',
       needs: `Linux, the npm registry, ${APACHE}`,
     },
+    limits: {
+      shows: 'a service with a small heap refuses at each limit, restarts and loses nothing',
+      needs: 'Linux, the git history, the npm registry',
+    },
     mounts: { shows: 'two sides of a mount never write one directory', needs: 'Linux, bindfs, mergerfs, fuse3, the right to mount' },
     'server-guide': { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },
   },

@@ -229,6 +229,10 @@ export class MachineCore implements LogHandler {
     this.#copies.deliver(entry, timeMs);
   }
 
+  beforeFetch(bytes: number): void {
+    this.#copies.memory.beforeFetch(bytes);
+  }
+
   restore(pieces: readonly Uint8Array[]): void {
     this.#copies.restore(pieces);
   }

@@ -36,8 +36,8 @@ const NOTABLE_BYTES = MIB / 4;
 /** The factor by which the rest of the log may enlarge a state. */
 const UNREAD_GROWTH = 2.2;
 
-/** The footprints of the replicas that share a heap. */
-export class Footprints {
+/** A sum of bytes, to which each replica gives its part. */
+class Footprints {
   readonly #byOwner = new Map<object, number>();
   readonly #listeners = new Set<() => void>();
   #notedBytes = 0;
@@ -64,6 +64,15 @@ export class Footprints {
   }
 }
 
+/** The things that share a heap. */
+export class HeapUse {
+  readonly footprints = new Footprints();
+  /** The room that is kept free for the growth of what was accepted. It stops no replica. */
+  readonly reserves = new Footprints();
+  /** The memory of the calls that are on their way to a state. */
+  sendingBytes = 0;
+}
+
 export interface ProcessMemory extends MemoryLimits {
   /** True if a server runs in this process, or may come to. */
   readonly hasServer: boolean;
@@ -72,15 +81,18 @@ export interface ProcessMemory extends MemoryLimits {
 const UNLIMITED: ProcessMemory = { heapBytes: Infinity, containerBytes: Infinity, hasServer: false };
 
 export class MemoryBudget {
-  readonly footprints: Footprints;
+  readonly use: HeapUse;
   readonly roomBytes: number;
   readonly bytesMax: number;
+  /** The size of a snapshot that would end the process while it is only being fetched. */
+  readonly snapshotBytesMax: number;
   readonly #container: Cost;
 
-  constructor({ heapBytes, containerBytes, hasServer } = UNLIMITED, footprints = new Footprints()) {
+  constructor({ heapBytes, containerBytes, hasServer } = UNLIMITED, use = new HeapUse()) {
     const container = hasServer ? CONTAINER_WITH_SERVER : CONTAINER;
     const [heap, whole] = [spareOf(heapBytes, HEAP), spareOf(containerBytes, container)];
-    this.footprints = footprints;
+    this.use = use;
+    this.snapshotBytesMax = whole;
     this.roomBytes = Math.round(Math.min(heap / HEAP.roomBytes, whole / container.roomBytes));
     this.bytesMax = Math.round(Math.min(heap / HEAP.bytesMax, whole / container.bytesMax));
     this.#container = container;
@@ -88,8 +100,9 @@ export class MemoryBudget {
 
   /** Returns the footprint up to which a state may grow, if it counts with `ownBytes` now. */
   roomFor(ownBytes: number, stretch = 1): number {
-    const { bytes, count } = this.footprints;
-    return Math.round(Math.max(stretch * this.roomBytes - (bytes - ownBytes), (RESERVED_SHARE * this.roomBytes) / Math.max(1, count)));
+    const { footprints, reserves } = this.use;
+    const othersBytes = footprints.bytes + reserves.bytes - ownBytes;
+    return Math.round(Math.max(stretch * this.roomBytes - othersBytes, (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count)));
   }
 
   /** Returns the error for a state that does not fit beside the others. */

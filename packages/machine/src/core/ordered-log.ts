@@ -79,6 +79,8 @@ export interface LogHandler {
   afterBacklog(task: () => void): void;
   /** @internal True if `stateBytes` follows each command. */
   readonly isSizeCurrent?: boolean;
+  /** @internal Throws a MachineError if the process cannot hold a snapshot of this size. */
+  beforeFetch?(bytes: number): void;
   /** @internal */
   readonly isLagging?: boolean;
   /** @internal Reports since when the log knows of undelivered entries, if it does. */

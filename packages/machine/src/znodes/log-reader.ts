@@ -201,6 +201,7 @@ export class LogReader {
 
   /** Returns the path of a piece that has gone; undefined if the snapshot was restored. */
   async #restore(access: Access, generation: number, snapshot: StoredSnapshot): Promise<string | undefined> {
+    this.#handler.beforeFetch?.(snapshot.bytes);
     const pieces: Uint8Array[] = [];
     const bytes = Math.min(snapshot.bytes, BLOCK_BYTES);
     const wanted = Array.from({ length: snapshot.pieces }, (_, index) => ({ path: access.layout.piece(snapshot.name, index), bytes }));

@@ -56,6 +56,8 @@ export interface MachineSpec<State, C, Q = unknown> {
   readonly footprintOf?: (state: State) => number;
   /** True if this instance holds no state before `opened` is called, unless no other does. */
   readonly beginsAsCaller?: boolean;
+  /** Returns the share of the room that a state claims. Default: its footprint. */
+  readonly loadOf?: (state: State) => number;
   readonly path: string;
   /** The words for the machine in a message, such as `the queue "mails"`. */
   readonly subject: string;

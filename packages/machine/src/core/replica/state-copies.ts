@@ -260,7 +260,7 @@ export class StateCopies {
     this.#ahead = applied;
     yield* this.live.apply({ records, bytes: entry.length, timeMs });
     this.#events.onApplied(timeMs, records[0]);
-    this.memory.onChanged(this.live);
+    this.memory.onChanged(this.live, entry.length);
     if (this.#dormant === undefined)
       return trailing.add(this.#follow(applied, trailing.backlogBytes > DECODED_BYTES_MAX ? undefined : records), entry.length);
     const isDue = !this.isSingle && this.#dormant.add(applied);
@@ -351,7 +351,7 @@ export class StateCopies {
   *#measureTrailing(): Steps<Measure> {
     const measure = yield* measureState(this.#trailing.machine, this.#trailing.state);
     this.#walkedBytes = measure.bytes;
-    this.memory.onMeasured(measure);
+    this.memory.onMeasured(measure, this.#queue.trailing.backlogBytes);
     this.memory.onChanged(this.live);
     yield* this.#suspects.onStorable(this.#trailing, measure.bytes);
     return measure;

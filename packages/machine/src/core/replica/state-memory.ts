@@ -26,12 +26,24 @@ export interface MemoryOptions {
   readonly footprintOf?: ((state: never) => number) | undefined;
 }
 
+/** One copy of a machine that is not trusted, when it was last measured. */
+interface Measured {
+  readonly heapBytes: number;
+  /** The heap for a byte of the encoded state. */
+  readonly expansion: number;
+  /** The heap that a byte of an entry has added since the measurement before. */
+  readonly growth: number;
+  /** The size of all entries up to then. */
+  readonly position: number;
+}
+
 export class StateMemory {
   readonly #budget: MemoryBudget;
   readonly #isLimiting: boolean;
   readonly #footprintOf: MemoryOptions['footprintOf'];
-  /** The heap of one copy when it was last measured, and its ratio to the encoded size. */
-  #measured = { heapBytes: 0, expansion: 1 };
+  #measured: Measured = { heapBytes: 0, expansion: 1, growth: 0, position: 0 };
+  /** The size of all entries that the live copy has applied. */
+  #position = 0;
   #isReleased = false;
   /** The footprint of all copies. */
   bytes = 0;
@@ -52,39 +64,50 @@ export class StateMemory {
     return Math.floor((this.#budget.roomFor(this.bytes, STRETCH) - this.bytes) / (this.copies * this.#measured.expansion));
   }
 
-  onMeasured({ bytes, heapBytes }: Omit<Measure, 'digest'>): void {
-    this.#measured = { heapBytes, expansion: Math.max(1, heapBytes / Math.max(1, bytes)) };
+  /** @param lagBytes the size of the entries by which the measured copy trails. */
+  onMeasured({ bytes, heapBytes }: Measure, lagBytes: number): void {
+    const before = this.#measured;
+    const position = this.#position - lagBytes;
+    const expansion = Math.max(1, heapBytes / Math.max(1, bytes));
+    const growth = Math.max(0, heapBytes - before.heapBytes) / Math.max(1, position - before.position);
+    this.#measured = { heapBytes, expansion, growth: Math.min(growth, expansion), position };
   }
 
   /** @throws MachineError STATE_TOO_LARGE if a trusted machine has outgrown the process. */
-  onChanged({ state, ledger }: Contents): void {
+  onChanged({ state, ledger }: Contents, entryBytes = 0): void {
     if (this.#footprintOf !== undefined) return this.#claim(Math.ceil(this.#footprintOf(state as never)));
+    this.#position += entryBytes;
     if (ledger === undefined) return;
     const { timers, effects } = ledger;
+    const { heapBytes, growth, position } = this.#measured;
+    const actsBytes = Math.max(timers.bytes + effects.bytes, (timers.count + effects.count) * TIMER_BYTES);
     // Two running copies may share their strings, so this estimate is no reason to stop.
-    this.#set(
-      this.copies * (this.#measured.heapBytes + Math.max(timers.bytes + effects.bytes, (timers.count + effects.count) * TIMER_BYTES)),
-    );
+    this.#set(this.copies * Math.ceil(heapBytes + growth * (this.#position - position) + actsBytes));
   }
 
-  /** @throws MachineError STATE_TOO_LARGE unless a snapshot fits. */
+  /** @throws MachineError STATE_TOO_LARGE unless the bytes of a snapshot fit. */
+  beforeFetch(bytes: number): void {
+    if (bytes > this.#budget.snapshotBytesMax) throw this.#budget.shortage({ bytes: this.copies * bytes, othersBytes: this.#othersBytes });
+  }
+
+  /** @throws MachineError STATE_TOO_LARGE unless the state of a snapshot fits. */
   *beforeRestore(pieces: readonly Uint8Array[]): Steps {
     const bytes = sizeOfPieces(pieces);
     // Each copy stays until its successor is complete.
     const formerBytes = this.bytes / this.copies;
-    if (this.#fits(formerBytes + this.copies * bytes * EXPANSION_MAX)) return this.onMeasured({ bytes, heapBytes: bytes });
+    if (this.#fits(formerBytes + this.copies * bytes * EXPANSION_MAX)) return;
     const { ledgerBytes, stateBytes } = yield* measureSnapshot(pieces);
-    this.onMeasured({ bytes, heapBytes: stateBytes });
+    this.#measured = { ...this.#measured, heapBytes: stateBytes, position: this.#position };
     this.#claim(formerBytes + this.copies * (ledgerBytes + stateBytes));
   }
 
   release(): void {
     this.#isReleased = true;
-    this.#budget.footprints.set(this, undefined);
+    this.#budget.use.footprints.set(this, undefined);
   }
 
   get #othersBytes(): number {
-    return this.#budget.footprints.bytes - this.bytes;
+    return this.#budget.use.footprints.bytes - this.bytes;
   }
 
   #fits(bytes: number): boolean {
@@ -99,6 +122,6 @@ export class StateMemory {
   #set(bytes: number): void {
     if (this.#isReleased || bytes === this.bytes) return;
     this.bytes = bytes;
-    this.#budget.footprints.set(this, bytes);
+    this.#budget.use.footprints.set(this, bytes);
   }
 }

@@ -5,6 +5,7 @@ import type { Context, WaitOutcome } from '../context.js';
 import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
+import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
 import { noRoomText } from '../memory/room.js';
 import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
@@ -68,6 +69,7 @@ export class Permits implements Registered {
     if (this.#refusal !== undefined) throw this.#refusal;
     if (this.#waiting.size + this.#running.size >= CALLS_MAX)
       throw new RecipeError('FULL', `${CALLS_MAX} calls of ${this.group.spec.subject} wait or run here: await some, or use a queue`);
+    checkHoldings(this.#context.memory, (this.#waiting.size + this.#running.size) * BYTES_OF.permitCall, 'calls of this limiter');
     const ticket = ++this.#lastTicket;
     this.#lastBounds = call.bounds;
     const stopListening = onAbort(call.signal, (reason) => this.#fail(ticket, reason));

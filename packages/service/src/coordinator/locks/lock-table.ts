@@ -4,6 +4,7 @@ import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { type LockMode, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
+import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { LockBatch } from './batch.js';
@@ -104,6 +105,7 @@ export class LockTable {
     if (this.#closedBy !== undefined) throw this.#closedBy;
     if (this.#waiting >= WAITING_MAX)
       throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);
+    checkHoldings(this.#context.memory, this.#waiting * BYTES_OF.lockRequest + this.#queues.size * BYTES_OF.lockName, 'requests for locks');
     this.#recentUse.onRequested();
     const queue = this.#queues.get(name) ?? this.#open(name);
     let stopListening = (): void => {};

@@ -7,6 +7,7 @@ import { onAbort } from '@quorate/client/internal';
 import { mibOf } from '@quorate/machine/internal';
 import type { Context, MemoryFigures } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
+import { BYTES_OF } from './holdings.js';
 import { MORE_MEMORY, type Room, type RoomState } from './room.js';
 
 /** The shares of the room at which the log warns, and below which it is ready to warn again. */
@@ -46,12 +47,13 @@ export class RoomKeeper<State, C> {
 
   /** Keeps the room for as long as a replica runs. */
   begin(opened: OpenReplica<State, C>): void {
-    const { footprints } = this.#context.memory;
+    const { footprints, reserves } = this.#context.memory.use;
     this.#opened = opened;
     opened.onChange(this.#look);
-    const ignore = footprints.onChange(() => this.#context.atEndOfTurn(this.#look));
+    const listenings = [footprints, reserves].map((sum) => sum.onChange(() => this.#context.atEndOfTurn(this.#look)));
     onAbort(opened.ended, () => {
-      ignore();
+      for (const stop of listenings) stop();
+      reserves.set(opened, undefined);
       if (this.#opened === opened) this.#opened = undefined;
     });
     this.#look();
@@ -59,8 +61,9 @@ export class RoomKeeper<State, C> {
 
   readonly #look = (): void => {
     const opened = this.#opened;
-    if (opened === undefined || this.#isSetting) return;
+    if (opened === undefined) return;
     const { bytes, own, stored } = this.#read(opened);
+    if (this.#isSetting) return;
     if (!mustSetRoom({ bytes, own, stored }, opened.names)) return this.#warn(bytes, stored?.bytes ?? own);
     this.#isSetting = true;
     const onSet = (): void => {
@@ -71,13 +74,19 @@ export class RoomKeeper<State, C> {
     opened.replica.submit('setRoom' as never, this.#roomOf(opened, own) as never).then(onSet, () => (this.#isSetting = false));
   };
 
-  #read({ state }: OpenReplica<State, C>): Reading {
-    const bytes = Math.ceil(this.#spec.footprintOf?.(state) ?? 0);
-    return { bytes, own: this.#context.memory.roomFor(bytes), stored: (state as Partial<RoomState>).room };
+  /** Renews the reserve of a replica, and returns its figures. */
+  #read(opened: OpenReplica<State, C>): Reading {
+    const { state } = opened;
+    const { memory } = this.#context;
+    const footprint = this.#spec.footprintOf?.(state) ?? 0;
+    const bytes = this.#spec.loadOf?.(state) ?? footprint;
+    memory.use.reserves.set(opened, BYTES_OF.replica + bytes - footprint);
+    return { bytes, own: memory.roomFor(bytes), stored: (state as Partial<RoomState>).room };
   }
 
   #roomOf({ names }: OpenReplica<State, C>, bytes: number): Room {
-    return { ...this.#context.instance, bytes, replica: names.replica };
+    const { instance, memory } = this.#context;
+    return { ...instance, bytes, fairBytes: Math.round(memory.roomBytes / memory.use.reserves.count), replica: names.replica };
   }
 
   #warn(bytes: number, bytesMax: number): void {
@@ -91,7 +100,7 @@ export class RoomKeeper<State, C> {
 }
 
 interface Reading {
-  /** The footprint of the state. */
+  /** The share of the room that the state claims. */
   readonly bytes: number;
   /** The room that this process has for it. */
   readonly own: number;

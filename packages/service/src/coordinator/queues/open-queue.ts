@@ -5,6 +5,7 @@ import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
 import { namedPath, quoted } from '../names.js';
+import { footprintOf, loadOf } from './machine/footprint.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import { figuresOf, queries } from './queries.js';
 import { QueueLog } from './queue-log.js';
@@ -44,7 +45,7 @@ export class OpenQueue implements Registered {
     const reporting = { summarize: (state: AnyQueue) => summarizeQueue(name, viewOf(state)), queries, execute: executeQueueOrder };
     this.group = new MemberGroup<AnyQueue, QueueCommands, typeof queries>(
       context,
-      { machine: queueMachine, path, subject: `the queue ${quoted(name)}`, ...reporting },
+      { machine: queueMachine, footprintOf, loadOf, path, subject: `the queue ${quoted(name)}`, ...reporting },
       (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);

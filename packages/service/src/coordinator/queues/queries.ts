@@ -2,7 +2,7 @@
 import type { TaskCounts, TaskState } from '@quorate/recipes/internal';
 import type { QueueFigures } from '../context.js';
 import type { TaskInfo } from './listing.js';
-import { sizeOf, sizeOfFailure } from './machine/footprint.js';
+import { bytesOfFailure, sizeOf } from './machine/footprint.js';
 import { find, idOf } from './machine/ids.js';
 import type { StoredResult, StoredTask } from './machine/state.js';
 import { type AnyQueue, isVersion2, type QueueView, viewOf } from './view.js';
@@ -77,7 +77,7 @@ function pageOf(view: QueueView, state: TaskState, sequences: readonly number[])
   let bytes = 0;
   for (const sequence of sequences) {
     const task = view[state].get(sequence);
-    if (task !== undefined) bytes += sizeOf(task.data, task.extras) + sizeOfFailure(task.extras?.failure);
+    if (task !== undefined) bytes += sizeOf(task.data, task.extras) + bytesOfFailure(task.extras?.failure);
     if (bytes > PAGE_BYTES && page.length > 0) break;
     page.push(task === undefined ? null : recordOf(task, state));
   }

@@ -97,7 +97,9 @@ export class QueueLog {
 
   idsForgotten(): void {
     if (this.#isDue('ids'))
-      this.#warn(`${this.#subject} forgets ids before their time, because it keeps ${USED_IDS_MAX}: lower idLifetimeMs`);
+      this.#warn(
+        `${this.#subject} forgets ids before their time, because it keeps ${USED_IDS_MAX}, or as many as its memory holds: lower idLifetimeMs`,
+      );
   }
 
   overdue(timeoutMs: number): void {

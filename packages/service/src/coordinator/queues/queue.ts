@@ -91,6 +91,7 @@ export function queueSettingsOf(schema: StandardSchema, options: QueueOptions): 
     result,
     tasksMax,
     bytesMax,
+    isChosen: (options.tasksMax ?? options.bytesMax) !== undefined,
     failedMax,
     idLifetimeMs,
     bounds: limit === undefined ? UNBOUNDED : boundsOf('limit', limit),

@@ -1,6 +1,8 @@
 /** Sends the new tasks of a queue to its machine: those of one turn together, and in order. */
 import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
+import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
+import { noRoomText } from '../memory/room.js';
 import type { AddResult, Capacity, NewTask } from './machine/admission.js';
 import { OWN_ID_PREFIX } from './machine/ids.js';
 import type { QueueGroup } from './open-queue.js';
@@ -27,13 +29,15 @@ export interface PendingAdd {
 
 export class TaskSubmitter {
   readonly #group: QueueGroup;
+  readonly #memory: Context['memory'];
   readonly #inNextTurn: Context['inNextTurn'];
   readonly #batch: TurnBatch<PendingAdd>;
   /** The size of the tasks whose `add` has no outcome yet. */
   #unsettledBytes = 0;
 
-  constructor({ atEndOfTurn, inNextTurn }: Context, group: QueueGroup) {
+  constructor({ atEndOfTurn, inNextTurn, memory }: Context, group: QueueGroup) {
     this.#group = group;
+    this.#memory = memory;
     this.#inNextTurn = inNextTurn;
     this.#batch = new TurnBatch(atEndOfTurn, (all) => this.#sendAll(all));
   }
@@ -45,13 +49,20 @@ export class TaskSubmitter {
       const fact = `tasks of ${this.#unsettledBytes} bytes are on their way to ${this.#group.spec.subject}, and bytesMax is ${bytesMax}`;
       throw new RecipeError('FULL', `${fact}: await some before the next`);
     }
-    this.#unsettledBytes += pending.bytes;
+    checkHoldings(this.#memory, this.#memory.use.sendingBytes, 'tasks on their way to a queue');
+    this.#count(1, pending.bytes);
     this.#batch.add(pending);
   }
 
   /** Sends the tasks so far, so that a later command comes after them. */
   flush(): void {
     this.#batch.flush();
+  }
+
+  /** A task on its way is a text of up to two bytes for a character, or soon two copies of one. */
+  #count(tasks: number, bytes: number): void {
+    this.#unsettledBytes += bytes;
+    this.#memory.use.sendingBytes += tasks * BYTES_OF.add + 2 * bytes;
   }
 
   #sendAll(all: readonly PendingAdd[]): void {
@@ -65,23 +76,29 @@ export class TaskSubmitter {
     }
   }
 
-  async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
+  async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax, isChosen }: Capacity, bytes: number): Promise<void> {
     try {
-      const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), tasksMax, bytesMax });
+      // Version 1 knows no room. Without room for any task, it still answers those that it knows.
+      const refusal = isChosen === true ? undefined : this.#group.memory.refusal;
+      const capacity = { tasksMax: refusal === undefined ? tasksMax : 0, bytesMax, ...(isChosen && { isChosen }) };
+      const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
       await new Promise<void>(this.#inNextTurn);
-      for (const [at, pending] of batch.entries()) this.#settle(pending, results[at] as AddResult);
+      for (const [at, pending] of batch.entries())
+        this.#settle(pending, (results[at] === 'tasksMax' && refusal) || (results[at] as AddResult));
     } catch (error) {
       for (const { reject } of batch) reject(error);
     } finally {
-      this.#unsettledBytes -= bytes;
+      this.#count(-batch.length, -bytes);
     }
   }
 
   #settle({ task, capacity, resolve, reject }: PendingAdd, result: AddResult): void {
     const id = typeof task === 'string' ? undefined : task.id;
     if (typeof result === 'number' || result === 'KNOWN') return resolve({ id: id ?? OWN_ID_PREFIX + result, isNew: result !== 'KNOWN' });
+    const step = 'add workers, remove failed and rejected tasks';
+    if (typeof result === 'object') return reject(new RecipeError('FULL', noRoomText(this.#group.spec.subject, result, step)));
     const fact = `${this.#group.spec.subject} has reached its ${result} of ${capacity[result]}`;
-    reject(new RecipeError('FULL', `${fact}: add workers, remove failed and rejected tasks, or raise that option`));
+    reject(new RecipeError('FULL', `${fact}: ${step}, or raise that option`));
   }
 }

@@ -1,5 +1,6 @@
 /** The way of a task into a queue. */
-import { countOf, sizeOf, sizeOfFailure } from './footprint.js';
+import { type Room, roomOf } from '../../memory/room.js';
+import { bytesOfContents, bytesOfFailure, countOf, isOverfull, loadOf, sizeOf } from './footprint.js';
 import { type FoundTask, forgetId, hasSucceeded, ownerOf } from './ids.js';
 import { enqueue, freeKey, lineNameOf, rearrange } from './lines.js';
 import type { QueueContext, QueueState, StoredTask, TaskOptions } from './state.js';
@@ -22,10 +23,12 @@ export interface TaskWithOptions extends TaskOptions {
 export interface Capacity {
   readonly tasksMax: number;
   readonly bytesMax: number;
+  /** True if the user has chosen a limit. Then no memory is kept free for errors. */
+  readonly isChosen?: boolean | undefined;
 }
 
 /** The sequence number of a new task, or the reason why there is none. */
-export type AddResult = number | 'KNOWN' | keyof Capacity;
+export type AddResult = number | 'KNOWN' | 'tasksMax' | 'bytesMax' | Room;
 
 type Contents = Pick<StoredTask, 'data' | 'extras'>;
 
@@ -34,6 +37,7 @@ export function admit(state: QueueState, given: NewTask, capacity: Capacity, con
   const { data, atMs, delayMs = 0, replace, waiter, ...options }: TaskWithOptions = typeof given === 'string' ? { data: given } : given;
   const { id } = options;
   const known = ownerOf(state, id);
+  if (waiter !== undefined && isFull(state, capacity)) return state.room as Room;
   if (id !== undefined && replace !== true && (known !== undefined || hasSucceeded(state, id, now))) {
     if (waiter !== undefined) awaitKnown(state, known, waiter, context);
     return 'KNOWN';
@@ -43,12 +47,21 @@ export function admit(state: QueueState, given: NewTask, capacity: Capacity, con
   const addedBytes = sizeOf(data, contents.extras) - (replaced === undefined ? 0 : sizeOf(replaced.task.data, replaced.task.extras));
   if (replaced === undefined && countOf(state) >= capacity.tasksMax) return 'tasksMax';
   if (addedBytes > 0 && state.bytes + addedBytes > capacity.bytesMax) return 'bytesMax';
+  const heapBytes =
+    bytesOfContents(data, contents.extras) - (replaced === undefined ? 0 : bytesOfContents(replaced.task.data, replaced.task.extras));
+  if (heapBytes > 0 && isFull(state, capacity)) return state.room as Room;
   state.bytes += addedBytes;
+  state.heapBytes += heapBytes;
   if (known?.state === 'running') withdraw(state, known.task, 'replaced');
   const delay = { delayMs: atMs !== undefined && atMs > now ? atMs - now : delayMs, atMs };
   const task = replaced === undefined ? create(state, contents, delay, context) : overwrite(state, replaced, contents, delay, context);
   if (waiter !== undefined) addWaiter(state, task, waiter);
   return task.sequence;
+}
+
+/** An empty queue takes a task in any case, whose success then makes it forget old ids. */
+function isFull(state: QueueState, { isChosen }: Capacity): boolean {
+  return (isChosen === true ? isOverfull(state) : loadOf(state) >= roomOf(state)) && countOf(state) > 0;
 }
 
 function awaitKnown(state: QueueState, known: FoundTask | undefined, waiter: string, context: QueueContext): void {
@@ -75,7 +88,7 @@ function overwrite(state: QueueState, found: FoundTask, contents: Contents, dela
   const staysInLine = keepsPlace && found.state === 'waiting';
   if (!staysInLine) takeOut(state, found, context);
   if (!keepsPlace) freeKey(state, task);
-  state.otherBytes -= sizeOfFailure(failure);
+  state.heapBytes -= bytesOfFailure(failure);
   task.data = contents.data;
   task.extras = waiters === undefined ? contents.extras : { ...contents.extras, waiters };
   if (staysInLine) rearrange(state, task);

@@ -2,6 +2,7 @@
 import { stricterOf, UNBOUNDED } from '../../limits/limit.js';
 import { advance, recordStarts, reserve, timeUntilRoom, unreserve } from '../../limits/rate-window.js';
 import { existing } from '../../members/chain.js';
+import { isOverfull } from './footprint.js';
 import { takeKey, takeNext } from './lines.js';
 import { enter, type QueueContext, type QueueState, type StoredTask, type TaskExtras, type WorkerEntry } from './state.js';
 import { enterDeferred, takeOut } from './tasks.js';
@@ -12,6 +13,8 @@ const SHARED_DEATHS = 2;
 /** Gives tasks to workers, while the limit and their slots allow it. */
 export function assign(state: QueueState, context: QueueContext): void {
   if (state.isPaused || state.isGathering || state.postponedUntilMs !== null) return;
+  // A notice is a second copy of its task, so a slow `onFailed` has to catch up first.
+  if (state.notices.size > 0 && isOverfull(state) && [...state.members.values()].some(({ hasOnFailed }) => hasOnFailed)) return;
   // A rejected task has been at the front of its line already.
   if (state.rejected.size > 0) for (const worker of state.members.values()) assignClaims(state, worker, context);
   while (state.priorities.length > 0) {

@@ -1,7 +1,8 @@
 /** The ids by which tasks are known, also after they have succeeded. */
 import { TASK_STATES, type TaskState } from '@quorate/recipes/internal';
+import { roomOf } from '../../memory/room.js';
 import { take } from '../../take.js';
-import { sizeOfId } from './footprint.js';
+import { bytesOfId } from './footprint.js';
 import { type QueueContext, type QueueState, STEP_ENTRIES, type StoredTask } from './state.js';
 
 /** The beginning of the id of a task that was given none. Its sequence number follows. */
@@ -9,6 +10,9 @@ export const OWN_ID_PREFIX = 'quorate#';
 
 /** The number of ids that are kept after their tasks have succeeded. */
 export const USED_IDS_MAX = 1_000_000;
+
+/** The share of the room that they may take. Otherwise an empty queue could be full for a day. */
+const USED_IDS_SHARE = 0.6;
 
 /** The least time between two looks for ids whose lifetime is over. */
 const FORGET_MS = 60_000;
@@ -55,16 +59,18 @@ export function keepId(state: QueueState, { extras }: StoredTask, { now, after }
   if (usedIds.size === 0) after(Math.max(idLifetimeMs, FORGET_MS), 'forget', undefined, { key: 'forget' });
   forgetId(state, id);
   usedIds.set(id, now + idLifetimeMs);
-  state.otherBytes += sizeOfId(id);
+  state.usedIdBytes += bytesOfId(id);
   // Finding the first entry of a Map passes over the deleted ones, so many are dropped at once.
-  if (usedIds.size < USED_IDS_MAX + STEP_ENTRIES) return false;
-  const oldest = take(usedIds.entries(), STEP_ENTRIES);
+  const step = Math.min(STEP_ENTRIES, Math.ceil(usedIds.size / 100));
+  const isCrowded = state.usedIdBytes > USED_IDS_SHARE * Math.max(roomOf(state), state.room?.fairBytes ?? 0);
+  if (usedIds.size < USED_IDS_MAX + STEP_ENTRIES && !isCrowded) return false;
+  const oldest = take(usedIds.entries(), step);
   for (const [each] of oldest) forgetId(state, each);
   return oldest.some(([, untilMs]) => untilMs > now);
 }
 
 export function forgetId(state: QueueState, id: string): void {
-  if (state.usedIds.delete(id)) state.otherBytes -= sizeOfId(id);
+  if (state.usedIds.delete(id)) state.usedIdBytes -= bytesOfId(id);
 }
 
 /** Drops the oldest ids whose lifetime is over, and plans the next look. */

@@ -3,7 +3,7 @@ import type { Pending, PendingTimer } from '@quorate/machine';
 import { TASK_STATES } from '@quorate/recipes/internal';
 import { newSteadyClock, windowOfRefills } from '../../limits/rate-window.js';
 import type * as V1 from '../v1/state.js';
-import { sizeOfFailure, sizeOfId } from './footprint.js';
+import { bytesOfContents, bytesOfFailure, bytesOfId } from './footprint.js';
 import { addNotice } from './notices.js';
 import { emptyQueue, enter, type JoinSettings, newWorker, type QueueState, type StoredTask, type WorkerEntry } from './state.js';
 import { enterDeferred, withdraw } from './tasks.js';
@@ -23,7 +23,7 @@ export function migrate(old: V1.QueueState, pending: Pending): QueueState {
     clock: newSteadyClock(pending.now),
   };
   moveTasks(old, state);
-  for (const id of usedIds.keys()) state.otherBytes += sizeOfId(id);
+  for (const id of usedIds.keys()) state.usedIdBytes += bytesOfId(id);
   // Version 1 has called no `onFailed`, although some workers had one.
   const sinceMs = Math.min(...Array.from(old.members.values(), (worker: JoinSettings) => worker.onFailedSinceMs ?? Infinity));
   for (const task of state.failed.values()) if (task.atMs >= sinceMs) addNotice(state, task);
@@ -59,7 +59,7 @@ function moveTasks(old: V1.QueueState, state: QueueState): void {
       else enter(state, taskState, task, task.atMs);
       if (taskState === 'rejected') state.lastRejected = task.ordinal;
       if (stored.more?.isCancelled) withdraw(state, task, 'cancelled');
-      state.otherBytes += sizeOfFailure(task.extras?.failure);
+      state.heapBytes += bytesOfContents(task.data, task.extras) + bytesOfFailure(task.extras?.failure);
     }
 }
 

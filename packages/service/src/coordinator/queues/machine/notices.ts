@@ -3,7 +3,7 @@
  * so one that is dead already is given none.
  */
 import { take } from '../../take.js';
-import { sizeOfNotice } from './footprint.js';
+import { bytesOfNotice } from './footprint.js';
 import { idOf } from './ids.js';
 import { type FailureNotice, type QueueState, STEP_ENTRIES, type StoredTask, type WorkerEntry } from './state.js';
 
@@ -14,7 +14,7 @@ export function addNotice(state: QueueState, task: StoredTask): void {
   const { key, attempt = 1, failure } = task.extras ?? {};
   const notice = { id: idOf(task), data: task.data, key, attempt, failure: { ...failure }, deaths: 0 };
   state.notices.set(++state.lastOrdinal, notice);
-  state.otherBytes += sizeOfNotice(notice);
+  state.heapBytes += bytesOfNotice(notice);
 }
 
 /** Returns the name of the worker that should take the next notice, if there is one. */
@@ -33,7 +33,7 @@ export function takeNotices(state: QueueState, worker: WorkerEntry): void {
 
 export function dropNotice(state: QueueState, { notices }: WorkerEntry, ordinal: number): void {
   const notice = notices.get(ordinal);
-  if (notice !== undefined) state.otherBytes -= sizeOfNotice(notice);
+  if (notice !== undefined) state.heapBytes -= bytesOfNotice(notice);
   notices.delete(ordinal);
 }
 

@@ -41,8 +41,10 @@ export interface QueueState extends MemberTable<WorkerEntry>, RoomState, TasksBy
   lastToken: number;
   /** The sum of the sizes of all tasks, as `bytesMax` counts them. */
   bytes: number;
-  /** The size of all other texts: errors, results, notices and used ids. */
-  otherBytes: number;
+  /** The heap of the contents of tasks, and of errors, results and notices. */
+  heapBytes: number;
+  /** The heap of `usedIds`. */
+  usedIdBytes: number;
   isPaused: boolean;
   /** The time until which a `PostponeError` holds the whole queue; null if none does. */
   postponedUntilMs: number | null;
@@ -200,7 +202,8 @@ export function emptyQueue(): QueueState {
     lastRejected: 0,
     lastToken: 0,
     bytes: 0,
-    otherBytes: 0,
+    heapBytes: 0,
+    usedIdBytes: 0,
     isPaused: false,
     postponedUntilMs: null,
     deferredWithPriority: 0,

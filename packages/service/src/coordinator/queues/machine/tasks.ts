@@ -2,7 +2,7 @@
 import { assert } from '@quorate/protocol/internal';
 import type { Failure } from '@quorate/recipes/internal';
 import { take } from '../../take.js';
-import { sizeOf, sizeOfFailure } from './footprint.js';
+import { bytesOfContents, bytesOfFailure, keptFailure, sizeOf } from './footprint.js';
 import { type FoundTask, ownerOf } from './ids.js';
 import { dequeue, enqueue, freeKey } from './lines.js';
 import { addNotice } from './notices.js';
@@ -67,8 +67,8 @@ export function withdraw(state: QueueState, task: StoredTask, reason: 'cancelled
 export function drop(state: QueueState, task: StoredTask, context: QueueContext): void {
   const { data, extras } = task;
   state.bytes -= sizeOf(data, extras);
+  state.heapBytes -= bytesOfContents(data, extras) + bytesOfFailure(extras?.failure);
   if (extras === null) return;
-  state.otherBytes -= sizeOfFailure(extras.failure);
   freeKey(state, task);
   if (extras.id !== undefined) (extras.withdrawn === undefined ? state.ids : state.withdrawnIds).delete(extras.id);
   if (extras.withdrawn !== undefined) handOver(state, task, context);
@@ -77,8 +77,9 @@ export function drop(state: QueueState, task: StoredTask, context: QueueContext)
 
 export function setFailure(state: QueueState, task: StoredTask, failure: Failure): void {
   const extras = extrasOf(task);
-  state.otherBytes += sizeOfFailure(failure) - sizeOfFailure(extras.failure);
-  extras.failure = { ...failure };
+  state.heapBytes -= bytesOfFailure(extras.failure);
+  extras.failure = keptFailure(state, failure);
+  state.heapBytes += bytesOfFailure(extras.failure);
 }
 
 /** Ends a task after its last attempt. Returns the number of older ones that are dropped for it. */

@@ -1,10 +1,15 @@
 /** The calls of `run`. A result stays until its caller has fetched it, or seems to have died. */
-import { sizeOfResult } from './footprint.js';
+import { bytesOfResult, isOverfull } from './footprint.js';
 import { locate } from './ids.js';
 import { extrasOf, type QueueContext, type QueueState, type StoredResult, type StoredTask } from './state.js';
 
 /** The time for which a result waits for its caller. */
 export const RESULT_LIFETIME_MS = 600_000;
+
+const NOT_KEPT: StoredResult = {
+  type: 'invalid',
+  failure: { error: 'the queue had no memory left for the result: return less, or give the instances more memory' },
+};
 
 export function addWaiter(state: QueueState, task: StoredTask, waiter: string): void {
   const extras = extrasOf(task);
@@ -28,9 +33,10 @@ export function answerWaiters(state: QueueState, { extras }: StoredTask, result:
   extras.waiters.clear();
 }
 
-export function answer(state: QueueState, waiter: string, result: StoredResult, { after }: QueueContext): void {
+export function answer(state: QueueState, waiter: string, given: StoredResult, { after }: QueueContext): void {
+  const result = given.type === 'returned' && bytesOfResult(given) > bytesOfResult(NOT_KEPT) && isOverfull(state) ? NOT_KEPT : given;
   state.waiters.set(waiter, result);
-  state.otherBytes += sizeOfResult(result);
+  state.heapBytes += bytesOfResult(result);
   after(RESULT_LIFETIME_MS, 'stopWaiting', [waiter], { key: timerKeyOf(waiter) });
 }
 
@@ -39,7 +45,7 @@ export function removeWaiter(state: QueueState, waiter: string, { cancel }: Queu
   state.waiters.delete(waiter);
   if (typeof awaited === 'number') locate(state, awaited)?.task.extras?.waiters?.delete(waiter);
   else if (awaited !== undefined) {
-    state.otherBytes -= sizeOfResult(awaited);
+    state.heapBytes -= bytesOfResult(awaited);
     cancel(timerKeyOf(waiter));
   }
 }

@@ -171,11 +171,12 @@ export const workerCommands = {
   },
 
   /** Drops the notices for which `onFailed` has run, and takes further ones. */
-  takeNotices(state: QueueState, { member, done }: { member: string; done: readonly number[] }) {
+  takeNotices(state: QueueState, { member, done }: { member: string; done: readonly number[] }, context: QueueContext) {
     const worker = state.members.get(member);
     if (worker === undefined) return;
     for (const ordinal of done) dropNotice(state, worker, ordinal);
     takeNotices(state, worker);
+    assign(state, context);
   },
 };
 

@@ -1,0 +1,141 @@
+/** The service under test. */
+import assert from 'node:assert/strict';
+import { setTimeout as pause } from 'node:timers/promises';
+import { defineMachine } from '@quorate/machine';
+import { type Coordinator, openCoordinator, type QueueOptions } from '@quorate/service';
+import { Registry } from 'prom-client';
+import { collectGarbage } from '../../harness/garbage.ts';
+import { serve } from '../../harness/remote.ts';
+import { COUNTS, type CountName } from './counts.ts';
+import { SHAPES, type Shape, type ShapeName } from './shapes.ts';
+
+const MIB = 2 ** 20;
+
+const notes = defineMachine({
+  name: 'notes',
+  initial: () => ({ all: [] as { number: number; text: string }[] }),
+  commands: { add: ({ all }, note: { number: number; text: string }) => void all.push(note), clear: ({ all }) => all.splice(0).length },
+});
+
+const registry = new Registry();
+const warnings: string[] = [];
+let coordinator: Coordinator;
+let emptyHeapMib = 0;
+
+/** The calls that were accepted, the sum of their numbers, and the first error. */
+export interface Filled {
+  count: number;
+  sum: number;
+  refusal?: string;
+}
+
+/** Makes calls in batches until one is refused. Without `wait`, it awaits each batch. */
+async function untilRefused(batch: number, call: (number: number) => unknown, wait?: () => Promise<unknown>) {
+  const filled: Filled = { count: 0, sum: 0 };
+  const batches: Promise<unknown>[] = [];
+  const attempt = async (number: number): Promise<void> => {
+    try {
+      await call(number);
+      filled.count++;
+      filled.sum += number;
+    } catch (error) {
+      filled.refusal ??= `${Object(error).code}: ${Object(error).message}`;
+    }
+  };
+  for (let first = 0; filled.refusal === undefined; first += batch) {
+    batches.push(Promise.all(Array.from({ length: batch }, (_, at) => attempt(first + at))));
+    await (wait?.() ?? batches.pop());
+  }
+  return { ended: Promise.all(batches).then(() => filled) };
+}
+
+function heapMib(): number {
+  collectGarbage();
+  return Math.round(process.memoryUsage().heapUsed / MIB) - emptyHeapMib;
+}
+
+function visit(key: string) {
+  return coordinator
+    .limiter('visits', { rate: { count: 2, perMs: 3_600_000 } })
+    .run(() => {}, { key: key.padEnd(1_000, '語'), ifAvailable: true });
+}
+
+const orders = {
+  /** @param containerMib the limit that the process is told. Nothing enforces it. */
+  async open(where: unknown, containerMib: number) {
+    process.constrainedMemory = () => containerMib * MIB;
+    const note = (_: object, message: string): void => void (warnings.length < 100 && warnings.push(message));
+    coordinator = await openCoordinator(where as string, {
+      registry,
+      sessionTimeoutMs: 10_000,
+      logger: { info() {}, warn: note, error: note },
+    });
+    emptyHeapMib = heapMib();
+  },
+
+  close: () => coordinator.close(),
+  warnings: () => warnings,
+  lock: () => coordinator.locks.request('lock', () => true),
+  counts: async (name: string) => (await coordinator.queue(name)).counts(),
+  visit: async (key: string) => (await visit(key)).isGranted,
+  fillKeys: async () => (await untilRefused(500, (number) => visit(`address ${number}`))).ended,
+
+  async cost() {
+    const { values = [] } = (await registry.getSingleMetric('quorate_machine_state_bytes')?.get()) ?? {};
+    const footprintMib = Math.round(
+      values.reduce((sum, { labels, value }) => (labels.machine === notes.name ? sum : sum + value), 0) / MIB,
+    );
+    return { footprintMib, heapMib: heapMib(), peakMib: Math.round(process.resourceUsage().maxRSS / 1024) };
+  },
+
+  /** @param isFlood true if no `add` waits for another. */
+  async fill(names: readonly string[], shapeName: ShapeName, { isFlood, ...options }: QueueOptions & { isFlood?: boolean } = {}) {
+    const shape: Shape = SHAPES[shapeName];
+    const queues = await Promise.all(names.map((name) => coordinator.queue(name, undefined, options)));
+    const add = (number: number) => queues[number % queues.length]?.add([number, shape.text], shape.optionsOf?.(number));
+    return (await untilRefused(Math.ceil(MIB / (shape.text.length + 1_000)), add, isFlood ? async () => {} : undefined)).ended;
+  },
+
+  /** Runs all waiting tasks. If it `fails`, each throws a long error, and is deferred for a day. */
+  async drain(names: readonly string[], { fails = false } = {}): Promise<Filled> {
+    const numbers = new Set<number>();
+    for (const name of names) {
+      const queue = await coordinator.queue<[number]>(name);
+      const task = ({ data }: { data: [number] }): void => {
+        numbers.add(data[0]);
+        if (fails) throw new Error('語'.repeat(1_000), { cause: 'x'.repeat(1_000) });
+      };
+      const worker = queue.work(task, { concurrency: 200, backoff: { firstMs: 86_400_000, maxMs: 86_400_000 } });
+      while ((await queue.counts()).waiting > 0) await pause(200);
+      while ((await queue.counts()).running > 0) await pause(20);
+      await worker.stop();
+    }
+    return { count: numbers.size, sum: [...numbers].reduce((sum, number) => sum + number, 0) };
+  },
+
+  clearDeferred: async (name: string) => (await coordinator.queue(name)).clear('deferred'),
+
+  async fillMachine() {
+    const replica = await coordinator.machine(notes);
+    return (await untilRefused(500, (number) => replica.submit('add', { number, text: `${'x'.repeat(1_000)}語` }))).ended;
+  },
+
+  clearMachine: async () => (await coordinator.machine(notes)).submit('clear', undefined, { shrinks: true }),
+
+  async exhaust(name: CountName) {
+    let open!: () => void;
+    const gate = new Promise<void>((resolve) => (open = resolve));
+    const counted = COUNTS[name];
+    const make = (number: number): unknown => counted.make(coordinator, `n${number}`, gate);
+    const { ended } = await ('waits' in counted ? untilRefused(500, make, () => pause(1)) : untilRefused(200, make));
+    const usedMib = heapMib();
+    open();
+    const filled = await ended;
+    assert.equal(await orders.lock(), true);
+    return { ...filled, heapMib: usedMib };
+  },
+};
+
+export type Orders = typeof orders;
+
+serve(orders);

@@ -1,0 +1,35 @@
+/**
+ * Goes past the limits of a coordinator with a heap of 256 MB. Each must end in a clear refusal,
+ * after which a restarted process finds all that was accepted.
+ *
+ *     --only NAME   a part, and may be repeated. A queue: tiny, usual, longest, several, flood,
+ *                   tasksMax, bytesMax, deferred, errors, caller, too-small, join, and upgrade,
+ *                   which builds 0.4.0. Other states: keys, own-machine. Numbers of things: jobs,
+ *                   values, sessions, queues, limiters, machines, locks, permits
+ */
+import { parseArgs } from 'node:util';
+import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
+import { chosen, command } from '../../harness/command-line.ts';
+import { PARTS, PROGRAM } from './parts.ts';
+import { Site } from './site.ts';
+
+await command(async () => {
+  const { only } = parseArgs({ options: { only: { type: 'string', multiple: true } } }).values;
+  const names = chosen('only', only, Object.keys(PARTS));
+  const failed: string[] = [];
+  await inTemporaryFolder(async (folder) => {
+    const program = await bundle(PROGRAM, { folder });
+    for (const name of names) {
+      console.log(name);
+      const beganMs = performance.now();
+      await using site = new Site(program, folder);
+      await PARTS[name]?.(site).catch((error) => {
+        failed.push(name);
+        console.log(`  FAILED: ${error.message}`);
+      });
+      console.log(`  ${Math.round((performance.now() - beganMs) / 1_000)} s`);
+    }
+  });
+  if (failed.length > 0) console.log(`failed: ${failed.join(', ')}`);
+  return failed.length === 0;
+});

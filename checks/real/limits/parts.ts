@@ -1,0 +1,145 @@
+/** The parts of the check. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import type { QueueOptions } from '@quorate/service';
+import { freePorts } from '../../harness/free-ports.ts';
+import { RELEASES, releasedProgram } from '../../harness/released.ts';
+import { COUNTS, type CountName } from './counts.ts';
+import type { Filled } from './instance.ts';
+import type { ShapeName } from './shapes.ts';
+import { checkCost, type Instance, type Site } from './site.ts';
+
+export const PROGRAM = new URL('./instance.ts', import.meta.url);
+
+const ONE = ['q'];
+const NO_MEMORY = /^FULL: .* MiB of memory .*--max-old-space-size/;
+const LARGE = { heapMib: 1_024, containerMib: 4_096 };
+
+export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
+  tiny: (site) => tryBacklog(site, 'tiny'),
+  usual: (site) => tryBacklog(site, 'usual'),
+  longest: (site) => tryBacklog(site, 'longest'),
+  several: (site) => tryBacklog(site, 'large', { names: ['a', 'b', 'c', 'd', 'e'] }),
+  flood: (site) => tryBacklog(site, 'large', { isFlood: true, refusal: /^FULL: .*on their way/ }),
+  tasksMax: (site) => tryBacklog(site, 'tiny', { tasksMax: 5_000, refusal: /^FULL: .*tasksMax of 5000/ }),
+  bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: 100 * 2 ** 20, refusal: /^FULL: .*bytesMax/ }),
+  deferred: (site) => tryDeferred(site, 'deferred'),
+  errors: (site) => tryDeferred(site, 'usual'),
+  caller: tryLargerCaller,
+  'too-small': tryTooSmall,
+  upgrade: tryUpgrade,
+  join: tryJoin,
+  keys: tryKeys,
+  'own-machine': tryOwnMachine,
+  ...Object.fromEntries(Object.keys(COUNTS).map((name) => [name, (site: Site) => tryCount(site, name as CountName)])),
+};
+
+interface Backlog extends QueueOptions {
+  readonly names?: readonly string[];
+  readonly isFlood?: boolean;
+  readonly refusal?: RegExp;
+}
+
+async function tryBacklog(site: Site, shape: ShapeName, { names = ONE, refusal, ...options }: Backlog = {}): Promise<void> {
+  const first = await site.start();
+  const added = refused(await first.call('fill', names, shape, options), refusal);
+  if (refusal === undefined) assert.match((await first.call('warnings')).join(), /takes \d+ of the \d+ MiB/);
+  await checkCost('full', first);
+  await drain(await site.restart(first), added, names);
+}
+
+/** Each task has a timer: from its `add`, or after a long error. */
+async function tryDeferred(site: Site, shape: ShapeName): Promise<void> {
+  const first = await site.start();
+  const { count } = refused(await first.call('fill', ONE, shape));
+  await first.call('drain', ONE, { fails: true });
+  await checkCost('full', first);
+  const second = await site.restart(first);
+  assert.equal((await second.call('counts', 'q')).deferred, count);
+  await checkCost('restarted', second);
+  assert.equal(await second.call('clearDeferred', 'q'), count);
+}
+
+/** The replica's memory counts, and not that of the process that adds. */
+async function tryLargerCaller(site: Site): Promise<void> {
+  const [caller, replica] = [await site.start(LARGE), await site.start()];
+  await replica.call('drain', ONE);
+  const added = refused(await caller.call('fill', ONE, 'large'), new RegExp(`process ${replica.pid} `));
+  await drain(replica, added);
+}
+
+async function tryTooSmall(site: Site): Promise<void> {
+  const first = await site.start();
+  const added = refused(await first.call('fill', ONE, 'large'));
+  const small = await site.restart(first, { heapMib: 80 });
+  const error = await small.call('counts', 'q').then(JSON.stringify, ({ code, message }) => `${code}: ${message}`);
+  console.log(`  ${error}`);
+  const [, heapMib, containerMib] = /^FULL: .*--max-old-space-size=(\d+).* (\d+) MiB/.exec(error) ?? assert.fail('no size is named');
+  assert.equal(await small.call('lock'), true);
+  await drain(await site.restart(small, { heapMib: Number(heapMib), containerMib: Number(containerMib) }), added);
+}
+
+/** The queue is larger than one that 0.4.0 could open with the small heap. */
+async function tryUpgrade(site: Site): Promise<void> {
+  const old = await site.start({ ...LARGE, program: await releasedProgram(RELEASES['0.4.0'], PROGRAM, join(site.folder, 'release')) });
+  const added = refused(await old.call('fill', ONE, 'usual', { tasksMax: 100_000 }), /tasksMax/);
+  await old.call('close');
+  await drain(await site.restart(old), added);
+}
+
+/** The heap is the one that Node chooses in the manifest's container. */
+async function tryJoin(site: Site): Promise<void> {
+  const members = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const starts = members.map((listen, at) => ({
+    heapMib: 512,
+    where: { join: { name: 'shop', dataDir: join(site.folder, `member-${at}`), listen, members } },
+  }));
+  const [first, ...others] = (await Promise.all(starts.map((start) => site.start(start)))) as [Instance, ...Instance[]];
+  for (const other of others) await other.call('drain', ONE);
+  const added = refused(await first.call('fill', ONE, 'large'));
+  await checkCost('full', first);
+  await drain(await site.restart(first, starts[0]), added);
+  for (const other of others) await checkCost('another member', other);
+}
+
+async function tryKeys(site: Site): Promise<void> {
+  const first = await site.start();
+  refused(await first.call('fillKeys'));
+  await checkCost('full', first);
+  const second = await site.restart(first);
+  assert.deepEqual([await second.call('visit', 'address 0'), await second.call('visit', 'address 0')], [true, false]);
+  await checkCost('restarted', second);
+}
+
+async function tryOwnMachine(site: Site): Promise<void> {
+  const first = await site.start();
+  const { count } = refused(await first.call('fillMachine'), /^STATE_TOO_LARGE: .*more memory/);
+  await checkCost('full', first);
+  assert.equal(await (await site.restart(first)).call('clearMachine'), count);
+}
+
+async function tryCount(site: Site, name: CountName): Promise<void> {
+  const first = await site.start();
+  const filled = await first.call('exhaust', name);
+  const { count } = refused(filled, /^FULL: /);
+  console.log(`  they took ${filled.heapMib} MiB of heap`);
+  await checkCost('afterwards', first);
+  const second = await site.restart(first);
+  // Calls that wait store nothing that a restart would have to open.
+  if ('waits' in COUNTS[name]) assert.equal(await second.call('lock'), true);
+  else assert.equal((await second.call('exhaust', name)).count, count);
+}
+
+function refused({ count, sum, refusal }: Filled, expected = NO_MEMORY): Filled {
+  console.log(`  after ${count}: ${refusal}`);
+  assert.match(String(refusal), expected);
+  assert.ok(count > 0);
+  return { count, sum };
+}
+
+async function drain(instance: Instance, added: Filled, names: readonly string[] = ONE): Promise<void> {
+  await Promise.all(names.map((name) => instance.call('counts', name)));
+  await checkCost('opened', instance);
+  assert.deepEqual(await instance.call('drain', names), added, 'tasks were lost');
+  await checkCost('drained', instance);
+}

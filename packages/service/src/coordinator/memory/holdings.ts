@@ -1,0 +1,30 @@
+/** Bounds the things that an instance holds besides the states of its machines. */
+import { type MemoryBudget, mibOf } from '@quorate/machine/internal';
+import { RecipeError } from '@quorate/recipes';
+import { MORE_MEMORY } from './room.js';
+
+/** The heap that one thing of each kind takes, without the data that its user gives it. */
+export const BYTES_OF = {
+  job: 1_750,
+  value: 17_500,
+  lockRequest: 3_500,
+  lockName: 4_000,
+  permitCall: 2_000,
+  add: 1_000,
+  replica: 160_000,
+} as const;
+
+/** The share of the memory that each kind has, however large the states are. */
+const OWN_SHARE = 1 / 8;
+
+/**
+ * Checks that there is memory for more things of a kind.
+ *
+ * @param bytes the memory that they take so far.
+ * @throws RecipeError FULL
+ */
+export function checkHoldings({ bytesMax, use }: MemoryBudget, bytes: number, things: string): void {
+  if (bytes < Math.max(bytesMax - use.footprints.bytes, OWN_SHARE * bytesMax)) return;
+  const fact = `the ${things} have filled the ${mibOf(bytes)} MiB of memory that this process has for them`;
+  throw new RecipeError('FULL', `${fact}: have fewer at a time, or ${MORE_MEMORY}`);
+}

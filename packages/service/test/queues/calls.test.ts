@@ -25,7 +25,13 @@ describe('run', () => {
   test('returns JSON up to its limit, and a task with any other result has still succeeded', async () => {
     const world = await World.start();
     const { queue, member } = await openQueue(world);
-    const results: Record<string, unknown> = { none: undefined, nil: null, longest: '€'.repeat(131_070), long: 'x'.repeat(131_071), big: 1n };
+    const results: Record<string, unknown> = {
+      none: undefined,
+      nil: null,
+      longest: '€'.repeat(131_070),
+      long: 'x'.repeat(131_071),
+      big: 1n,
+    };
     queue.work(({ data }) => results[data]);
     const answers = await world.settled(Promise.all(Object.keys(results).map((name) => queue.run(name).catch((error) => error))));
     const invalid = (text: string) => expect.objectContaining({ code: 'INVALID_DATA', message: expect.stringContaining(text) });
@@ -53,7 +59,9 @@ describe('run', () => {
     const world = await World.start();
     const { queue, member } = await openQueue(world);
     const giving = new AbortController();
-    const ends = Promise.all([queue.run('a', { signal: giving.signal }), queue.run('b')].map((call) => call.catch((error) => error.code ?? error)));
+    const ends = Promise.all(
+      [queue.run('a', { signal: giving.signal }), queue.run('b')].map((call) => call.catch((error) => error.code ?? error)),
+    );
     await world.pass(100);
     giving.abort('given up');
     await world.settled(member.coordinator.close());
@@ -88,7 +96,8 @@ describe('replace', () => {
     const beganMs = world.nowMs;
     const ran: string[] = [];
     queue.work(({ data }) => ran.push(`${data} at ${Math.round((world.nowMs - beganMs) / 1_000)}`));
-    for (const data of 'abc') await world.settled(queue.add(data, { id: 'page', replace: true, delayMs: 2_000 }).then(() => world.sleep(1_000)));
+    for (const data of 'abc')
+      await world.settled(queue.add(data, { id: 'page', replace: true, delayMs: 2_000 }).then(() => world.sleep(1_000)));
     await world.pass(3_000);
     expect(ran).toEqual(['c at 4']);
   });
@@ -109,7 +118,14 @@ describe('replace', () => {
 test('add refuses invalid rules', async () => {
   const world = await World.start();
   const { queue } = await openQueue(world);
-  for (const options of [{ replace: true }, { id: 'a', replace: 1 }, { attempts: 0 }, { backoff: 5 }, { backoff: { firstMs: -1 } }, { signal: 1 }])
+  for (const options of [
+    { replace: true },
+    { id: 'a', replace: 1 },
+    { attempts: 0 },
+    { backoff: 5 },
+    { backoff: { firstMs: -1 } },
+    { signal: 1 },
+  ])
     for (const call of [queue.add, queue.run]) expect(await world.failure(call('', options as AddOptions))).toBeInstanceOf(TypeError);
   expect(await world.settled(queue.counts())).toEqual(NOTHING);
 });

@@ -18,7 +18,8 @@ async function startBusy(world: World, started: string[] = []) {
 }
 
 describe('a sound task', () => {
-  const wrapped = (signal: AbortSignal) => new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('canceled'))));
+  const wrapped = (signal: AbortSignal) =>
+    new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('canceled'))));
   const WAITS: Record<string, (coordinator: Coordinator, run: Pick<TaskRun<unknown>, 'signal' | 'stopping'>) => unknown> = {
     'a lock': ({ locks }, { signal }) => locks.request('held', { signal }, () => {}),
     'a permit': (coordinator) => coordinator.limiter('held', { atOnce: 1 }).run(() => {}),
@@ -180,7 +181,8 @@ describe('a task lets the next one run', () => {
     const world = await World.start();
     const { queue, member } = await openQueue(world);
     const beganMs = world.nowMs;
-    const work = ({ data }: TaskRun<string>) => (data === 'next' ? world.nowMs : Promise.reject(new PostponeError('busy', 3_000, { wholeQueue })));
+    const work = ({ data }: TaskRun<string>) =>
+      data === 'next' ? world.nowMs : Promise.reject(new PostponeError('busy', 3_000, { wholeQueue }));
     queue.work(work, { attempts: 1 });
     void queue.add('busy', { id: 'busy', priority: 5 });
     expect(await world.settled(queue.run('next'))).toBeCloseTo(beganMs + delayMs, -2);
@@ -195,7 +197,11 @@ describe('a task lets the next one run', () => {
 test('a job that postpones itself uses up no attempt', async () => {
   const world = await World.start();
   const { coordinator } = await world.join();
-  const job = coordinator.job('report', new Date(world.nowMs), ({ attempt }) => attempt > 4 || Promise.reject(new PostponeError('busy', 500)));
+  const job = coordinator.job(
+    'report',
+    new Date(world.nowMs),
+    ({ attempt }) => attempt > 4 || Promise.reject(new PostponeError('busy', 500)),
+  );
   await world.pass(3_000);
   expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'succeeded', attempt: 5 });
 });
@@ -252,7 +258,10 @@ describe('onFailed', () => {
     for (let life = 0; life < 6; life++) {
       const { queue, member } = await openQueue(world, {}, { closeTimeoutMs: 100 });
       await world.settled(Promise.all(['poison', 'sound'].map((id) => queue.add(id, { id }))));
-      queue.work(fail, { concurrency: 2, onFailed: ({ id }) => (id === 'poison' ? calls.push(id) && hang() : life > 0 ? calls.push(id) : hang()) });
+      queue.work(fail, {
+        concurrency: 2,
+        onFailed: ({ id }) => (id === 'poison' ? calls.push(id) && hang() : life > 0 ? calls.push(id) : hang()),
+      });
       await world.pass(100);
       await world.settled(end === 'dies' ? member.client().close() : member.coordinator.close());
       log.push(...member.log);

@@ -51,8 +51,15 @@ async function attempt<T>(isClosing: boolean, call: (queue: Queue<string>, id: S
   const worker = worked.work(first, { backoff: { firstMs: DELAY_MS } });
   await world.pass(10);
   const queue = await world.settled(caller.coordinator.queue('q', z.string()));
-  const add = (id: Situation) => queue.add(id === 'rejected' ? 'unknown' : 'old', { id, key: id, delayMs: id === 'delayed' ? DELAY_MS : 0 });
-  await world.settled(Promise.all(NAMES.toReversed().filter((id) => id !== 'running' && id !== 'waiting').map(add)));
+  const add = (id: Situation) =>
+    queue.add(id === 'rejected' ? 'unknown' : 'old', { id, key: id, delayMs: id === 'delayed' ? DELAY_MS : 0 });
+  await world.settled(
+    Promise.all(
+      NAMES.toReversed()
+        .filter((id) => id !== 'running' && id !== 'waiting')
+        .map(add),
+    ),
+  );
   await world.settled(Promise.all([add('running'), add('waiting')]));
   await world.pass(100);
   await world.settled(queue.pause());

@@ -71,7 +71,12 @@ export class Run {
 
   /** Tells the task that its job is stopped. */
   stop(reason: unknown, cause: StopCause): void {
+    this.noteStop(reason, cause);
     this.#attempt.stop(reason, cause);
+  }
+
+  noteStop(reason: unknown, cause: StopCause): void {
+    this.#attempt.noteStop(reason, cause);
     if (this.#ended === undefined) this.#cost = endOf({ exit: 'lost', stop: this.#attempt.stopCause }).cost;
   }
 

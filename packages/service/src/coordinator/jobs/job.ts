@@ -107,10 +107,9 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     return this.#stopped.ended;
   }
 
-  /** Withdraws the job for a shutdown. Its run uses up no attempt, unless it has asked for that. */
-  close(reason: RecipeError): Promise<void> {
-    this.#stopRun(reason, this.isCalledByRun ? 'ownClose' : 'shutdown');
-    return this.withdraw(reason);
+  /** Notes a shutdown, of which the run may learn before the job is withdrawn. */
+  noteClose(reason: RecipeError): void {
+    this.#current?.run.noteStop(reason, this.isCalledByRun ? 'ownClose' : 'shutdown');
   }
 
   protected override firstRecord(): JobRecord | undefined {

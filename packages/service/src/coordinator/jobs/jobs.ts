@@ -84,8 +84,9 @@ export class Jobs {
   /** Starts no further run. Resolves when the runs here have ended, and are recorded. */
   async close(reason: RecipeError): Promise<void> {
     this.#halt();
+    for (const job of this.active) job.noteClose(reason);
     const ends: Promise<void>[] = [];
-    await inTurns(this.context.sessions.clock, [...this.active], (job) => ends.push(job.close(reason)));
+    await inTurns(this.context.sessions.clock, [...this.active], (job) => ends.push(job.withdraw(reason)));
     await Promise.all(ends);
     await Promise.all(this.#deletions);
   }

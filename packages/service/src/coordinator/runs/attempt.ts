@@ -76,9 +76,14 @@ export class Attempt {
 
   /** Aborts `stopping`. */
   stop(reason: unknown, cause: StopCause): void {
+    this.noteStop(reason, cause);
+    this.#stopping?.abort(reason);
+  }
+
+  /** Lets a stop count for the end of the run. It runs no listener of the application. */
+  noteStop(reason: unknown, cause: StopCause): void {
     // A task that has stopped its own worker can still meet a shutdown, or cause one.
     if (this.stopCause !== 'ownClose' && (this.#stopped === undefined || cause !== 'ownStop')) this.#stopped = { reason, cause };
-    this.#stopping?.abort(reason);
   }
 
   /** Aborts the signal, and soon stops waiting for a task that ignores it. */

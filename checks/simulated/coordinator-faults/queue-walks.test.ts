@@ -1,0 +1,106 @@
+/** Long rows of any commands on the bare machine of a queue, which begins in version 1. */
+import type { Machine, PendingTimer } from '@quorate/machine';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { TASK_STATES } from '../../../packages/recipes/src/formats/queue-summary.ts';
+import { queueMachine } from '../../../packages/service/src/coordinator/queues/machine/queue-machine.ts';
+import { emptyQueue, type QueueState } from '../../../packages/service/src/coordinator/queues/machine/state.ts';
+import { queries } from '../../../packages/service/src/coordinator/queues/queries.ts';
+import { QUEUE_COMMANDS } from './queue-commands.ts';
+import { checkQueue } from './queue-invariant.ts';
+
+const WALKS = process.env.QUORATE_THOROUGH === '1' ? 2_000 : 40;
+
+/** The parts of a state that only count up, or that a worker brings. */
+const LASTING = /^(joins|last.*|limit|clock|startsInWindow|members)$/;
+
+class Walk {
+  machine = queueMachine.previous as Machine;
+  state = this.machine.initial() as QueueState;
+  now = 0;
+  timers: PendingTimer[] = [];
+
+  apply(name: string, args: unknown): void {
+    const { now } = this;
+    const cancel = (key: unknown): void => {
+      this.timers = this.timers.filter((timer) => key === undefined || timer.key !== key);
+    };
+    const after = (delayMs: number, command: string, later: unknown, { key }: Pick<PendingTimer, 'key'> = {}): void => {
+      cancel(key);
+      this.timers.push({ command, args: later, key, delayMs, dueMs: now + delayMs });
+    };
+    Object(this.machine.commands)[name](this.state, args, { now, after, cancel });
+    if (this.machine.version === 2) checkQueue(this.state);
+  }
+
+  pass(ms: number): void {
+    this.now += ms;
+    while (Number(this.timers.sort((one, other) => Number(one.dueMs) - Number(other.dueMs))[0]?.dueMs) <= this.now) {
+      const { command, args } = this.timers.shift() as PendingTimer;
+      this.apply(command, args);
+    }
+  }
+
+  wander(steps: number, seed: number): void {
+    const known = Object.entries(QUEUE_COMMANDS).filter(([name]) => name in Object(this.machine.commands));
+    const drawn = fc.sample(fc.tuple(fc.constantFrom(...known), fc.constantFrom(0, 0, 20, 500), fc.nat()), {
+      seed,
+      numRuns: steps,
+      unbiased: true,
+    });
+    for (const [[name, given], ms, next] of drawn) {
+      this.pass(ms);
+      for (const args of argumentsOf(() => (typeof given === 'function' ? given(this.state) : given), next)) this.apply(name, args);
+    }
+  }
+
+  upgrade(): void {
+    const pending = { now: this.now, timers: this.timers, effects: [] };
+    this.state = queueMachine.migrate?.(this.state, pending) as QueueState;
+    this.timers = pending.timers;
+    this.machine = queueMachine;
+  }
+
+  /** Lets one sound worker do all that is left, and then lets all timers fire. */
+  drain(): void {
+    const { state } = this;
+    const member = 'last';
+    for (const name of state.members.keys()) this.apply('leave', { member: name, isOrderly: true });
+    this.apply('join', { ...fc.sample(QUEUE_COMMANDS.join, { seed: this.now, numRuns: 1 })[0], member, onFailedSinceMs: 0 });
+    this.apply('pause', false);
+    this.apply('sweep', { action: 'retry', of: 'failed' });
+    this.apply('claim', { member, sequences: [...state.rejected.keys()] });
+    for (let round = 0; round < 30; round++) {
+      const { runs = new Map(), notices = new Map() } = state.members.get(member) ?? {};
+      if (runs.size > 0) this.apply('succeed', { member, tokens: [...runs.keys()], result: { type: 'returned' } });
+      this.apply('takeNotices', { member, done: [...notices.keys()] });
+      this.pass(600_000);
+    }
+  }
+}
+
+/** Returns one argument, or none if the state allows none. */
+function argumentsOf(generator: () => fc.Arbitrary<unknown>, seed: number): unknown[] {
+  try {
+    return fc.sample(generator(), { seed, numRuns: 1, unbiased: true });
+  } catch (error) {
+    expect(String(error)).toContain('constantFrom');
+    return [];
+  }
+}
+
+test('a queue shows the same tasks after its migration, keeps its rules, and in the end holds nothing', () => {
+  const tasksOf = (queue: QueueState) => TASK_STATES.map((state) => queries.list(queue, { state, limit: 99 }).page);
+  const restOf = (queue: QueueState) => Object.entries(queue).filter(([name]) => !LASTING.test(name));
+  const property = fc.property(fc.nat(), (seed) => {
+    const walk = new Walk();
+    walk.wander(60, seed);
+    const before = tasksOf(walk.state);
+    walk.upgrade();
+    expect(tasksOf(walk.state)).toEqual(before);
+    walk.wander(300, seed + 1);
+    walk.drain();
+    expect([restOf(walk.state), walk.timers]).toEqual([restOf(emptyQueue()), []]);
+  });
+  fc.assert(property, { numRuns: WALKS, endOnFailure: true });
+});

@@ -97,7 +97,16 @@ export class ReopeningReplica<State, C, Q = unknown> {
     this.#link = this.#open(0);
   }
 
-  /** The version of the machine that is in force, as far as this instance knows; 0 before `ready`. */
+  /** True if this instance is to be a replica from now on. */
+  get needsState(): boolean {
+    return this.#needsState;
+  }
+
+  get closing(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  /** The version that is in force, as far as this instance knows; 0 before `ready`. */
   get version(): number {
     return this.current?.replica.status.version ?? this.#lastVersion;
   }
@@ -140,13 +149,6 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const outcome = link.target === undefined ? link.ready.then(send) : send(link.target);
     this.#newest = outcome;
     return outcome;
-  }
-
-  /** Runs a query that changes nothing, on a state that has every command completed so far. */
-  async read<Result>(query: (state: State) => Result): Promise<Result> {
-    const opened = await this.opened();
-    await opened.replica.ready().catch(this.#explain);
-    return query(opened.state);
   }
 
   /** Runs a query on a state that has every command completed so far. */

@@ -1,4 +1,4 @@
-/** A queue as this instance has it open: one replica, which all its producers and workers share. */
+/** A queue as this instance has it open. Its producers and workers share one caller or replica. */
 import type { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import type { Member } from '../members/member.js';
@@ -7,7 +7,8 @@ import type { Registered } from '../members/registry.js';
 import { namedPath, quoted } from '../names.js';
 import { footprintOf, loadOf } from './machine/footprint.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
-import { figuresOf, queries } from './queries.js';
+import { queries } from './queries.js';
+import { figuresReader } from './queue-figures.js';
 import { QueueLog } from './queue-log.js';
 import { executeQueueOrder, summarizeQueue } from './queue-summary.js';
 import { Results } from './results.js';
@@ -45,13 +46,12 @@ export class OpenQueue implements Registered {
     const reporting = { summarize: (state: AnyQueue) => summarizeQueue(name, viewOf(state)), queries, execute: executeQueueOrder };
     this.group = new MemberGroup<AnyQueue, QueueCommands, typeof queries>(
       context,
-      { machine: queueMachine, footprintOf, loadOf, path, subject: `the queue ${quoted(name)}`, ...reporting },
+      { machine: queueMachine, beginsAsCaller: true, footprintOf, loadOf, path, subject: `the queue ${quoted(name)}`, ...reporting },
       (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);
     this.results = new Results(context, this.group);
-    const { replica } = this.group;
-    context.metrics?.queueOpened(name, () => replica.current && figuresOf(replica.current.state, context.sessions.clock.wallNow()));
+    context.metrics?.queueOpened(name, figuresReader(context, this.group));
   }
 
   work(config: WorkerConfig): Worker {

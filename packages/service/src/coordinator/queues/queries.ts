@@ -1,6 +1,5 @@
 /** The questions that a replica answers about a queue, also for another process. */
 import type { TaskCounts, TaskState } from '@quorate/recipes/internal';
-import type { QueueFigures } from '../context.js';
 import type { TaskInfo } from './listing.js';
 import { bytesOfFailure, sizeOf } from './machine/footprint.js';
 import { find, idOf } from './machine/ids.js';
@@ -48,11 +47,6 @@ export const queries = {
 
 export function countsOf({ waiting, deferred, running, failed, rejected }: QueueView): TaskCounts {
   return { waiting: waiting.size, deferred: deferred.size, running: running.size, failed: failed.size, rejected: rejected.size };
-}
-
-export function figuresOf(queue: AnyQueue, nowMs: number): QueueFigures {
-  const view = viewOf(queue);
-  return { ...countsOf(view), isPaused: view.isPaused, oldestMs: Math.max(0, nowMs - (oldestAtMs(view) ?? nowMs)) };
 }
 
 /** Returns the time since which the oldest waiting task has waited. */

@@ -19,6 +19,7 @@ export default defineConfig({
     'locks/peer': 'bench/src/compare/locks/programs/peer.ts',
     'tasks/coordinator': 'bench/src/compare/tasks/programs/coordinator.ts',
     'tasks/peer': 'bench/src/compare/tasks/programs/peer.ts',
+    'tasks/fleet-member': 'bench/src/compare/tasks/programs/fleet-member.ts',
     timeline: 'bench/src/timeline.ts',
     'timeline/probe': 'bench/src/timeline/probe.ts',
     'timeline/bare-server': 'bench/src/timeline/bare-server.ts',

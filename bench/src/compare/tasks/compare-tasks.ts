@@ -1,7 +1,8 @@
 /** Measures how fast tasks pass through a queue (bench/peers/README.md). */
 import { Contest, type ContestOptions } from '../contest.js';
 import { rounded, tableHead, tableRow } from '../table.js';
-import { type QueueName, queuesOf, type TaskEntrant, taskPeers } from './entrants.js';
+import { compareScript, compareSteadyLoad } from './compare-fleets.js';
+import { fleetEntrants, type QueueName, queuesOf, type TaskEntrant, taskPeers } from './entrants.js';
 import { CONCURRENCY, PRODUCERS } from './order.js';
 import { type Figures, Services } from './services.js';
 
@@ -39,19 +40,19 @@ const SHARED_ROWS = {
 } satisfies Record<string, Rows>;
 
 /** The names for `--rows`. */
-export const ROWS = ['rate', 'start', 'batch', 'backlog'] as const;
+export const ROWS = ['rate', 'start', 'batch', 'backlog', 'two', 'twenty', 'script'] as const;
 
 export interface TaskOptions {
   readonly rows: readonly (typeof ROWS)[number][];
   readonly queues: readonly QueueName[];
-  /** The number of waiting tasks in `backlog`. */
+  /** The number of waiting tasks in `backlog`. `script` has a tenth, of ten times the size. */
   readonly waiting: number;
 }
 
 /** Prints the tables, and returns their rows. */
 export async function compareTasks(options: ContestOptions, { rows, queues, waiting }: TaskOptions): Promise<Contest['rows']> {
   const printed: Contest['rows'] = [];
-  const shared = rows.filter((row) => row !== 'backlog');
+  const shared = rows.filter((row): row is keyof typeof SHARED_ROWS => row in SHARED_ROWS);
   if (shared.length > 0) {
     const contestants = [...taskPeers(queues), ...options.contestants.flatMap((each) => queuesOf(each, queues))];
     const contest = new Contest({ ...options, contestants });
@@ -64,6 +65,14 @@ export async function compareTasks(options: ContestOptions, { rows, queues, wait
   if (rows.includes('backlog'))
     for (const entrant of options.contestants.flatMap((each) => queuesOf(each, ['file'])))
       printed.push(...(await compareBacklog(options, entrant, waiting)));
+  if (rows.some((row) => row === 'two' || row === 'twenty' || row === 'script')) {
+    const contest = new Contest({ ...options, contestants: fleetEntrants(options.contestants, queues) });
+    contest.printHead('separate processes; less is better');
+    if (rows.includes('two')) await compareSteadyLoad(contest, 2);
+    if (rows.includes('twenty')) await compareSteadyLoad(contest, 20);
+    if (rows.includes('script')) await compareScript(contest, Math.ceil(waiting / 10));
+    printed.push(...contest.rows);
+  }
   return printed;
 }
 

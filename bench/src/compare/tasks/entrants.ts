@@ -6,8 +6,11 @@ import type { Entrant } from '../contest.js';
 import type { Contestant } from '../contestants.js';
 import { postgres, postgresProgram } from '../postgres.js';
 import { FLUSH_ALWAYS, redis } from '../redis.js';
+import { install } from '../weight/installation.js';
 
 const PACKAGES = ['bullmq@6.9.0', 'ioredis@6.2.0', 'graphile-worker@0.18.0', 'pg@8.23.1'];
+const FOLDER = `${peersFolder}tasks/`;
+const QUEUE_SOURCES = 'packages/service/src/coordinator/queues';
 const ONE_DURABLE: Setup = { ...THREE_DURABLE, servers: 1 };
 
 /** The names for `--queues`. */
@@ -24,7 +27,7 @@ export interface TaskEntrant extends Entrant {
 /** Returns the chosen queues of a build of Quorate; none for any other contestant. */
 export function queuesOf(launcher: Contestant, chosen: readonly QueueName[]): TaskEntrant[] {
   const { build, isOurs, name } = launcher;
-  if (build?.has('packages/service/src/coordinator/queues') !== true) return [];
+  if (build?.has(QUEUE_SOURCES) !== true) return [];
   const entrant = (title: string): TaskEntrant => ({
     name: isOurs ? title : `${title} of ${name}`,
     isOurs,
@@ -38,11 +41,10 @@ export function queuesOf(launcher: Contestant, chosen: readonly QueueName[]): Ta
 
 /** Returns the chosen peers that are available, and prints how to get the others. */
 export function taskPeers(chosen: readonly QueueName[]): TaskEntrant[] {
-  const folder = `${peersFolder}tasks/`;
   const peer = (name: string, library: 'bullmq' | 'graphile', launcher: Launcher): TaskEntrant => ({
     name,
     isOurs: false,
-    command: [built('tasks/peer.js'), library, folder],
+    command: [built('tasks/peer.js'), library, FOLDER],
     servers: { launcher, setup: ONE_DURABLE },
   });
   const peers: TaskEntrant[] = [];
@@ -51,5 +53,21 @@ export function taskPeers(chosen: readonly QueueName[]): TaskEntrant[] {
   if (peers.length > 0 && !isInstalled('redis-server', 'redis-server')) peers.length = 0;
   if (chosen.includes('graphile') && isInstalled(postgresProgram('postgres'), 'postgresql'))
     peers.push(peer('graphile-worker', 'graphile', postgres));
-  return peers.length > 0 && installPackages(PACKAGES, folder) ? peers : [];
+  return peers.length > 0 && installPackages(PACKAGES, FOLDER) ? peers : [];
+}
+
+/** Returns BullMQ if it is chosen, and each build of Quorate. npm installs both. */
+export function fleetEntrants(contestants: readonly Contestant[], chosen: readonly QueueName[]): Required<TaskEntrant>[] {
+  const entrant = ({ name, isOurs }: Entrant, launcher: Launcher, ...args: string[]): Required<TaskEntrant> => ({
+    name,
+    isOurs,
+    command: [built('tasks/fleet-member.js'), ...args],
+    servers: { launcher, setup: ONE_DURABLE },
+  });
+  const peers = taskPeers(chosen.filter((name) => name === 'bullmq'));
+  const builds = contestants.filter(({ build }) => build?.has(QUEUE_SOURCES));
+  return [
+    ...peers.map((peer) => entrant(peer, redis(...FLUSH_ALWAYS), 'bullmq', FOLDER)),
+    ...builds.map((each) => entrant(each, each, 'quorate', install(each.isOurs ? undefined : each.name).folder)),
+  ];
 }

@@ -40,3 +40,11 @@ export interface Memory {
   /** The whole process. With `file:`, that includes the server. */
   readonly residentBytes: number;
 }
+
+/** An order for one process of a fleet. Its answer is the number of tasks that it has run. */
+export type FleetOrder =
+  | { readonly type: 'work' | 'count' }
+  /** Tasks are added in batches. */
+  | { readonly type: 'fill'; readonly count: number }
+  /** Each task is added at a random moment within the time. */
+  | { readonly type: 'spread'; readonly count: number; readonly timeMs: number };

@@ -34,6 +34,8 @@ export interface Usage {
 }
 
 export interface Installation {
+  /** The folder. Its file `library.mjs` exports `quorate/service` to programs elsewhere. */
+  readonly folder: string;
   /** The path of the service's program. */
   readonly program: string;
   /** The sizes of the files of the package `quorate`, without its dependencies. */
@@ -59,7 +61,8 @@ export function install(commit?: string): Installation {
   run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', commit === undefined ? tarball : `git+file://${ROOT}#${commit}`);
   const program = join(folder, 'service.mjs');
   writeFileSync(program, SERVICE + USAGE);
-  return { program, sizes: sizesIn(join(folder, 'node_modules/quorate')), allSizes: sizesIn(join(folder, 'node_modules')) };
+  writeFileSync(join(folder, 'library.mjs'), "export * from 'quorate/service';");
+  return { folder, program, sizes: sizesIn(join(folder, 'node_modules/quorate')), allSizes: sizesIn(join(folder, 'node_modules')) };
 }
 
 function sizesIn(folder: string): number[] {

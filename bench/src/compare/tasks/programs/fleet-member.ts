@@ -1,0 +1,61 @@
+/**
+ * One of many processes that share a queue. The arguments are the library, the folder in which it
+ * is installed, and the port of its server.
+ */
+import { randomBytes, randomUUID } from 'node:crypto';
+import { on } from 'node:events';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import type { FleetOrder } from '../order.js';
+
+const TASK_BYTES = 1_000;
+const CONCURRENCY = 10;
+const BATCH = 500;
+
+interface Queue {
+  add(data: object, id: string): Promise<unknown>;
+  work(run: () => Promise<void>): unknown;
+}
+
+const [library, folder, port] = process.argv.slice(2) as [keyof typeof libraries, string, string];
+
+const libraries = {
+  async quorate(): Promise<Queue> {
+    const { openCoordinator }: typeof import('@quorate/service') = await import(pathToFileURL(join(folder, 'library.mjs')).href);
+    const queue = await (await openCoordinator(`127.0.0.1:${port}`)).queue('bench');
+    return { add: (data, id) => queue.add(data, { id }), work: (run) => queue.work(run, { concurrency: CONCURRENCY }) };
+  },
+
+  async bullmq(): Promise<Queue> {
+    const { Queue, Worker } = createRequire(folder)('bullmq');
+    const connection = { host: '127.0.0.1', port: Number(port) };
+    const queue = new Queue('bench', { connection, defaultJobOptions: { removeOnComplete: true } });
+    return {
+      add: (data, jobId) => queue.add('task', data, { jobId }),
+      work: (run) => new Worker('bench', run, { connection, concurrency: CONCURRENCY }).waitUntilReady(),
+    };
+  },
+};
+
+process.on('disconnect', () => process.exit());
+const orders = on(process, 'message');
+const queue = await libraries[library]();
+let runs = 0;
+
+for await (const [order] of orders) {
+  await perform(order);
+  process.send?.(runs);
+}
+
+async function perform(order: FleetOrder): Promise<void> {
+  if (order.type === 'work') await queue.work(async () => void runs++);
+  if (order.type === 'fill')
+    for (let left = order.count; left > 0; left -= BATCH) await Promise.all(Array.from({ length: Math.min(left, BATCH) }, add));
+  if (order.type === 'spread') await Promise.all(Array.from({ length: order.count }, () => sleep(Math.random() * order.timeMs).then(add)));
+}
+
+function add(): Promise<unknown> {
+  return queue.add({ text: randomBytes(TASK_BYTES / 2).toString('hex') }, randomUUID());
+}

@@ -26,12 +26,12 @@ export interface Successes {
   readonly awaited: readonly number[];
 }
 
-interface RunArguments {
+export interface RunArguments {
   readonly member: string;
   readonly token: number;
 }
 
-interface FailArguments extends RunsArguments {
+export interface FailArguments extends RunsArguments {
   readonly failure: Failure;
   /** The pause before the next run; undefined if there is none. */
   readonly pauseMs?: number | undefined;

@@ -65,6 +65,11 @@ test('each replica of a machine reports its progress, and an idle one writes not
     await old.close();
     await pass(10_000);
     expect((await inspector.coordination()).machines).toMatchObject([{ version: 2, replicas: [{ version: 2 }] }]);
+    // The fourth replica reports only that it keeps up.
+    for (let count = 0; count < 3; count++) await openMachine(await ensemble.connect(), '/count', second, { label: 'zealous' });
+    await pass(10_000);
+    const [crowded] = (await inspector.coordination()).machines;
+    expect(crowded?.replicas.map(({ entries }) => entries)).toEqual(Array(4).fill(crowded?.entries));
   }));
 
 test('the ACLs and the chroot of the client bound everything', () =>

@@ -43,6 +43,7 @@ describe.concurrent('a registry', () => {
       ...['connected', 'leader', 'timers', 'effects', 'version'].map((name) => `quorate_machine_${name}${own}} 1`),
       `quorate_machine_connected${shared}} 1`,
       `quorate_machine_applied_index${own}} 2`,
+      `quorate_machine_lag_seconds${shared}} 0`,
       `quorate_machine_lag_bytes${own}} 0`,
       ...[own, shared].flatMap((labels) =>
         ['snapshots_total', 'state_bytes'].map((name) => expect.stringMatching(`^quorate_machine_${name}\\${labels}} [1-9]`)),

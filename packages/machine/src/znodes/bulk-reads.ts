@@ -30,7 +30,9 @@ export async function withSizes(access: Access, paths: readonly string[]): Promi
   const measure = async ({ path }: Wanted): Promise<Wanted> => ({ path, bytes: (await client.exists(path, once))?.dataLength ?? 0 });
   const loads = loadsOf(paths.map((path) => ({ path, bytes: 0 })));
   return (
-    await Promise.all(loads.map(({ bytes, znodes }) => carry(access, { bytes, send: () => Promise.all(znodes.map(measure)) })))
+    await Promise.all(
+      loads.map(({ bytes, znodes }) => carry(access, { bytes, isRead: true, send: () => Promise.all(znodes.map(measure)) })),
+    )
   ).flat();
 }
 
@@ -42,7 +44,12 @@ export async function withSizes(access: Access, paths: readonly string[]): Promi
  */
 export async function readFirst(access: Access, wanted: Wanted[], take: (znode: Znode, path: string) => void): Promise<string | undefined> {
   const reads = loadsOf(takeFirst(wanted, AHEAD_BYTES_MAX).znodes).map(({ bytes, znodes }) => {
-    const reply = carry(access, { bytes, send: () => Promise.all(znodes.map(({ path }) => readOne(access, path))), carried: sizeOf });
+    const reply = carry(access, {
+      bytes,
+      isRead: true,
+      send: () => Promise.all(znodes.map(({ path }) => readOne(access, path))),
+      carried: sizeOf,
+    });
     reply.catch(() => {});
     return { znodes, reply };
   });

@@ -2,7 +2,8 @@
  * Limits the entries and snapshots that are on their way over one connection, for all its machines.
  *
  * Machines that wait get equal shares of the bytes, so a small request overtakes the snapshots of
- * others. This is self-clocked fair queueing. The requests of one machine keep their order.
+ * others. This is self-clocked fair queueing. The writes of one machine keep their order. They do
+ * not wait for its reads, so a replica that lags can still say so.
  */
 import type { Client } from '@quorate/client';
 import { resizedWindow, WINDOW_BYTES_MIN } from '../core/window-size.js';
@@ -11,6 +12,7 @@ import type { Access } from './requests.js';
 /** Requests that are sent together. */
 export interface Load<Result> {
   readonly bytes: number;
+  readonly isRead?: boolean;
   send(): Promise<Result>;
   /** Returns the bytes that were really carried, if they may differ from `bytes`. */
   carried?(result: Result): number;
@@ -51,9 +53,10 @@ class Window {
   #carriedBytes = 0;
   /** Sorted by `share`. Each machine limits its own loads. */
   readonly #waiting: Waiting[] = [];
-  /** The `share` of the load that has left the queue last, and of each machine's newest one. */
+  /** The `share` of the load that has left the queue last, and of each machine's newest ones. */
   #share = 0;
-  readonly #shares = new WeakMap<Sender, number>();
+  readonly #readShares = new WeakMap<Sender, number>();
+  readonly #writeShares = new WeakMap<Sender, number>();
 
   constructor(client: Client) {
     this.#client = client;
@@ -66,8 +69,9 @@ class Window {
   carry<Result>(sender: Sender, load: Load<Result>): Promise<Result> {
     const { bytes } = load;
     if (this.hasRoom(bytes)) return this.#send(sender, load);
-    const share = Math.max(this.#share, this.#shares.get(sender) ?? 0) + bytes;
-    this.#shares.set(sender, share);
+    const shares = load.isRead ? this.#readShares : this.#writeShares;
+    const share = Math.max(this.#share, shares.get(sender) ?? 0) + bytes;
+    shares.set(sender, share);
     return new Promise((resolve) => {
       const at = this.#waiting.findLastIndex((other) => other.share <= share) + 1;
       this.#waiting.splice(at, 0, { bytes, share, start: () => resolve(this.#send(sender, load)) });

@@ -156,9 +156,9 @@ test.each([
   const { comparison, vote, wait } = voting('bcdefgha');
   for (const [name = '', value] of votes.split(' ')) vote(name, { state: Number(value) });
   const atOnce = comparison.takeVotes(99).length;
+  expect(comparison.owesVote(99)).toBe(atOnce > 0);
   wait();
   expect([atOnce, comparison.takeVotes(99).length]).toEqual(expected);
-  expect(comparison.owesVote(99)).toBe(expected.includes(1));
 });
 
 describe('a replay', () => {

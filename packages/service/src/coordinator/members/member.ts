@@ -3,7 +3,7 @@
  * gives to a member stays with it for as long as its ephemeral znode exists.
  */
 import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/internal';
-import type { ArgumentsOf, ResultOf } from '@quorate/machine';
+import type { ArgumentsOf, MachineStatus, ResultOf } from '@quorate/machine';
 import { pace } from '@quorate/ports/internal';
 import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { OpenReplica, Submitter } from '../reopening-replica.js';
@@ -37,6 +37,13 @@ export class Member<State extends MemberTable, C extends MemberCommands> {
   /** A signal that aborts before anything that this member has is given to another. */
   get ended(): AbortSignal {
     return this.#ending.signal;
+  }
+
+  /** Calls a listener with the replica's status: now, and at each event until this member ends. */
+  followStatus(listener: (status: Required<MachineStatus>) => void): void {
+    const { replica } = this.#opened;
+    onAbort(this.ended, replica.onStatus(listener));
+    listener(replica.status);
   }
 
   /** The state as its replica has it now. */

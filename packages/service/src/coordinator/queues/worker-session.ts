@@ -52,6 +52,8 @@ export class WorkerSession {
   readonly #reports: RunReports;
   readonly #search: RejectedSearch;
   readonly #notifier: FailureNotifier | undefined;
+  /** True if the queue was last told that this worker lags. */
+  #isLagging = false;
 
   constructor(context: Context, queue: OpenQueue, config: WorkerConfig, member: QueueMember) {
     const parts = { context, queue, config, member, live: new LiveRuns(context, member, config.rules.timeoutMs) };
@@ -62,6 +64,7 @@ export class WorkerSession {
     if (config.onFailed !== undefined && !isVersion2(member.state)) queue.log.notYet('onFailed', 'its calls are put off');
     onAbort(member.ended, (reason) => this.abort(reason));
     member.follow((_, state) => this.#onStateChange(state));
+    member.followStatus(({ lagging }) => this.#reportLag(lagging));
   }
 
   get isCalledByTask(): boolean {
@@ -111,6 +114,13 @@ export class WorkerSession {
     if (!isVersion2(state)) return;
     this.#search.onChange(worker, state);
     this.#notifier?.onChange(worker, state);
+  }
+
+  #reportLag(isLagging: boolean): void {
+    const { member } = this.#parts;
+    if (isLagging === this.#isLagging || !isVersion2(member.state)) return;
+    this.#isLagging = isLagging;
+    void member.send('lag', { member: member.znode.name, isLagging });
   }
 
   #receive(token: number, { hasPermit, isUnannounced, isAlone }: StoredRun, task: StoredTask): AssignedRun {

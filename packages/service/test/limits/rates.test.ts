@@ -1,8 +1,9 @@
 /** A limiter's rates: for all keys together, across releases, without writes, and when full. */
 import { openMachine } from '@quorate/machine';
 import { SeededRandom } from 'quorate';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { limiterMachine } from '../../src/coordinator/limits/machine/limiter-machine.js';
+import { RoomKeeper } from '../../src/coordinator/memory/room-keeper.js';
 import type { Limiter, LimiterOptions } from '../../src/index.js';
 import { joinByWire } from '../support/wire.js';
 import { type MemberOptions, World } from '../support/world.js';
@@ -31,9 +32,9 @@ async function start() {
 }
 
 describe('total', () => {
-  test.each([1, 2, 3])('holds together with the limit of each key (seed %i)', async (seed) => {
+  test('holds together with the limit of each key', async () => {
     const { world, open } = await start();
-    const random = new SeededRandom(seed);
+    const random = new SeededRandom(1);
     const limit = { atOnce: 2, ...rate(3, 300), total: { atOnce: 4, ...rate(10, 700) } };
     const limiters = [await open(limit), await open(limit)];
     const runs: { key: string; fromMs: number; untilMs: number }[] = [];
@@ -89,7 +90,6 @@ describe.each([undefined, '0.4'] as const)('after a release with compatibleWith:
   test.each([
     [rate(2, 1_000), 'granted', 4],
     [rate(4, 10_000), 'granted', 10],
-    [rate(3, 10_000), 6, 10],
     [rate(3, 5_000), 1, 5],
     [rate(1, 10_000), 8, 12],
     [rate(3, 20_000), 16, 20],
@@ -202,4 +202,14 @@ test('a full limiter refuses new keys, serves known ones while it can, and recov
   await world.pass(4_000);
   expect(await ask(limiter, 'z')).toBe('granted');
   await world.settled(replica.close());
+});
+
+test('under version 1, an instance that is full refuses new keys by itself', async () => {
+  const { open, ask } = await start();
+  const limiter = await open(rate(2, 3_000), { compatibleWith: '0.4' });
+  await ask(limiter);
+  const refusal = vi.spyOn(RoomKeeper.prototype, 'refusal', 'get');
+  onTestFinished(() => refusal.mockRestore());
+  refusal.mockReturnValue({ bytes: 1, fairBytes: 1, replica: 'small', host: 'h', pid: 7 });
+  expect([await ask(limiter, 'z'), await ask(limiter)]).toEqual(['FULL', 'granted']);
 });

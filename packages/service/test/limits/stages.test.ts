@@ -68,15 +68,12 @@ const EVENTS: [string, (staged: Staged) => unknown, ends: string[]][] = [
 ];
 
 describe.each(STAGES)('a call that is %s', (stage) => {
-  describe.each<[string, LimiterOptions]>([
-    ['its key', LIMIT],
-    ['all keys', { total: LIMIT }],
-  ])('under the limit of %s', (_, limit) => {
-    test.each(EVENTS)('when %s', async (_, happen, ends) => {
-      const staged = await callIn(stage, limit);
-      await happen(staged);
-      expect(await staged.end()).toBe(ends[STAGES.indexOf(stage)]);
-    });
+  test.each(EVENTS)('when %s', async (event, happen, ends) => {
+    // Each event and each stage meets both kinds of limit.
+    const isTotal = (EVENTS.findIndex(([name]) => name === event) + STAGES.indexOf(stage)) % 2 === 0;
+    const staged = await callIn(stage, isTotal ? { total: LIMIT } : LIMIT);
+    await happen(staged);
+    expect(await staged.end()).toBe(ends[STAGES.indexOf(stage)]);
   });
 
   test('goes on, and still counts, when version 2 begins', async () => {

@@ -132,7 +132,7 @@ export class Permits implements Registered {
   #foresee(call: PermitCall, localMs: number): Refusal | undefined {
     const state = this.group.replica.current?.state;
     if (state === undefined) return undefined;
-    if (isVersion1(state)) return undefined;
+    if (isVersion1(state)) return call.key === null || state.buckets.has(call.key) ? undefined : this.group.memory.refusal;
     return call.ifAvailable && this.#sample !== undefined ? localRefusal(state, call, this.#sample, localMs) : undefined;
   }
 

@@ -139,7 +139,7 @@ test('beyond 100,000 calls, or 1,000 limiters, run rejects at once', async () =>
   for (let count = 1; count < 100_000; count++) permits.ask(call);
   await expect(here.run(ignore)).rejects.toMatchObject({ code: 'FULL', message: expect.stringContaining('await some, or use a queue') });
   await world.settled(one.coordinator.close({ timeoutMs: 0 }));
-  const replica = { problem: undefined, ready: async () => {}, close: async () => {} };
+  const replica = { current: undefined, problem: undefined, ready: async () => {}, close: async () => {} };
   const leave = async (): Promise<void> => {};
   const registry = new Registry('limiters', () => ({ group: { replica, reporter: { leave } }, leave }));
   for (let name = 0; name < 1_000; name++) registry.get(String(name));

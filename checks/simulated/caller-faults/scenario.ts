@@ -22,7 +22,7 @@ const journal = defineMachine({
 const queries = { placeOf: (lines: string[], line: string) => (lines.includes(line) ? lines.indexOf(line) : undefined) };
 
 /** Short segments make the replicas write snapshots, trim the log, and restore. */
-const OPTIONS = { segmentBytes: 8 * 1024, timeoutMs: Infinity, [QUERIES]: queries };
+const OPTIONS = { segmentBytes: 8 * 1024, timeoutMs: Infinity, logger: { warn() {}, error() {} }, [QUERIES]: queries };
 
 /** The things that a campaign has to cause. */
 export const EVENTS = {
@@ -75,7 +75,8 @@ class Play {
   }
 
   async #hold(actor: Actor, source: Source): Promise<void> {
-    await using _ = await openMachine(source.current, PATH, journal, OPTIONS);
+    await using replica = await openMachine(source.current, PATH, journal, OPTIONS);
+    void replica.ended.then((failure) => failure && this.#excuse(failure));
     this.#holders.add(actor);
     for (let rounds = actor.random.uint32() % 20; rounds > 0; rounds--) {
       actor.inviteFault();

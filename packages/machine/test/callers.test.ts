@@ -30,7 +30,7 @@ const never = (): Promise<void> => new Promise(() => {});
 
 async function openWorld(clock: VirtualClock) {
   const random = new SeededRandom(1);
-  const ensemble = await Ensemble.start({ servers: 1, clock, random, tickTimeMs: 2_000 });
+  const ensemble = await Ensemble.start({ servers: 1, clock, random, tickTimeMs: 2_000, enforceQuota: true });
   const admin = await ensemble.connect();
   const logger = { info() {}, warn() {}, error() {} };
   const connect = async () => {
@@ -202,6 +202,19 @@ describe('if the answering replica', () => {
   );
 
   test(
+    'is only slow, a caller that cannot hold the state waits for it',
+    inWorld(async ({ hold, admin, sleep, children }) => {
+      const slow = await hold();
+      const caller = await openCaller(admin, '/m', { ...list, initial: (): unknown[] => [Symbol()] });
+      void slow.tap.before(ANSWER, () => sleep(9_000));
+      expect(await caller.submit('push', 1)).toBe(1);
+      expect(await children('/m')).not.toContain('stand-in');
+      await slow.close();
+      expect(await caller.ended).toMatchObject({ code: 'BAD_VALUE' });
+    }),
+  );
+
+  test(
     'closes, or there is no machine yet, one caller becomes a replica without any call',
     inWorld(async ({ call, sleep }) => {
       let callers = await Promise.all(upTo(3).map(() => call()));
@@ -243,6 +256,19 @@ test(
 );
 
 describe('a caller stops', () => {
+  test(
+    'at a hard quota, but only if the replicas can make no room',
+    inWorld(async ({ hold, call, admin }) => {
+      await hold();
+      await admin.create('/zookeeper/quota/m/zookeeper_limits', 'byteHardLimit=100000', { parents: true });
+      await admin.create('/zookeeper/quota/m/zookeeper_stats', 'count=0,bytes=0');
+      const caller = await call();
+      for (const _ of upTo(10)) await Promise.all([caller.submit('push', 'x'.repeat(30_000)), caller.submit('clear')]);
+      const message = expect.stringContaining('a hard quota is used up');
+      await expect(caller.submit('push', 'x'.repeat(200_000))).rejects.toMatchObject({ code: 'FAILED', message });
+    }),
+  );
+
   test(
     'at another machine',
     inWorld(async ({ hold, admin }) => {

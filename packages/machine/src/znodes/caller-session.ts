@@ -36,8 +36,8 @@ export interface CallerHost {
   head: Head | undefined;
   /** Reports that another process has a replica, or is opening one. */
   onServed(): void;
-  /** Reports that this caller is the one to become a replica. */
-  onChosen(): void;
+  /** Opens a replica for all callers. Resolves when that is open, or has failed. */
+  standIn(): Promise<void>;
   onFailure(error: unknown): void;
 }
 
@@ -99,7 +99,7 @@ export class CallerSession {
     const options = { signal: this.#signal };
     this.#candidacy ??= persevere(this.#client, () => this.#stand(options), options)
       // Only a replica can make room below a quota.
-      .catch((error) => (isZooKeeperError(error, 'QUOTA_EXCEEDED') ? this.#host.onChosen() : this.#onError(error)))
+      .catch((error) => (isZooKeeperError(error, 'QUOTA_EXCEEDED') ? this.#host.standIn() : this.#onError(error)))
       .finally(() => (this.#candidacy = undefined));
   }
 
@@ -204,8 +204,8 @@ export class CallerSession {
       this.#mayHaveClaim = true;
       await unless('NO_NODE', unless('NODE_EXISTS', client.create(layout.standIn, name, { ...options, acl, mode: CreateMode.EPHEMERAL })));
       [this.#mayHaveClaim] = await Promise.all([this.#hasClaim(options), this.#list(options)]);
-      if (this.#mayHaveClaim && core.needsReplica) return this.#host.onChosen();
-      this.#host.onServed();
+      if (this.#mayHaveClaim && core.needsReplica) await this.#host.standIn();
+      else this.#host.onServed();
       if (this.#mayHaveClaim) await removeOwn(client, layout.standIn, () => this.#hasClaim());
       await untilGone(client, layout.standIn, options);
       core.onStandIn();

@@ -21,7 +21,7 @@ interface CallerParts<State, C> {
   readonly path: string;
   readonly machine: Machine<State, C>;
   readonly options: OpenMachineOptions;
-  /** Opens a replica of the machine. It is called once at most. */
+  /** Opens a replica of the machine. */
   openReplica(signal: AbortSignal): Promise<MachineReplica<State, C>>;
 }
 
@@ -38,6 +38,8 @@ export class ZnodeCaller<State, C> {
   readonly #core: CallerCore;
   /** Aborts when the core has stopped: with the failure, unless a replica has taken over. */
   readonly #stopping = new AbortController();
+  /** True if the application itself has asked for a replica. */
+  #needsState = false;
   #session: CallerSession | undefined;
   #opening: Promise<MachineReplica<State, C>> | undefined;
   #replica: MachineReplica<State, C> | undefined;
@@ -69,7 +71,7 @@ export class ZnodeCaller<State, C> {
       name,
       head: undefined,
       onServed() {},
-      onChosen: () => this.becomeReplica(),
+      standIn: () => this.#standIn(),
       onFailure: this.#fail,
     };
     this.replaced = untilAborted(signal).then(() => this.#replica ?? Promise.reject(signal.reason));
@@ -112,19 +114,8 @@ export class ZnodeCaller<State, C> {
 
   /** Opens a replica, which takes over the calls in their order. */
   becomeReplica(): void {
-    const { signal } = this.#stopping;
-    if (this.#opening !== undefined || signal.aborted) return;
-    this.#core.expectReplica();
-    this.#opening = this.#parts.openReplica(signal);
-    this.#opening.then((replica) => {
-      if (signal.aborted) return;
-      void replica.ended.then((failure) => this.#fail(failure ?? closedError()));
-      this.#core.drain((waiting) => {
-        this.#replica = replica;
-        replica.takeOver(waiting);
-        this.#stopping.abort();
-      });
-    }, this.#fail);
+    this.#needsState = true;
+    this.#load().catch(this.#fail);
   }
 
   async close(): Promise<void> {
@@ -135,6 +126,33 @@ export class ZnodeCaller<State, C> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  async #standIn(): Promise<void> {
+    const { hasReplicas } = this.#core;
+    try {
+      await this.#load();
+    } catch (error) {
+      // The replicas are only silent, and may answer later.
+      if (!hasReplicas || this.#needsState || this.#stopping.signal.aborted) return this.#fail(error);
+      this.#opening = undefined;
+      this.#core.forgoReplica();
+    }
+  }
+
+  async #load(): Promise<void> {
+    const { signal } = this.#stopping;
+    if (this.#opening !== undefined || signal.aborted) return;
+    this.#core.expectReplica();
+    this.#opening = this.#parts.openReplica(signal);
+    const replica = await this.#opening;
+    signal.throwIfAborted();
+    void replica.ended.then((failure) => this.#fail(failure ?? closedError()));
+    this.#core.drain((waiting) => {
+      this.#replica = replica;
+      replica.takeOver(waiting);
+      this.#stopping.abort();
+    });
   }
 
   #call(options: WaitOptions, begin: (call: PendingCall) => void): Promise<unknown> {

@@ -24,7 +24,8 @@ const [library, folder, port] = process.argv.slice(2) as [keyof typeof libraries
 const libraries = {
   async quorate(): Promise<Queue> {
     const { openCoordinator }: typeof import('@quorate/service') = await import(pathToFileURL(join(folder, 'library.mjs')).href);
-    const queue = await (await openCoordinator(`127.0.0.1:${port}`)).queue('bench');
+    const logger = { info() {}, warn() {}, error: (_: object, message: string) => console.error(message) };
+    const queue = await (await openCoordinator(`127.0.0.1:${port}`, { logger })).queue('bench');
     return { add: (data, id) => queue.add(data, { id }), work: (run) => queue.work(run, { concurrency: CONCURRENCY }) };
   },
 

@@ -51,16 +51,18 @@ interface CallerParts {
 
 export class CallerCore {
   readonly outbox = new Outbox();
-  /** The version that is in force, and the size of the state, as far as this caller knows. */
+  /** The newest version that is known to have begun. */
   version = 0;
   #stateBytes = 0;
   #snapshotBytes = 0;
+  /** The reason why the state must not grow, as of the last answer. */
   #refusal: string | undefined;
   readonly #parts: CallerParts;
   readonly #questions = new Questions();
   readonly #routing: Routing;
   /** A caller that is LOADING a replica goes on calling. While it DRAINS, new commands wait. */
   #stage: 'CALLING' | 'LOADING' | 'DRAINING' | 'STOPPED' = 'CALLING';
+  #hasFailedToLoad = false;
   #onDrained: ((waiting: readonly Submission[]) => void) | undefined;
   /** The call that waits for the first session. */
   #greeting: PendingCall | undefined;
@@ -88,7 +90,12 @@ export class CallerCore {
   }
 
   get needsReplica(): boolean {
-    return this.#stage === 'CALLING' && this.#routing.needsReplica(Math.max(this.#stateBytes, this.#snapshotBytes));
+    if (this.#stage !== 'CALLING' || (this.#hasFailedToLoad && this.hasReplicas)) return false;
+    return this.#routing.needsReplica(Math.max(this.#stateBytes, this.#snapshotBytes));
+  }
+
+  get hasReplicas(): boolean {
+    return this.#routing.hasReplicas;
   }
 
   /** @throws MachineError if the command is refused. */
@@ -126,6 +133,14 @@ export class CallerCore {
   /** Notes that this process is opening a replica. Without a session, the calls wait for that. */
   expectReplica(): void {
     if (this.#stage === 'CALLING') this.#stage = 'LOADING';
+  }
+
+  /** Notes that no replica could be opened. From now on, this caller waits for silent ones. */
+  forgoReplica(): void {
+    assert(this.#stage === 'LOADING', 'only an expected replica can fail to open');
+    this.#stage = 'CALLING';
+    this.#hasFailedToLoad = true;
+    this.#request();
   }
 
   /** Waits for the outcomes of the sent commands, and then stops and passes on the others. */

@@ -11,7 +11,7 @@ import { type Answer, EVERYBODY } from './messages.js';
 export const TICK_MS = 250;
 /** The silence after which all replicas are asked. */
 const SLOW_TICKS = 2;
-/** The silence after which they are asked again, and a small state is loaded instead. */
+/** The silence after which they are asked again. Each replica earns that much patience. */
 const SILENT_TICKS = 8;
 /** The size of state that earns another tick. It takes time to load, and to write as a snapshot. */
 const BYTES_PER_TICK = 4 * 1024 * 1024;
@@ -41,7 +41,9 @@ export class Routing {
 
   /** Returns true if there is no replica, or if none answers. */
   needsReplica(stateBytes: number): boolean {
-    return this.#replicas?.length === 0 || this.#silentTicks >= SILENT_TICKS + Math.floor(stateBytes / BYTES_PER_TICK);
+    const count = this.#replicas?.length ?? Infinity;
+    // If many are silent at once, the cause is likely an overload, which one more would add to.
+    return count === 0 || this.#silentTicks >= count * SILENT_TICKS + Math.floor(stateBytes / BYTES_PER_TICK);
   }
 
   /** Returns true if there is a new addressee. */

@@ -23,6 +23,9 @@ const QUOTA_SHARE = 1 / 4;
 /** The number of entries below which a snapshot frees too few znodes. */
 const ENTRIES_MIN = 8;
 
+/** The least size to which a refusal lowers the segments. */
+const SEGMENT_BYTES_MIN = 16 * 1024;
+
 export type Pace = 'BUSY' | 'CALM' | 'IDLE' | 'CLOSING';
 
 /** What a log may store, in segments, and by which factor a snapshot must be smaller than that. */
@@ -56,6 +59,11 @@ export function worthwhileBytes(pace: Pace, { storedBytes, stateBytes, isSizeCur
   if (stateBytes <= bytes) return pace === 'CLOSING' ? Math.min(bytes, CLOSING_BYTES_MAX) : bytes;
   if (isSizeCurrent && stateBytes > CLOSING_BYTES_MAX) return 0;
   return pace === 'IDLE' || pace === 'CLOSING' ? Math.min(bytes, SMALL_SNAPSHOT_BYTES) : 0;
+}
+
+/** Returns a size of segments that stays below a quota which was used up at `storedBytes`. */
+export function segmentBytesBelow(storedBytes: number): number {
+  return Math.max(SEGMENT_BYTES_MIN, QUOTA_SHARE * storedBytes);
 }
 
 /** A number of znodes, and the size of their data. */

@@ -5,7 +5,7 @@
 import { pause, unless } from '@quorate/client/internal';
 import type { Timer } from '@quorate/ports';
 import { isZooKeeperError } from '@quorate/protocol';
-import { type Pace, paceOf, SMALL_SNAPSHOT_BYTES, TIDY_MS, worthwhileBytes } from '../core/early-snapshots.js';
+import { type Pace, paceOf, SMALL_SNAPSHOT_BYTES, segmentBytesBelow, TIDY_MS, worthwhileBytes } from '../core/early-snapshots.js';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import { STATE_BYTES_PER_MS } from '../core/replica/planner.js';
@@ -79,9 +79,12 @@ export class Compactor {
   #refusal: Refusal | undefined;
   /** The number of attempts to make room since an append has last succeeded. */
   #rescues = 0;
+  /** The weight that is worth a snapshot. A refusal lowers it, because the quota may be hidden. */
+  #segmentBytes: number;
 
   constructor(session: Omit<Access, 'once'>, lasting: Compacted, events: CompactorEvents) {
     this.#session = session;
+    this.#segmentBytes = session.segmentBytes;
     this.#lasting = lasting;
     this.#events = events;
     this.#gauge = new QuotaGauge(lasting.reader, () => {
@@ -117,13 +120,13 @@ export class Compactor {
   look(access: Access, isClosing: boolean): void {
     const { reader, handler } = this.#lasting;
     const { head, weight } = reader;
-    const { client, segmentBytes, signal } = access;
+    const { client, signal } = access;
     if (this.#isWorking || head === undefined || head === this.#ended || !reader.isInOpenSegment || signal.aborted) return;
     if (this.#refusal !== undefined) return this.#run(this.#rescue(access, head, this.#refusal));
     this.#hasLooked = true;
     const rank = this.#rank;
     const isOwed = this.owesSnapshot && (rank === 0 || isClosing);
-    const isDue = !isClosing && isSnapshotDue(head, { weight, segmentBytes, rank, version: handler.version });
+    const isDue = !isClosing && isSnapshotDue(head, { weight, segmentBytes: this.#segmentBytes, rank, version: handler.version });
     const mayWrite = isClosing || this.isFull || client.clock.now() >= this.#nextWriteMs;
     if (mayWrite && (isOwed || isDue || this.#isEnding)) return this.#run(this.#write(access, head, isOwed));
     if (rank !== 0) return;
@@ -189,6 +192,7 @@ export class Compactor {
     const { client, signal } = access;
     if (!refusal.hasWaited) {
       refusal.hasWaited = true;
+      this.#segmentBytes = Math.min(this.#segmentBytes, segmentBytesBelow(this.#lasting.reader.storedBytes));
       return pause(client.clock, (this.#rescues + Math.min(this.#rank, RANK_MAX)) * RESCUE_MS, { signal });
     }
     if ((refusal.generation ?? head.generation) === head.generation) {

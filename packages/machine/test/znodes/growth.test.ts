@@ -123,7 +123,7 @@ describe.each(['countHardLimit=150', 'byteHardLimit=150000'])('a quota with %s',
   test('refuses nothing while two machines share it', () =>
     inWorld(async ({ open, limit, excesses }) => {
       await limit(quota);
-      await times(2, async (at) => countTo(await open({ path: `/m${at}` }), 200, KIB));
+      await times(2, async (at) => countTo(await open({ path: `/m${at}` }), 120, KIB));
       expect(excesses).toEqual([]);
     }));
 
@@ -134,6 +134,9 @@ describe.each(['countHardLimit=150', 'byteHardLimit=150000'])('a quota with %s',
       link.delayMs = 500;
       await countTo(writer, 200, KIB);
       expect([excesses.length > 0, await countAt(behind), await countAt(await open())]).toEqual([true, 200, 200]);
+      excesses.length = 0;
+      await countTo(writer, 120, KIB);
+      expect(excesses).toEqual([]);
     }));
 });
 

@@ -28,7 +28,7 @@ const SEGMENT_BYTES_MIN = 16 * 1024;
 
 export type Pace = 'BUSY' | 'CALM' | 'IDLE' | 'CLOSING';
 
-/** What a log may store, in segments, and by which factor a snapshot must be smaller than that. */
+/** The segments that a log may store, and the factor by which a snapshot must be smaller. */
 const TOLERATED: Record<Pace, { readonly segments: number; readonly factor: number }> = {
   BUSY: { segments: 3, factor: 4 },
   CALM: { segments: 1 / 8, factor: 2 },

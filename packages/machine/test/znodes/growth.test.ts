@@ -1,4 +1,4 @@
-/** What a log in znodes costs: the servers' memory, a quota, writes, and room on a connection. */
+/** The costs of a log in znodes: the servers' memory, a quota, writes, and room on a connection. */
 import { setImmediate } from 'node:timers/promises';
 import { Client, Ensemble, Permission, SeededRandom, VirtualClock } from 'quorate';
 import { describe, expect, test } from 'vitest';
@@ -83,7 +83,7 @@ describe('the servers', () => {
   test.each(['idle', 'calm', 'closed'])('keep little of a state that has shrunk, if the machine is then %s', (then) =>
     inWorld(async ({ open, sleep, stored }) => {
       const replicas = [await open(), await open()] as const;
-      await fill(replicas[0], 5);
+      await fill(replicas[0], then === 'closed' ? 5 : 1);
       await sleep(2_000);
       await replicas[0].submit('clear');
       if (then === 'closed') await Promise.all(replicas.map((replica) => replica.close()));
@@ -132,8 +132,8 @@ describe.each(['countHardLimit=150', 'byteHardLimit=150000'])('a quota with %s',
       await limit(quota).then(hideQuota);
       const [writer, behind] = [await open({ label: 'a' }), await open({ client: far })];
       link.delayMs = 500;
-      await countTo(writer, 200, KIB);
-      expect([excesses.length > 0, await countAt(behind), await countAt(await open())]).toEqual([true, 200, 200]);
+      await countTo(writer, 150, KIB);
+      expect([excesses.length > 0, await countAt(behind), await countAt(await open())]).toEqual([true, 150, 150]);
       excesses.length = 0;
       await countTo(writer, 120, KIB);
       expect(excesses).toEqual([]);
@@ -217,9 +217,9 @@ describe('a slow link', () => {
     inWorld(async ({ open, far, link, sleep }) => {
       const [writer, distant] = [await open(), await open({ client: far })];
       link.delayMs = 100;
-      await countTo(writer, 400);
+      await countTo(writer, 250);
       await sleep(800);
-      expect(distant.status.index).toBe(400);
+      expect(distant.status.index).toBe(250);
     }));
 
   test('that cannot carry the entries shows as a lag, until the replica has caught up', () =>

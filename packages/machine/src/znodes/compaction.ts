@@ -4,11 +4,8 @@ import { baseNameOf, isZooKeeperError, joinPath } from '@quorate/protocol/intern
 import { encodeHead, type Head, type StoredSnapshot } from '../core/znode-layout.js';
 import { obsoletePieces, obsoleteSegments } from '../core/znode-rules.js';
 import { headerOfSnapshot, nextBlock } from '../operating/snapshot-pieces.js';
-import { type Access, childrenOf, inGeneration, isOutdated } from './requests.js';
+import { type Access, childrenOf, DELETES_MAX, inGeneration, isOutdated } from './requests.js';
 import { carry } from './window.js';
-
-/** The number of znodes that one txn deletes. */
-const DELETES_MAX = 200;
 
 /** A snapshot that is to be published. */
 export interface Draft {

@@ -7,13 +7,14 @@
  * continues a restore that was interrupted.
  */
 import { MultiError, type Operation, pause, unless } from '@quorate/client/internal';
-import { decodeUtf8, joinPath } from '@quorate/protocol/internal';
+import { decodeUtf8, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { type Machine, versionsOf } from '../core/definition.js';
 import { encodeHead, type Head, pieceNamed, type StoredSnapshot, snapshotName } from '../core/znode-layout.js';
 import { backupToRestore } from '../operating/backup-file.js';
 import { nextBlock } from '../operating/snapshot-pieces.js';
+import { type OnHalfDeleted, sweep } from './deletion.js';
 import { REPORT_MS } from './progress-report.js';
-import { type Access, childrenOf } from './requests.js';
+import { type Access, childrenOf, headOf } from './requests.js';
 import { carry } from './window.js';
 
 /** The pause between two looks at something that another replica is writing, in milliseconds. */
@@ -26,6 +27,8 @@ export interface Founding {
   readonly machine: Machine;
   /** The file of the backup with which a new machine begins. */
   readonly restore: string | undefined;
+  /** Defined if the machine is disposable, so that what a deletion has left may be swept. */
+  readonly onHalfDeleted?: OnHalfDeleted | undefined;
   /** Receives the reason of a wait. */
   onWait(reason: string): void;
 }
@@ -42,11 +45,6 @@ export async function foundOrFind(access: Access, founding: Founding): Promise<v
     founding.onWait(reason);
     await pause(client.clock, LOOK_AGAIN_MS, { signal });
   }
-}
-
-async function headOf({ client, layout, once }: Access): Promise<Head | undefined> {
-  const znode = await unless('NO_NODE', client.getData(layout.head, once));
-  return znode && layout.decodeHead(znode.data, znode.stat);
 }
 
 /** Creates the machine, unless another is faster. Returns false if a restore is in the way. */
@@ -71,6 +69,10 @@ async function found(access: Access, founding: Founding): Promise<boolean> {
     await client.multi(operations, once);
     return true;
   } catch (error) {
+    if (founding.onHalfDeleted !== undefined && (isZooKeeperError(error, 'NODE_EXISTS') || isZooKeeperError(error, 'NO_NODE'))) {
+      await sweep(access, [layout.log, layout.snapshots, layout.replicas]);
+      return true;
+    }
     if (!(error instanceof MultiError) || error.code !== 'NODE_EXISTS') throw error;
     if (error.index === 0) return true;
     if (operations[error.index]?.path !== layout.snapshots) throw error;

@@ -4,12 +4,12 @@
  */
 import { isFinal, type Operation, onAbort, pause, unless, type WatchEvent } from '@quorate/client/internal';
 import { CreateMode, hasSameItems, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
-import type { Machine } from '../core/definition.js';
 import { messageOf } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import type { Head } from '../core/znode-layout.js';
 import { type Compacted, Compactor } from './compactor.js';
-import { foundOrFind } from './founding.js';
+import { endIfPartial, isNeeded } from './deletion.js';
+import { type Founding, foundOrFind } from './founding.js';
 import type { LogReader } from './log-reader.js';
 import { LogWatches } from './log-watches.js';
 import { ProgressReport } from './progress-report.js';
@@ -20,11 +20,7 @@ import { carry } from './window.js';
 const UNANSWERED_BYTES_MAX = 8 * 1024 * 1024;
 
 /** The things that a replica keeps from one session to the next. */
-export interface Lasting extends Compacted {
-  readonly machine: Machine;
-  /** The file of the backup with which a new machine begins. */
-  readonly restore: string | undefined;
-}
+export interface Lasting extends Compacted, Omit<Founding, 'onWait'> {}
 
 export class LogSession {
   readonly compactor: Compactor;
@@ -40,6 +36,8 @@ export class LogSession {
   #connectedIn: number | undefined;
   #mustLook = true;
   #mustList = true;
+  /** True if a znode may have gone that a new replica needs. */
+  #mustInspect = false;
   /** The tag of the newest `sync` that is not yet served. */
   #tag: number | undefined;
   /** The appends that have no reply yet, their size, and how many of them were sent. */
@@ -172,7 +170,7 @@ export class LogSession {
   }
 
   get #hasWork(): boolean {
-    return this.#mustLook || this.#mustList || this.#tag !== undefined || this.#reader.hasUnread;
+    return this.#mustLook || this.#mustList || this.#mustInspect || this.#tag !== undefined || this.#reader.hasUnread;
   }
 
   async #work(): Promise<void> {
@@ -182,6 +180,7 @@ export class LogSession {
     }
     const [access, reader] = [this.#access, this.#reader];
     if (!this.#hasJoined) await this.#join();
+    if (this.#mustInspect) await this.#inspect();
     if (this.#mustList) await this.#listReplicas();
     while (!this.#watches.areSet) await this.#watches.set(access);
     const tag = this.#tag;
@@ -218,6 +217,7 @@ export class LogSession {
   async #join(): Promise<void> {
     const { client, layout, once } = this.#access;
     await this.#barrier();
+    await this.#inspect();
     if (this.#reader.head === undefined)
       await foundOrFind(this.#access, { ...this.#lasting, onWait: (reason) => (this.#trouble = reason) });
     this.#trouble = undefined;
@@ -225,6 +225,14 @@ export class LogSession {
     await this.#watches.set(this.#access);
     this.#hasJoined = true;
     this.#onNews();
+  }
+
+  async #inspect(): Promise<void> {
+    const { onHalfDeleted } = this.#lasting;
+    this.#mustInspect = false;
+    if (onHalfDeleted === undefined) return;
+    const lost = await endIfPartial(this.#access);
+    if (lost !== undefined) onHalfDeleted(lost);
   }
 
   /** Reads the names of the replicas, and registers this one if it is missing. */
@@ -264,7 +272,11 @@ export class LogSession {
 
   #onEvent({ type, path }: WatchEvent): void {
     const { layout } = this.#access;
-    if (type === 'PERSISTENT_WATCH_REMOVED' || type === 'EVENTS_MISSED') this.#mustLook = this.#mustList = true;
+    const { head } = this.#reader;
+    // Until the next head has been read, the trimming of another replica looks like a loss.
+    const mayBeLoss = type === 'NODE_DELETED' && this.#lasting.onHalfDeleted !== undefined && (!head || isNeeded(layout, head, path));
+    if (mayBeLoss || type === 'PERSISTENT_WATCH_REMOVED' || type === 'EVENTS_MISSED')
+      this.#mustLook = this.#mustList = this.#mustInspect = true;
     else if (path === layout.head) this.#mustLook = true;
     else if (path === layout.replicas) this.#mustList = true;
     else if (type !== 'NODE_CREATED' || !this.#reader.onCreated(this.#access, path)) return;

@@ -11,6 +11,7 @@ import { checkBackupFile } from '../operating/backup-file.js';
 import type { MetricsRegistry } from '../operating/shared-metric.js';
 import { memoryOptionsOf } from '../process-budget.js';
 import type { CurrentClient } from './clients.js';
+import { ON_HALF_DELETED } from './deletion.js';
 import { ZnodeLog } from './znode-log.js';
 
 export interface OpenMachineOptions extends MachineOptions {
@@ -69,7 +70,8 @@ export async function openMachine<State, C>(
   const { clock, random } = client;
   const { logger = client.logger } = options;
   const name = nameOf(label, client) + ANSWERS_SUFFIX;
-  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, machine, restore, logger, replica: name });
+  const onHalfDeleted = Reflect.get(options, ON_HALF_DELETED);
+  const log = new ZnodeLog({ client, next, path, acl, segmentBytes, machine, restore, onHalfDeleted, logger, replica: name });
   const replica = new MachineReplica(machine, log, {
     ...limits,
     ...memoryOptionsOf(clock, options),

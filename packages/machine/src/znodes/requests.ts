@@ -2,10 +2,13 @@
 import { type CallOptions, type Client, isFinal, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { type Acl, isZooKeeperError } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
-import type { ZnodeLayout } from '../core/znode-layout.js';
+import type { Head, ZnodeLayout } from '../core/znode-layout.js';
 
 /** The pause after a request has failed, in milliseconds. */
 export const RETRY_MS = 100;
+
+/** The number of znodes that one txn deletes. */
+export const DELETES_MAX = 200;
 
 /** The way of one replica to its znodes, during one connection of a session. */
 export interface Access {
@@ -20,6 +23,9 @@ export interface Access {
   /** The options of each call, from `onceOn`. */
   readonly once: CallOptions;
 }
+
+/** The part of that way which a client without a replica has too. */
+export type Route = Pick<Access, 'client' | 'layout' | 'acl' | 'once'>;
 
 /**
  * Returns the options of calls that are sent once, on the current connection. A repetition by the
@@ -46,8 +52,13 @@ export function inGeneration({ head }: ZnodeLayout, generation: number): Operati
 }
 
 /** Returns the names of the children of a znode; none if it does not exist. */
-export async function childrenOf({ client, once }: Access, path: string): Promise<string[]> {
+export async function childrenOf({ client, once }: Route, path: string): Promise<string[]> {
   return (await unless('NO_NODE', client.getChildren(path, once)))?.children ?? [];
+}
+
+export async function headOf({ client, layout, once }: Route): Promise<Head | undefined> {
+  const znode = await unless('NO_NODE', client.getData(layout.head, once));
+  return znode && layout.decodeHead(znode.data, znode.stat);
 }
 
 /** Deletes an ephemeral from a session that goes on. Never rejects. */

@@ -10,6 +10,7 @@ import type { Labels } from '../operating/shared-metric.js';
 import { SnapshotMeter } from '../operating/snapshot-meter.js';
 import type { ClosableLog } from '../replica-options.js';
 import { Clients, type CurrentClient } from './clients.js';
+import type { OnHalfDeleted } from './deletion.js';
 import { LogReader } from './log-reader.js';
 import { type Lasting, LogSession } from './log-session.js';
 import { onceOn } from './requests.js';
@@ -29,6 +30,7 @@ interface ZnodeLogOptions {
   readonly logger: Pick<ClientLogger, 'error'> | undefined;
   /** The file of the backup with which a new machine begins. */
   readonly restore: string | undefined;
+  readonly onHalfDeleted?: OnHalfDeleted | undefined;
 }
 
 export class ZnodeLog implements ClosableLog {
@@ -65,9 +67,19 @@ export class ZnodeLog implements ClosableLog {
   }
 
   start(handler: LogHandler): void {
-    const { machine, restore } = this.#options;
+    const { machine, restore, onHalfDeleted } = this.#options;
     const reader = new LogReader(handler);
-    this.#lasting = { handler, reader, machine, restore, snapshots: this.snapshots, replicas: [], attempts: 0, begunVersion: 0 };
+    this.#lasting = {
+      handler,
+      reader,
+      machine,
+      restore,
+      onHalfDeleted,
+      snapshots: this.snapshots,
+      replicas: [],
+      attempts: 0,
+      begunVersion: 0,
+    };
     this.#running = this.#clients
       .serveEach(this.#closing.signal, (client, signal) => this.#serve(client, signal))
       .catch((error) => handler.onFailure(error));

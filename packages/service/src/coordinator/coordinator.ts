@@ -225,7 +225,7 @@ export class Coordinator implements AsyncDisposable {
     const settings = queueSettingsOf(schema, options);
     options.signal?.throwIfAborted();
     const queue = this.#queues.get(name);
-    await unlessAborted(queue.group.replica.ready(), options).catch(this.#context.sessions.explain);
+    await this.#answer(unlessAborted(queue.group.replica.ready(), options));
     return queueOf(this.#context, queue, settings, () => this.#checkOpen());
   }
 

@@ -3,6 +3,7 @@ import { onAbort, validate } from '@quorate/client/internal';
 import { inRootContext } from '@quorate/ports/internal';
 import type { AttemptResult } from '../runs/attempt.js';
 import { errorOf } from '../runs/failure.js';
+import { startInTurn } from '../turns.js';
 import type { LiveRun } from './live-runs.js';
 import { nextNotified } from './machine/notices.js';
 import type { FailureNotice, QueueState, WorkerEntry } from './machine/state.js';
@@ -89,7 +90,7 @@ export class FailureNotifier {
           (result) => resolve(report(result)),
         );
       };
-      context.sessions.clock.defer(() => member.withLease(() => inRootContext(start)));
+      startInTurn(context.sessions.clock, () => member.withLease(() => inRootContext(start)));
     });
   }
 

@@ -4,6 +4,7 @@ import type { Context } from '../context.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import type { StopCause } from '../runs/ends.js';
 import type { Task } from '../tasks.js';
+import { inTurns } from '../turns.js';
 import type { QueueMember } from './open-queue.js';
 
 export interface LiveRun {
@@ -61,6 +62,10 @@ export class LiveRuns {
   abort(reason: unknown): void {
     this.#isStopped = true;
     for (const { task } of this.#all) task.abort(reason);
+  }
+
+  abortInTurns(reason: unknown): Promise<void> {
+    return inTurns(this.#context.sessions.clock, [...this.#all], ({ task }) => task.abort(reason));
   }
 
   /** Resolves when nothing runs. */

@@ -108,7 +108,7 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
   const call = async <Result>(signal: AbortSignal | undefined, begin: () => Promise<Result>): Promise<Result> => {
     signal?.throwIfAborted();
     queue.submitter.flush();
-    return unlessAborted(begin(), { signal }).catch(sessions.explain);
+    return sessions.paced(unlessAborted(begin(), { signal }).catch(sessions.explain));
   };
   const queryWith =
     (signal: AbortSignal | undefined): typeof replica.query =>
@@ -134,15 +134,17 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
 
   return {
     add: (data, options) =>
-      telemetry.observe('queue.add', queue.name, () => {
-        const added = producer.add(data, options, { trace: telemetry.traceContext() });
-        return typeof options?.signal?.throwIfAborted === 'function' ? unlessAborted(added, options).catch(sessions.explain) : added;
-      }),
+      sessions.paced(
+        telemetry.observe('queue.add', queue.name, () => {
+          const added = producer.add(data, options, { trace: telemetry.traceContext() });
+          return typeof options?.signal?.throwIfAborted === 'function' ? unlessAborted(added, options).catch(sessions.explain) : added;
+        }),
+      ),
     async run(data, options) {
       replica.requireVersion(2, 'run()');
       const add = (waiter: string): Promise<AddedTask> =>
         telemetry.observe('queue.add', queue.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
-      const answer = await queue.results.wait(add, options?.signal).catch(sessions.explain);
+      const answer = await sessions.paced(queue.results.wait(add, options?.signal).catch(sessions.explain));
       return resultOf(answer, queue.group.spec.subject, settings.result);
     },
     work(work, options = {}) {

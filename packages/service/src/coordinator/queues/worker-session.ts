@@ -8,6 +8,7 @@ import { quoted } from '../names.js';
 import type { Attempt, AttemptResult } from '../runs/attempt.js';
 import type { StopCause } from '../runs/ends.js';
 import type { RetryRules } from '../runs/retries.js';
+import { startInTurn } from '../turns.js';
 import { FailureNotifier } from './failure-notifier.js';
 import { type LiveRun, LiveRuns } from './live-runs.js';
 import { idOf } from './machine/ids.js';
@@ -87,6 +88,11 @@ export class WorkerSession {
     this.#parts.live.abort(reason);
   }
 
+  /** Aborts the tasks of a retired session, which keeps them meanwhile. */
+  abortInTurns(reason: unknown): Promise<void> {
+    return this.#parts.live.abortInTurns(reason);
+  }
+
   /** Resolves when no task runs. */
   idle(): Promise<void> {
     return this.#parts.live.idle();
@@ -155,7 +161,7 @@ export class WorkerSession {
 
   #startSoon(run: AssignedRun): void {
     const { context, member } = this.#parts;
-    context.sessions.clock.defer(() => member.withLease(() => inRootContext(() => this.#start(run))));
+    startInTurn(context.sessions.clock, () => member.withLease(() => inRootContext(() => this.#start(run))));
   }
 
   async #announce(run: AssignedRun): Promise<void> {

@@ -116,7 +116,7 @@ export class Worker implements QueueWorker {
     const idle = Promise.all([...this.#sessions].map((session) => session.idle()));
     await finishOrAbort(clock, timeoutMs, idle, () => {
       this.#queue.log.overdue(timeoutMs);
-      for (const session of this.#sessions) session.abort(reason);
+      return Promise.all([...this.#sessions].map((session) => session.abortInTurns(reason)));
     });
     await endsWithin(clock, Math.max(timeoutMs, LEAVE_MS), this.leave(reason));
   }

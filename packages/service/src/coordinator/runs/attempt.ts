@@ -1,6 +1,6 @@
 /** One call of the task of a job or a queue: its signals, its time limit, and how it has ended. */
 import { checkedController, isStall } from '@quorate/client/internal';
-import type { Clock, Timer } from '@quorate/ports';
+import { bindContext, type Clock, pace, type Timer } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError, RecipeError } from '@quorate/recipes';
 import { mayHaveListeners } from '../../signal-listeners.js';
@@ -37,7 +37,7 @@ export class Attempt {
   #signal: AbortSignal | undefined;
   /** True if the task may know that its signal has aborted. */
   #isAware = false;
-  #stopping: AbortController | undefined;
+  #stopping: { readonly signal: AbortSignal; readonly update: () => void } | undefined;
   #stopped: { readonly reason: unknown; readonly cause: StopCause } | undefined;
   /** The reason of the abort, if the time limit has caused it. */
   #timeout: RecipeError | undefined;
@@ -65,8 +65,13 @@ export class Attempt {
   }
 
   get stopping(): AbortSignal {
-    this.#stopping ??= new AbortController();
-    if (this.#stopped !== undefined) this.#stopping.abort(this.#stopped.reason);
+    if (this.#stopping === undefined) {
+      // The listeners must not see the context of the caller of `stop`, which may be another task.
+      const update = bindContext(() => this.#stopped && controller.abort(this.#stopped.reason));
+      const controller: AbortController = checkedController(update);
+      this.#stopping = { signal: controller.signal, update };
+    }
+    if (this.#stopped !== undefined) this.#stopping.update();
     return this.#stopping.signal;
   }
 
@@ -77,7 +82,7 @@ export class Attempt {
   /** Aborts `stopping`. */
   stop(reason: unknown, cause: StopCause): void {
     this.noteStop(reason, cause);
-    this.#stopping?.abort(reason);
+    if (this.#stopping !== undefined) pace(this.#options.clock, this.#stopping.update);
   }
 
   /** Lets a stop count for the end of the run. It runs no listener of the application. */
@@ -90,7 +95,7 @@ export class Attempt {
   abort(reason: RecipeError): void {
     const advice = 'It still runs, and is left behind: pass its signal to whatever it waits for';
     this.#setTimer(ABANDON_MS, () => this.#abandon?.(new RecipeError(reason.code, `${reason.message}. ${advice}`)));
-    this.#options.task.abort(reason);
+    pace(this.#options.clock, () => this.#options.task.abort(reason));
   }
 
   /**

@@ -5,7 +5,7 @@ import { existing } from '../members/chain.js';
 import type { ExecuteOrder } from '../summaries/orders.js';
 import { LIST_MAX, listOf, NAME_LENGTH_MAX, SCAN_MAX, type Summary } from '../summaries/summary.js';
 import { take } from '../take.js';
-import { idOf } from './machine/ids.js';
+import { find, idOf } from './machine/ids.js';
 import type { QueueCommands } from './machine/queue-machine.js';
 import type { StoredTask } from './machine/state.js';
 import { countsOf, oldestAtMs } from './queries.js';
@@ -27,6 +27,7 @@ export function summarizeQueue(name: string, state: QueueView): Summary {
       counts: countsOf(state),
       isPaused,
       oldestAtMs: oldestAtMs(state),
+      lastStartAtMs: state.lastStartAtMs,
       bytes,
       limit,
       workers,
@@ -45,17 +46,20 @@ export function summarizeQueue(name: string, state: QueueView): Summary {
 /** @throws TypeError if the order is invalid. */
 export const executeQueueOrder: ExecuteOrder<AnyQueue, QueueCommands> = async (opened, { command, id, state, count }) => {
   const { replica } = opened;
-  checkOneOf('the command', command as string, ['pause', 'resume', 'retry', 'remove']);
-  if (command === 'pause' || command === 'resume') return replica.submit('pause', command === 'pause', SUBMIT_OPTIONS).then(() => 0);
-  const change = (each: string): Promise<boolean> => replica.submit(command as 'retry' | 'remove', each, SUBMIT_OPTIONS);
-  if (id !== undefined) {
+  checkOneOf('the command', command as string, ['pause', 'resume', 'retry', 'remove', 'cancel', 'find']);
+  if (command === 'pause' || command === 'resume')
+    return replica.submit('pause', command === 'pause', SUBMIT_OPTIONS).then(() => ({ changed: 0 }));
+  const change = (each: string): Promise<boolean> => replica.submit(command as 'retry' | 'remove' | 'cancel', each, SUBMIT_OPTIONS);
+  if (id !== undefined || command === 'cancel' || command === 'find') {
     checkString('the id of a task', id);
-    return Number(await change(id as string));
+    if (command !== 'find') return { changed: Number(await change(id as string)) };
+    await replica.ready(SUBMIT_OPTIONS);
+    return { changed: 0, task: foundSummaryOf(viewOf(opened.state), id as string) };
   }
   checkOneOf('the state', state as string, ['failed', 'rejected']);
   checkWhole('the count', count as number, 1, ORDER_TASKS_MAX);
   const ids = take(viewOf(opened.state)[state as 'failed' | 'rejected'].values(), count as number).map(idOf);
-  return (await Promise.all(ids.map(change))).filter(Boolean).length;
+  return { changed: (await Promise.all(ids.map(change))).filter(Boolean).length };
 };
 
 /** Returns the oldest runs. Each worker has its own in the order of their tokens. */
@@ -65,6 +69,14 @@ function longestRuns({ members, running }: QueueView): { task: StoredTask; host:
       take(runs, LIST_MAX).map(([token, { sequence }]) => ({ token, task: existing(running, sequence), host, pid })),
     )
     .sort((a, b) => a.token - b.token);
+}
+
+function foundSummaryOf(view: QueueView, id: string): object | undefined {
+  const found = find(view, id);
+  if (found === undefined) return undefined;
+  const { task, state } = found;
+  const worker = [...view.members.values()].find(({ runs }) => [...runs.values()].some(({ sequence }) => sequence === task.sequence));
+  return { ...failedSummaryOf(task), state, host: worker?.host, pid: worker?.pid };
 }
 
 function summaryOf(task: StoredTask): object {

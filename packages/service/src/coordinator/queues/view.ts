@@ -14,6 +14,7 @@ interface TasksView {
 
 /** The parts of the state that both versions have. */
 export type QueueView = Readonly<Record<TaskState, TasksView>> &
+  Partial<Pick<QueueState, 'lastStartAtMs'>> &
   Pick<QueueState, 'members' | 'ids' | 'withdrawnIds' | 'isPaused' | 'postponedUntilMs' | 'bytes' | 'limit' | 'lastOrdinal'>;
 
 export function isVersion2(state: AnyQueue): state is QueueState {

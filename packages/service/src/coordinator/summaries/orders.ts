@@ -7,8 +7,14 @@ import type { OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import type { WriteSummary } from './summary.js';
 
-/** Carries out an order, and returns the number of tasks that it has changed. */
-export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Fields) => Promise<number>;
+interface OrderAnswer {
+  /** The number of tasks that the order has changed. */
+  readonly changed: number;
+  /** The task that it has found. */
+  readonly task?: object | undefined;
+}
+
+export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Fields) => Promise<OrderAnswer>;
 
 /** The things with which the reporter of a machine takes orders. */
 interface OrderTaker {
@@ -19,7 +25,7 @@ interface OrderTaker {
   /** The znode of this reporter. */
   readonly znode: Stat;
   readonly writeSummary: WriteSummary;
-  execute(order: Fields): Promise<number>;
+  execute(order: Fields): Promise<OrderAnswer>;
 }
 
 /** @throws the signal's reason, or the error of a request. */
@@ -52,7 +58,7 @@ async function carryOut({ client, logger, path, execute }: OrderTaker, text: str
   if (order.format !== SUMMARY_FORMAT) throw new Error(`this instance takes only orders of format ${SUMMARY_FORMAT}: upgrade its Quorate`);
   // This process may have stood still since it has taken the order.
   client.leaseSignal.throwIfAborted();
-  const changed = await execute(order);
-  logger.info({ path, order, changed }, `the order ${order.command} of the dashboard was carried out`);
-  return { changed };
+  const answer = await execute(order);
+  if (order.command !== 'find') logger.info({ path, order, ...answer }, `the order ${order.command} of the dashboard was carried out`);
+  return answer;
 }

@@ -84,6 +84,7 @@ function beginRun(state: QueueState, task: StoredTask, worker: WorkerEntry, now:
   enter(state, 'running', task, now);
   if (hasPermit) reserve(state.startsInWindow);
   worker.isReserved = isAlone;
+  state.lastStartAtMs = now;
   worker.runs.set(++state.lastToken, { sequence: task.sequence, hasPermit, isUnannounced: deaths > 0, isAlone, hasClosed: false });
 }
 

@@ -39,6 +39,8 @@ export interface QueueState extends MemberTable<WorkerEntry>, RoomState, TasksBy
   /** The ordinal of the task that was rejected last. */
   lastRejected: number;
   lastToken: number;
+  /** The time at which a worker was last given a task, for the dashboard. */
+  lastStartAtMs: number;
   /** The sum of the sizes of all tasks, as `bytesMax` counts them. */
   bytes: number;
   /** The heap of the contents of tasks, and of errors, results and notices. */
@@ -201,6 +203,7 @@ export function emptyQueue(): QueueState {
     lastOrdinal: 0,
     lastRejected: 0,
     lastToken: 0,
+    lastStartAtMs: 0,
     bytes: 0,
     heapBytes: 0,
     usedIdBytes: 0,

@@ -55,12 +55,15 @@ export class FencingTokens {
     return token;
   }
 
+  warnOfFall(fencingToken: number, earlier: number): void {
+    this.#logger.warn({ fencingToken, earlier }, `fencing tokens have begun anew, at ${fencingToken} after ${earlier}: ${RAISE_TOKENS}`);
+  }
+
   #warnIfFallen(client: Client, token: number): void {
     const { own, earlier } = this.#greatest;
     if (client !== this.#greatest.client) this.#greatest = { client, own: 0, earlier: Math.max(own, earlier) };
     if (token <= this.#greatest.earlier) {
-      const fields = { fencingToken: token, earlier: this.#greatest.earlier };
-      this.#logger.warn(fields, `fencing tokens have begun anew, at ${token} after ${fields.earlier}: ${RAISE_TOKENS}`);
+      this.warnOfFall(token, this.#greatest.earlier);
       this.#greatest.earlier = 0;
     }
     this.#greatest.own = Math.max(this.#greatest.own, token);

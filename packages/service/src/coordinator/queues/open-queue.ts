@@ -34,6 +34,8 @@ export class OpenQueue implements Registered {
   readonly isolated: Isolation;
   readonly submitter: TaskSubmitter;
   readonly results: Results;
+  /** The greatest fencing token that a run has got here. */
+  greatestToken = 0;
   readonly #context: Context;
   readonly #workers = new Set<Worker>();
 

@@ -17,6 +17,7 @@ import { isAwaited } from './machine/waiters.js';
 import type { OpenQueue, QueueMember } from './open-queue.js';
 import { RejectedSearch } from './rejected-search.js';
 import { RunReports } from './run-reports.js';
+import { RunTokens } from './run-tokens.js';
 import { type AnyQueue, isVersion2, viewOf } from './view.js';
 import type { TaskRun, WorkerConfig } from './worker.js';
 
@@ -51,6 +52,7 @@ export class WorkerSession {
   readonly #parts: SessionParts;
   readonly #runs = new Map<number, AssignedRun>();
   readonly #reports: RunReports;
+  readonly #tokens: RunTokens;
   readonly #search: RejectedSearch;
   readonly #notifier: FailureNotifier | undefined;
   /** True if the queue was last told that this worker lags. */
@@ -60,6 +62,7 @@ export class WorkerSession {
     const parts = { context, queue, config, member, live: new LiveRuns(context, member, config.rules.timeoutMs) };
     this.#parts = parts;
     this.#reports = new RunReports(parts);
+    this.#tokens = new RunTokens(context, queue, member);
     this.#search = new RejectedSearch(context.sessions.clock, member, config.schema);
     this.#notifier = config.onFailed && new FailureNotifier(parts);
     if (config.onFailed !== undefined && !isVersion2(member.state)) queue.log.notYet('onFailed', 'its calls are put off');
@@ -145,11 +148,16 @@ export class WorkerSession {
       withdrawn: undefined,
       isAwaited: false,
     };
+    const begin = (isTokenUsable: boolean): void => {
+      if (run.stage !== 'assigned') return;
+      if (!isTokenUsable) this.#giveBack(run);
+      else if (isAlone) void this.#startAlone(run);
+      else if (isUnannounced) void this.#announce(run);
+      else this.#startSoon(run);
+    };
     this.#runs.set(token, run);
     if (live.isStopped) this.#giveBack(run);
-    else if (isAlone) void this.#startAlone(run);
-    else if (isUnannounced) void this.#announce(run);
-    else this.#startSoon(run);
+    else this.#tokens.judge(token, begin);
     return run;
   }
 

@@ -9,6 +9,7 @@ import type { StopCause } from '../runs/ends.js';
 import type { RetryOptions, RetryRules } from '../runs/retries.js';
 import type { FailedTask } from './failure-notifier.js';
 import type { OpenQueue } from './open-queue.js';
+import { tokenAtJoin } from './run-tokens.js';
 import { WorkerSession } from './worker-session.js';
 
 /** The pause after the worker could not join, in milliseconds. */
@@ -126,8 +127,12 @@ export class Worker implements QueueWorker {
     const { signal } = this.#retiring;
     const { concurrency: slots, rules, bounds, failedMax } = this.#config;
     const member = await this.#queue.group.enter();
+    const fencingToken = await tokenAtJoin(this.#context, this.#queue, member).catch((error) => {
+      member.end(error);
+      throw error;
+    });
     if (signal.aborted) return member.end(signal.reason);
-    const { name, fencingToken } = member.znode;
+    const { name } = member.znode;
     const settings = {
       ...this.#context.instance,
       slots,

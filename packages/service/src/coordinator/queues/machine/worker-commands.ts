@@ -53,6 +53,11 @@ export const workerCommands = {
     onWorkersChanged(state, context);
   },
 
+  /** Lets later runs have tokens above the first one of a new epoch. */
+  raiseTokens(state: QueueState, floor: number) {
+    state.lastToken = Math.max(state.lastToken, floor);
+  },
+
   /** Gives a worker no task while its replica is behind. */
   lag(state: QueueState, { member, isLagging }: { member: string; isLagging: boolean }, context: QueueContext) {
     const worker = state.members.get(member);

@@ -23,5 +23,5 @@ export { BACKUP_MAGIC as MACHINE_BACKUP_MAGIC, hasMachineHistory, machineOfMark 
 export { budgetOfProcess } from './process-budget.js';
 export type { MemberHost } from './zab/member-options.js';
 export { examineMachine, historyOf } from './zab/stored-machine.js';
-export { machineDeletion, ON_HALF_DELETED } from './znodes/deletion.js';
+export { hasLostLog, machineDeletion, ON_HALF_DELETED } from './znodes/deletion.js';
 export { ZnodeCaller } from './znodes/znode-caller.js';

@@ -283,3 +283,71 @@ describe('jobs', () => {
     expect(await dashboard.job()).toMatchObject({ isOverdue: true, requestedAtMs: undefined });
   });
 });
+
+describe('one task', () => {
+  test('is found by its id in any state, also beyond the summary, and can be cancelled', async () => {
+    const { world, queue, dashboard } = await withFailed(30);
+    queue.work(({ signal }) => world.sleep(Infinity, signal));
+    const added = await world.settled(Promise.all([queue.add('a'), queue.add('b'), queue.add('c', { delayMs: 60_000 })]));
+    await world.pass(100);
+    expect(await dashboard.call('task', { id: 't0' })).toMatchObject({ state: 'failed', cause: expect.stringContaining('no trees') });
+    expect(await dashboard.refusal('cancel-task', { id: 't0' })).toMatchObject({ code: 'NOT_FOUND' });
+    for (const expected of [{ state: 'deferred' }, { state: 'waiting', data: '"b"' }, { state: 'running', instance }]) {
+      const id = added.pop()?.id;
+      expect(await dashboard.call('task', { id })).toMatchObject({ id, ...expected });
+      expect(await dashboard.call('cancel-task', { id })).toEqual({ changed: 1 });
+      expect(await dashboard.refusal('task', { id })).toMatchObject({ code: 'NOT_FOUND' });
+    }
+    expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, failed: 30 });
+  });
+
+  test('needs a valid id, and few searches run at a time', async () => {
+    const { world, dashboard } = await withFailed(1);
+    for (const route of ['task', 'cancel-task'])
+      for (const id of [undefined, '', 7, 'x'.repeat(1_001)])
+        expect(await dashboard.refusal(route, { id })).toMatchObject({ code: 'BAD_REQUEST' });
+    const searches = await world.settled(Promise.allSettled(Array.from({ length: 9 }, () => dashboard.inspector.task(PATH, 't0'))));
+    expect(searches.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: { code: 'UNAVAILABLE' } }]);
+  });
+});
+
+describe('the first page warns', () => {
+  /** Returns the warnings of a dashboard for which some more time has passed. */
+  async function warningsAfter(world: World, ms: number): Promise<string[]> {
+    await world.pass(2_000);
+    const { blueprint } = world.operator;
+    const clock = { ...blueprint.clock, wallNow: () => world.nowMs + ms };
+    const warnings = await world.settled(new Inspector(() => ({ ...blueprint, clock }), '/quorate').warnings());
+    return warnings.map(({ text, advice, queue }) => `${queue} ${text} ${advice}`);
+  }
+
+  test('of failed tasks, until they have gone', async () => {
+    const { world, queue } = await withFailed(2);
+    expect(await warningsAfter(world, 0)).toEqual([expect.stringContaining(`${PATH} The queue "q" has 2 failed tasks.`)]);
+    await world.settled(queue.clear('failed'));
+    expect(await warningsAfter(world, 1e9)).toEqual([]);
+  });
+
+  test('of a queue that stands still, unless it is paused or waits for its rate', async () => {
+    const world = await World.start();
+    const { queue } = await openQueue(world, { limit: { rate: { count: 1, perMs: 100_000 } } });
+    await world.settled(Promise.all([queue.add('a'), queue.add('b')]));
+    expect(await warningsAfter(world, 55_000)).toEqual([]);
+    expect(await warningsAfter(world, 60_000)).toEqual([expect.stringMatching(/stands still.*no worker/)]);
+    queue.work(({ signal }) => world.sleep(Infinity, signal));
+    expect(await warningsAfter(world, 397_000)).toEqual([]);
+    await world.settled(queue.add('c'));
+    expect(await warningsAfter(world, 397_000)).toEqual([expect.stringMatching(/stands still.*may hang/)]);
+    await world.settled(queue.pause());
+    expect(await warningsAfter(world, 1e9)).toEqual([]);
+  });
+
+  test.each(['queue', 'limiter'])('of a %s whose memory is nearly full', async (kind) => {
+    const world = await World.start();
+    for (const mib of [69, 70]) {
+      const summary = { format: 1, name: 'n', memory: { bytes: mib * 2 ** 20, bytesMax: 100 * 2 ** 20 } };
+      await world.settled(world.operator.create(`/quorate/${kind}s/${mib}/summary`, JSON.stringify(summary), { parents: true }));
+    }
+    expect(await warningsAfter(world, 0)).toEqual([expect.stringContaining(`The ${kind} "n" takes 70 of the 100 MiB`)]);
+  });
+});

@@ -18,6 +18,7 @@ import { type Acl, CreateMode, decodeUtf8, isZooKeeperError, joinPath } from '@q
 import { persevere, untilGone } from '@quorate/recipes/internal';
 import type { CallerCore } from '../core/callers/caller-core.js';
 import { canAnswer, type Head, type ZnodeLayout } from '../core/znode-layout.js';
+import { LOSS_CAUSES } from './deletion.js';
 import { type Access, inGeneration, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
 import { carry } from './window.js';
 
@@ -224,5 +225,5 @@ export class CallerSession {
 }
 
 function damage(fact: string): Error {
-  return new Error(`${fact}. Somebody has changed its znodes, or the servers have lost data`);
+  return new Error(`${fact}. ${LOSS_CAUSES}`);
 }

@@ -7,8 +7,10 @@
  * A tool that deletes a subtree takes the znodes in an order of its own, and may stop halfway. No
  * new replica could read what is left. So a replica of a disposable machine completes the deletion.
  */
-import { type Client, MultiError, type Operation, unless, withSignals } from '@quorate/client/internal';
+import { type Client, MultiError, type Operation, unless } from '@quorate/client/internal';
 import { baseNameOf, joinPath } from '@quorate/protocol/internal';
+import { onOneConnection } from '@quorate/recipes/internal';
+import { isMachineError } from '../core/machine-error.js';
 import { entriesOf, type Head, type Position, pieceNamed, ZnodeLayout } from '../core/znode-layout.js';
 import { childrenOf, DELETES_MAX, headOf, type Route } from './requests.js';
 
@@ -20,18 +22,25 @@ export const ON_HALF_DELETED = Symbol('onHalfDeleted');
 
 export type OnHalfDeleted = (lost: string) => void;
 
+export const LOSS_CAUSES = 'Somebody has changed its znodes, or the servers have lost data';
+
+/** Returns true if a replica or a caller has stopped because the log that it knew has gone. */
+export function hasLostLog(error: unknown): boolean {
+  return isMachineError(error, 'FAILED') && error.message.includes(LOSS_CAUSES);
+}
+
 /** Returns work that deletes a machine. If it is repeated, it spares one that was created anew. */
 export function machineDeletion(path: string, acl: Route['acl']): (client: Client, signal: AbortSignal) => Promise<void> {
   const layout = new ZnodeLayout(path);
   let doomed: { readonly head: Head | undefined } | undefined;
+  const remove = async (route: Route): Promise<void> => {
+    await route.client.sync('/', route.once);
+    doomed ??= { head: await headOf(route) };
+    if (doomed.head !== undefined) await deleteHead(route, doomed.head.id);
+    await sweep(route, [path]);
+  };
   return (client, signal) =>
-    withSignals([signal, client.connectionSignal], async (either) => {
-      const route: Route = { client, layout, acl, once: { retry: false, signal: either } };
-      await client.sync('/', route.once);
-      doomed ??= { head: await headOf(route) };
-      if (doomed.head !== undefined) await deleteHead(route, doomed.head.id);
-      await sweep(route, [path]);
-    });
+    onOneConnection(client, (bound) => remove({ client, layout, acl, once: { ...bound, retry: false } }), { signal });
 }
 
 /**

@@ -226,7 +226,7 @@ export class Coordinator implements AsyncDisposable {
     options.signal?.throwIfAborted();
     const queue = this.#queues.get(name);
     await this.#answer(unlessAborted(queue.group.replica.ready(), options));
-    return queueOf(this.#context, queue, settings, () => this.#checkOpen());
+    return queueOf({ context: this.#context, queues: this.#queues, checkOpen: () => this.#checkOpen() }, queue, settings);
   }
 
   /**

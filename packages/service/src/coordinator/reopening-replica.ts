@@ -6,11 +6,13 @@ import { pause, unlessAborted, waitFor, withSignals } from '@quorate/client/inte
 import {
   type ArgumentsOf,
   ASK_OWN_REPLICA,
+  hasLostLog,
   isMachineError,
   type Machine,
   type MachineOptions,
   type MachineReplica,
   type Observation,
+  ON_HALF_DELETED,
   observe,
   openMachine,
   QUERIES,
@@ -28,6 +30,9 @@ import { textOf } from './runs/failure.js';
 /** The pause before a replica is opened again. It doubles with each failure. */
 const PAUSE_MS = 250;
 const PAUSE_MS_MAX = 30_000;
+
+/** The number of attempts to open a machine that is being deleted. */
+const ATTEMPTS_MAX = 10;
 
 /** These machines keep limits of their own, and a command that frees something must never fail. */
 const OPTIONS: MachineOptions = {
@@ -67,7 +72,7 @@ export interface MachineSpec<State, C, Q = unknown> {
 interface Link<State, C> {
   readonly ready: Promise<Submitter<C>>;
   readonly opened: Promise<OpenReplica<State, C>>;
-  caller?: ZnodeCaller<State, C>;
+  caller?: ZnodeCaller<State, C> | undefined;
   /** The replica. It may be there before the caller has handed over. */
   adopted?: OpenReplica<State, C>;
   /** The result of `ready`. */
@@ -124,6 +129,11 @@ export class ReopeningReplica<State, C, Q = unknown> {
         ? "an instance with Quorate 0.4, or with the option compatibleWith: '0.4', has it open. Upgrade or stop those instances"
         : "this coordinator has the option compatibleWith: '0.4'. Remove that option from all instances";
     throw new RecipeError('CONFLICT', `${what} cannot be used yet with ${this.#spec.subject}, and nothing was done: ${cause}`);
+  }
+
+  /** Lets `version` give an answer before `ready`. */
+  expectVersion(version: number): void {
+    this.#lastVersion ||= version;
   }
 
   /** Resolves when calls can be made. */
@@ -203,7 +213,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const connect = async (): Promise<Submitter<C>> => {
       await (pauseMs > 0 && pause(clock, pauseMs, { signal }));
       signal.throwIfAborted();
-      const target = await (this.#needsState ? this.#openReplica(link, signal) : this.#openCaller(link));
+      const target = await this.#reach(link);
       this.problem = undefined;
       return target as Submitter<C>;
     };
@@ -217,6 +227,20 @@ export class ReopeningReplica<State, C, Q = unknown> {
       (error) => pauseMs > 0 && this.#replace(link, error, Math.min(2 * pauseMs, PAUSE_MS_MAX)),
     );
     return link;
+  }
+
+  /** Opens a replica or a caller. If the machine is deleted meanwhile, it opens the next one. */
+  async #reach(link: Link<State, C>): Promise<MachineReplica<State, C> | ZnodeCaller<State, C>> {
+    const { signal } = this.#closing;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await (this.#needsState ? this.#openReplica(link, signal) : this.#openCaller(link));
+      } catch (error) {
+        if (!hasLostLog(error) || link.adopted !== undefined || attempt === ATTEMPTS_MAX) throw error;
+      }
+      link.caller = undefined;
+      await pause(this.#context.sessions.clock, PAUSE_MS, { signal });
+    }
   }
 
   async #openCaller(link: Link<State, C>): Promise<ZnodeCaller<State, C>> {
@@ -241,7 +265,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const { sessions, compatibleWith } = this.#context;
     const { machine: newest, path } = this.#spec;
     const machine = compatibleWith === undefined ? newest : ((newest.previous ?? newest) as typeof newest);
-    link.adopted = this.#adopt(link, await openMachine(sessions.current, path, machine, { ...this.#options, signal }));
+    const options = { ...this.#options, signal, [ON_HALF_DELETED]: this.#onHalfDeleted };
+    link.adopted = this.#adopt(link, await openMachine(sessions.current, path, machine, options));
     return link.adopted.replica;
   }
 
@@ -282,6 +307,11 @@ export class ReopeningReplica<State, C, Q = unknown> {
     this.problem = problem;
     this.#link = this.#open(pauseMs);
   }
+
+  readonly #onHalfDeleted = (lost: string): void => {
+    const { path, subject } = this.#spec;
+    this.#context.logger.error({ path }, `${subject} begins empty, because somebody has begun to delete its znodes: ${lost} is missing`);
+  };
 
   readonly #explain = (cause: unknown): never => {
     const { subject } = this.#spec;

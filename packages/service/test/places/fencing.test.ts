@@ -31,13 +31,20 @@ async function open(where: Where, options: CoordinatorOptions = {}, warnings: st
 
 const tokenOf = (coordinator: Coordinator): Promise<number> => coordinator.locks.request('a', ({ fencingToken }) => fencingToken);
 
+/** Runs many tasks in few txns, so that the queue counts faster than the zxids. */
+async function taskTokens(coordinator: Coordinator): Promise<number[]> {
+  const queue = await coordinator.queue<null>('a');
+  await using _worker = queue.work(({ fencingToken }) => fencingToken, { concurrency: 100 });
+  return (await Promise.all(Array.from({ length: 100 }, () => queue.run(null)))) as number[];
+}
+
 /** Starts a service, takes a token of each kind, and stops it. */
 async function tokensOfOneRun(where: Where, options?: CoordinatorOptions): Promise<number[]> {
   await using coordinator = await open(where, options);
   const lock = await tokenOf(coordinator);
   const term = await new Promise<number>((resolve) => coordinator.lead('a', ({ fencingToken }) => resolve(fencingToken)));
   const run = await new Promise<number>((resolve) => coordinator.job('a', '* * * * * *', ({ fencingToken }) => resolve(fencingToken)));
-  return [lock, term, run];
+  return [lock, term, run, ...(await taskTokens(coordinator))];
 }
 
 /** Takes a token as a process of 0.3.0 does: the zxid of a write over the machine's socket. */
@@ -129,6 +136,7 @@ describe('the tokens of join', () => {
 
   test('rise when a service without volumes starts again, and keep their order beside a plain guest', async () => {
     const before = await Promise.all((await placesOf(3)).map((where) => open(where)));
+    const earlierTasks = await taskTokens(before[0] as Coordinator);
     const tokens: number[] = [];
     for (const coordinator of before) {
       tokens.push(await tokenOf(coordinator));
@@ -136,6 +144,7 @@ describe('the tokens of join', () => {
     }
     const places = await placesOf(3);
     const after = await Promise.all(places.map((where) => open(where)));
+    expectRising([...earlierTasks, ...(await taskTokens(after[0] as Coordinator))]);
     for (const coordinator of after) tokens.push(await tokenOf(coordinator));
     for (const { join } of places) tokens.push(await plainToken(join.dataDir), await tokenOf(after[0] as Coordinator));
     expectRising(tokens);
@@ -181,6 +190,19 @@ describe('the tokens of separate servers', () => {
     await expect(open(`127.0.0.1:${port}`, { minFencingToken: 1 })).rejects.toThrow('quorate serve --min-fencing-token');
   });
 
+  test('are raised by minFencingToken for a worker whose session outlasts the restart', async () => {
+    const [port = 0] = await freePorts(1);
+    const config = { dataDir: newDirectory(), autocreate: true, tickTimeMs: 2_000 };
+    const server = await serve(port, config);
+    await using coordinator = await open(`127.0.0.1:${port}`, { sessionTimeoutMs: 40_000 });
+    const queue = await coordinator.queue('a');
+    queue.work(({ fencingToken }) => fencingToken);
+    await queue.run(null);
+    await server.close();
+    await serve(port, { ...config, minFencingToken: 2e15 });
+    expect(await queue.run(null)).toBeGreaterThanOrEqual(2e15);
+  });
+
   test('rise after a restore, although the lost history had more elections', async () => {
     const [port = 0, adminPort = 0] = await freePorts(2);
     const config = { dataDir: newDirectory(), autocreate: true, admin: { port: adminPort, unrestricted: true } };
@@ -190,7 +212,7 @@ describe('the tokens of separate servers', () => {
       if (start === 3) await formatStore((config.dataDir = newDirectory()), 'shop', backup);
       await using _server = await serve(port, config);
       await using coordinator = await open(`127.0.0.1:${port}`);
-      tokens.push(await tokenOf(coordinator));
+      tokens.push(await tokenOf(coordinator), ...(await taskTokens(coordinator)));
       backup ??= new Uint8Array(await (await fetch(`http://127.0.0.1:${adminPort}/commands/snapshot`)).arrayBuffer());
     }
     expectRising(tokens);

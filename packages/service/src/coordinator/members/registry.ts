@@ -1,4 +1,4 @@
-/** The queues, or the limiters, that a coordinator has open. Each stays until it closes. */
+/** The queues, or the limiters, that a coordinator has open. */
 import { RecipeError } from '@quorate/recipes';
 import type { NamedReplica } from '../lag.js';
 import { quoted } from '../names.js';
@@ -63,8 +63,13 @@ export class Registry<Open extends Registered> {
     }
     const made = this.#make(name);
     this.#byName.set(name, made);
-    made.group.replica.ready().catch(() => this.#byName.delete(name));
+    made.group.replica.ready().catch(() => this.#byName.get(name) === made && this.drop(name));
     return made;
+  }
+
+  /** Forgets one that is closed, or has failed. */
+  drop(name: string): void {
+    this.#byName.delete(name);
   }
 
   async leave(reason: RecipeError): Promise<void> {

@@ -1,5 +1,6 @@
 /** A queue as this instance has it open. Its producers and workers share one caller or replica. */
-import type { RecipeError } from '@quorate/recipes';
+import { machineDeletion } from '@quorate/machine/internal';
+import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
@@ -36,6 +37,8 @@ export class OpenQueue implements Registered {
   readonly results: Results;
   /** The greatest fencing token that a run has got here. */
   greatestToken = 0;
+  /** True if this instance has closed it in order to delete it. */
+  isDropped = false;
   readonly #context: Context;
   readonly #workers = new Set<Worker>();
 
@@ -65,6 +68,24 @@ export class OpenQueue implements Registered {
 
   forget(worker: Worker): void {
     this.#workers.delete(worker);
+  }
+
+  /** @param onDropped is called if no worker needs the queue here. It would begin a new one. */
+  async delete(onDropped: () => void, signal: AbortSignal | undefined): Promise<void> {
+    const { sessions, acl } = this.#context;
+    const { replica, spec } = this.group;
+    await replica.flushed();
+    signal?.throwIfAborted();
+    if (this.#workers.size === 0 && !this.isDropped) {
+      const reason = new RecipeError('DISPOSED', `${spec.subject} is being deleted`);
+      this.isDropped = true;
+      onDropped();
+      this.results.close(reason);
+      await replica.close(reason);
+    }
+    await sessions.run(machineDeletion(spec.path, acl), signal);
+    // This waits for the next queue, so that no later call goes to the deleted one.
+    if (!this.isDropped) await replica.until('isPaused', undefined, signal);
   }
 
   retire(reason: RecipeError): void {

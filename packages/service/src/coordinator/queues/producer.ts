@@ -56,12 +56,12 @@ interface Origin {
 
 export class Producer {
   readonly #clock: Clock;
-  readonly #queue: OpenQueue;
+  readonly #queue: () => OpenQueue;
   readonly #settings: ProducerSettings;
   /** The end of the newest check by a schema that answers later. Tasks behind it wait. */
   #checked: Promise<unknown> | undefined;
 
-  constructor(context: Context, queue: OpenQueue, settings: ProducerSettings) {
+  constructor(context: Context, queue: () => OpenQueue, settings: ProducerSettings) {
     this.#clock = context.sessions.clock;
     this.#queue = queue;
     this.#settings = settings;
@@ -69,7 +69,7 @@ export class Producer {
 
   add(input: unknown, options: AddOptions | undefined, origin: Origin): Promise<AddedTask> {
     return new Promise((resolve, reject) => {
-      const subject = `a task of ${this.#queue.group.spec.subject}`;
+      const subject = `a task of ${this.#queue().group.spec.subject}`;
       const data = jsonOf(subject, input);
       if (data.length > DATA_LENGTH_MAX) {
         const fact = `${subject} has ${data.length} characters as JSON, and may have ${DATA_LENGTH_MAX}`;
@@ -80,7 +80,7 @@ export class Producer {
       const accept = (result: SchemaResult<unknown>): void => {
         outputOf(`${subject}, as JSON,`, result);
         options?.signal?.throwIfAborted();
-        this.#queue.submitter.add({ task, bytes, capacity: this.#settings, resolve, reject });
+        this.#queue().submitter.add({ task, bytes, capacity: this.#settings, resolve, reject });
       };
       const result = validate(subject, this.#settings.schema, JSON.parse(data));
       if (this.#checked === undefined && !(result instanceof Promise)) return accept(result);
@@ -133,7 +133,7 @@ export class Producer {
       ...(attempts !== undefined && { attempts }),
       ...(backoff && { backoff: { firstMs, maxMs } }),
     };
-    this.#queue.group.replica.requireVersion(2, `the option ${Object.keys(rules)[0]} of add`);
+    this.#queue().group.replica.requireVersion(2, `the option ${Object.keys(rules)[0]} of add`);
     return rules;
   }
 }

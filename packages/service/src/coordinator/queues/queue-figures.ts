@@ -38,6 +38,7 @@ export function figuresReader({ sessions, logger }: Context, { replica, spec }: 
   // A failure to open goes to the caller of `queue`.
   replica.ready().then(follow, () => {});
   return () => {
+    if (signal.aborted) return undefined;
     const reading = replica.current === undefined ? summarized : readingOf(viewOf(replica.current.state));
     const nowMs = sessions.clock.wallNow();
     return reading && { ...reading.counts, isPaused: reading.isPaused, oldestMs: Math.max(0, nowMs - (reading.oldestAtMs ?? nowMs)) };

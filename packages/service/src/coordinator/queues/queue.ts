@@ -5,10 +5,11 @@ import { KEY_LENGTH_MAX, TASK_STATES, type TaskCounts, type TaskState } from '@q
 import { type AbortOptions, signalOf } from '../arguments.js';
 import type { Context } from '../context.js';
 import { boundsOf, type Limit, UNBOUNDED } from '../limits/limit.js';
+import type { Registry } from '../members/registry.js';
 import { RETRY_OPTIONS, retryRulesOf } from '../runs/retries.js';
 import { allTasks, firstTasks, infoOf, type TaskInfo } from './listing.js';
 import type { Sweep } from './machine/queue-machine.js';
-import type { OpenQueue } from './open-queue.js';
+import type { OpenQueue, QueueGroup } from './open-queue.js';
 import { type AddOptions, Producer, type ProducerSettings } from './producer.js';
 import { resultOf } from './results.js';
 import type { AddedTask } from './task-submitter.js';
@@ -73,6 +74,11 @@ export interface Queue<T, Input = T, Result = unknown> {
   list(state: TaskState, options?: AbortOptions & { readonly limit?: number | undefined }): Promise<TaskInfo[]>;
   /** Yields the tasks that are in a state when the loop begins, unless they leave it first. */
   tasks(state: TaskState, options?: AbortOptions): AsyncIterableIterator<TaskInfo>;
+  /**
+   * Deletes the queue with all its tasks, and aborts those that run. A worker, another instance
+   * that has it open, or a further call begins an empty one.
+   */
+  delete(options?: AbortOptions): Promise<void>;
 }
 
 export type QueueSettings = ProducerSettings & Pick<WorkerConfig, 'bounds' | 'failedMax'> & Pick<QueueOptions, 'result'>;
@@ -98,29 +104,46 @@ export function queueSettingsOf(schema: StandardSchema, options: QueueOptions): 
   };
 }
 
-/** @param checkOpen throws RecipeError DISPOSED once the coordinator is closing. */
-export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: QueueSettings, checkOpen: () => void): Queue<T, Input> {
+interface QueueOwner {
+  readonly context: Context;
+  readonly queues: Registry<OpenQueue>;
+  /** @throws RecipeError DISPOSED once the coordinator is closing. */
+  checkOpen(): void;
+}
+
+export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, first: OpenQueue, settings: QueueSettings): Queue<T, Input> {
   const { sessions, telemetry } = context;
-  const { replica } = queue.group;
+  /** Returns the open queue. After a deletion, the next call opens it again. */
+  const queue = (): OpenQueue => {
+    if (!first.isDropped) return first;
+    const next = queues.get(first.name);
+    next.group.replica.expectVersion(first.group.replica.version);
+    return next;
+  };
+  const replica = (): QueueGroup['replica'] => queue().group.replica;
   const producer = new Producer(context, queue, settings);
 
   /** Makes a call after the tasks that were added before it. */
   const call = async <Result>(signal: AbortSignal | undefined, begin: () => Promise<Result>): Promise<Result> => {
     signal?.throwIfAborted();
-    queue.submitter.flush();
+    queue().submitter.flush();
     return sessions.paced(unlessAborted(begin(), { signal }).catch(sessions.explain));
   };
   const queryWith =
-    (signal: AbortSignal | undefined): typeof replica.query =>
+    (signal: AbortSignal | undefined): QueueGroup['replica']['query'] =>
     (name, args) =>
-      call(signal, () => replica.flushed().then(() => replica.query(name, args)));
+      call(signal, () =>
+        replica()
+          .flushed()
+          .then(() => replica().query(name, args)),
+      );
   const sweep = async (name: string, what: Sweep, options: AbortOptions | undefined): Promise<number> => {
     const signal = signalOf(name, options);
-    replica.requireVersion(2, `${name}()`);
+    replica().requireVersion(2, `${name}()`);
     let count = 0;
     for (let through: number | undefined; ; ) {
       const args = { ...what, through };
-      const step = await call(signal, () => replica.submit('sweep', args));
+      const step = await call(signal, () => replica().submit('sweep', args));
       count += step.count;
       if (step.isDone) return count;
       through = step.through;
@@ -129,23 +152,23 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
   const change = (name: 'cancel' | 'retry' | 'remove') => async (id: string, options?: AbortOptions) => {
     checkString('the id of a task', id);
     const signal = signalOf(name, options);
-    return id.length <= KEY_LENGTH_MAX && call(signal, () => replica.submit(name, id));
+    return id.length <= KEY_LENGTH_MAX && call(signal, () => replica().submit(name, id));
   };
 
   return {
     add: (data, options) =>
       sessions.paced(
-        telemetry.observe('queue.add', queue.name, () => {
+        telemetry.observe('queue.add', first.name, () => {
           const added = producer.add(data, options, { trace: telemetry.traceContext() });
           return typeof options?.signal?.throwIfAborted === 'function' ? unlessAborted(added, options).catch(sessions.explain) : added;
         }),
       ),
     async run(data, options) {
-      replica.requireVersion(2, 'run()');
+      replica().requireVersion(2, 'run()');
       const add = (waiter: string): Promise<AddedTask> =>
-        telemetry.observe('queue.add', queue.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
-      const answer = await sessions.paced(queue.results.wait(add, options?.signal).catch(sessions.explain));
-      return resultOf(answer, queue.group.spec.subject, settings.result);
+        telemetry.observe('queue.add', first.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
+      const answer = await sessions.paced(queue().results.wait(add, options?.signal).catch(sessions.explain));
+      return resultOf(answer, queue().group.spec.subject, settings.result);
     },
     work(work, options = {}) {
       checkFunction('the task of a worker', work);
@@ -155,7 +178,7 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
       checkWhole('concurrency', concurrency, 1, CONCURRENCY_MAX);
       const rules = retryRulesOf(options, { attempts: ATTEMPTS });
       checkOpen();
-      return queue.work({ ...settings, work: work as WorkerConfig['work'], onFailed, concurrency, rules });
+      return queue().work({ ...settings, work: work as WorkerConfig['work'], onFailed, concurrency, rules });
     },
     cancel: change('cancel'),
     retry: change('retry'),
@@ -165,8 +188,12 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
       checkOneOf('the state to clear', state, CLEARED_STATES);
       return sweep('clear', { action: 'remove', of: state }, options);
     },
-    pause: async (options) => call(signalOf('pause', options), () => replica.submit('pause', true)),
-    resume: async (options) => call(signalOf('resume', options), () => replica.submit('pause', false)),
+    pause: async (options) => call(signalOf('pause', options), () => replica().submit('pause', true)),
+    resume: async (options) => call(signalOf('resume', options), () => replica().submit('pause', false)),
+    async delete(options) {
+      const signal = signalOf('delete', options);
+      await call(signal, () => queue().delete(() => queues.drop(first.name), signal));
+    },
     isPaused: async (options) => queryWith(signalOf('isPaused', options))('isPaused', undefined),
     counts: async (options) => queryWith(signalOf('counts', options))('counts', undefined),
     async find(id, options) {
@@ -185,7 +212,7 @@ export function queueOf<T, Input>(context: Context, queue: OpenQueue, settings: 
     async *tasks(state, options) {
       checkOneOf('the state of a task', state, TASK_STATES);
       const query = queryWith(signalOf('tasks', options));
-      replica.requireVersion(2, 'tasks()');
+      replica().requireVersion(2, 'tasks()');
       yield* allTasks(query, state);
     },
   };

@@ -6,23 +6,25 @@
  *                   tasksMax, bytesMax, deferred, errors, caller, too-small, join, and upgrade,
  *                   which builds 0.4.0. Other states: keys, own-machine. Numbers of things: jobs,
  *                   values, sessions, queues, limiters, machines, locks, permits
+ *     --heap N      another heap in MB. A smaller one is full sooner
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
-import { chosen, command } from '../../harness/command-line.ts';
+import { chosen, command, whole } from '../../harness/command-line.ts';
 import { PARTS, PROGRAM } from './parts.ts';
 import { Site } from './site.ts';
 
 await command(async () => {
-  const { only } = parseArgs({ options: { only: { type: 'string', multiple: true } } }).values;
+  const { only, heap } = parseArgs({ options: { only: { type: 'string', multiple: true }, heap: { type: 'string', default: '256' } } }).values;
   const names = chosen('only', only, Object.keys(PARTS));
+  const heapMib = whole('heap', heap, 96);
   const failed: string[] = [];
   await inTemporaryFolder(async (folder) => {
     const program = await bundle(PROGRAM, { folder });
     for (const name of names) {
       console.log(name);
       const beganMs = performance.now();
-      await using site = new Site(program, folder);
+      await using site = new Site({ program, folder, heapMib });
       await PARTS[name]?.(site).catch((error) => {
         failed.push(name);
         console.log(`  FAILED: ${error.message}`);

@@ -22,7 +22,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   several: (site) => tryBacklog(site, 'large', { names: ['a', 'b', 'c', 'd', 'e'] }),
   flood: (site) => tryBacklog(site, 'large', { isFlood: true, refusal: /^FULL: .*on their way/ }),
   tasksMax: (site) => tryBacklog(site, 'tiny', { tasksMax: 5_000, refusal: /^FULL: .*tasksMax of 5000/ }),
-  bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: 100 * 2 ** 20, refusal: /^FULL: .*bytesMax/ }),
+  bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: (site.heapMib / 3) << 20, refusal: /^FULL: .*bytesMax/ }),
   deferred: (site) => tryDeferred(site, 'deferred'),
   errors: (site) => tryDeferred(site, 'usual'),
   caller: tryLargerCaller,
@@ -71,7 +71,7 @@ async function tryLargerCaller(site: Site): Promise<void> {
 async function tryTooSmall(site: Site): Promise<void> {
   const first = await site.start();
   const added = refused(await first.call('fill', ONE, 'large'));
-  const small = await site.restart(first, { heapMib: 80 });
+  const small = await site.restart(first, { heapMib: 48 });
   const error = await small.call('counts', 'q').then(JSON.stringify, ({ code, message }) => `${code}: ${message}`);
   console.log(`  ${error}`);
   const [, heapMib, containerMib] = /^FULL: .*--max-old-space-size=(\d+).* (\d+) MiB/.exec(error) ?? assert.fail('no size is named');
@@ -82,7 +82,7 @@ async function tryTooSmall(site: Site): Promise<void> {
 /** The queue is larger than one that 0.4.0 could open with the small heap. */
 async function tryUpgrade(site: Site): Promise<void> {
   const old = await site.start({ ...LARGE, program: await releasedProgram(RELEASES['0.4.0'], PROGRAM, join(site.folder, 'release')) });
-  const added = refused(await old.call('fill', ONE, 'usual', { tasksMax: 100_000 }), /tasksMax/);
+  const added = refused(await old.call('fill', ONE, 'usual', { tasksMax: 440 * (site.heapMib - 32) }), /tasksMax/);
   await old.call('close');
   await drain(await site.restart(old), added);
 }

@@ -7,8 +7,6 @@ import type { Orders } from './instance.ts';
 
 export type Instance = Remote<Orders>;
 
-const HEAP_MIB = 256;
-
 const MANIFEST = readFileSync(new URL('../../../examples/deploy/kubernetes-join.yaml', import.meta.url), 'utf8');
 const CONTAINER_MIB = 1024 * Number(/limits: \{ memory: (\d+)Gi/.exec(MANIFEST)?.[1]);
 
@@ -22,16 +20,18 @@ export interface Start {
 
 export class Site {
   readonly folder: string;
+  readonly heapMib: number;
   readonly #program: string;
   readonly #instances: Instance[] = [];
 
-  constructor(program: string, parent: string) {
+  constructor({ program, folder, heapMib }: { readonly program: string; readonly folder: string; readonly heapMib: number }) {
+    this.heapMib = heapMib;
     this.#program = program;
-    this.folder = mkdtempSync(join(parent, 'site-'));
+    this.folder = mkdtempSync(join(folder, 'site-'));
   }
 
   async start(start: Start = {}): Promise<Instance> {
-    const { where = `file:${join(this.folder, 'data')}`, heapMib = HEAP_MIB, containerMib = CONTAINER_MIB } = start;
+    const { where = `file:${join(this.folder, 'data')}`, heapMib = this.heapMib, containerMib = CONTAINER_MIB } = start;
     const instance = new Remote<Orders>(start.program ?? this.#program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}` });
     this.#instances.push(instance);
     await instance.call('open', where, containerMib);

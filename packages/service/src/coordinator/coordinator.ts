@@ -106,17 +106,18 @@ export class Coordinator implements AsyncDisposable {
   }
 
   /** @internal The things that `quorate/dashboard` and an `Ensemble` read. */
-  get inspection(): Pick<Context, 'root' | 'logger'> & {
+  get inspection(): Pick<Context, 'root' | 'logger' | 'memory'> & {
     readonly ended: AbortSignal;
     readonly place: object;
     blueprint(): Client['blueprint'];
     sessionIds(): bigint[];
   } {
-    const { sessions, root, logger } = this.#context;
+    const { sessions, root, logger, memory } = this.#context;
     return {
       blueprint: () => sessions.client.blueprint,
       root,
       logger,
+      memory,
       ended: sessions.ended,
       place: this.#place,
       sessionIds: () => sessions.ids,

@@ -1,0 +1,73 @@
+/** Tests of replicas in a process with little memory. */
+import { expect, test } from 'vitest';
+import { MemoryBudget } from '../src/core/memory-budget.js';
+import { defineMachine, type MachineOptions, MEMORY, observe } from '../src/internal.js';
+import { MemoryLog, three } from './support/memory-log.js';
+import { settled } from './support/virtual-time.js';
+
+const MIB = 2 ** 20;
+const TEXT = 'x'.repeat(50_000);
+
+const notes = defineMachine({
+  name: 'notes',
+  initial: () => ({ all: [] as string[] }),
+  commands: { add: ({ all }, text: string) => all.push(text), clear: ({ all }) => all.splice(0).length },
+});
+
+function budgetOf(heapMib: number, containerMib = Infinity, hasServer = false): MemoryBudget {
+  return new MemoryBudget({ heapBytes: heapMib * MIB, containerBytes: containerMib * MIB, hasServer });
+}
+
+function within(budget: MemoryBudget, footprintOf?: () => number): MachineOptions {
+  return { [MEMORY]: { budget, footprintOf } } as MachineOptions;
+}
+
+test('the room is what the manual says', () => {
+  const budgets = [budgetOf(256), budgetOf(4_096, 1_024), budgetOf(4_096, 1_024, true)];
+  expect(budgets.map(({ roomBytes }) => roomBytes / MIB)).toEqual([100, 256, 96]);
+});
+
+test('a state is refused while it still opens with the same memory, and a smaller process learns what it needs', async () => {
+  const log = new MemoryLog();
+  const run = <T>(promise: Promise<T>) => settled(log.clock, promise).catch((error) => error);
+  const restored = (name: string, heapMib: number, options = {}) => {
+    const replica = log.open(notes, name, { ...within(budgetOf(heapMib)), ...options });
+    log.handlerOf(name).restore([...log.handlerOf('a').snapshot()]);
+    return replica;
+  };
+  const a = log.open(notes, 'a', within(budgetOf(16)));
+  let outcome = 0;
+  while (outcome < 50) outcome = await run(a.submit('add', TEXT));
+  expect(outcome).toMatchObject({ code: 'STATE_TOO_LARGE', mayHaveBeenApplied: false });
+  const { code, message } = await run(restored('small', 8).ready());
+  expect(code).toBe('STATE_TOO_LARGE');
+  expect(await run(restored('advised', Number(/size=(\d+)/.exec(message)?.[1])).ready())).toBeUndefined();
+  const count = await run(restored('same', 16, { stateBytesMax: 9 * MIB }).submit('add', TEXT));
+  expect(count).toBeGreaterThan(25);
+  expect(await run(a.submit('clear', undefined, { shrinks: true }))).toBe(count);
+});
+
+test('a snapshot that is larger than the container is not fetched', () => {
+  const log = new MemoryLog();
+  log.open(notes, 'a', within(budgetOf(4_096, 256)));
+  expect(() => log.handlerOf('a').beforeFetch?.(200 * MIB)).toThrow('needs at least 400 MiB');
+});
+
+test('a trusted machine has one copy, also of a large state, and migrates that very copy once', async () => {
+  const seen = { runs: 0, migrated: [] as unknown[] };
+  const migrate = (state: { all: string[] }) => seen.migrated[seen.migrated.push(state) - 1] as typeof state;
+  const commands = { ...notes.commands, count: () => void seen.runs++ };
+  const next = defineMachine({ name: 'notes', version: 2, previous: notes, initial: () => notes.initial(), commands, migrate });
+  const options = within(new MemoryBudget(), () => 1);
+  const { log, a: old, b, run } = three((name) => (name === 'a' ? (notes as typeof next) : next), options);
+  for (let count = 0; count < 10; count++) await run(b.submit('add', TEXT));
+  const before = observe(b).state;
+  await run(old.close());
+  await run(log.open(next, 'a', options).ready());
+  await run(b.submit('count'));
+  await log.pass(10);
+  log.reconnect('c', 'b');
+  await log.pass(60_000);
+  expect(observe(b).state).toBe(before);
+  expect([seen.runs, seen.migrated.length, log.warnings]).toEqual([3, 3, []]);
+});

@@ -1,0 +1,162 @@
+/** Tests of the room that queues and limiters have in the memory of their instances. */
+import { Registry } from 'prom-client';
+import { describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { UNBOUNDED } from '../src/coordinator/limits/limit.js';
+import { footprintOf } from '../src/coordinator/queues/machine/footprint.js';
+import { queueMachine } from '../src/coordinator/queues/machine/queue-machine.js';
+import type { Queue, QueueOptions } from '../src/index.js';
+import { type MemberOptions, World } from './support/world.js';
+
+const MIB = 2 ** 20;
+/** Ten of these take about a MiB. */
+const TEXT = 'x'.repeat(100_000);
+const FULL = { code: 'FULL', message: expect.stringContaining('--max-old-space-size') };
+
+async function join(world: World, roomMib: number, options?: MemberOptions) {
+  const member = await world.join(options);
+  Object.assign(member.coordinator.inspection.memory, { roomBytes: roomMib * MIB, bytesMax: 1.75 * roomMib * MIB });
+  return { ...member, open: (name = 'q', limits?: QueueOptions) => world.settled(member.coordinator.queue(name, undefined, limits)) };
+}
+
+/** Returns the number of tasks that a queue takes before it refuses. */
+async function fill(world: World, queue: Queue<unknown>, text = TEXT): Promise<number> {
+  for (let count = 0; count < 100; count++) {
+    const outcome = await world.failure(queue.add(text));
+    if (outcome === 'no failure') continue;
+    expect(outcome).toMatchObject(FULL);
+    return count;
+  }
+  return Infinity;
+}
+
+test.each([undefined, '0.4' as const])('a queue warns, refuses, and opens again (compatibleWith %s)', async (compatibleWith) => {
+  const world = await World.start();
+  const registry = new Registry();
+  const first = await join(world, 1, { compatibleWith, registry });
+  expect(await fill(world, await first.open())).toBe(9);
+  expect(first.log).toEqual([expect.stringContaining('MiB of memory')]);
+  expect((await registry.getSingleMetric('quorate_memory_used_ratio')?.get())?.values[0]?.value).toBeCloseTo(1, 1);
+  await world.settled(first.coordinator.close());
+  const { data } = await world.settled(world.operator.getData('/quorate/queues/q/summary'));
+  expect(JSON.parse(new TextDecoder().decode(data)).memory.bytesMax).toBeLessThan(MIB);
+  const queue = await (await join(world, 1, { compatibleWith })).open();
+  expect(await fill(world, queue)).toBe(0);
+  await world.settled(queue.cancel('quorate#1'));
+  expect(await fill(world, queue)).toBe(1);
+});
+
+test.each([
+  ['wide characters count twice', {}, `${TEXT}語`, 5],
+  ['a chosen limit stretches the room', { bytesMax: 9 * MIB }, TEXT, 14],
+])('%s', async (_, options, text, count) => {
+  const world = await World.start();
+  expect(await fill(world, await (await join(world, 1)).open('q', options), text)).toBe(count);
+});
+
+test('the smallest replica decides while it is there, and a caller does not', async () => {
+  const world = await World.start();
+  const [large, small, caller] = [await join(world, 2), await join(world, 1), await join(world, 0.25)];
+  await world.settled((await large.open()).pause());
+  (await small.open()).work(() => {});
+  await world.pass(1_000);
+  const queue = await caller.open();
+  expect(await fill(world, queue)).toBe(9);
+  await world.settled(small.coordinator.close());
+  await world.pass(1_000);
+  expect(await fill(world, queue)).toBe(11);
+});
+
+test('the machines of a process share its room, and a full one does not stop the others', async () => {
+  const world = await World.start();
+  const { open, coordinator } = await join(world, 2);
+  const [one, other] = [await open('one'), await open('other')];
+  expect(await fill(world, one)).toBeGreaterThan(15);
+  expect(await fill(world, other)).toBeLessThan(4);
+  expect(await world.settled(coordinator.limiter('l', { atOnce: 1 }).run(() => 'ran', { key: 'new' }))).toBe('ran');
+  await world.settled(one.clear('waiting'));
+  await world.pass(100);
+  expect(await fill(world, other)).toBeGreaterThan(10);
+});
+
+test('an instance that is too small says what it needs, and keeps its locks', async () => {
+  const world = await World.start();
+  const large = await join(world, 2);
+  await fill(world, await large.open());
+  await world.settled(large.coordinator.close());
+  const { coordinator } = await join(world, 0.5);
+  const held = coordinator.locks.request('l', async ({ signal }) => [await coordinator.queue('q').catch((error) => error), signal.aborted]);
+  expect(await world.settled(held)).toMatchObject([FULL, false]);
+  expect(coordinator.inspection.memory.use.footprints.bytes).toBe(0);
+});
+
+test.each(['add', 'lock', 'permit', 'job', 'value'] as const)('a flood of the kind %s is refused', async (kind) => {
+  const world = await World.start();
+  const { coordinator } = await join(world, 0.05);
+  const calls = {
+    add: async (name: string) => (await coordinator.queue('q')).add(name),
+    lock: (name: string) => coordinator.locks.request(name, () => {}),
+    permit: () => coordinator.limiter('l', { atOnce: 100 }).run(() => {}),
+    job: (name: string) => coordinator.job(name, '0 3 * * *', () => {}),
+    value: (name: string) => coordinator.value(name, z.string()),
+  };
+  const outcomes = await world.settled(Promise.allSettled(Array.from({ length: 100 }, async (_, at) => calls[kind](`n${at}`))));
+  expect(outcomes.at(-1)).toMatchObject({ reason: { code: 'FULL', message: expect.stringContaining('have fewer at a time') } });
+});
+
+describe('what a full queue has accepted stays within its memory', () => {
+  const ROOM = 200_000;
+  const failure = { error: '語'.repeat(300), stack: 'x'.repeat(2_000) };
+
+  function start(worker = {}) {
+    const state = queueMachine.initial();
+    const apply = (name: string, args: unknown) => Reflect.get(queueMachine.commands, name)(state, args, { now: 0, after() {}, cancel() {} });
+    const add = (task: object): boolean =>
+      typeof apply('add', { tasks: [{ data: '0', ...task }], tasksMax: 1e4, bytesMax: 1e9 })[0] === 'number';
+    const end = (name: string, args: object): void => {
+      while (state.running.size > 0) apply(name, { member: 'w', tokens: [...(state.members.get('w')?.runs.keys() ?? [])], ...args });
+      expect(footprintOf(state)).toBeLessThan(1.65 * ROOM);
+    };
+    apply('setRoom', { bytes: ROOM });
+    apply('join', { member: 'w', fencingToken: 0, slots: 1, attempts: 5, failedMax: 1e4, bounds: UNBOUNDED, ...worker });
+    return { state, apply, add, end };
+  }
+
+  test('if every task fails, and is given back to the byte', () => {
+    const { state, apply, add, end } = start();
+    add({ id: 'first' });
+    add({ id: '0', data: '"語"' });
+    for (let id = 0; add({ id: String(id), key: String(id), replace: true }); ) id++;
+    end('fail', { failure, pauseMs: 1 });
+    const failures = [...state.deferred.values()].map(({ extras }) => extras?.failure);
+    expect([failures[0], failures.at(-1)]).toEqual([failure, { error: '語'.repeat(50) }]);
+    apply('sweep', { action: 'remove', of: 'deferred' });
+    expect(footprintOf(state)).toBe(0);
+  });
+
+  test('if onFailed is slow', () => {
+    const { state, apply, add, end } = start({ onFailedSinceMs: 0 });
+    while (add({ data: 'x'.repeat(5_000) }));
+    do {
+      end('fail', { failure });
+      apply('takeNotices', { member: 'w', done: [...(state.members.get('w')?.notices.keys() ?? [])] });
+    } while (state.notices.size > 0);
+    expect(state.waiting.size).toBe(0);
+  });
+
+  test('if ids go on succeeding', () => {
+    const { state, add, end } = start();
+    for (let id = 0; id < 500; id++) {
+      expect(add({ id: String(id).padEnd(1_000), idLifetimeMs: 1 })).toBe(true);
+      end('succeed', {});
+    }
+    expect(state.usedIdBytes / ROOM).toBeCloseTo(0.6, 1);
+  });
+
+  test('if nobody fetches long results', () => {
+    const { state, add, end } = start();
+    for (let waiter = 0; waiter < 30; waiter++) add({ waiter: String(waiter) });
+    end('succeed', { result: { type: 'returned', json: 'x'.repeat(15_000) } });
+    expect([state.waiters.get('0'), state.waiters.get('29')]).toMatchObject([{ type: 'returned' }, { type: 'invalid' }]);
+  });
+});

@@ -17,6 +17,35 @@ async function startBusy(world: World, started: string[] = []) {
   return instance;
 }
 
+/** Starts an instance that can block for longer than its lease, and keeps its session. */
+async function startBlockable(world: World) {
+  let blockedMs = 0;
+  const clock: Clock = {
+    now: () => world.clock.now() + blockedMs,
+    wallNow: () => world.nowMs,
+    setTimer: (delayMs, task) => world.clock.setTimer(delayMs, task),
+    defer: (task) => world.clock.defer(task),
+  };
+  return { ...(await openQueue(world, {}, { client: { clock } })), block: () => (blockedMs += 3_200) };
+}
+
+test.each([
+  [1, 2],
+  [Infinity, 4],
+])('an onFailed that meets %d blocks of the event loop is called %d times', async (blocks, expected) => {
+  const world = await World.start();
+  const { queue, block } = await startBlockable(world);
+  let calls = 0;
+  const onFailed = ({ signal }: FailedTask<string>): void => {
+    if (calls++ < blocks) block();
+    signal.throwIfAborted();
+  };
+  queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed });
+  await world.settled(queue.add('a'));
+  await world.pass(10_000);
+  expect(calls).toBe(expected);
+});
+
 describe('a sound task', () => {
   const wrapped = (signal: AbortSignal) =>
     new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('canceled'))));
@@ -123,18 +152,11 @@ describe('a sound task', () => {
 describe('a task lets the next one run', () => {
   test('if it blocks the event loop, and its error names the option that helps', async () => {
     const world = await World.start();
-    let blockedMs = 0;
-    const clock: Clock = {
-      now: () => world.clock.now() + blockedMs,
-      wallNow: () => world.nowMs,
-      setTimer: (delayMs, task) => world.clock.setTimer(delayMs, task),
-      defer: (task) => world.clock.defer(task),
-    };
-    const { queue } = await openQueue(world, {}, { client: { clock } });
+    const { queue, block } = await startBlockable(world);
     const ran: string[] = [];
     queue.work(({ data, signal }) => {
       ran.push(data);
-      if (data === 'blocks') blockedMs += 3_200;
+      if (data === 'blocks') block();
       signal.throwIfAborted();
     });
     const [error] = await world.settled(Promise.all([queue.run('blocks').catch(String), queue.add('next')]));

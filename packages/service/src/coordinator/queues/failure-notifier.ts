@@ -5,7 +5,7 @@ import type { AttemptResult } from '../runs/attempt.js';
 import { errorOf } from '../runs/failure.js';
 import { startInTurn } from '../turns.js';
 import type { LiveRun } from './live-runs.js';
-import { nextNotified } from './machine/notices.js';
+import { NOTICE_DEATHS_MAX, nextNotified } from './machine/notices.js';
 import type { FailureNotice, QueueState, WorkerEntry } from './machine/state.js';
 import { TurnBatch } from './turn-batch.js';
 import type { SessionParts } from './worker-session.js';
@@ -42,8 +42,7 @@ export class FailureNotifier {
     for (const [ordinal, notice] of notices) {
       if (this.#begun.has(ordinal)) continue;
       this.#begun.add(ordinal);
-      // A handler that may kill the process must not get a task blamed that runs alone.
-      void (notice.deaths === 0 ? this.#notify(ordinal, notice) : this.#parts.queue.isolated(() => this.#notify(ordinal, notice)));
+      void this.#notify(ordinal, notice);
     }
     this.#takeIfNext(state);
   }
@@ -65,26 +64,31 @@ export class FailureNotifier {
     this.#takeIfNext(member.state as QueueState);
   }
 
-  /** Calls the handler until an outage no longer interrupts it. After a shutdown another does. */
+  /** Calls the handler until nothing cuts it short. After a shutdown another worker does. */
   async #notify(ordinal: number, notice: FailureNotice): Promise<void> {
-    const report = ({ cost, end, thrown }: AttemptResult): boolean => {
-      // A handler that blocks would lose its lease again.
-      if (cost === 'interruption' || end === 'died') return false;
-      if (thrown !== undefined) this.#parts.queue.log.handlerFailed(notice, thrown.err);
+    const { queue, live } = this.#parts;
+    let { deaths } = notice;
+    let isDone = false;
+    const report = ({ cost, end, thrown }: AttemptResult): void => {
+      // The handler itself may be what blocks, so that counts as a death.
+      if (cost === 'interruption' || end === 'died' || (end === 'blocked' && ++deaths < NOTICE_DEATHS_MAX)) return;
+      if (thrown !== undefined) queue.log.handlerFailed(notice, thrown.err);
       this.#done.add(ordinal);
-      return true;
+      isDone = true;
     };
-    while (!this.#parts.live.isStopped) if (await this.#callWithLease(notice, report)) return;
+    const call = (): Promise<void> => this.#callWithLease(notice, report);
+    // A handler that may kill the process must not get a task blamed that runs alone.
+    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolated(call));
   }
 
-  /** Resolves with the answer of `report`, or with false if the worker ends first. */
-  #callWithLease(notice: FailureNotice, report: (result: AttemptResult) => boolean): Promise<boolean> {
+  /** Resolves after `report`, or if the worker ends first. */
+  #callWithLease(notice: FailureNotice, report: (result: AttemptResult) => void): Promise<void> {
     const { context, member, live } = this.#parts;
     return new Promise((resolve) => {
-      const stopListening = onAbort(member.ended, () => resolve(false));
+      const stopListening = onAbort(member.ended, () => resolve());
       const start = (): void => {
         stopListening();
-        if (live.isStopped) return resolve(false);
+        if (live.isStopped) return resolve();
         void live.perform(
           (run, limited) => limited(() => this.#call(notice, run)),
           (result) => resolve(report(result)),

@@ -1,11 +1,13 @@
 /** Three instances of two releases share a queue and a limiter, and are replaced now and then. */
-import { randomBelow, SeededRandom } from '@quorate/ports';
+import { oneIn, randomBelow, SeededRandom } from '@quorate/ports';
 import { openCoordinator } from '@quorate/service';
 import type { Actor, Stage, Violation } from '@quorate/testkit';
 import { type FaultOptions, type FaultSchedule, faultSchedules, replay, underFaults, ViolationError } from '@quorate/testkit/fast-check';
 import * as fc from 'fast-check';
+import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { Book, type Host } from './tasks/book.ts';
 import { conclude, drain } from './tasks/ending.ts';
+import { drawRelease, type Release } from './tasks/releases.ts';
 import { loggerOf, Shop } from './tasks/shop.ts';
 
 const UNIT_MS = 20;
@@ -23,11 +25,13 @@ const SERVE_MS = 12_000;
  * @throws ViolationError with a shrunk schedule.
  */
 export async function tryTasks(seed: number): Promise<void> {
+  using _ = sweepingStorages();
   await underFaults(...trialOf(seed));
 }
 
 /** Runs the same without shrinking. */
 export async function violationOfTasks(seed: number): Promise<Violation | undefined> {
+  using _ = sweepingStorages();
   try {
     await replay(...trialOf(seed));
     return undefined;
@@ -50,24 +54,31 @@ function tasksPlay(seed: number, servers: number): (stage: Stage) => Promise<voi
     if (servers > 1) book.clockSpreadMs = CLOCK_SPREAD_MS;
     // A program cannot know when the faults strike.
     book.troubles.push({ cause: 'accident', fromMs: 0, toMs: Infinity });
-    await Promise.all(['x', 'y', 'z'].map((name, release) => stage.spawn(name, (actor) => serve(stage, book, actor, release >> 1))));
+    const [older, newer] = [drawRelease(book, 0), drawRelease(book, 1)];
+    const releases = Object.entries({ x: older, y: older, z: newer });
+    await Promise.all(releases.map(([name, release]) => stage.spawn(name, (actor) => serve(stage, book, actor, release))));
     const last = async (actor: Actor): Promise<void> => {
       const host = hostOf(stage, actor);
-      await conclude(book, host, await open(book, host, actor, 1), actor.client);
+      const shop = await open(book, host, actor, newer);
+      shop.startWorker();
+      await conclude(book, host, shop, actor.client);
     };
     await stage.spawn('judge', last, { unharmed: true });
   };
 }
 
-async function serve(stage: Stage, book: Book, actor: Actor, release: number): Promise<void> {
+async function serve(stage: Stage, book: Book, actor: Actor, release: Release): Promise<void> {
   const { finishSignal } = actor;
   const host = hostOf(stage, actor);
   for (;;) {
     const shop = await open(book, host, actor, release);
+    const onlyCalls = oneIn(book.random, 3);
+    if (!onlyCalls) shop.startWorker();
     const untilMs = stage.now() + randomBelow(book.random, SERVE_MS);
     for (; stage.now() < untilMs && !finishSignal.aborted; await actor.pause(randomBelow(book.random, ACT_MS))) shop.act();
     if (finishSignal.aborted) {
       book.isEnding = true;
+      if (onlyCalls) shop.startWorker();
       await drain(book, host, shop);
       return shop.coordinator.close();
     }
@@ -76,7 +87,7 @@ async function serve(stage: Stage, book: Book, actor: Actor, release: number): P
   }
 }
 
-async function open(book: Book, host: Host, actor: Actor, release: number): Promise<Shop> {
+async function open(book: Book, host: Host, actor: Actor, release: Release): Promise<Shop> {
   return Shop.open(book, host, release, await openCoordinator(actor, { logger: loggerOf(book, host) }));
 }
 

@@ -48,7 +48,7 @@ function judgeRetry(life: JobLife, run: Run, next: Run | undefined): void {
   if (failures.length >= attempts || run.pauseMs === Infinity) return life.check(!isRepeated, 'Retries', `repeats ${what}`);
   const grownMs = firstMs * 2 ** (failures.length - 1);
   const earliestMs = run.toMs + (run.pauseMs ?? Math.min(maxMs, grownMs));
-  const latestMs = run.toMs + (run.pauseMs ?? Math.min(maxMs, grownMs * (1 + JITTER)));
+  const latestMs = run.toMs + (run.pauseMs ?? Math.min(maxMs, grownMs) * (1 + JITTER));
   const nextMs = next?.fromMs ?? life.ending.endMs;
   if (life.isCalm(latestMs, latestMs + PROMPT_MS) && life.isCalm(run.fromMs, latestMs) && !life.mayBePaused(latestMs, latestMs + PROMPT_MS))
     life.check(nextMs <= latestMs + PROMPT_MS, 'Retries', `has not repeated ${what} by ${iso(latestMs)}`);

@@ -5,18 +5,23 @@ import { pause } from '@quorate/recipes/internal';
 import { openCoordinator } from '@quorate/service';
 import type { Violation } from '@quorate/testkit';
 import { DAY_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
-import { EXPIRY_MS, SESSION_MS, Violated, World } from '../../harness/leaping-world.ts';
+import { sweepingStorages } from '../../harness/dead-storages.ts';
+import { EXPIRY_MS, SAFE_BLOCK_MS, SESSION_MS, Violated, World } from '../../harness/leaping-world.ts';
 import { Process } from '../../harness/virtual-process.ts';
-import { Book, type Host, type Trouble } from '../coordinator-faults/tasks/book.ts';
+import { Book, type Host, type Poison, type Trouble } from '../coordinator-faults/tasks/book.ts';
 import { conclude, drain } from '../coordinator-faults/tasks/ending.ts';
+import { drawRelease, type Release, throttled } from '../coordinator-faults/tasks/releases.ts';
 import { loggerOf, Shop } from '../coordinator-faults/tasks/shop.ts';
 
 const UNIT_MS = 600;
-const EPISODES = 4;
+const EPISODES = 3;
 
 /** The longest time between two actions, and the greatest number of actions between episodes. */
 const ACT_MS = 8 * UNIT_MS;
-const ACTS = 24;
+const ACTS = 16;
+
+/** The time from SIGTERM to SIGKILL, as with pm2. */
+const KILL_MS = 1_600;
 
 export interface TasksOutcome {
   readonly violation: Violation | undefined;
@@ -25,7 +30,10 @@ export interface TasksOutcome {
 }
 
 export async function liveWithTasks(seed: number): Promise<TasksOutcome> {
+  using _ = sweepingStorages();
   await using world = new World(seed);
+  // A new replica asks for a whole window of entries in one turn.
+  world.workMax = Infinity;
   const events: string[] = [];
   const note = (text: string): void => void events.push(`${world.nowMs} ${text}`);
   const book = new Book(world.random, UNIT_MS, { fail: (...args) => world.fail(...args), note });
@@ -38,9 +46,13 @@ export async function liveWithTasks(seed: number): Promise<TasksOutcome> {
   }
 }
 
+/** A `caller` has no worker. */
+type Role = 'worker' | 'caller';
+
 interface Instance {
   readonly host: Host;
   readonly process: Process;
+  readonly role: Role;
   /** Resolves when the process has ended. */
   readonly ended: Promise<void>;
   end(): void;
@@ -51,17 +63,18 @@ interface Instance {
 class Life {
   readonly #world: World;
   readonly #book: Book;
-  readonly #size: number;
+  readonly #sizes: Readonly<Record<Role, number>>;
   /** The instances that run, and are not closing. */
   readonly #instances = new Set<Instance>();
-  #release = 0;
+  #release: Release;
   #newestRelease = 0;
   #started = 0;
 
   constructor(world: World, book: Book) {
     this.#world = world;
     this.#book = book;
-    this.#size = 1 + randomBelow(world.random, 3);
+    this.#sizes = { worker: 1 + randomBelow(world.random, 3), caller: pick(world.random, [0, 0, 1, 2]) };
+    this.#release = drawRelease(book, 0);
   }
 
   async play(): Promise<void> {
@@ -70,8 +83,10 @@ class Life {
     world.leap(Date.UTC(2025, 0, 1));
     await world.start();
     world.cutsOneIn = pick(random, [50, 2 ** 31]);
-    const orderly = [this.#rollOut, this.#rollOut, this.#switchOff, this.#wrongClock];
-    const episodes = oneIn(random, 3) ? orderly : [...orderly, this.#crash, this.#crash, this.#stall, this.#stall, this.#outage];
+    const orderly = [this.#deploy, this.#deploy, this.#throttle, this.#switchOff, this.#wrongClock];
+    const episodes = oneIn(random, 3)
+      ? orderly
+      : [...orderly, this.#crash, this.#crash, this.#reboot, this.#stall, this.#stall, this.#outage];
     for (let count = 0; count < EPISODES; count++) {
       await this.#serve(randomBelow(random, ACTS));
       await pick(random, episodes).call(this);
@@ -79,14 +94,26 @@ class Life {
     await this.#end();
   }
 
-  /** Replaces the instances one by one, by the next release or by the one before. */
-  async #rollOut(): Promise<void> {
+  /** Rolls out the next release, or the schema of the one before. */
+  #deploy(): Promise<void> {
+    const { number } = this.#release;
+    return this.#rollOut(drawRelease(this.#book, number > 0 && oneIn(this.#world.random, 3) ? number - 1 : ++this.#newestRelease));
+  }
+
+  async #throttle(): Promise<void> {
+    const sound = this.#release;
+    await this.#rollOut(throttled(sound));
+    await this.#rollOut(sound);
+  }
+
+  /** Replaces the instances one by one. Some supervisors kill them before `close` has ended. */
+  async #rollOut(release: Release): Promise<void> {
     const { random } = this.#world;
-    this.#release = this.#release > 0 && oneIn(random, 3) ? this.#release - 1 : ++this.#newestRelease;
-    const isSurge = oneIn(random, 2);
+    this.#release = release;
+    const [isSurge, isImpatient] = [oneIn(random, 2), oneIn(random, 3)];
     for (const old of [...this.#instances]) {
-      if (isSurge) await this.#start();
-      await this.#close(old);
+      if (isSurge) await this.#start(old.role);
+      await this.#close(old, isImpatient);
       await this.#serve(randomBelow(random, 4));
     }
   }
@@ -108,9 +135,13 @@ class Life {
 
   async #crash(): Promise<void> {
     for (let left = 1 + randomBelow(this.#world.random, 4); left > 0; left--) {
-      this.#kill(await this.#some(), 'accident');
+      this.#kill([await this.#some()], 'accident');
       await this.#serve(randomBelow(this.#world.random, ACTS / 2));
     }
+  }
+
+  async #reboot(): Promise<void> {
+    this.#kill([...this.#instances], 'accident');
   }
 
   async #stall(): Promise<void> {
@@ -135,14 +166,18 @@ class Life {
     book.isEnding = true;
     world.cutsOneIn = 2 ** 31;
     for (let isDrained = false; !isDrained; ) {
-      const { host, shop, ended } = await this.#some();
-      const drained = drain(book, host, shop as Shop).then(() => (isDrained = true));
+      const { host, shop, ended } = await this.#some('worker');
+      const drained = drain(book, host, shop as Shop).then(
+        () => (isDrained = true),
+        (error) => shop?.coordinator.closing.aborted || Promise.reject(error),
+      );
       await world.settle(Promise.race([drained, ended]));
       if (this.#started > 100) world.fail('Progress', 'a task goes on killing instances');
     }
+    for (const { host, shop, role } of this.#instances) if (role === 'caller') await world.settle(drain(book, host, shop as Shop));
     for (const instance of [...this.#instances]) await this.#close(instance);
-    this.#release = this.#newestRelease;
-    const { host, process, shop } = await this.#start();
+    this.#release = { ...this.#release, number: this.#newestRelease };
+    const { host, process, shop } = await this.#start('worker');
     await world.settle(this.#connect(process).then((client) => conclude(book, host, shop as Shop, client)));
   }
 
@@ -160,34 +195,37 @@ class Life {
     return this.#world.pass(randomBelow(random, ACT_MS));
   }
 
-  async #some(): Promise<Instance> {
+  async #some(role?: Role): Promise<Instance> {
     await this.#fill();
-    return pick(this.#world.random, [...this.#instances]);
+    return pick(this.#world.random, this.#all(role));
+  }
+
+  #all(role: Role | undefined): Instance[] {
+    return [...this.#instances].filter((instance) => instance.role === (role ?? instance.role));
   }
 
   async #fill(): Promise<void> {
-    while (this.#instances.size < this.#size) await this.#start();
+    for (const role of ['caller', 'worker'] as const) while (this.#all(role).length < this.#sizes[role]) await this.#start(role);
   }
 
-  async #start(): Promise<Instance> {
+  async #start(role: Role): Promise<Instance> {
     const [world, book] = [this.#world, this.#book];
     const process = new Process(world);
     const host: Host = {
       name: `instance ${++this.#started}`,
       now: () => process.trueMs,
       wallNow: () => process.trueMs,
+      leap: (ms) => world.leap(ms),
       pause: (ms, signal) => pause(process, ms, { signal }).catch(() => {}),
-      poison: (way) =>
-        new Promise((resolve) =>
-          way === 'kills' ? this.#kill(instance, 'poison') : resolve(this.#block(instance, 2 * EXPIRY_MS, 'poison')),
-        ),
+      poison: (way) => this.#poison(instance, way),
     };
     let end!: () => void;
-    const instance: Instance = { host, process, ended: new Promise((resolve) => (end = resolve)), end };
-    book.note(`${host.name} starts with release ${this.#release}`);
+    const instance: Instance = { host, process, role, ended: new Promise((resolve) => (end = resolve)), end };
+    book.note(`${host.name} starts as a ${role} with ${JSON.stringify(this.#release)}`);
     this.#instances.add(instance);
     const coordinator = await world.settle(openCoordinator({ connect: () => this.#connect(process) }, { logger: loggerOf(book, host) }));
     instance.shop = await world.settle(Shop.open(book, host, this.#release, coordinator));
+    if (role === 'worker') instance.shop.startWorker();
     return instance;
   }
 
@@ -195,22 +233,38 @@ class Life {
     return Client.connect({ connector: process.connector(), clock: process, random: this.#world.random, sessionTimeoutMs: SESSION_MS });
   }
 
-  async #close(instance: Instance): Promise<void> {
+  async #close(instance: Instance, isImpatient = false): Promise<void> {
     const { host, process, shop, ended } = instance;
     if (!this.#instances.delete(instance)) return;
     this.#book.note(`${host.name} closes`);
     const closed = new Promise((resolve) => process.defer(() => resolve(shop?.coordinator.close())));
+    if (isImpatient) process.setTimer(KILL_MS, () => this.#kill([instance], 'deployment'));
     await this.#world.settle(Promise.race([closed, ended]));
     process.kill();
   }
 
-  #kill(instance: Instance, cause: Trouble['cause']): void {
+  /** Resolves if the task that calls it goes on. */
+  async #poison(instance: Instance, way: Poison): Promise<void> {
+    if (way === 'blocks' || way === 'stalls') return this.#block(instance, way === 'blocks' ? 2 * EXPIRY_MS : SAFE_BLOCK_MS, 'poison');
+    if (way === 'crashes') {
+      this.#book.note(`${instance.host.name} closes after an uncaught error`);
+      this.#instances.delete(instance);
+      this.#book.troubles.push({ cause: 'poison', fromMs: this.#world.nowMs, toMs: this.#world.nowMs + EXPIRY_MS });
+      await instance.shop?.coordinator.close();
+    }
+    this.#kill([instance], way === 'kills' ? 'poison' : 'deployment');
+    await new Promise(() => {});
+  }
+
+  #kill(instances: readonly Instance[], cause: Trouble['cause']): void {
     const { nowMs } = this.#world;
-    this.#book.note(`${instance.host.name} is killed`);
     this.#book.troubles.push({ cause, fromMs: nowMs, toMs: nowMs + EXPIRY_MS });
-    this.#instances.delete(instance);
-    instance.process.kill();
-    instance.end();
+    for (const instance of instances) {
+      this.#book.note(`${instance.host.name} is killed`);
+      this.#instances.delete(instance);
+      instance.process.kill();
+      instance.end();
+    }
   }
 
   #block({ host, process }: Instance, ms: number, cause: Trouble['cause']): void {

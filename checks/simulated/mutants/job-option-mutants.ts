@@ -50,7 +50,7 @@ export const JOB_OPTION_MUTANTS: readonly Mutant[] = [
     title: 'failures use up the attempts of rerun',
     origin: 'this code',
     level: 'lives with options',
-    edits: [{ file: `${FOLDER}/jobs/job-plan.ts`, find: '< ATTEMPTS_MAX + failures &&', replace: '< ATTEMPTS_MAX &&' }],
+    edits: [{ file: `${FOLDER}/jobs/job-plan.ts`, find: 'attempt - failures - postponements', replace: 'attempt - postponements' }],
     expects: 'Attempts',
     test: { file: 'packages/service/test/job-retries.test.ts', name: 'a task that does "kill throw kill throw kill throw"' },
     survives: 'few runs both fail twice and are interrupted',

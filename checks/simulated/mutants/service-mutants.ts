@@ -69,8 +69,8 @@ export const SERVICE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/service/src/coordinator/jobs/job-plan.ts',
-        find: 'attempt - excused < ATTEMPTS_MAX',
-        replace: 'attempt < ATTEMPTS_MAX',
+        find: 'interrupted - excused < ATTEMPTS_MAX',
+        replace: 'interrupted < ATTEMPTS_MAX',
       },
     ],
     expects: 'Attempts',

@@ -9,7 +9,13 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'the tasks of a worker that has died are forgotten',
     origin: 'this code',
     level: 'tasks lives',
-    edits: [{ file: `${FOLDER}/queues/machine/runs.ts`, find: 'tasks.filter((task) => task !== failed);', replace: 'tasks.slice(0, 0);' }],
+    edits: [
+      {
+        file: `${FOLDER}/queues/machine/runs.ts`,
+        find: 'defer(state, task, { delayMs: PAUSE_MS }, context);',
+        replace: 'drop(state, task, context);',
+      },
+    ],
   },
   {
     id: 'given-back-is-done',
@@ -18,9 +24,9 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     level: 'tasks faults',
     edits: [
       {
-        file: `${FOLDER}/queues/worker-session.ts`,
-        find: 'member.withLease(() => this.#returned.add(run.token))',
-        replace: 'this.#succeeded.add(run.token)',
+        file: `${FOLDER}/queues/run-reports.ts`,
+        find: 'this.#interrupted.add([run.token, result])',
+        replace: 'this.#succeeded.add([run.token, value])',
       },
     ],
   },
@@ -52,22 +58,14 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'the tasks of a key run side by side',
     origin: 'this code',
     level: 'tasks faults',
-    edits: [
-      { file: `${FOLDER}/queues/machine/lines.ts`, find: "  if (typeof name === 'string') line.holder = task.number;\n", replace: '' },
-    ],
+    edits: [{ file: `${FOLDER}/queues/machine/lines.ts`, find: '  if (isKeyLine(name)) line.holder = task.sequence;\n', replace: '' }],
   },
   {
     id: 'retry-loses-place',
     title: 'a task that is tried again goes to the end of its line',
     origin: 'this code',
     level: 'tasks faults',
-    edits: [
-      {
-        file: `${FOLDER}/queues/machine/lines.ts`,
-        find: '(isFirst || isHolder ? prepend : append)',
-        replace: '(isFirst ? prepend : append)',
-      },
-    ],
+    edits: [{ file: `${FOLDER}/queues/machine/lines.ts`, find: "place === 'front' || isHolder", replace: "place === 'front'" }],
   },
   {
     id: 'token-falls-back',
@@ -75,7 +73,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'tasks faults',
     edits: [
-      { file: `${FOLDER}/queues/machine/queue-machine.ts`, find: 'Math.max(state.lastToken, fencingToken)', replace: 'fencingToken % 8' },
+      { file: `${FOLDER}/queues/machine/worker-commands.ts`, find: 'Math.max(state.lastToken, fencingToken)', replace: 'fencingToken % 8' },
     ],
   },
   {
@@ -83,7 +81,9 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'a queue runs one task more than its atOnce',
     origin: 'this code',
     level: 'tasks faults',
-    edits: [{ file: `${FOLDER}/queues/machine/runs.ts`, find: 'state.running.size < atOnce', replace: 'state.running.size <= atOnce' }],
+    edits: [
+      { file: `${FOLDER}/queues/machine/assignment.ts`, find: 'running.size >= limit.atOnce', replace: 'running.size > limit.atOnce' },
+    ],
   },
   {
     id: 'queue-rate-early',
@@ -91,7 +91,11 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'tasks faults',
     edits: [
-      { file: `${FOLDER}/queues/machine/runs.ts`, find: "after(perMs, 'refill', count)", replace: "after(perMs / 2, 'refill', count)" },
+      {
+        file: `${FOLDER}/queues/machine/assignment.ts`,
+        find: 'timeUntilRoom(startsInWindow, limit,',
+        replace: 'timeUntilRoom(startsInWindow, { ...limit, perMs: limit.perMs / 2 },',
+      },
     ],
   },
   {
@@ -99,13 +103,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'an id is free again when its task has succeeded',
     origin: 'this code',
     level: 'tasks lives',
-    edits: [
-      {
-        file: `${FOLDER}/queues/machine/tasks.ts`,
-        find: 'ids.has(id) || (usedIds.get(id) ?? now) > now',
-        replace: 'ids.has(id) || (usedIds.get(id) ?? now) < now',
-      },
-    ],
+    edits: [{ file: `${FOLDER}/queues/machine/ids.ts`, find: '(usedIds.get(id) ?? now) > now', replace: '(usedIds.get(id) ?? now) < now' }],
   },
   {
     id: 'delay-halved',
@@ -114,9 +112,9 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     level: 'tasks faults',
     edits: [
       {
-        file: `${FOLDER}/queues/machine/queue-machine.ts`,
-        find: 'defer(state, task, { delayMs: waitMs, atMs }, context)',
-        replace: 'defer(state, task, { delayMs: waitMs / 2 }, context)',
+        file: `${FOLDER}/queues/machine/admission.ts`,
+        find: 'defer(state, task, delay, context)',
+        replace: 'defer(state, task, { delayMs: delay.delayMs / 2 }, context)',
       },
     ],
   },
@@ -125,14 +123,14 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'a task that has thrown runs again at once',
     origin: 'this code',
     level: 'tasks lives',
-    edits: [{ file: `${FOLDER}/queues/machine/queue-machine.ts`, find: '{ delayMs: pauseMs }', replace: '{ delayMs: 0 }' }],
+    edits: [{ file: `${FOLDER}/queues/machine/worker-commands.ts`, find: '{ delayMs: pauseMs }', replace: '{ delayMs: 0 }' }],
   },
   {
     id: 'pause-ignored',
     title: 'a paused queue gives out tasks',
     origin: 'this code',
     level: 'tasks faults',
-    edits: [{ file: `${FOLDER}/queues/machine/runs.ts`, find: '!state.isPaused && ', replace: '' }],
+    edits: [{ file: `${FOLDER}/queues/machine/assignment.ts`, find: 'state.isPaused || ', replace: '' }],
   },
   {
     id: 'cancel-aborts-nothing',
@@ -140,11 +138,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'tasks lives',
     edits: [
-      {
-        file: `${FOLDER}/queues/worker-session.ts`,
-        find: 'if (task.more?.isCancelled === true && !run.isCancelled) this.#cancel(run);',
-        replace: 'if (run.isCancelled) this.#cancel(run);',
-      },
+      { file: `${FOLDER}/queues/worker-session.ts`, find: "if (withdrawn === 'cancelled')", replace: 'if (withdrawn === undefined)' },
     ],
   },
   {
@@ -155,9 +149,8 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: `${FOLDER}/queues/machine/runs.ts`,
-        find: '  for (const task of tasks.toReversed()) enqueue',
-        replace:
-          '  for (const task of tasks) extrasOf(task).attempt = (task.more?.attempt ?? 1) + 1;\n  for (const task of tasks.toReversed()) enqueue',
+        find: 'extras.interruptions = earlier + 1;',
+        replace: 'extras.attempt = (extras.attempt ?? 1) + 1;',
       },
     ],
   },
@@ -167,38 +160,22 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     level: 'tasks lives',
     edits: [
-      {
-        file: `${FOLDER}/queues/machine/runs.ts`,
-        find: 'task.number === alone && hasNoAttemptLeft(task, worker)',
-        replace: 'task.number === alone && hasNoAttemptLeft(task, worker) && worker.slots < 0',
-      },
+      { file: `${FOLDER}/queues/machine/runs.ts`, find: 'extras.deaths >= DEATHS_MAX || attempt >= attempts', replace: 'attempts < 0' },
     ],
   },
   {
     id: 'neighbour-is-blamed',
-    title: 'a death fails a task that was not alone',
+    title: 'a death uses an attempt of a task that was not alone',
     origin: 'this code',
     level: 'tasks lives',
-    edits: [
-      {
-        file: `${FOLDER}/queues/machine/runs.ts`,
-        find: 'task.number === alone && hasNoAttemptLeft(task, worker)',
-        replace: 'task.number !== alone || hasNoAttemptLeft(task, worker)',
-      },
-    ],
+    edits: [{ file: `${FOLDER}/queues/machine/runs.ts`, find: '  if (run.isAlone) {', replace: '  if (extras.deaths > 0) {' }],
   },
   {
     id: 'rejected-for-ever',
     title: 'a rejected task is not offered to a later release',
     origin: 'this code',
     level: 'tasks faults',
-    edits: [
-      {
-        file: `${FOLDER}/queues/machine/runs.ts`,
-        find: 'state.rejected.size > 0 && state.members.size > 0',
-        replace: 'state.rejected.size < 0',
-      },
-    ],
+    edits: [{ file: `${FOLDER}/queues/machine/assignment.ts`, find: 'state.rejected.size > 0', replace: 'state.rejected.size < 0' }],
   },
   {
     id: 'line-left-behind',
@@ -211,6 +188,56 @@ export const TASK_MUTANTS: readonly Mutant[] = [
         find: '  if (line.first === null && line.holder === null) state.lines.delete(name);\n',
         replace: '',
       },
+    ],
+  },
+  {
+    id: 'kill-after-close-is-death',
+    title: 'a worker that is killed during its shutdown has died',
+    origin: 'this code',
+    level: 'tasks lives',
+    edits: [{ file: `${FOLDER}/queues/machine/worker-commands.ts`, find: 'isOrderly || slots === 0', replace: 'isOrderly' }],
+  },
+  {
+    id: 'reboot-is-many-deaths',
+    title: 'a task is charged with the death of a worker that has never started it',
+    origin: 'this code',
+    level: 'tasks lives',
+    edits: [
+      {
+        file: `${FOLDER}/queues/machine/runs.ts`,
+        find: 'if (ended.run.isUnannounced)',
+        replace: "if (ended.run.isUnannounced && cost !== 'death')",
+      },
+    ],
+  },
+  {
+    id: 'wrapped-abort-is-attempt',
+    title: 'an error that hides a shutdown uses an attempt',
+    origin: 'this code',
+    level: 'tasks lives',
+    edits: [{ file: `${FOLDER}/runs/ends.ts`, find: "(isCutShort(run) || run.exit === 'threw')", replace: 'isCutShort(run)' }],
+  },
+  {
+    id: 'crash-is-free',
+    title: 'a task whose crash handler closes the coordinator runs for ever',
+    origin: 'this code',
+    level: 'tasks lives',
+    edits: [{ file: `${FOLDER}/runs/ends.ts`, find: "end: 'crashed', cost: 'death'", replace: "end: 'crashed', cost: 'interruption'" }],
+  },
+  {
+    id: 'block-is-free',
+    title: 'a task that blocks until its lease is over runs for ever',
+    origin: 'this code',
+    level: 'tasks lives',
+    edits: [{ file: `${FOLDER}/runs/ends.ts`, find: "end: 'blocked', cost: 'death'", replace: "end: 'blocked', cost: 'interruption'" }],
+  },
+  {
+    id: 'namesakes-overlap',
+    title: 'a task starts while the one that it replaces still runs',
+    origin: 'this code',
+    level: 'tasks lives',
+    edits: [
+      { file: `${FOLDER}/queues/machine/assignment.ts`, find: 'state.withdrawnIds.has(extras.id)', replace: 'state.withdrawnIds.size < 0' },
     ],
   },
 ];

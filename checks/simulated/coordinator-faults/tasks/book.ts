@@ -1,5 +1,5 @@
 /** The record of the use of a queue and a limiter. The judge reads nothing else. */
-import { pick, type Random } from '@quorate/ports/internal';
+import { pick, type Random, randomBelow } from '@quorate/ports/internal';
 import type { Limit } from '@quorate/service';
 
 /** A time, and a number that orders the events of one millisecond. */
@@ -17,10 +17,12 @@ export interface Host {
   now(): number;
   /** Returns the time of the servers' wall clock. Absent if a program cannot know it. */
   wallNow?(): number;
+  /** Moves all wall clocks ahead. Absent if a program cannot do that. */
+  leap?(ms: number): void;
   /** Waits for a time, or until the signal aborts. Never rejects. */
   pause(ms: number, signal?: AbortSignal): Promise<void>;
-  /** Kills the process, or blocks it for longer than a session. Absent if tasks cannot do that. */
-  poison?(way: 'kills' | 'blocks'): Promise<void>;
+  /** Harms the process. Absent if tasks cannot do that. */
+  poison?(way: Poison): Promise<void>;
 }
 
 /** The work of a task or a limited call, until it has last seen that its signal had not aborted. */
@@ -28,23 +30,44 @@ export interface Hold {
   readonly host: Host;
   readonly from: Moment;
   until: Moment;
+  /** The limit of its own release. */
+  readonly limit: Limit | undefined;
 }
+
+export type Outcome = 'returned' | 'failed' | 'postponed' | 'interrupted';
 
 export interface Run extends Hold {
   readonly task: Task;
   readonly attempt: number;
   readonly fencingToken: number;
-  end?: { readonly outcome: 'returned' | 'failed' | 'interrupted'; readonly ms: number };
+  end?: { readonly outcome: Outcome; readonly ms: number };
 }
 
 export interface Grant extends Hold {
   readonly key: string | undefined;
   readonly asked: Moment;
+  readonly total: Limit | undefined;
 }
 
-export type Nature = 'short' | 'long' | 'saves' | 'flaky' | 'later' | 'hangs' | 'broken' | 'hopeless' | 'kills' | 'blocks';
+/**
+ * A task `blocks` for longer than a session, or `stalls` for longer than a lease. If it `crashes`,
+ * the handler of its uncaught error closes the coordinator.
+ */
+export const POISONS = ['kills', 'blocks', 'stalls', 'crashes'] as const;
+export type Poison = (typeof POISONS)[number];
 
-/** One call of `add`. */
+/** The natures of tasks that never throw by themselves. One that `wraps` hides its abort. */
+export const SOUND = ['long', 'saves', 'wraps', 'locks', 'locks', 'limited', 'limited', 'adds', 'quits'] as const;
+export const THROWING = ['flaky', 'flaky', 'later', 'hangs', 'broken', 'hopeless', 'postpones'] as const;
+
+/** A `stubborn` task postpones itself until all others are done. */
+export type Nature = 'short' | 'stubborn' | (typeof SOUND | typeof THROWING)[number] | Poison;
+
+export function isPoison(nature: Nature): nature is Poison {
+  return POISONS.includes(nature as Poison);
+}
+
+/** One call of `add` or `run`. */
 export interface Task {
   readonly serial: number;
   readonly nature: Nature;
@@ -54,7 +77,15 @@ export interface Task {
   readonly called: Moment;
   /** The task whose id it repeats. */
   readonly original: Task | undefined;
+  /** Its id, if it replaces the task that has it. */
+  readonly page: string | undefined;
   readonly runs: Run[];
+  /** The number of processes that it has killed outside a shutdown. */
+  kills: number;
+  /** The counts of deaths that `find` has shown. */
+  readonly deaths: { readonly count: number; readonly ms: number }[];
+  /** The time at which `onFailed` was first called for it. */
+  notifiedAtMs?: number;
   added?: Moment & { readonly id: string; readonly isNew: boolean };
   /** True once somebody has tried to cancel or remove it. */
   mayBeDropped?: true;
@@ -64,9 +95,9 @@ export interface Task {
   cancelled?: Moment;
 }
 
-/** A time in which sessions may have been lost: by an accident, or by a task. */
+/** A time in which sessions may have been lost. A deployment kills only after `close`. */
 export interface Trouble {
-  readonly cause: 'accident' | 'poison';
+  readonly cause: 'accident' | 'poison' | 'deployment';
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -79,8 +110,8 @@ export interface Rules {
   readonly retryAfterMs: number;
   readonly idLifetimeMs: number;
   readonly concurrency: number;
-  readonly queueLimit: Limit | undefined;
-  readonly limiterLimit: Limit;
+  /** The span of the rates that are judged. */
+  readonly perMs: number;
 }
 
 export class Book {
@@ -97,13 +128,13 @@ export class Book {
   clockSpreadMs = 0;
   /** True once the faults are over. Long tasks are then short. */
   isEnding = false;
+  /** True once only stubborn tasks are left. */
+  areOthersDone = false;
   readonly fail: (property: string, message: string) => void;
   readonly note: (text: string) => void;
   #order = 0;
 
   constructor(random: Random, unitMs: number, { fail, note }: Pick<Book, 'fail' | 'note'>) {
-    const rate = { count: pick(random, [1, 3, 5]), perMs: 10 * unitMs };
-    const limits = [{ atOnce: 1 }, { atOnce: 3 }, { rate }, { atOnce: 2, rate }];
     this.random = random;
     this.fail = fail;
     this.note = note;
@@ -114,9 +145,13 @@ export class Book {
       retryAfterMs: 30 * unitMs,
       idLifetimeMs: 10_000 * unitMs,
       concurrency: pick(random, [1, 2, 4]),
-      queueLimit: pick(random, [undefined, undefined, ...limits.slice(1)]),
-      limiterLimit: pick(random, limits),
+      perMs: 10 * unitMs,
     };
+  }
+
+  /** Returns a random time below a number of units. */
+  upTo(units: number): number {
+    return randomBelow(this.random, units * this.rules.unitMs);
   }
 
   moment(host: Host): Moment {

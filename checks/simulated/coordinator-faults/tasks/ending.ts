@@ -2,56 +2,77 @@
 import { inspect } from 'node:util';
 import type { Client } from '@quorate/client';
 import { type Machine, openMachine } from '@quorate/machine';
+import type { TaskCounts } from '@quorate/service';
 import { limiterMachine } from '../../../../packages/service/src/coordinator/limits/machine/limiter-machine.ts';
 import { queueMachine } from '../../../../packages/service/src/coordinator/queues/machine/queue-machine.ts';
-import type { Book, Host } from './book.ts';
+import { DAY_MS } from '../../../harness/cron-oracle.ts';
+import type { Book, Host, Task } from './book.ts';
 import { judge } from './judge.ts';
 import { LIMITER, QUEUE, type Shop } from './shop.ts';
 
 /** The time that the work may take after the faults, and that between two looks, in units. */
 const DRAIN = 2_500;
-const LOOK = 25;
+const LOOK = 50;
 
 /** The time in which a dead session expires, and a rate has room again, in units. */
 const QUIET = 150;
 
-/** The parts of a state that only count up, or that stay for a time. */
-const LASTING = new Set(['joins', 'lastNumber', 'lastToken', 'bounds', 'usedIds', 'lastSequence', 'clock', 'room', 'ready', 'total']);
+/** The parts of a state that never empty, and those that do so only after minutes or hours. */
+const LASTING = /^(joins|last.*|limit|startsInWindow|clock|room|ready|total)$/;
+const FADING = /^(usedIds|waiters|otherBytes)$/;
 
 /** Waits until the calls of an instance have ended, and the queue has nothing more to run. */
 export async function drain(book: Book, host: Host, shop: Shop): Promise<void> {
   const { unitMs } = book.rules;
   for (const untilMs = host.now() + DRAIN * unitMs; ; await host.pause(LOOK * unitMs)) {
-    // An instance may have died during its pause.
-    if (await shop.queue.isPaused()) await shop.resume();
     const counts = await shop.queue.counts();
     const { size } = shop.calls;
     if (counts.waiting + counts.deferred + counts.running + size === 0) return;
+    // An instance may have died during its pause.
+    if (counts.running === 0 && counts.waiting > 0 && (await shop.queue.isPaused())) await shop.resume();
+    book.areOthersDone ||= await areAllStubborn(book, shop, counts);
     if (host.now() > untilMs) return book.fail('Progress', `${host.name} has ${size} open calls, and the queue has ${inspect(counts)}`);
   }
+}
+
+async function areAllStubborn({ tasks }: Book, shop: Shop, { waiting, deferred, running }: TaskCounts): Promise<boolean> {
+  const isStubborn = ({ nature }: Task): boolean => nature === 'stubborn';
+  if (waiting + deferred + running > tasks.filter(isStubborn).length) return false;
+  const lists = await Promise.all((['waiting', 'deferred', 'running'] as const).map((state) => shop.queue.list(state)));
+  return lists.flat().every(({ data }) => isStubborn(shop.taskOf(data)));
 }
 
 /** Lets the only instance, whose schema accepts every task, run the rest. Then judges the book. */
 export async function conclude(book: Book, host: Host, shop: Shop, client: Client): Promise<void> {
   const { queue, limiter, coordinator } = shop;
+  await shop.resume();
   await limiter.run(() => {}, { key: 'last' });
   await host.pause(QUIET * book.rules.unitMs);
   await drain(book, host, shop);
   const failed = await queue.list('failed', { limit: 1_000 });
   const { rejected } = await queue.counts();
   if (rejected > 0) book.fail('Progress', `${rejected} tasks stay rejected, although the only worker accepts them`);
-  judge(book, new Map(failed.map(({ data, at }) => [(data as { serial: number }).serial, at.getTime()])));
   await Promise.all(failed.map(({ id }) => queue.remove(id)));
   await host.pause(LOOK * book.rules.unitMs + book.clockSpreadMs);
   await coordinator.close();
-  await expectEmpty(book, client, `/quorate/queues/${QUEUE}`, queueMachine);
-  await expectEmpty(book, client, `/quorate/limiters/${LIMITER}`, limiterMachine);
+  judge(book, new Map(failed.map(({ data, at }) => [shop.taskOf(data).serial, at.getTime()])));
+  host.leap?.(2 * DAY_MS);
+  await expectEmpty(book, host, client, `/quorate/queues/${QUEUE}`, queueMachine);
+  await expectEmpty(book, host, client, `/quorate/limiters/${LIMITER}`, limiterMachine);
 }
 
-async function expectEmpty<State extends object, C>(book: Book, client: Client, path: string, machine: Machine<State, C>): Promise<void> {
+async function expectEmpty<State extends object, C>(
+  book: Book,
+  host: Host,
+  client: Client,
+  path: string,
+  machine: Machine<State, C>,
+): Promise<void> {
   await using replica = await openMachine(client, path, machine);
+  await host.pause(LOOK * book.rules.unitMs);
+  const mayStay = (name: string): boolean => LASTING.test(name) || (host.leap === undefined && FADING.test(name));
   const isUsed = (value: unknown): boolean => Boolean(Object(value).size ?? Object(value).length ?? value);
-  const left = await replica.read((state) => Object.entries(state).filter(([name, value]) => !LASTING.has(name) && isUsed(value)));
+  const left = await replica.read((state) => Object.entries(state).filter(([name, value]) => !mayStay(name) && isUsed(value)));
   const { children } = await client.getChildren(`${path}/members`);
   if (left.length + children.length > 0) book.fail('NothingLeft', `${path} still has ${inspect([...left, ...children], { depth: 4 })}`);
 }

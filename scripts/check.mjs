@@ -107,6 +107,11 @@ const GROUPS = {
       needs: 'the git history, the npm registry',
       file: 'checks/repository/releases/rolling-restart.ts',
     },
+    'upgrade-queues': {
+      shows: 'queues and limiters work beside release 0.4.0, and can go back to it',
+      needs: 'the git history, the npm registry',
+      file: 'checks/repository/releases/rolling-queues.ts',
+    },
     examples: { shows: 'every example runs to its end', file: 'scripts/run-examples.mjs', command: [NODE, 'scripts/run-examples.mjs'] },
     pictures: { shows: 'a picture and the playground work in a browser', needs: 'chromium' },
     dashboard: { shows: 'the dashboard works in a browser, in each way to reach it', needs: `chromium ${APACHE}` },

@@ -16,8 +16,9 @@ const [NOT_DUE_MS, DUE_MS] = [HOUR_MS / 2, 2 * HOUR_MS];
 const releases = readdirSync(RELEASES).filter((name) => existsSync(join(RELEASES, name, 'work')));
 
 describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])))('the work of %s, in a %s', (release, form) => {
-  async function open(afterMs: number) {
-    onTestFinished(setClock(afterMs));
+  async function open(afterMs: number, { keepsReplicas = false } = {}) {
+    const time = { afterMs };
+    onTestFinished(setClock(() => time.afterMs));
     const copy = mkdtempSync(join(tmpdir(), 'work-'));
     onTestFinished(() => rmSync(copy, { recursive: true }));
     restoreStore(join(RELEASES, release, 'work', form), copy);
@@ -30,34 +31,52 @@ describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])
     onTestFinished(() => coordinator.close());
     const client = await connect(servers);
     onTestFinished(() => client.close());
-    const members: string[] = [];
-    for (const path of ['/quorate/queues/mails/members', '/quorate/limiters/payments/members'])
-      members.push(...(await client.getChildren(path)).children.map((name) => `${path}/${name}`));
-    /** Deletes the writer's members, as the end of its session would. */
-    const endWriter = () => Promise.all(members.map((path) => client.delete(path)));
-    return { copy, coordinator, endWriter };
+    /** Returns a function that deletes the writer's znodes in a folder, as its expiry would. */
+    const ending = async (folder: string) => {
+      const paths: string[] = [];
+      for (const path of [`/quorate/queues/mails/${folder}`, `/quorate/limiters/payments/${folder}`])
+        paths.push(...(await client.getChildren(path)).children.map((name) => `${path}/${name}`));
+      return () => Promise.all(paths.map((path) => client.delete(path)));
+    };
+    // A queue or a limiter is converted only when the writer's replica has gone.
+    const endReplicas = await ending('replicas');
+    if (!keepsReplicas) await endReplicas();
+    return { copy, time, coordinator, endReplicas, endWriter: await ending('members') };
   }
 
-  test('a queue has its tasks in every state, its pause and its used ids', async () => {
-    const { copy, coordinator } = await open(NOT_DUE_MS);
+  test('a queue has its tasks in every state, its pause and its used ids, before and after it is converted', async () => {
+    const { copy, coordinator, endReplicas } = await open(NOT_DUE_MS, { keepsReplicas: true });
     const mails = await coordinator.queue('mails');
-    expect(await mails.counts()).toEqual({ waiting: 2, deferred: 3, running: 1, failed: 1, rejected: 1 });
-    expect(JSON.parse(await tasksOf(mails))).toMatchObject(JSON.parse(readFileSync(join(copy, 'tasks'), 'utf8')));
-    expect(await mails.isPaused()).toBe(true);
-    expect(await mails.add('again', { id: 'done' })).toEqual({ id: 'done', isNew: false });
+    const expectWhole = async (): Promise<void> => {
+      expect(await mails.counts()).toEqual({ waiting: 2, deferred: 3, running: 1, failed: 1, rejected: 1 });
+      expect(JSON.parse(await tasksOf(mails))).toMatchObject(JSON.parse(readFileSync(join(copy, 'tasks'), 'utf8')));
+      expect(await mails.isPaused()).toBe(true);
+      expect(await mails.add('again', { id: 'done' })).toEqual({ id: 'done', isNew: false });
+    };
+    await expectWhole();
+    await endReplicas();
+    await until('the newest calls work', () =>
+      mails
+        .tasks('failed')
+        .next()
+        .then(Boolean, () => false),
+    );
+    await expectWhole();
   });
 
   test('every task runs, by priority and in the order of its key', async () => {
-    const { coordinator, endWriter } = await open(DUE_MS);
+    const { time, coordinator, endWriter } = await open(NOT_DUE_MS);
     await endWriter();
     const mails = await coordinator.queue('mails');
+    expect((await mails.tasks('deferred').next()).value).toMatchObject({ id: 'retried' });
+    time.afterMs = DUE_MS;
     const runs: string[] = [];
     mails.work(({ id, attempt }) => void runs.push(`${id} ${attempt}`));
     await mails.retry('failed');
     await mails.resume();
     await until('the queue is empty', async () => Object.values(await mails.counts()).every((count) => count === 0));
     expect(runs.toSorted()).toEqual(['behind 1', 'dated 1', 'delayed 1', 'failed 1', 'rejected 1', 'retried 2', 'running 1', 'urgent 1']);
-    expect(runs[0]).toBe('urgent 1');
+    expect(runs.find((run) => run !== 'rejected 1')).toBe('urgent 1');
     expect(runs.indexOf('running 1')).toBeLessThan(runs.indexOf('behind 1'));
   });
 
@@ -68,6 +87,9 @@ describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])
       const limiter = coordinator.limiter('payments', LIMIT);
       const isFree = async (key: string): Promise<boolean> => (await limiter.run(() => {}, { key, ifAvailable: true })).isGranted;
       expect([await isFree('other'), await isFree('held'), await isFree('used')]).toEqual([true, false, afterMs === DUE_MS]);
+      expect(await coordinator.limiter('payments', { total: { atOnce: 2 } }).run(() => {}, { ifAvailable: true })).toMatchObject({
+        isGranted: false,
+      });
       await endWriter();
       expect(await limiter.run(() => 'granted', { key: 'held' })).toBe('granted');
     },

@@ -48,9 +48,9 @@ export async function startKitchen(dataDir: string, options: { readonly snapshot
 }
 
 /** Sets Quorate's wall clock to a time after the writing. Returns a function that undoes this. */
-export function setClock(afterMs: number): () => void {
+export function setClock(afterMs: () => number): () => void {
   const [real, startMs] = [{ ...realClock }, realClock.now()];
-  realClock.wallNow = () => WRITTEN_AT_MS + afterMs + Math.round(realClock.now() - startMs);
+  realClock.wallNow = () => WRITTEN_AT_MS + afterMs() + Math.round(realClock.now() - startMs);
   return () => void Object.assign(realClock, real);
 }
 

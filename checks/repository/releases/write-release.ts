@@ -99,7 +99,7 @@ async function saveCoordination(): Promise<void> {
 
 async function saveWork(): Promise<void> {
   const place = mkdtempSync(join(tmpdir(), 'release-'));
-  const resetClock = setClock(0);
+  const resetClock = setClock(() => 0);
   for (const form of FORMS) {
     await writeWork(join(place, form), form);
     shrinkStore(join(place, form), join(folder, 'work', form));

@@ -26,6 +26,7 @@ import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from './context.js';
 import { replicaOptionsOf } from './machines.js';
 import { textOf } from './runs/failure.js';
+import { openCompatible } from './way-back.js';
 
 /** The pause before a replica is opened again. It doubles with each failure. */
 const PAUSE_MS = 250;
@@ -262,11 +263,13 @@ export class ReopeningReplica<State, C, Q = unknown> {
   }
 
   async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<MachineReplica<State, C>> {
-    const { sessions, compatibleWith } = this.#context;
-    const { machine: newest, path } = this.#spec;
-    const machine = compatibleWith === undefined ? newest : ((newest.previous ?? newest) as typeof newest);
+    const { sessions, compatibleWith, logger } = this.#context;
+    const { machine, path } = this.#spec;
     const options = { ...this.#options, signal, [ON_HALF_DELETED]: this.#onHalfDeleted };
-    link.adopted = this.#adopt(link, await openMachine(sessions.current, path, machine, options));
+    const open = (version: typeof machine, more?: MachineOptions) =>
+      openMachine(sessions.current, path, version, { ...options, ...more });
+    const opening = compatibleWith === undefined ? open(machine) : openCompatible(logger, this.#spec, open);
+    link.adopted = this.#adopt(link, await opening);
     return link.adopted.replica;
   }
 
@@ -275,7 +278,6 @@ export class ReopeningReplica<State, C, Q = unknown> {
     return {
       ...OPTIONS,
       ...replicaOptionsOf(this.#context, footprintOf),
-      formatMax: this.#context.compatibleWith && 2,
       [QUERIES]: queries,
     };
   }

@@ -12,12 +12,13 @@ const PER_SECOND = 20;
 /** The clocks of the log and of the limiter both round to milliseconds. */
 const ROUNDING_MS = 2;
 const REMIND_AFTER_MS = 1_500;
+const RETRY_AFTER_MS = 1_000;
 const CUSTOMERS = Array.from({ length: 2 * PER_SECOND + 1 }, (_, index) => `customer-${index}`);
 
 /** A line of providers.log. */
 interface Seen {
   readonly at: string;
-  readonly event: 'refused' | 'sent' | 'charging' | 'charged';
+  readonly event: 'refused' | 'sent' | 'charging' | 'charged' | 'busy' | 'rendered';
   readonly to?: string;
   readonly subject?: string;
 }
@@ -37,6 +38,9 @@ export async function tryShop(project: string): Promise<void> {
 
   const orderedAtMs = Date.now();
   await send(host, 'PUT', '/customers/ann/orders/unpaid');
+  // The last change brings the mail forward, because only the host has the short delay.
+  for (const port of others) await send(port, 'PUT', '/customers/cy/cart/cup');
+  await send(host, 'PUT', '/customers/cy/cart/teapot');
   shop.kill(host);
   // The second mail is added while the first waits for its retry.
   for (const order of ['first', 'second']) await send(others[0], 'PUT', `/customers/bob/orders/${order}`);
@@ -47,6 +51,9 @@ export async function tryShop(project: string): Promise<void> {
       await send(others[index % 2] as number, 'PUT', `/customers/${to}/orders/${index}/payment`);
     }),
   );
+
+  const invoice = await shop.call(others[0], 'GET', '/invoices/first');
+  assert.deepEqual(await invoice.json(), { url: 'https://invoices.example/first.pdf' });
 
   const mailsTo = (to: string): Seen[] => readLog(folder).filter((seen) => seen.to === to);
   const isReminder = ({ event, subject }: Seen): boolean => event === 'sent' && subject === 'Please pay unpaid';
@@ -66,8 +73,16 @@ export async function tryShop(project: string): Promise<void> {
   assert.deepEqual(story('bob'), ['refused: Thank you for first', 'sent: Thank you for first', 'sent: Thank you for second']);
   for (const [index, to] of CUSTOMERS.entries())
     assert.deepEqual(story(to), [`refused: Thank you for ${index}`, `sent: Thank you for ${index}`, `sent: Receipt for ${index}`]);
+  assert.deepEqual(story('cy'), ['refused: Your teapot is waiting', 'sent: Your teapot is waiting']);
+  checkPause(readLog(folder));
   checkLimits(readLog(folder));
   console.log('The shop retries its report, keeps its mails in order and its payments within both limits, and reminds after kill -9.');
+  console.log('It sends one mail for three changes of a cart, and answers with an invoice after a 429.');
+}
+
+function checkPause(log: readonly Seen[]): void {
+  const timeOf = (wanted: Seen['event']): number => Date.parse(log.find(({ event }) => event === wanted)?.at ?? '');
+  assert.ok(timeOf('rendered') - timeOf('busy') >= RETRY_AFTER_MS - ROUNDING_MS, 'the provider has got its pause');
 }
 
 function checkLimits(log: readonly Seen[]): void {

@@ -1,4 +1,4 @@
-// Stands for a mail server and a payment provider. Both write what they see to providers.log.
+// Stands for the providers of mails, payments and invoices. They write what they see to providers.log.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -12,7 +12,7 @@ const LOG = 'providers.log';
  */
 export async function sendMail({ to, subject }, signal) {
   await sleep(10, undefined, { signal });
-  const isKnown = readFileSync(LOG, { encoding: 'utf8', flag: 'a+' }).includes(`"to":${JSON.stringify(to)}`);
+  const isKnown = hasNoted('to', to);
   note(isKnown ? 'sent' : 'refused', { to, subject });
   if (!isKnown) throw new Error('451 Greylisted, try again later');
 }
@@ -27,6 +27,29 @@ export async function charge(order, signal) {
   note('charging', { order });
   await sleep(100, undefined, { signal });
   note('charged', { order });
+}
+
+/**
+ * Answers the first request for each invoice with "429 Too Many Requests".
+ *
+ * @param {string} invoice
+ * @param {AbortSignal} signal
+ * @returns {Promise<{ status: 200, url: string, retryAfterMs?: never }
+ *   | { status: 429, url?: never, retryAfterMs: number }>}
+ */
+export async function renderInvoice(invoice, signal) {
+  await sleep(10, undefined, { signal });
+  const isKnown = hasNoted('invoice', invoice);
+  note(isKnown ? 'rendered' : 'busy', { invoice });
+  return isKnown ? { status: 200, url: `https://invoices.example/${invoice}.pdf` } : { status: 429, retryAfterMs: 1_000 };
+}
+
+/**
+ * @param {string} field
+ * @param {string} value
+ */
+function hasNoted(field, value) {
+  return readFileSync(LOG, { encoding: 'utf8', flag: 'a+' }).includes(`"${field}":${JSON.stringify(value)}`);
 }
 
 /**

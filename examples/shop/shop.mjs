@@ -1,7 +1,7 @@
 import Fastify from 'fastify';
-import { openCoordinator } from 'quorate/service';
+import { openCoordinator, PostponeError } from 'quorate/service';
 import { z } from 'zod';
-import { charge, sendMail } from './providers.mjs';
+import { charge, renderInvoice, sendMail } from './providers.mjs';
 
 const REMIND_AFTER_MS = Number(process.env.REMIND_AFTER_MS ?? 24 * 3_600_000);
 
@@ -36,6 +36,20 @@ app.put('/customers/:to/orders/:order/payment', async ({ params: { to, order } }
   await mails.add({ to, subject: `Receipt for ${order}` }, { id: `receipt/${order}`, key: to });
   return { order, isPaid: true };
 });
+
+// Each change of a cart replaces the mail about it, so a customer gets only the last one.
+app.put('/customers/:to/cart/:item', ({ params: { to, item } }) =>
+  mails.add({ to, subject: `Your ${item} is waiting` }, { id: `cart/${to}`, replace: true, delayMs: REMIND_AFTER_MS }),
+);
+
+// Any instance makes an invoice, and the request waits for it. After a 429, all instances pause.
+const invoices = await coordinator.queue('invoices', z.string(), { result: z.object({ url: z.string() }) });
+invoices.work(async ({ data: order, signal }) => {
+  const { status, retryAfterMs, url } = await renderInvoice(order, signal);
+  if (status === 429) throw new PostponeError('the provider is busy', retryAfterMs, { wholeQueue: true });
+  return { url };
+});
+app.get('/invoices/:order', ({ params: { order } }) => invoices.run(order, { attempts: 1, signal: AbortSignal.timeout(30_000) }));
 
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => app.close());
 await app.listen({ port: Number(process.env.PORT ?? 3000), host: '127.0.0.1' });

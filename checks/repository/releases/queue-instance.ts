@@ -17,7 +17,7 @@ export interface Diary {
 }
 
 const diary: Diary = { runs: [], notified: [], logged: [] };
-const isNew = 'PostponeError' in service;
+const isNew = Object.hasOwn(service, 'PostponeError');
 let coordinator: Coordinator;
 let queue: Queue<Nature>;
 

@@ -266,8 +266,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const { sessions, compatibleWith, logger } = this.#context;
     const { machine, path } = this.#spec;
     const options = { ...this.#options, signal, [ON_HALF_DELETED]: this.#onHalfDeleted };
-    const open = (version: typeof machine, more?: MachineOptions) =>
-      openMachine(sessions.current, path, version, { ...options, ...more });
+    const open = (version: typeof machine, more?: MachineOptions) => openMachine(sessions.current, path, version, { ...options, ...more });
     const opening = compatibleWith === undefined ? open(machine) : openCompatible(logger, this.#spec, open);
     link.adopted = this.#adopt(link, await opening);
     return link.adopted.replica;

@@ -131,6 +131,8 @@ class Life {
     const { host, process } = await this.#some();
     process.skewMs = oneIn(random, 2) ? randomBelow(random, DAY_MS) : -randomBelow(random, MINUTE_MS);
     this.#book.note(`the clock of ${host.name} goes wrong by ${process.skewMs} ms`);
+    // A leap ahead looks like a suspended computer, and ends the lease.
+    this.#noteTrouble('harmless');
   }
 
   async #crash(): Promise<void> {
@@ -238,7 +240,7 @@ class Life {
     if (!this.#instances.delete(instance)) return;
     this.#book.note(`${host.name} closes`);
     const closed = new Promise((resolve) => process.defer(() => resolve(shop?.coordinator.close())));
-    if (isImpatient) process.setTimer(KILL_MS, () => this.#kill([instance], 'deployment'));
+    if (isImpatient) process.setTimer(KILL_MS, () => this.#kill([instance], 'harmless'));
     await this.#world.settle(Promise.race([closed, ended]));
     process.kill();
   }
@@ -249,16 +251,15 @@ class Life {
     if (way === 'crashes') {
       this.#book.note(`${instance.host.name} closes after an uncaught error`);
       this.#instances.delete(instance);
-      this.#book.troubles.push({ cause: 'poison', fromMs: this.#world.nowMs, toMs: this.#world.nowMs + EXPIRY_MS });
+      this.#noteTrouble('poison');
       await instance.shop?.coordinator.close();
     }
-    this.#kill([instance], way === 'kills' ? 'poison' : 'deployment');
+    this.#kill([instance], way === 'kills' ? 'poison' : 'harmless');
     await new Promise(() => {});
   }
 
   #kill(instances: readonly Instance[], cause: Trouble['cause']): void {
-    const { nowMs } = this.#world;
-    this.#book.troubles.push({ cause, fromMs: nowMs, toMs: nowMs + EXPIRY_MS });
+    this.#noteTrouble(cause);
     for (const instance of instances) {
       this.#book.note(`${instance.host.name} is killed`);
       this.#instances.delete(instance);
@@ -270,6 +271,10 @@ class Life {
   #block({ host, process }: Instance, ms: number, cause: Trouble['cause']): void {
     this.#book.note(`${host.name} blocks for ${ms} ms`);
     process.block(ms);
-    this.#book.troubles.push({ cause, fromMs: this.#world.nowMs, toMs: process.trueMs + EXPIRY_MS });
+    this.#noteTrouble(cause, process.trueMs);
+  }
+
+  #noteTrouble(cause: Trouble['cause'], endMs = this.#world.nowMs): void {
+    this.#book.troubles.push({ cause, fromMs: this.#world.nowMs, toMs: endMs + EXPIRY_MS });
   }
 }

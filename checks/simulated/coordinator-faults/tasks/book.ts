@@ -95,9 +95,9 @@ export interface Task {
   cancelled?: Moment;
 }
 
-/** A time in which sessions may have been lost. A deployment kills only after `close`. */
+/** A time in which leases may have been lost. One that is `harmless` must not count as a death. */
 export interface Trouble {
-  readonly cause: 'accident' | 'poison' | 'deployment';
+  readonly cause: 'accident' | 'poison' | 'harmless';
   readonly fromMs: number;
   readonly toMs: number;
 }

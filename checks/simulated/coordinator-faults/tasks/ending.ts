@@ -19,7 +19,7 @@ const QUIET = 150;
 
 /** The parts of a state that never empty, and those that do so only after minutes or hours. */
 const LASTING = /^(joins|last.*|limit|startsInWindow|clock|room|ready|total)$/;
-const FADING = /^(usedIds|waiters|otherBytes)$/;
+const FADING = /^(usedId.*|waiters|heapBytes)$/;
 
 /** Waits until the calls of an instance have ended, and the queue has nothing more to run. */
 export async function drain(book: Book, host: Host, shop: Shop): Promise<void> {

@@ -56,7 +56,7 @@ function judgeFate(book: Book, task: Task, keptAtMs: number | undefined): void {
 function judgeDeaths(book: Book, { serial, called, deaths, kills, mayBeRevived }: Task): void {
   if (kills > DEATHS_MAX && !mayBeRevived) book.fail('Poison', `task ${serial} has killed ${kills} instances`);
   for (const { count, ms } of deaths) {
-    const causes = troublesIn(book, called.ms, ms).filter(({ cause }) => cause !== 'deployment');
+    const causes = troublesIn(book, called.ms, ms).filter(({ cause }) => cause !== 'harmless');
     if (count > causes.length && causes.every(({ toMs }) => toMs < Infinity))
       book.fail('Deaths', `at ${ms}, task ${serial} has ${count} deaths from ${causes.length} causes`);
   }

@@ -26,7 +26,7 @@ const EVENTS_SHOWN = 200;
 async function runCampaign(first: number, runs: number): Promise<boolean> {
   const counts = new Map(Object.values(EVENTS).map((event) => [event, 0]));
   for (let seed = first; seed < first + runs; seed++) {
-    const { violation, sometimes, lastEvents } = await runSimulated(callersScenario, { seed, turn, servers: 3 });
+    const { violation, sometimes, lastEvents } = await runSimulated(callersScenario, { seed, turn, servers: 3, runMs: RUN_MS });
     if (violation !== undefined) {
       console.log(`${lastEvents(EVENTS_SHOWN).join('\n')}\n"${violation.property}" was violated: ${violation.message}`);
       console.log(`To repeat it: npm run check caller-faults -- --first ${seed} --runs 1`);

@@ -73,3 +73,23 @@ test('compatibleWith keeps every instance a replica of version 1, until it has g
   await world.pass(100);
   expect(await world.settled(fresh.queue.retryAll())).toBe(0);
 });
+
+test.each([0, 1])('adding goes on after the store has gone back to a copy with %i of its calls', async (kept) => {
+  const world = await World.start();
+  const worker = await open(world);
+  await world.pass(100);
+  const { queue } = await open(world);
+  const add = (data: number) => world.settled(queue.add(data));
+  if (kept > 0) await add(0);
+  // This name keeps the caller from standing in while the worker opens its replica again.
+  await world.settled(world.operator.create(`${REPLICAS}/silent.a`));
+  const copy = await world.copyStore();
+  for (const lost of [1, 2]) await add(lost);
+  await world.putBack(copy);
+  worker.queue.work(() => {});
+  await world.pass(10_000);
+  await world.settled(worker.queue.pause());
+  await add(3);
+  expect(await world.settled(queue.list('waiting'))).toMatchObject([{ data: 3 }]);
+  expect(await world.children(REPLICAS)).toHaveLength(2);
+});

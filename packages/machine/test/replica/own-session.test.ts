@@ -3,7 +3,7 @@ import { SeededRandom } from '@quorate/ports';
 import { describe, expect, test, vi } from 'vitest';
 import { limitsOf } from '../../src/core/machine-options.js';
 import { Comparison } from '../../src/core/replica/comparison.js';
-import { Outbox } from '../../src/core/replica/outbox.js';
+import { failCall, Outbox } from '../../src/core/replica/outbox.js';
 import { PendingCalls } from '../../src/core/replica/pending-calls.js';
 import { Sender } from '../../src/core/replica/sender.js';
 import { Warnings } from '../../src/core/replica/warnings.js';
@@ -220,7 +220,7 @@ test('a command that is cancelled on its way is in doubt', () => {
   const { calls, submit, turn } = admitted();
   const call = submit();
   turn();
-  calls.cancel(call, new MachineError('ABORTED', 'enough'));
+  failCall(call, new MachineError('ABORTED', 'enough'));
   expect(call.ends).toMatchObject([{ mayHaveBeenApplied: true }]);
 });
 

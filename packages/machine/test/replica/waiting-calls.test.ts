@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { Barriers } from '../../src/core/replica/barriers.js';
 import { rejectCall, resolveCall } from '../../src/core/replica/call.js';
-import { Outbox, type Submission } from '../../src/core/replica/outbox.js';
+import { failCall, Outbox, type Submission } from '../../src/core/replica/outbox.js';
 import { MachineError } from '../../src/index.js';
 import { callOf, surroundings } from '../support/replica-parts.js';
 
@@ -54,7 +54,7 @@ describe('a command', () => {
     const { outbox, take } = outboxOf(cancelled, overdue);
     outbox.failOverdue(5, timeout);
     expect(outbox.count).toBe(1);
-    outbox.fail(cancelled, timeout());
+    failCall(cancelled, timeout());
     expect([take(), outbox.count, outbox.bytes]).toEqual([undefined, 0, 0]);
     expect([...cancelled.ends, ...overdue.ends]).toMatchObject(Array(2).fill({ mayHaveBeenApplied: false }));
   });

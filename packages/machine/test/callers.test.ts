@@ -136,10 +136,11 @@ describe('beside a replica, a caller', () => {
   test(
     'writes nothing while idle, and goes on after the log has forgotten it',
     inWorld(async ({ hold, call, sleep }) => {
-      const first = await hold();
+      const first = await hold({ segmentBytes: 1 });
       const caller = await call();
       caller.tap.requests.length = 0;
-      await sleep(1_300_000);
+      await sleep(700_000);
+      for (let round = 0; round < 10; round++) await first.submit('clear').then(() => sleep(500));
       await hold().then(() => first.close());
       expect([caller.tap.count(/create/), await caller.submit('push', 1), caller.isReplica]).toEqual([0, 1, false]);
     }),
@@ -151,7 +152,7 @@ describe('beside a replica, a caller', () => {
       const first = await hold({ segmentBytes: 1 });
       const caller = await call();
       const answers = Promise.all(upTo(500).map((item) => caller.inner.ask({ name: 'at', args: item - 1, waits: true }, undefined)));
-      for (const _ of upTo(10)) await first.submit('clear');
+      for (let round = 0; round < 10; round++) await first.submit('clear');
       const second = await hold();
       await first.close();
       await Promise.all(upTo(500).map((item) => second.submit('push', item)));
@@ -263,7 +264,7 @@ describe('a caller stops', () => {
       await admin.create('/zookeeper/quota/m/zookeeper_limits', 'byteHardLimit=100000', { parents: true });
       await admin.create('/zookeeper/quota/m/zookeeper_stats', 'count=0,bytes=0');
       const caller = await call();
-      for (const _ of upTo(10)) await Promise.all([caller.submit('push', 'x'.repeat(30_000)), caller.submit('clear')]);
+      for (let round = 0; round < 10; round++) await Promise.all([caller.submit('push', 'x'.repeat(30_000)), caller.submit('clear')]);
       const message = expect.stringContaining('a hard quota is used up');
       await expect(caller.submit('push', 'x'.repeat(200_000))).rejects.toMatchObject({ code: 'FAILED', message });
     }),

@@ -215,7 +215,6 @@ export class LogSession {
   }
 
   async #join(): Promise<void> {
-    const { client, layout, once } = this.#access;
     await this.#barrier();
     await this.#inspect();
     if (this.#reader.head === undefined)

@@ -1,9 +1,9 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
-import { type Client, type ClientLogger } from '@quorate/client/internal';
+import type { Client, ClientLogger } from '@quorate/client';
 import { platformWarning } from '@quorate/ports/internal';
-import { type Acl } from '@quorate/protocol';
+import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
-import { type MachineError } from '../core/machine-error.js';
+import type { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import { APPENDS_MAX, ENTRY_BYTES_MAX, ZnodeLayout } from '../core/znode-layout.js';
 import type { Labels } from '../operating/shared-metric.js';

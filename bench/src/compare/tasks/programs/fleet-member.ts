@@ -8,6 +8,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import type * as Service from '@quorate/service';
 import type { FleetOrder } from '../order.js';
 
 const TASK_BYTES = 1_000;
@@ -23,7 +24,7 @@ const [library, folder, port] = process.argv.slice(2) as [keyof typeof libraries
 
 const libraries = {
   async quorate(): Promise<Queue> {
-    const { openCoordinator }: typeof import('@quorate/service') = await import(pathToFileURL(join(folder, 'library.mjs')).href);
+    const { openCoordinator }: typeof Service = await import(pathToFileURL(join(folder, 'library.mjs')).href);
     const logger = { info() {}, warn() {}, error: (_: object, message: string) => console.error(message) };
     const queue = await (await openCoordinator(`127.0.0.1:${port}`, { logger })).queue('bench');
     return { add: (data, id) => queue.add(data, { id }), work: (run) => queue.work(run, { concurrency: CONCURRENCY }) };

@@ -103,7 +103,7 @@ const orders = {
       const queue = await coordinator.queue<[number]>(name);
       const task = ({ data }: { data: [number] }): void => {
         numbers.add(data[0]);
-        if (fails) throw new Error('語'.repeat(1_000), { cause: 'x'.repeat(1_000) });
+        if (fails) throw new Error('語'.repeat(300), { cause: 'x'.repeat(300) });
       };
       const worker = queue.work(task, { concurrency: 200, backoff: { firstMs: 86_400_000, maxMs: 86_400_000 } });
       while ((await queue.counts()).waiting > 0) await pause(200);

@@ -86,11 +86,11 @@ test('an instance that is too small says what it needs, and keeps its locks', as
   await world.settled(large.coordinator.close());
   const { coordinator } = await join(world, 0.5);
   const held = coordinator.locks.request('l', async ({ signal }) => [await coordinator.queue('q').catch((error) => error), signal.aborted]);
-  expect(await world.settled(held)).toMatchObject([FULL, false]);
+  expect(await world.settled(held)).toMatchObject([{ code: 'FULL', message: expect.stringContaining('needs at least 2 MiB') }, false]);
   expect(coordinator.inspection.memory.use.footprints.bytes).toBe(0);
 });
 
-test.each(['add', 'lock', 'permit', 'job', 'value'] as const)('a flood of the kind %s is refused', async (kind) => {
+test.each(['add', 'lock', 'permit', 'job', 'value', 'queue'] as const)('a flood of the kind %s is refused', async (kind) => {
   const world = await World.start();
   const { coordinator } = await join(world, 0.05);
   const calls = {
@@ -98,6 +98,7 @@ test.each(['add', 'lock', 'permit', 'job', 'value'] as const)('a flood of the ki
     lock: (name: string) => coordinator.locks.request(name, () => {}),
     permit: () => coordinator.limiter('l', { atOnce: 100 }).run(() => {}),
     job: (name: string) => coordinator.job(name, '0 3 * * *', () => {}),
+    queue: (name: string) => coordinator.queue(name),
     value: (name: string) => coordinator.value(name, z.string()),
   };
   const outcomes = await world.settled(Promise.allSettled(Array.from({ length: 100 }, async (_, at) => calls[kind](`n${at}`))));
@@ -110,7 +111,8 @@ describe('what a full queue has accepted stays within its memory', () => {
 
   function start(worker = {}) {
     const state = queueMachine.initial();
-    const apply = (name: string, args: unknown) => Reflect.get(queueMachine.commands, name)(state, args, { now: 0, after() {}, cancel() {} });
+    const apply = (name: string, args: unknown) =>
+      Reflect.get(queueMachine.commands, name)(state, args, { now: 0, after() {}, cancel() {} });
     const add = (task: object): boolean =>
       typeof apply('add', { tasks: [{ data: '0', ...task }], tasksMax: 1e4, bytesMax: 1e9 })[0] === 'number';
     const end = (name: string, args: object): void => {

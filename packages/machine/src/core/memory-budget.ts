@@ -33,7 +33,7 @@ const CONTAINER_WITH_SERVER: Cost = { baseBytes: 256 * MIB, roomBytes: 8, bytesM
 const RESERVED_SHARE = 1 / 8;
 /** The change of the sum of which listeners hear. */
 const NOTABLE_BYTES = MIB / 4;
-/** The factor by which the rest of the log may enlarge a state. */
+/** The factor by which the unread rest of the log usually may enlarge a state. */
 const UNREAD_GROWTH = 2.2;
 
 /** A sum of bytes, to which each replica gives its part. */
@@ -108,7 +108,7 @@ export class MemoryBudget {
   /** Returns the error for a state that does not fit beside the others. */
   shortage({ bytes, othersBytes }: { readonly bytes: number; readonly othersBytes: number }): MachineError {
     const needed = (cost: Cost): number => mibOf(cost.baseBytes + cost.bytesMax * (othersBytes + UNREAD_GROWTH * bytes));
-    const left = mibOf(Math.max(0, this.bytesMax - othersBytes));
+    const left = Math.floor(Math.max(0, this.bytesMax - othersBytes) / MIB);
     const fact = `its state needs at least ${mibOf(bytes)} MiB of memory, and this process has ${left} MiB for it`;
     const step = `start the process with --max-old-space-size=${needed(HEAP)}, and give its container ${needed(this.#container)} MiB`;
     return new MachineError('STATE_TOO_LARGE', `${fact}. Nothing is lost: ${step}`);

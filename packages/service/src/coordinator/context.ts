@@ -34,8 +34,9 @@ export interface LimiterFigures {
   readonly running: number;
 }
 
-/** The footprint of a queue or a limiter, and the one at which it refuses. */
+/** The memory that a queue or a limiter takes, that it claims, and at which it refuses. */
 export interface MemoryFigures {
+  readonly footprintBytes: number;
   readonly bytes: number;
   readonly bytesMax: number;
 }

@@ -85,8 +85,20 @@ export class Coordinator implements AsyncDisposable {
     this.#machines = new Machines(context);
     this.#jobs = new Jobs(context);
     const isolated = isolation();
-    this.#queues = new Registry('queues', (name) => new OpenQueue(context, name, isolated));
-    this.#limiters = new Registry('limiters', (name) => new Permits(context, name));
+    const withinMemory =
+      <Open>(open: (name: string) => Open) =>
+      (name: string): Open => {
+        checkHoldings(context.memory, (this.#queues.size + this.#limiters.size) * BYTES_OF.replica, 'open queues and limiters');
+        return open(name);
+      };
+    this.#queues = new Registry(
+      'queues',
+      withinMemory((name) => new OpenQueue(context, name, isolated)),
+    );
+    this.#limiters = new Registry(
+      'limiters',
+      withinMemory((name) => new Permits(context, name)),
+    );
     this.locks = lockManager(context, locks);
     allowManyListeners(this.#closing.signal);
   }

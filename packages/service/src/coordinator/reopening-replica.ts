@@ -25,6 +25,7 @@ import { allowManyListeners, inRootContext } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from './context.js';
 import { replicaOptionsOf } from './machines.js';
+import { throwWithWholeSize } from './memory/shortage.js';
 import { textOf } from './runs/failure.js';
 import { openCompatible } from './way-back.js';
 
@@ -268,7 +269,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const options = { ...this.#options, signal, [ON_HALF_DELETED]: this.#onHalfDeleted };
     const open = (version: typeof machine, more?: MachineOptions) => openMachine(sessions.current, path, version, { ...options, ...more });
     const opening = compatibleWith === undefined ? open(machine) : openCompatible(logger, this.#spec, open);
-    link.adopted = this.#adopt(link, await opening);
+    link.adopted = this.#adopt(link, await opening.catch((error) => throwWithWholeSize(this.#context, path, error)));
     return link.adopted.replica;
   }
 

@@ -33,7 +33,7 @@ import type { RecentUse } from './recent-use.js';
 import { LockWatches } from './watches.js';
 
 /** The number of waiting requests that have an entry. Later ones wait in this process. */
-const WAITING_ENTRIES_MAX = 100;
+export const WAITING_ENTRIES_MAX = 100;
 
 /** The number of entries of this instance in one line, with those of shared holders. */
 const ENTRIES_MAX = 1_000;

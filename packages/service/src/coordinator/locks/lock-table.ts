@@ -9,7 +9,7 @@ import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { LockBatch } from './batch.js';
 import { LockDirectory, type OwnEntry } from './directory.js';
-import { LockQueue, type QueuedRequest } from './lock-queue.js';
+import { LockQueue, type QueuedRequest, WAITING_ENTRIES_MAX } from './lock-queue.js';
 import { RecentUse } from './recent-use.js';
 
 /** The number of requests that may wait in one instance. */
@@ -105,7 +105,9 @@ export class LockTable {
     if (this.#closedBy !== undefined) throw this.#closedBy;
     if (this.#waiting >= WAITING_MAX)
       throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);
-    checkHoldings(this.#context.memory, this.#waiting * BYTES_OF.lockRequest + this.#queues.size * BYTES_OF.lockName, 'requests for locks');
+    const names = this.#queues.size;
+    const parts = this.#waiting + Math.min(this.#waiting, names * WAITING_ENTRIES_MAX) + names;
+    checkHoldings(this.#context.memory, parts * BYTES_OF.lockPart, 'requests for locks');
     this.#recentUse.onRequested();
     const queue = this.#queues.get(name) ?? this.#open(name);
     let stopListening = (): void => {};

@@ -7,7 +7,6 @@ import type { ResultOf } from '@quorate/machine';
 import { CreateMode, formatSessionId, joinPath, type Stat } from '@quorate/protocol/internal';
 import { isRecipeError, untilGone } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
 import { RoomKeeper } from '../memory/room-keeper.js';
 import { type MachineSpec, type OpenReplica, ReopeningReplica } from '../reopening-replica.js';
 import { type ReportedMachine, Reporter } from '../summaries/reporter.js';
@@ -30,7 +29,6 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
 
   /** @param onDeath receives the result of each `leave` that this instance submits for another. */
   constructor(context: Context, spec: ReportedMachine<State, C, Q>, onDeath: (left: LeftOf<C>) => void = () => {}) {
-    checkHoldings(context.memory, context.memory.use.footprints.count * BYTES_OF.replica, 'open queues and limiters');
     this.#context = context;
     this.spec = spec;
     this.#members = joinPath(spec.path, 'members');

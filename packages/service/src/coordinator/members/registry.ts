@@ -32,6 +32,10 @@ export class Registry<Open extends Registered> {
     this.#make = make;
   }
 
+  get size(): number {
+    return this.#byName.size;
+  }
+
   get all(): Open[] {
     return [...this.#byName.values()];
   }

@@ -3,13 +3,13 @@ import { type MemoryBudget, mibOf } from '@quorate/machine/internal';
 import { RecipeError } from '@quorate/recipes';
 import { MORE_MEMORY } from './room.js';
 
-/** The heap that one thing of each kind takes, without the data that its user gives it. */
+/** The heap that one thing of each kind takes with its metrics, but without its user's data. */
 export const BYTES_OF = {
   job: 1_750,
   value: 17_500,
-  lockRequest: 3_500,
-  lockName: 4_000,
-  permitCall: 2_000,
+  /** A request for a lock, its znode if it has one, and a name that is in use: each takes this. */
+  lockPart: 4_000,
+  permitCall: 4_000,
   add: 1_000,
   replica: 160_000,
 } as const;

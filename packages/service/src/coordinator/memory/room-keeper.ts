@@ -35,7 +35,7 @@ export class RoomKeeper<State, C> {
   get figures(): MemoryFigures | undefined {
     if (this.#opened === undefined) return undefined;
     const { bytes, own, stored } = this.#read(this.#opened);
-    return { bytes, bytesMax: stored?.bytes ?? own };
+    return { footprintBytes: this.#spec.footprintOf?.(this.#opened.state) ?? 0, bytes, bytesMax: stored?.bytes ?? own };
   }
 
   /** The room of this replica, if that is full and the version in force cannot refuse by itself. */

@@ -79,7 +79,7 @@ function isAlone({ service, mayFail, servers }: Health): boolean {
   return service === undefined && mayFail !== null && servers.length === 1;
 }
 
-function troubled({ warnings }: Health): 'job' | 'queue' | undefined {
+export function troubled({ warnings }: Health): 'job' | 'queue' | undefined {
   return (['job', 'queue'] as const).find((kind) => warnings.some((warning) => warning[kind] !== undefined));
 }
 

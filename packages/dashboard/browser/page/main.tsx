@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Health } from '../../src/answers.js';
 import { get, usePoll } from './api.js';
 import { CoordinationView } from './coordination-views.js';
-import { HealthView, toneOf } from './health-view.js';
+import { HealthView, toneOf, troubled } from './health-view.js';
 import { JobView } from './job-views.js';
 import { Badge, linkTo, Shared, Trouble } from './parts.js';
 import { QueueView } from './queue-views.js';
@@ -48,9 +48,9 @@ function Page(): JSX.Element {
           ))}
         </nav>
         <span role="status">{health && <Badge tone={error ? 'red' : toneOf(health.mayFail)}>{verdict}</Badge>}</span>
-        {health?.warnings.some(({ job }) => job) && (
+        {health !== undefined && troubled(health) !== undefined && (
           <a href={linkTo('health')}>
-            <Badge tone="amber">jobs in trouble</Badge>
+            <Badge tone="amber">{troubled(health)}s in trouble</Badge>
           </a>
         )}
         {!mayChange && <Badge tone="muted">read-only</Badge>}

@@ -147,7 +147,7 @@ function Search({ queue, onChanged }: Omit<TasksProps, 'state'>): JSX.Element {
     onChanged();
   };
   return (
-    <section aria-label="Search">
+    <section class="search" aria-label="Search">
       <div class="bar">
         <form onSubmit={submit}>
           <input

@@ -1,5 +1,6 @@
 /** Locks among all instances, in the shape of the Web Locks API of the W3C. */
 import { unlessAborted } from '@quorate/client/internal';
+import { inOwnContext } from '@quorate/ports/internal';
 import { checkBoolean, checkFunction, checkMs, checkOption, checkOptions, formatSessionId } from '@quorate/protocol/internal';
 import { type LockMode, withInquiry } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
@@ -91,7 +92,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
     } finally {
       await table.beforeReturn(grant?.release() ?? true);
     }
-    return callback(null);
+    return inOwnContext(callback, null);
   }
 
   function hold(name: string, mode: LockMode, { task, fencingToken }: Grant, callback: Callback): Promise<unknown> {
@@ -103,7 +104,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
         return task.signal;
       },
     };
-    return telemetry.observe('lock.hold', name, async () => callback(lock));
+    return telemetry.observe('lock.hold', name, async () => inOwnContext(callback, lock));
   }
 
   async function query(options: LockQueryOptions = {}): Promise<LockSnapshot> {

@@ -116,7 +116,6 @@ export class MachineReplica<State = unknown, C = unknown> {
         onChange: () => {
           for (const call of [...this.#followers]) call.resolve(undefined);
           for (const observer of observers) observer();
-          this.#listeners.look();
         },
         onStatus: () => this.#listeners.look(),
         onWarning: this.#warn,

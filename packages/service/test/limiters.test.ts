@@ -141,7 +141,7 @@ test('beyond 100,000 calls, or 1,000 limiters, run rejects at once', async () =>
   await world.settled(one.coordinator.close({ timeoutMs: 0 }));
   const replica = { current: undefined, problem: undefined, ready: async () => {}, close: async () => {} };
   const leave = async (): Promise<void> => {};
-  const registry = new Registry('limiters', () => ({ group: { replica, reporter: { leave } }, leave }));
+  const registry = new Registry('limiters', () => ({ group: { replica, spec: { subject: '' }, reporter: { leave } }, leave }));
   for (let name = 0; name < 1_000; name++) registry.get(String(name));
   expect(() => registry.get('further')).toThrow('use one for many with the option key');
   expect(registry.get('0')).toBe(registry.all[0]);

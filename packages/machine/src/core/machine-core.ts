@@ -50,7 +50,7 @@ export interface CoreOptions extends MachineOptions {
 export interface CoreEvents {
   /** Called after a turn in which the state or the replicas may have changed. */
   onChange(): void;
-  /** Called when the replica may have another connection or format, or begins or ends to lag. */
+  /** Called when the replica may have another connection, version, format or `lagging`. */
   onStatus(): void;
   onWarning(fields: object, message: string): void;
   /** Called if the machine's time is far ahead, and `onClockAhead` says to take it back. */
@@ -87,6 +87,7 @@ export class MachineCore implements LogHandler {
   /** The session that a closing replica is giving up. */
   #leaving: { readonly session: number; readonly error: MachineError; timer: Timer } | undefined;
   #reportedRevision = 0;
+  #reportedVersion = 0;
   #reportedFormat: Format = 1;
 
   /** @throws TypeError if the machine or an option is invalid, or MachineError BAD_VALUE. */
@@ -382,7 +383,8 @@ export class MachineCore implements LogHandler {
     }
     if (this.#stopped !== undefined) return;
     this.calls.endTurn(this.#isConnected);
-    if (formatOf(ledger) !== this.#reportedFormat) this.#events.onStatus();
+    if (formatOf(ledger) !== this.#reportedFormat || this.version !== this.#reportedVersion) this.#events.onStatus();
+    this.#reportedVersion = this.version;
     this.#reportedFormat = formatOf(ledger);
     if (revision === this.#reportedRevision) return;
     this.#reportedRevision = revision;

@@ -30,7 +30,7 @@ const application = await Application.bootstrapWithPlugins({
   out: SITE,
   disableSources: true,
   githubPages: false,
-  highlightLanguages: [...OptionDefaults.highlightLanguages, 'jsx', 'nginx'],
+  highlightLanguages: [...OptionDefaults.highlightLanguages, 'jsx', 'mermaid', 'nginx'],
   // TypeDoc refuses links to folders. `brokenLinks` checks the finished site instead.
   validation: { invalidPath: false },
 });

@@ -69,9 +69,9 @@ function assignClaims(state: QueueState, worker: WorkerEntry, context: QueueCont
   }
 }
 
-/** Plans another look if only the rate is in the way. */
+/** Plans another look if only time can make room. */
 function isWithinLimit({ running, limit, startsInWindow, clock }: QueueState, { now, after }: QueueContext): boolean {
-  if (running.size >= limit.atOnce) return false;
+  if (running.size >= limit.atOnce || startsInWindow.reserved >= limit.count) return false;
   const waitMs = timeUntilRoom(startsInWindow, limit, advance(clock, now));
   if (waitMs > 0) after(waitMs, 'wake', 'rate', { key: 'rate' });
   return waitMs === 0;

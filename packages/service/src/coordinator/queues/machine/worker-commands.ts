@@ -97,9 +97,10 @@ export const workerCommands = {
   },
 
   /** Reports that runs with a permit of the rate have started. */
-  start(state: QueueState, { member, tokens }: RunsArguments, { now }: QueueContext) {
+  start(state: QueueState, { member, tokens }: RunsArguments, context: QueueContext) {
     const worker = state.members.get(member);
-    if (worker !== undefined) usePermits(state, worker, tokens, now);
+    if (worker !== undefined) usePermits(state, worker, tokens, context.now);
+    assign(state, context);
   },
 
   /** Version 1 returns only `hasForgottenIds`. */

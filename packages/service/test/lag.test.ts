@@ -45,3 +45,15 @@ test('the health shows the lag of a machine, while its replica runs', async () =
   await world.settled(there.close());
   expect(slow.health).toEqual({ isReady: true });
 });
+
+test('an add does not wait until the worker of its instance has loaded the queue', async () => {
+  const { world, quick, slow } = await twoInstances();
+  const here = await world.settled(quick.queue('mails'));
+  for (let added = 0; added < 60; added++) await world.settled(here.add(LARGE));
+  const there = await world.settled(slow.queue('mails'));
+  const worker = there.work(() => {});
+  void there.add('small');
+  await world.pass(20_000);
+  expect(await world.settled(here.counts())).toMatchObject({ waiting: 61 });
+  await world.settled(worker.stop());
+});

@@ -63,6 +63,8 @@ export class CallerCore {
   /** A caller that is LOADING a replica goes on calling. While it DRAINS, new commands wait. */
   #stage: 'CALLING' | 'LOADING' | 'DRAINING' | 'STOPPED' = 'CALLING';
   #hasFailedToLoad = false;
+  /** True once a call has waited a tick for the own replica. A session is then worth its writes. */
+  #loadsSlowly = false;
   #onDrained: ((waiting: readonly Submission[]) => void) | undefined;
   /** The call that waits for the first session. */
   #greeting: PendingCall | undefined;
@@ -130,7 +132,7 @@ export class CallerCore {
     this.#request();
   }
 
-  /** Notes that this process is opening a replica. Without a session, the calls wait for that. */
+  /** Notes that this process is opening a replica. Without a session, calls wait a tick for that. */
   expectReplica(): void {
     if (this.#stage === 'CALLING') this.#stage = 'LOADING';
   }
@@ -255,7 +257,8 @@ export class CallerCore {
     if (this.#stage === 'DRAINING' && this.outbox.sent.length === 0) return this.#handOver();
     if (this.#stage === 'STOPPED' || !this.#isWaiting) return;
     this.#timer ??= this.#parts.clock.setTimer(TICK_MS, this.#onTick);
-    if (this.#isConnected && this.#routing.hasReplicas && (this.#stage === 'CALLING' || this.#session !== 0)) this.#send();
+    if (this.#isConnected && this.#routing.hasReplicas && (this.#stage === 'CALLING' || this.#session !== 0 || this.#loadsSlowly))
+      this.#send();
   };
 
   readonly #onTick = (): void => {
@@ -266,6 +269,7 @@ export class CallerCore {
       return new MachineError('TIMEOUT', `caller ${port.name} of ${machine.name} has waited for timeoutMs: ${obstacle}`);
     });
     this.#questions.sweep();
+    this.#loadsSlowly ||= this.#stage === 'LOADING' && this.outbox.count + this.#questions.count > 0;
     if (this.#isConnected && this.#isWaiting && this.#routing.tick()) this.#mustRequest = true;
     if (this.needsReplica) port.onNeedsReplica();
     this.#endTurn();

@@ -107,6 +107,25 @@ test.each(SEEDS)('a deletion in any order that stops anywhere leaves a queue and
   expect(await opening).toBeUndefined();
 });
 
+test.each([
+  { part: /\/entry-/, waiting: 0 },
+  { part: /\/snapshots\//, waiting: 0 },
+  { part: /\/replicas$/, waiting: 1 },
+])('a replica notices at once that a znode has gone, and keeps $waiting tasks: %#', async ({ part, waiting }) => {
+  const world = await World.start();
+  const { queue, member } = await openQueue(world);
+  await world.pass(100);
+  await world.settled(queue.add('a'));
+  const paths = (await world.settled(childrenFirst(world.operator, PATH, new SeededRandom(1)))).sort();
+  const lost = paths.findLast((path) => part.test(path)) as string;
+  const deletes = paths.filter((path) => path.startsWith(lost)).map((path) => ({ op: 'delete', path }) as const);
+  await world.settled(world.operator.multi(deletes.reverse()));
+  await world.pass(10);
+  expect(member.log.some((line) => line.endsWith(`begun to delete its znodes: ${lost} is missing`))).toBe(waiting === 0);
+  expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, waiting });
+  expect(await world.children(`${PATH}/replicas`)).toHaveLength(1);
+});
+
 describe('the tokens of tasks', () => {
   async function working() {
     const world = await World.start();

@@ -238,7 +238,12 @@ export class LogSession {
   async #listReplicas(): Promise<void> {
     const { client, layout, acl, replica, once } = this.#access;
     this.#mustList = false;
-    const names = await this.#watches.listReplicas(this.#access);
+    let names = await this.#watches.listReplicas(this.#access);
+    // The folder itself may have gone, and then no watch was set.
+    if (names.length === 0 && this.#lasting.onHalfDeleted !== undefined) {
+      await this.#inspect();
+      names = await this.#watches.listReplicas(this.#access);
+    }
     // The znode of an earlier session stays until that has expired, and is then created again.
     if (!names.includes(replica)) {
       const create = client.create(joinPath(layout.replicas, replica), undefined, { ...once, mode: CreateMode.EPHEMERAL, acl });

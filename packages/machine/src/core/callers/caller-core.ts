@@ -132,7 +132,7 @@ export class CallerCore {
     this.#request();
   }
 
-  /** Notes that this process is opening a replica. Without a session, calls wait a tick for that. */
+  /** Notes that this process is opening a replica. Without a session, calls wait a tick for it. */
   expectReplica(): void {
     if (this.#stage === 'CALLING') this.#stage = 'LOADING';
   }

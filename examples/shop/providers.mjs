@@ -1,4 +1,4 @@
-// Stands for the providers of mails, payments and invoices. They write what they see to providers.log.
+// Stands for the providers of mails, payments and invoices. They note each call in providers.log.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -2,7 +2,7 @@
  * `npm run check lives`: a service lives through releases, outages from a second to a year, both
  * changes of the clocks, wrong clocks, and tasks that throw, block, hang or stop their job. In a
  * second life for each seed, jobs have intervals, single times, retries and time limits, and are
- * paused and asked to run. A third has a queue and a limiter, whose limits change with the releases.
+ * paused and asked to run. A third has a queue and a limiter, whose limits change with releases.
  * Its tasks use locks, permits and their own queue, or kill, block and close their instance.
  *
  *     --seeds N   plays the lives of N seeds; 100 if absent

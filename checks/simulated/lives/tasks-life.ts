@@ -6,7 +6,7 @@ import { openCoordinator } from '@quorate/service';
 import type { Violation } from '@quorate/testkit';
 import { DAY_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
 import { sweepingStorages } from '../../harness/dead-storages.ts';
-import { EXPIRY_MS, SAFE_BLOCK_MS, SESSION_MS, Violated, World } from '../../harness/leaping-world.ts';
+import { EXPIRY_MS, SESSION_MS, Violated, World } from '../../harness/leaping-world.ts';
 import { Process } from '../../harness/virtual-process.ts';
 import { Book, type Host, type Poison, type Trouble } from '../coordinator-faults/tasks/book.ts';
 import { conclude, drain } from '../coordinator-faults/tasks/ending.ts';
@@ -22,6 +22,12 @@ const ACTS = 16;
 
 /** The time from SIGTERM to SIGKILL, as with pm2. */
 const KILL_MS = 1_600;
+
+/** The time in which a reboot kills all instances. No session expires that soon. */
+const REBOOT_MS = SESSION_MS / 2;
+
+/** A block that always outlasts a lease, and seldom a session. */
+const STALL_MS = (2 * SESSION_MS) / 3 + 1_000;
 
 export interface TasksOutcome {
   readonly violation: Violation | undefined;
@@ -137,13 +143,20 @@ class Life {
 
   async #crash(): Promise<void> {
     for (let left = 1 + randomBelow(this.#world.random, 4); left > 0; left--) {
-      this.#kill([await this.#some()], 'accident');
+      this.#kill(await this.#some(), 'accident');
       await this.#serve(randomBelow(this.#world.random, ACTS / 2));
     }
   }
 
+  /** Kills all instances in one accident. Their sessions expire one after the other. */
   async #reboot(): Promise<void> {
-    this.#kill([...this.#instances], 'accident');
+    const [world, all] = [this.#world, [...this.#instances]];
+    this.#noteTrouble('accident', world.nowMs + REBOOT_MS);
+    for (const instance of all) {
+      this.#kill(instance, 'harmless');
+      await world.pass(Math.floor(REBOOT_MS / all.length));
+    }
+    if (!oneIn(world.random, 4)) await world.pass(EXPIRY_MS);
   }
 
   async #stall(): Promise<void> {
@@ -240,32 +253,30 @@ class Life {
     if (!this.#instances.delete(instance)) return;
     this.#book.note(`${host.name} closes`);
     const closed = new Promise((resolve) => process.defer(() => resolve(shop?.coordinator.close())));
-    if (isImpatient) process.setTimer(KILL_MS, () => this.#kill([instance], 'harmless'));
+    if (isImpatient) process.setTimer(KILL_MS, () => this.#kill(instance, 'harmless'));
     await this.#world.settle(Promise.race([closed, ended]));
     process.kill();
   }
 
   /** Resolves if the task that calls it goes on. */
   async #poison(instance: Instance, way: Poison): Promise<void> {
-    if (way === 'blocks' || way === 'stalls') return this.#block(instance, way === 'blocks' ? 2 * EXPIRY_MS : SAFE_BLOCK_MS, 'poison');
+    if (way === 'blocks' || way === 'stalls') return this.#block(instance, way === 'blocks' ? 2 * EXPIRY_MS : STALL_MS, 'poison');
     if (way === 'crashes') {
       this.#book.note(`${instance.host.name} closes after an uncaught error`);
       this.#instances.delete(instance);
       this.#noteTrouble('poison');
       await instance.shop?.coordinator.close();
     }
-    this.#kill([instance], way === 'kills' ? 'poison' : 'harmless');
+    this.#kill(instance, way === 'kills' ? 'poison' : 'harmless');
     await new Promise(() => {});
   }
 
-  #kill(instances: readonly Instance[], cause: Trouble['cause']): void {
+  #kill(instance: Instance, cause: Trouble['cause']): void {
+    this.#book.note(`${instance.host.name} is killed`);
     this.#noteTrouble(cause);
-    for (const instance of instances) {
-      this.#book.note(`${instance.host.name} is killed`);
-      this.#instances.delete(instance);
-      instance.process.kill();
-      instance.end();
-    }
+    this.#instances.delete(instance);
+    instance.process.kill();
+    instance.end();
   }
 
   #block({ host, process }: Instance, ms: number, cause: Trouble['cause']): void {

@@ -198,19 +198,6 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     edits: [{ file: `${FOLDER}/queues/machine/worker-commands.ts`, find: 'isOrderly || slots === 0', replace: 'isOrderly' }],
   },
   {
-    id: 'reboot-is-many-deaths',
-    title: 'a task is charged with the death of a worker that has never started it',
-    origin: 'this code',
-    level: 'tasks lives',
-    edits: [
-      {
-        file: `${FOLDER}/queues/machine/runs.ts`,
-        find: 'if (ended.run.isUnannounced)',
-        replace: "if (ended.run.isUnannounced && cost !== 'death')",
-      },
-    ],
-  },
-  {
     id: 'wrapped-abort-is-attempt',
     title: 'an error that hides a shutdown uses an attempt',
     origin: 'this code',

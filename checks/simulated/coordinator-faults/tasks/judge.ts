@@ -134,7 +134,7 @@ function hasOvertaken(book: Book, earlier: Grant, later: Grant): boolean {
   return isClear && isCalm(book, later.asked.ms, later.from.ms);
 }
 
-/** Holds may start in another order than they were granted. So the highest of their limits counts. */
+/** Holds may start in another order than they were granted. So their highest limit counts. */
 function judgeLimit(book: Book, kind: string, holds: readonly Hold[]): void {
   const { perMs } = book.rules;
   for (const [at, hold] of holds.entries()) {

@@ -1,5 +1,6 @@
 /** The things that are under way, or are asked for, while a coordinator closes. */
 import { expect, test, vi } from 'vitest';
+import { NonRetriableError } from '../../src/index.js';
 import { holdJoin, joinByWire } from '../support/wire.js';
 import { World } from '../support/world.js';
 
@@ -75,9 +76,11 @@ test('a worker gets time to leave in order, although its tasks get none', async 
   expect([...log, ...other.log]).not.toContainEqual(expect.stringContaining('has died'));
 });
 
-test('a run that fails for a reason of its own is not excused', async () => {
+test('a run that gives itself up is not excused', async () => {
   const { world, coordinator } = await start();
-  coordinator.job('j', '1 * * * * *', ({ stopping }) => world.sleep(Infinity, stopping).then(() => Promise.reject(new Error('no paper'))));
+  coordinator.job('j', '1 * * * * *', ({ stopping }) =>
+    world.sleep(Infinity, stopping).then(() => Promise.reject(new NonRetriableError('no paper'))),
+  );
   await world.pass(1_100);
   await world.settled(coordinator.close());
   expect(await world.settled((await world.join()).coordinator.job('j').lastRun())).toMatchObject({ outcome: 'failed' });

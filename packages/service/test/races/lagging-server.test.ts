@@ -88,5 +88,5 @@ test('takes a member for dead only when a txn has confirmed that its znode is go
   expect(signals.map(({ aborted }) => aborted)).toEqual([false]);
   await world.settled(worker.client().close());
   await world.pass(100);
-  expect(await world.settled(queue.counts())).toMatchObject({ waiting: 1, running: 0 });
+  expect(await world.settled(queue.counts())).toMatchObject({ deferred: 1, running: 0 });
 });

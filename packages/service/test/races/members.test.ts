@@ -90,6 +90,8 @@ test.each(['cancelled', 'given back'])('a task that is %s while it waits for the
 test('a task that was assigned just before stop() is given back', async () => {
   const { world, wire, queue } = await startQueue();
   const other = await openQueue(world);
+  // This makes it a replica, which needs no answer from the first instance.
+  await world.settled(other.queue.work(() => {}).stop());
   const work = vi.fn(() => world.sleep(1_000));
   const worker = queue.work(work, { concurrency: 2 });
   await world.settled(queue.add('keeps the worker alive'));
@@ -205,7 +207,7 @@ test('a member that has died while nobody watched is found by the next instance'
   await world.settled(client().close());
   const next = await openQueue(world);
   await world.pass(10);
-  expect(await world.settled(next.queue.counts())).toEqual({ ...NOTHING, waiting: 1 });
+  expect(await world.settled(next.queue.counts())).toEqual({ ...NOTHING, deferred: 1 });
 });
 
 test('a long run counts for a rate from its start', async () => {

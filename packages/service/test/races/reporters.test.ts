@@ -41,7 +41,7 @@ test('a reporter whose znode is replaced takes no order, and does not delete tha
 test('an instance takes over from a reporter that leaves while it looks', async () => {
   const { world, operator, coordinator } = await start();
   const next = await joinByWire(world);
-  void next.coordinator.queue('q');
+  void next.coordinator.queue('q').then((queue) => queue.work(() => {}));
   await next.wire.requests.holdFrom(/^exists .*reporter/);
   await world.settled(coordinator.close());
   next.wire.requests.release();

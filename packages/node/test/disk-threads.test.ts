@@ -1,7 +1,10 @@
 /** Servers in a service whose thread pool is full, or whose disk hangs. */
+
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { afterAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
@@ -38,6 +41,11 @@ test.runIf(IS_POSIX).each(KINDS)('%s starts, writes and closes while the thread 
   await using disk = new HangingCalls();
   await service(disk, kind, 'fillPool', 'start', 'writeMuch', 'close');
   expect([hasSnapshot(storeOf(disk, kind)), await isLocked(storeOf(disk, kind))]).toEqual([true, false]);
+});
+
+test('within a worker, a file stays open when the thread that has opened it is idle', async () => {
+  const worker = new Worker(await bundle(new URL('support/idle-disk-thread.ts', import.meta.url), { folder }), { execArgv: [] });
+  expect(await once(worker, 'message')).toEqual([true]);
 });
 
 test.runIf(IS_POSIX)('a guest takes over while its thread pool is full', async () => {

@@ -4,7 +4,7 @@
  * A call travels through shared memory. So the caller can block for its end, which is faster than
  * a message, and can stop blocking at any time. The reply then comes as a message.
  */
-import { Worker } from 'node:worker_threads';
+import { isMainThread, Worker } from 'node:worker_threads';
 import { assert } from '@quorate/protocol';
 import type { Callback, CallError, FileCall } from './file-call.js';
 
@@ -99,6 +99,7 @@ export class DiskThread {
   readonly #handler: ThreadHandler;
   readonly #worker: Worker;
   #isStarting = true;
+  #hasOpened = false;
   #job: Job | undefined;
 
   /** @throws if the runtime or the operating system allows no further thread. */
@@ -130,6 +131,14 @@ export class DiskThread {
     return !this.#isStarting && this.#job === undefined;
   }
 
+  /**
+   * True if its end closes no file. Within a worker it may, because `trackUnmanagedFds` is
+   * inherited: https://nodejs.org/api/worker_threads.html#new-workerfilename-options
+   */
+  get mayEnd(): boolean {
+    return this.isFree && (isMainThread || !this.#hasOpened);
+  }
+
   /** Begins a job, and blocks for up to `waitMs`. If the job ends by then, calls back at once. */
   run(job: Job, waitMs = 0): void {
     assert(this.isFree, 'a thread has one job at a time');
@@ -137,6 +146,7 @@ export class DiskThread {
     const cells = this.#cells;
     const length = bytes && Math.min(bytes.length, DATA_BYTES_MAX);
     this.#job = job;
+    this.#hasOpened ||= name === 'open';
     // `set` copies to shared memory byte by byte, unless both arrays are aligned alike.
     if (name === 'write' && bytes?.length) this.#data.fill(bytes, 0, length);
     cells[Cell.TEXT_BYTES] = this.#text.write(JSON.stringify([name, args, length, samples, flushes]));

@@ -78,7 +78,7 @@ export class DiskThreads {
   }
 
   #onIdle(thread: DiskThread): void {
-    if (!thread.isFree || (this.#keepers > 0 && thread === this.#threads[0])) return;
+    if (!thread.mayEnd || (this.#keepers > 0 && thread === this.#threads[0])) return;
     this.#threads = this.#threads.filter((other) => other !== thread);
     thread.end();
   }

@@ -147,7 +147,8 @@ export class ServerThread {
     };
     // The service's loaders and preloaded modules must not run again in this thread.
     const env = { ...process.env, NODE_OPTIONS: '' };
-    const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: EXEC_ARGV });
+    // The threads of the disk would inherit the tracking, and close descriptors that are in use.
+    const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: EXEC_ARGV, trackUnmanagedFds: false });
     let cause: Error | undefined;
     worker.on('message', (message: FromThread) => this.#onMessage(message, worker, workerData));
     worker.on('error', (error) => {

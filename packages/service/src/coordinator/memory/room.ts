@@ -12,7 +12,7 @@ export const MORE_MEMORY = 'give the instances more memory (--max-old-space-size
 export interface Room extends InstanceId {
   /** The footprint up to which the machine takes new things. */
   readonly bytes: number;
-  /** Its part if all machines had equal ones. It gives up no data within that for another's sake. */
+  /** The room if all machines had equal parts. No other machine can push data out of that. */
   readonly fairBytes?: number;
   /** The name of the replica that has no more than that. */
   readonly replica: string;

@@ -14,7 +14,7 @@ async function start(options: QueueOptions = {}) {
     void runs.push(`${data} ${attempt} at ${Math.round((world.nowMs - startMs) / 1_000)}`);
   const convert = async (): Promise<void> => {
     await world.pass(1_000);
-    expect(await world.failure(queue.clear('rejected'))).toMatchObject({ code: 'CONFLICT' });
+    expect(await world.failure(queue.delete())).toMatchObject({ code: 'CONFLICT' });
     await world.settled(old.member.coordinator.close());
     await world.pass(1_000);
     expect(await world.settled(queue.clear('rejected'))).toBe(0);

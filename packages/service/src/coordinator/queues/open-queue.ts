@@ -74,6 +74,8 @@ export class OpenQueue implements Registered {
   async delete(onDropped: () => void, signal: AbortSignal | undefined): Promise<void> {
     const { sessions, acl } = this.#context;
     const { replica, spec } = this.group;
+    // The next queue would begin in a form that release 0.4 cannot open.
+    if (replica.version === 1) replica.requireVersion(2, 'delete()');
     await replica.flushed();
     signal?.throwIfAborted();
     if (this.#workers.size === 0 && !this.isDropped) {

@@ -116,6 +116,7 @@ export const folders = {
   'service/src': ['cron', 'coordinator', 'telemetry'],
   'service/src/coordinator': ['runs', 'memory', 'summaries', 'members', 'limits', 'queues', 'jobs', 'locks'],
   'service/src/coordinator/limits': ['v1', 'machine'],
+  'service/src/coordinator/queues': ['v1', 'machine'],
 };
 
 /**

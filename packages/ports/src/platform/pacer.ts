@@ -10,8 +10,8 @@
 import { nextTick } from './next-tick.js';
 import { time } from './platform.js';
 
-/** The time after which a slice takes no further task, in milliseconds. */
-const SLICE_MS = 4;
+/** The time after which a slice takes no further task. A shorter one splits batches of calls. */
+const SLICE_MS = 16;
 
 /** After a turn this long, the tasks rest. A ping and its answer need several turns. */
 const LONG_TURN_MS = 200;

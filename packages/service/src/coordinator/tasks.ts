@@ -14,21 +14,23 @@ export class Task {
   #aborted: { readonly reason: unknown } | undefined;
   #follower: ((reason: unknown) => void) | undefined;
   readonly #lease: AbortSignal;
-  readonly #stopFollowing: () => void;
   readonly #onEnd: () => void;
-  /** Aborts the signal. Its listeners run in the context in which the task has begun. */
-  readonly abort = bindContext((reason: unknown) => {
-    if (this.#aborted !== undefined) return;
-    this.#aborted = { reason };
+  readonly #notify = bindContext((reason: unknown) => {
     this.#controller?.abort(reason);
     this.#follower?.(reason);
   });
 
-  constructor(client: Pick<Client, 'leaseSignal'>, onEnd: () => void) {
-    this.#lease = client.leaseSignal;
+  constructor(lease: AbortSignal, onEnd: () => void) {
+    this.#lease = lease;
     this.#onEnd = onEnd;
-    this.#stopFollowing = onAbort(this.#lease, this.abort);
   }
+
+  /** Aborts the signal. Its listeners run in the context in which the task has begun. */
+  readonly abort = (reason: unknown): void => {
+    if (this.#aborted !== undefined) return;
+    this.#aborted = { reason };
+    if (this.#controller !== undefined || this.#follower !== undefined) this.#notify(reason);
+  };
 
   /** True if the task has been aborted so far. This does not look at the clock. */
   get wasAborted(): boolean {
@@ -58,27 +60,31 @@ export class Task {
   }
 
   end(): void {
-    this.#stopFollowing();
     this.abort(RELEASED);
     this.#onEnd();
   }
 }
 
 export class Tasks {
-  /** The running tasks, each with a promise that resolves at its end. */
-  readonly #running = new Map<Task, Promise<void>>();
+  /** The running tasks, each with those that wait for its end. */
+  readonly #running = new Map<Task, (() => void)[]>();
+  /** The running tasks of each lease. One listener for all is cheaper than one for each. */
+  readonly #byLease = new WeakMap<AbortSignal, Set<Task>>();
 
   /** Begins a task under the current lease of a client. The caller ends it. */
-  begin(client: Pick<Client, 'leaseSignal'>): Task {
-    let resolve!: () => void;
-    const ended = new Promise<void>((it) => (resolve = it));
-    const task: Task = new Task(client, () => {
+  begin({ leaseSignal }: Pick<Client, 'leaseSignal'>): Task {
+    const waiters: (() => void)[] = [];
+    const ofLease = this.#byLease.get(leaseSignal) ?? this.#follow(leaseSignal);
+    const task: Task = new Task(leaseSignal, () => {
       const wasRunning = this.#running.delete(task);
       assert(wasRunning, 'a task ends once');
       assert(task.wasAborted, 'a task is aborted before what it holds is given back');
-      resolve();
+      ofLease.delete(task);
+      for (const resolve of waiters) resolve();
     });
-    this.#running.set(task, ended);
+    this.#running.set(task, waiters);
+    ofLease.add(task);
+    task.check();
     return task;
   }
 
@@ -88,7 +94,7 @@ export class Tasks {
 
   /** Resolves when the tasks that run now have ended. */
   async ended(): Promise<void> {
-    for (const ended of [...this.#running.values()]) await ended;
+    for (const task of this.running) await new Promise<void>((resolve) => this.#running.get(task)?.push(resolve) ?? resolve());
   }
 
   get running(): Task[] {
@@ -97,6 +103,15 @@ export class Tasks {
 
   abort(reason: unknown): void {
     for (const task of this.#running.keys()) task.abort(reason);
+  }
+
+  #follow(lease: AbortSignal): Set<Task> {
+    const tasks = new Set<Task>();
+    this.#byLease.set(lease, tasks);
+    onAbort(lease, (reason) => {
+      for (const task of tasks) task.abort(reason);
+    });
+    return tasks;
   }
 }
 

@@ -89,7 +89,7 @@ export class FailureNotifier {
       const start = (): void => {
         stopListening();
         if (live.isStopped) return resolve();
-        void live.perform(
+        live.perform(
           (run, limited) => limited(() => this.#call(notice, run)),
           (result) => resolve(report(result)),
         );

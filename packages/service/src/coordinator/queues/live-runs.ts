@@ -39,17 +39,20 @@ export class LiveRuns {
     return [...this.#all].find((live) => this.#context.scopes.isWithin(live));
   }
 
-  /** Runs work, and reports its end before the session counts as idle. Never rejects. */
-  async perform(work: Work, report: (result: AttemptResult) => void): Promise<void> {
+  /** Runs work, and reports its end before the session counts as idle. */
+  perform(work: Work, report: (result: AttemptResult) => void): void {
     const { sessions, tasks, scopes } = this.#context;
     const task = tasks.begin(this.#member.znode.client);
     const live = { task, attempt: new Attempt({ clock: sessions.clock, task, timeoutMs: this.#timeoutMs }) };
     this.#all.add(live);
-    const result = await live.attempt.perform((limited) => scopes.run(live, () => work(live, limited)));
-    task.end();
-    this.#all.delete(live);
-    report(result);
-    if (this.#all.size === 0) for (const listener of this.#idleListeners.splice(0)) listener();
+    void live.attempt
+      .perform((limited) => scopes.run(live, () => work(live, limited)))
+      .then((result) => {
+        task.end();
+        this.#all.delete(live);
+        report(result);
+        if (this.#all.size === 0) for (const listener of this.#idleListeners.splice(0)) listener();
+      });
   }
 
   /** @param ownCause the cause for the run from which this call comes. */

@@ -142,7 +142,7 @@ export class WorkerSession {
       key,
       trace,
       attempt,
-      rules: { ...config.rules, ...backoff, attempts },
+      rules: backoff === undefined && attempts === config.rules.attempts ? config.rules : { ...config.rules, ...backoff, attempts },
       hasPermit,
       stage: 'assigned',
       withdrawn: undefined,
@@ -193,7 +193,7 @@ export class WorkerSession {
     const { context, queue, live } = this.#parts;
     if (run.stage !== 'assigned') return;
     run.stage = 'running';
-    void live.perform(
+    live.perform(
       (own, limited) => context.telemetry.observe('task', queue.name, () => limited(() => this.#checkAndCall(run, own)), run),
       (result) => this.#end(run, result),
     );

@@ -88,12 +88,12 @@ const orders = {
     return { footprintMib, heapMib: heapMib(), peakMib: Math.round(process.resourceUsage().maxRSS / 1024) };
   },
 
-  /** @param isFlood true if no `add` waits for another. */
-  async fill(names: readonly string[], shapeName: ShapeName, { isFlood, ...options }: QueueOptions & { isFlood?: boolean } = {}) {
+  /** @param batchMib the size of the tasks that are added in one turn. */
+  async fill(names: readonly string[], shapeName: ShapeName, { batchMib = 1, ...options }: QueueOptions & { batchMib?: number } = {}) {
     const shape: Shape = SHAPES[shapeName];
     const queues = await Promise.all(names.map((name) => coordinator.queue(name, undefined, options)));
     const add = (number: number) => queues[number % queues.length]?.add([number, shape.text], shape.optionsOf?.(number));
-    return (await untilRefused(Math.ceil(MIB / (shape.text.length + 1_000)), add, isFlood ? async () => {} : undefined)).ended;
+    return (await untilRefused(Math.ceil((batchMib * MIB) / (shape.text.length + 1_000)), add)).ended;
   },
 
   /** Runs all waiting tasks. If it `fails`, each throws a long error, and is deferred for a day. */

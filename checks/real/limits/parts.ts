@@ -20,7 +20,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   usual: (site) => tryBacklog(site, 'usual'),
   longest: (site) => tryBacklog(site, 'longest'),
   several: (site) => tryBacklog(site, 'large', { names: ['a', 'b', 'c', 'd', 'e'] }),
-  flood: (site) => tryBacklog(site, 'large', { isFlood: true, refusal: /^FULL: .*on their way/ }),
+  flood: (site) => tryBacklog(site, 'large', { batchMib: site.heapMib - 32, refusal: /^FULL: .*on their way/ }),
   tasksMax: (site) => tryBacklog(site, 'tiny', { tasksMax: 5_000, refusal: /^FULL: .*tasksMax of 5000/ }),
   bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: (site.heapMib / 3) << 20, refusal: /^FULL: .*bytesMax/ }),
   deferred: (site) => tryDeferred(site, 'deferred'),
@@ -36,7 +36,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
 
 interface Backlog extends QueueOptions {
   readonly names?: readonly string[];
-  readonly isFlood?: boolean;
+  readonly batchMib?: number;
   readonly refusal?: RegExp;
 }
 

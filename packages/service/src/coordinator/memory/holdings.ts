@@ -10,7 +10,7 @@ export const BYTES_OF = {
   /** A request for a lock, its znode if it has one, and a name that is in use: each takes this. */
   lockPart: 4_000,
   permitCall: 4_000,
-  add: 1_000,
+  add: 2_500,
   replica: 160_000,
 } as const;
 
@@ -26,5 +26,7 @@ const OWN_SHARE = 1 / 8;
 export function checkHoldings({ bytesMax, use }: MemoryBudget, bytes: number, things: string): void {
   if (bytes < Math.max(bytesMax - use.footprints.bytes, OWN_SHARE * bytesMax)) return;
   const fact = `the ${things} have filled the ${mibOf(bytes)} MiB of memory that this process has for them`;
-  throw new RecipeError('FULL', `${fact}: have fewer at a time, or ${MORE_MEMORY}`);
+  const error = new RecipeError('FULL', `${fact}: have fewer at a time, or ${MORE_MEMORY}`);
+  // Until its stack is read, an error keeps the data of the refused call alive.
+  throw Object.assign(error, { stack: error.stack });
 }

@@ -59,10 +59,10 @@ export class TaskSubmitter {
     this.#batch.flush();
   }
 
-  /** A task on its way is a text of up to two bytes for a character, or soon two copies of one. */
+  /** A character takes up to two bytes, and the state has its copy before this one is freed. */
   #count(tasks: number, bytes: number): void {
     this.#unsettledBytes += bytes;
-    this.#memory.use.sendingBytes += tasks * BYTES_OF.add + 2 * bytes;
+    this.#memory.use.sendingBytes += tasks * BYTES_OF.add + 3 * bytes;
   }
 
   #sendAll(all: readonly PendingAdd[]): void {

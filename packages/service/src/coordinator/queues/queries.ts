@@ -28,7 +28,7 @@ export const queries = {
     return found && recordOf(found.task, found.state);
   },
 
-  /** Returns the first tasks of a range: their sequence numbers, a page of them, and what is left. */
+  /** Returns the first tasks of a range: their sequence numbers, a page of them, and the rest. */
   list(queue: AnyQueue, { limit, ...range }: TaskRange & { limit: number }) {
     const view = viewOf(queue);
     const { sequences, rest } = indexOf(view, range, limit);

@@ -48,7 +48,7 @@ export interface Queue<T, Input = T, Result = unknown> {
    * Adds a task, and resolves with its result, which has been JSON. A signal only ends the wait.
    *
    * @throws the error of the task's last attempt, or as `add`.
-   * @throws RecipeError DISPOSED if the task is dropped, or CONFLICT if its id has succeeded before.
+   * @throws RecipeError DISPOSED if the task is dropped, or CONFLICT if its id has succeeded.
    */
   run(data: Input, options?: AddOptions): Promise<Result>;
   /** Runs tasks in this instance until the worker is stopped. Their errors go to the logger. */

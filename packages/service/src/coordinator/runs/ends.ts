@@ -6,7 +6,7 @@
 /** All that is known about a run that is over. */
 export interface RunFacts {
   /**
-   * What the task did. It `echoed` if it threw the reason of `stopping`, and `decided` if it threw a
+   * The task's part. It `echoed` if it threw the reason of `stopping`, and `decided` if it threw a
    * `NonRetriableError` or a `RetryAfterError`. It is `lost` if its instance has reported nothing.
    */
   readonly exit: 'returned' | 'threw' | 'echoed' | 'decided' | 'postponed' | 'lost';

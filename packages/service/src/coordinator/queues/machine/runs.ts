@@ -58,7 +58,7 @@ export function endRuns(state: QueueState, { member, tokens }: RunsArguments, no
   return ended;
 }
 
-/** Ends runs that have not succeeded. Drops the tasks that are withdrawn, and returns the others. */
+/** Ends runs that have not succeeded. Drops the withdrawn tasks, and returns the others. */
 export function endUnfinished(state: QueueState, runs: RunsArguments, context: QueueContext): EndedRun[] {
   const kept: EndedRun[] = [];
   for (const ended of endRuns(state, runs, context.now)) {

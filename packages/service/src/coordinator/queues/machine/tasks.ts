@@ -52,7 +52,7 @@ export function retry(state: QueueState, found: FoundTask, context: QueueContext
   enqueue(state, found.task, context.now);
 }
 
-/** Frees the id of a running task, which is dropped when its run ends. It has its key until then. */
+/** Frees the id of a running task, which is dropped when its run ends. It keeps its key. */
 export function withdraw(state: QueueState, task: StoredTask, reason: 'cancelled' | 'replaced'): void {
   const extras = extrasOf(task);
   if (extras.id !== undefined && state.ids.get(extras.id) === task.sequence) {

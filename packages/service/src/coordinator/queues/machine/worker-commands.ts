@@ -90,7 +90,7 @@ export const workerCommands = {
     return { host, pid, runs, unnotified, ...casualty };
   },
 
-  /** Announces that a task which has seen a death is about to start, so that the next one counts. */
+  /** Announces that a task which has seen a death is about to start, so that another counts. */
   isolate(state: QueueState, { member, token }: RunArguments) {
     const run = state.members.get(member)?.runs.get(token);
     if (run !== undefined) run.isUnannounced = false;

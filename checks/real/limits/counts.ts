@@ -8,7 +8,7 @@ interface Counted {
   make(coordinator: Coordinator, name: string, gate: Promise<void>): unknown;
 }
 
-const ANY = { '~standard': { version: 1, vendor: 'check', validate: (value: unknown) => ({ value }) } } as const;
+export const ANY = { '~standard': { version: 1, vendor: 'check', validate: (value: unknown) => ({ value }) } } as const;
 
 export const COUNTS = {
   jobs: { make: (coordinator, name) => coordinator.job(name, '0 3 29 2 *', () => {}) },

@@ -1,12 +1,13 @@
 /** The service under test. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import { defineMachine } from '@quorate/machine';
-import { type Coordinator, openCoordinator, type QueueOptions } from '@quorate/service';
+import { type Coordinator, openCoordinator, type QueueOptions, type TaskCounts } from '@quorate/service';
 import { Registry } from 'prom-client';
 import { collectGarbage } from '../../harness/garbage.ts';
 import { serve } from '../../harness/remote.ts';
-import { COUNTS, type CountName } from './counts.ts';
+import { ANY, COUNTS, type CountName } from './counts.ts';
 import { SHAPES, type Shape, type ShapeName } from './shapes.ts';
 
 const MIB = 2 ** 20;
@@ -97,7 +98,7 @@ const orders = {
   },
 
   /** Runs all waiting tasks. If it `fails`, each throws a long error, and is deferred for a day. */
-  async drain(names: readonly string[], { fails = false } = {}): Promise<Filled> {
+  async drain(names: readonly string[], { fails = false, attempts = 5 } = {}): Promise<Filled> {
     const numbers = new Set<number>();
     for (const name of names) {
       const queue = await coordinator.queue<[number]>(name);
@@ -105,15 +106,44 @@ const orders = {
         numbers.add(data[0]);
         if (fails) throw new Error('語'.repeat(300), { cause: 'x'.repeat(300) });
       };
-      const worker = queue.work(task, { concurrency: 200, backoff: { firstMs: 86_400_000, maxMs: 86_400_000 } });
-      while ((await queue.counts()).waiting > 0) await pause(200);
-      while ((await queue.counts()).running > 0) await pause(20);
+      const worker = queue.work(task, { concurrency: 200, attempts, backoff: { firstMs: 86_400_000, maxMs: 86_400_000 } });
+      const leftOf = ({ waiting, running, deferred }: TaskCounts): number => waiting + running + (fails ? 0 : deferred);
+      while (leftOf(await queue.counts()) > 0) await pause(200);
       await worker.stop();
     }
     return { count: numbers.size, sum: [...numbers].reduce((sum, number) => sum + number, 0) };
   },
 
   clearDeferred: async (name: string) => (await coordinator.queue(name)).clear('deferred'),
+  retryAll: async (name: string) => (await coordinator.queue(name)).retryAll(),
+  isNewId: async (number: number) => (await (await coordinator.queue('q')).add(0, { id: `${number}`.padEnd(1_000, '語') })).isNew,
+
+  /** Resolves when a worker has a task in each of its slots. The tasks never end. */
+  async occupy(concurrency: number) {
+    const queue = await coordinator.queue('q');
+    let running = 0;
+    queue.work(({ signal }) => ++running && once(signal, 'abort'), { concurrency });
+    while (running < concurrency) await pause(200);
+  },
+
+  /** Lets tasks succeed until the queue forgets ids. Returns their number. */
+  async useIds(): Promise<number> {
+    (await coordinator.queue('q')).work(() => {}, { concurrency: 1_000 });
+    let count = 0;
+    while (!warnings.some((line) => line.includes('forgets ids')))
+      await Promise.all(Array.from({ length: 500 }, () => orders.isNewId(count++)));
+    return count;
+  },
+
+  setValue: async (length: number) => void (await (await coordinator.value('v', ANY)).set('x'.repeat(length))),
+  lengthOfValue: async () => String((await coordinator.value('v', ANY)).current).length,
+
+  /** Calls one key until its rate is used up. Returns the number of calls that were granted. */
+  async useRate(count: number): Promise<number> {
+    const limiter = coordinator.limiter('rate', { rate: { count, perMs: 86_400_000 } });
+    const call = async () => assert.ok((await limiter.run(() => {}, { ifAvailable: true })).isGranted);
+    return (await (await untilRefused(2_000, call)).ended).count;
+  },
 
   async fillMachine() {
     const replica = await coordinator.machine(notes);

@@ -3,9 +3,10 @@
  * after which a restarted process finds all that was accepted.
  *
  *     --only NAME   a part, and may be repeated. A queue: tiny, usual, longest, several, flood,
- *                   tasksMax, bytesMax, deferred, errors, caller, too-small, join, and upgrade,
- *                   which builds 0.4.0. Other states: keys, own-machine. Numbers of things: jobs,
- *                   values, sessions, queues, limiters, machines, locks, permits
+ *                   tasksMax, bytesMax, deferred, errors, failedMax, concurrency, ids, caller,
+ *                   too-small, join, and upgrade, which builds 0.4.0. Other states: keys, rate,
+ *                   value, own-machine. Numbers of things: jobs, values, sessions, queues,
+ *                   limiters, machines, locks, permits
  *     --heap N      another heap in MB. A smaller one is full sooner
  */
 import { parseArgs } from 'node:util';

@@ -25,11 +25,16 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: (site.heapMib / 3) << 20, refusal: /^FULL: .*bytesMax/ }),
   deferred: (site) => tryDeferred(site, 'deferred'),
   errors: (site) => tryDeferred(site, 'usual'),
+  failedMax: tryFailedMax,
+  concurrency: tryConcurrency,
+  ids: tryIds,
   caller: tryLargerCaller,
   'too-small': tryTooSmall,
   upgrade: tryUpgrade,
   join: tryJoin,
   keys: tryKeys,
+  rate: tryRate,
+  value: tryValue,
   'own-machine': tryOwnMachine,
   ...Object.fromEntries(Object.keys(COUNTS).map((name) => [name, (site: Site) => tryCount(site, name as CountName)])),
 };
@@ -58,6 +63,47 @@ async function tryDeferred(site: Site, shape: ShapeName): Promise<void> {
   assert.equal((await second.call('counts', 'q')).deferred, count);
   await checkCost('restarted', second);
   assert.equal(await second.call('clearDeferred', 'q'), count);
+}
+
+async function tryFailedMax(site: Site): Promise<void> {
+  const first = await site.start();
+  await first.call('fill', ONE, 'tiny', { tasksMax: 11_000 });
+  await first.call('drain', ONE, { fails: true, attempts: 1 });
+  await checkCost('full', first);
+  const second = await site.restart(first);
+  assert.equal(await second.call('retryAll', 'q'), 10_000);
+  assert.equal((await second.call('drain', ONE)).count, 10_000);
+}
+
+async function tryConcurrency(site: Site): Promise<void> {
+  const first = await site.start();
+  const added = refused(await first.call('fill', ONE, 'usual', { tasksMax: 11_000 }), /tasksMax/);
+  await assert.rejects(first.call('occupy', 10_001), /concurrency must be/);
+  await first.call('occupy', 10_000);
+  await drain(await site.restart(first), added);
+}
+
+async function tryIds(site: Site): Promise<void> {
+  const first = await site.start();
+  const count = await first.call('useIds');
+  await checkCost(`after ${count} ids`, first);
+  const second = await site.restart(first);
+  assert.deepEqual([await second.call('isNewId', 0), await second.call('isNewId', count >> 1)], [true, false]);
+}
+
+async function tryRate(site: Site): Promise<void> {
+  const first = await site.start();
+  await assert.rejects(first.call('useRate', 1_000_001), /rate.count must be/);
+  assert.equal(await first.call('useRate', 1_000_000), 1_000_000);
+  await checkCost('used up', first);
+  assert.equal(await (await site.restart(first)).call('useRate', 1_000_000), 0);
+}
+
+async function tryValue(site: Site): Promise<void> {
+  const first = await site.start();
+  await first.call('setValue', 999_997);
+  await assert.rejects(first.call('setValue', 2 ** 20), /bytes/);
+  assert.equal(await (await site.restart(first)).call('lengthOfValue'), 999_997);
 }
 
 /** The replica's memory counts, and not that of the process that adds. */

@@ -185,8 +185,10 @@ test('no answer has a password or its hash, and known data is not sent again', a
   await client.create('/own/summary', '{"format":1}', { acl: CREATOR_ALL_ACL });
   const hash = (await client.getACL('/own')).acl[0]?.id.id.slice('ann:'.length);
   for (const route of reads.keys()) {
-    const answer = JSON.stringify(await call(`${route}?path=/own`));
-    expect([answer.includes('"status":200'), answer.includes('canary'), answer.includes(String(hash))], route).toEqual([
+    const answer = JSON.stringify(await call(`${route}?path=/own&id=a`));
+    // Only an instance that has a queue open can find a task.
+    const status = route === 'task' ? 409 : 200;
+    expect([answer.includes(`"status":${status}`), answer.includes('canary'), answer.includes(String(hash))], route).toEqual([
       true,
       false,
       false,

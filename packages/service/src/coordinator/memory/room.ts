@@ -5,8 +5,6 @@
 import { mibOf } from '@quorate/machine/internal';
 import type { InstanceId } from '@quorate/recipes/internal';
 
-export { bytesOfText, STRETCH, TIMER_BYTES } from '@quorate/machine/internal';
-
 export const MORE_MEMORY = 'give the instances more memory (--max-old-space-size, and the limit of the container)';
 
 export interface Room extends InstanceId {

@@ -1,5 +1,5 @@
 /** The memory that the parts of a limiter's state take, with what a snapshot needs to walk them. */
-import { bytesOfText, TIMER_BYTES } from '../../memory/room.js';
+import { bytesOfText, TIMER_BYTES } from '@quorate/machine/internal';
 import { type AnyState, type Demand, type History, isVersion1, type Scope, scopeOf } from './state.js';
 
 const REQUEST_BYTES = 440;

@@ -2,8 +2,10 @@
  * The sizes of what a queue holds. `bytesOf…` is the heap that a thing takes after a restore, when
  * it shares no string, together with what a snapshot needs to walk it.
  */
+
+import { bytesOfText, STRETCH, TIMER_BYTES } from '@quorate/machine/internal';
 import type { Failure, TaskState } from '@quorate/recipes/internal';
-import { bytesOfText, roomOf, STRETCH, TIMER_BYTES } from '../../memory/room.js';
+import { roomOf } from '../../memory/room.js';
 import type * as V1 from '../v1/state.js';
 import type { FailureNotice, QueueState, StoredResult, TaskOptions } from './state.js';
 

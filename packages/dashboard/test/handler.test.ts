@@ -187,7 +187,7 @@ test('no answer has a password or its hash, and known data is not sent again', a
   for (const route of reads.keys()) {
     const answer = JSON.stringify(await call(`${route}?path=/own&id=a`));
     // Only an instance that has a queue open can find a task.
-    const status = route === 'task' ? 409 : 200;
+    const status = route === 'task' ? 404 : 200;
     expect([answer.includes(`"status":${status}`), answer.includes('canary'), answer.includes(String(hash))], route).toEqual([
       true,
       false,

@@ -6,7 +6,7 @@ test('the event loop turns after each busy continuation, however many promises l
   const resume = async (depth: number): Promise<void> => {
     await paced(realClock, depth % 2 === 0 ? Promise.resolve() : Promise.reject(new Error('refused'))).catch(() => {});
     for (let left = depth; left > 0; left--) await Promise.resolve();
-    for (const endMs = realClock.now() + 5; realClock.now() < endMs; );
+    for (const endMs = realClock.now() + 20; realClock.now() < endMs; );
     order.push(depth);
     await new Promise((resolve) => setImmediate(() => resolve(order.push('loop'))));
   };

@@ -8,7 +8,7 @@ import { joinByWire } from './support/wire.js';
 import { World } from './support/world.js';
 
 const PATH = '/quorate/queues/q';
-const SEEDS = Array.from({ length: process.env.QUORATE_THOROUGH ? 60 : 12 }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: process.env.QUORATE_THOROUGH === '1' ? 60 : 12 }, (_, at) => at + 1);
 
 const addMany = (queue: Queue<string>, length: number) => Promise.all(Array.from({ length }, () => queue.add('x')));
 

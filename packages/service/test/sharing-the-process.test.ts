@@ -105,7 +105,7 @@ test.each(Object.entries({ ...CALLED, ...RESUMED }))('the event loop turns betwe
   let next = setImmediate(count);
   onTestFinished(() => clearImmediate(next));
   const block = (): number => {
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
     return turns;
   };
   expect(new Set(await collect(coordinator, cause, block)).size).toBeGreaterThanOrEqual(COUNT - 1);

@@ -35,7 +35,7 @@ export const TASK_MUTANTS: readonly Mutant[] = [
     title: 'a run goes on when its lease is over, until its session is known to have ended',
     origin: 'this code',
     level: 'tasks faults',
-    edits: [{ file: `${FOLDER}/tasks.ts`, find: 'onAbort(this.#lease, this.abort);', replace: 'onAbort(undefined, this.abort);' }],
+    edits: [{ file: `${FOLDER}/tasks.ts`, find: 'onAbort(lease, ', replace: 'onAbort(undefined, ' }],
     test: { file: 'packages/service/test/tasks.test.ts', name: 'is told before its session can expire' },
     survives: 'these tasks read `signal.aborted`, which looks at the lease by itself',
   },

@@ -34,7 +34,7 @@ export interface Usage {
 }
 
 export interface Installation {
-  /** The folder. Its file `library.mjs` exports `quorate/service` to programs elsewhere. */
+  /** The folder. It has a module that exports `quorate/service` to programs elsewhere. */
   readonly folder: string;
   /** The path of the service's program. */
   readonly program: string;

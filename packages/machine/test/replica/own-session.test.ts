@@ -217,7 +217,7 @@ test('a replica that stops fails its calls, and leaves no timer', () => {
 });
 
 test('a command that is cancelled on its way is in doubt', () => {
-  const { calls, submit, turn } = admitted();
+  const { submit, turn } = admitted();
   const call = submit();
   turn();
   failCall(call, new MachineError('ABORTED', 'enough'));

@@ -116,6 +116,17 @@ describe('a queue', () => {
     expect(state.startsInWindow).toEqual({ reserved: 0, startsMs: [0] });
   });
 
+  test('counts starts that are reported while a worker with a lower rate passes through', () => {
+    const { add, join, apply, running } = start();
+    join('w', { slots: 9, bounds: { ...UNBOUNDED, count: 3, perMs: 100 } });
+    add({}, {});
+    join('canary', { bounds: { ...UNBOUNDED, count: 1, perMs: 100 } });
+    apply('start', { member: 'w', tokens: [1, 2] });
+    apply('leave', { member: 'canary', isOrderly: true });
+    add({}, {});
+    expect(running()).toEqual([1, 2, 3]);
+  });
+
   test('counts no further death at a worker that has not announced the run', () => {
     const { state, add, join, die } = start();
     add({});

@@ -39,7 +39,8 @@ export function onWorkersChanged(state: QueueState, context: QueueContext): void
 export function usePermits(state: QueueState, worker: WorkerEntry, tokens: readonly number[], now: number): void {
   const { startsInWindow, limit, clock } = state;
   const permits = takePermits(worker, tokens);
-  if (permits > 0 && limit.perMs > 0) recordStarts(startsInWindow, permits, limit, advance(clock, now));
+  // Starts beyond `count` are kept: they were granted under another limit, which may come back.
+  if (permits > 0 && limit.perMs > 0) recordStarts(startsInWindow, permits, { ...limit, count: Infinity }, advance(clock, now));
   else unreserve(startsInWindow, permits);
 }
 

@@ -217,8 +217,6 @@ export const queueMachine = defineMachine({
   },
 });
 
-export type QueueCommands = typeof queueMachine.commands;
-
 function admit(state: QueueState, given: NewTask, { tasksMax, bytesMax }: Capacity, context: QueueContext): AddResult {
   const { now } = context;
   const { data, atMs, delayMs = 0, ...options }: Exclude<NewTask, string> = typeof given === 'string' ? { data: given } : given;

@@ -28,7 +28,9 @@ export class RunReports {
     this.#name = member.znode.name;
     this.#started = new TurnBatch(atEndOfTurn, (tokens) => void member.send('start', { member: this.#name, tokens }));
     this.#unstarted = new TurnBatch(atEndOfTurn, (tokens) => void member.send('giveBack', { member: this.#name, tokens }));
-    this.#succeeded = new TurnBatch(atEndOfTurn, (successes) => (this.#succeeding = this.#sendSuccesses(successes)));
+    this.#succeeded = new TurnBatch(atEndOfTurn, (successes) => {
+      this.#succeeding = this.#sendSuccesses(successes);
+    });
     this.#interrupted = new TurnBatch(atEndOfTurn, (runs) => this.#sendInterruptions(runs));
   }
 

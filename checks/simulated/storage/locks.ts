@@ -45,14 +45,14 @@ interface Seen {
   zxid: number;
   token: number;
   /** The tree, without the znodes of locks. */
-  lasting: string;
+  lasting: ReadonlyMap<string, string>;
   /** The greatest sequence number below each parent, by the parent's path and czxid. */
   readonly numbers: Map<string, number>;
 }
 
 export function keepLocks(seed: number, tally: Tally): void {
   const random = new SeededRandom(seed);
-  const seen: Seen = { zxid: 0, token: 0, lasting: '', numbers: new Map() };
+  const seen: Seen = { zxid: 0, token: 0, lasting: new Map(), numbers: new Map() };
   let disk = new MemoryDisk({ clock: new VirtualClock() });
   for (let index = 1; index <= LIVES_PER_SEED; index++) {
     const life = new Life(disk, random, seen);
@@ -79,7 +79,8 @@ function faultOf(files: Map<string, Uint8Array>, { hasPower, random, seen, tally
   if (lastZxid < seen.zxid) {
     count(tally, 'power losses that took locks');
     if (hasPower) return 'a kill has taken a txn that was answered';
-    if (lastingPart(tree) !== seen.lasting) return 'a power loss has taken more than locks';
+    const undone = undonePaths(tree, seen.lasting);
+    if (undone.length > 0) return `a power loss has taken more than locks: ${undone.join(', ')}`;
     seen.zxid = lastZxid;
   }
   if (image.snapshot === undefined) return undefined;
@@ -98,15 +99,27 @@ function imageOf(files: ReadonlyMap<string, Uint8Array>): StoredImage {
   return found;
 }
 
-/** Describes a subtree without its bare containers, and their bare, unnumbered ephemerals. */
-function lastingPart(tree: DataTree, path = '/', isInLock = false): string {
+/** Returns the znodes that are not as they were seen. A deleted bare container may come back. */
+function undonePaths(tree: DataTree, seen: Seen['lasting']): string[] {
+  const found = new Map(lastingPart(tree));
+  const lost = [...seen.keys()].filter((path) => found.get(path) !== seen.get(path));
+  const revived = [...found.keys()].filter((path) => !seen.has(path) && !isBareContainer(tree, tree.find(path) as NodeHandle));
+  return [...lost, ...revived];
+}
+
+/** Describes each znode, except unchanged bare containers, and the entries of locks. */
+function* lastingPart(tree: DataTree, path = '/', isInLock = false): Generator<[path: string, state: string]> {
   const node = tree.find(path) as NodeHandle;
   const { czxid, mzxid, aversion, cversion, dataLength, ephemeralOwner } = tree.stat(node);
-  const isLock = tree.persistedOwner(node) === CONTAINER_OWNER && dataLength === 0;
+  const isLock = isBareContainer(tree, node);
   const isEntry = isInLock && ephemeralOwner !== 0n && dataLength === 0;
-  const own = isEntry || (isLock && mzxid === czxid && aversion === 0) ? [] : [[path, czxid, mzxid, aversion, path === PLAIN && cversion]];
-  const below = [...tree.children(node)].sort().map((name) => lastingPart(tree, joinPath(path, name), isLock));
-  return [...own, ...below].filter((text) => text !== '').join(' ');
+  const isUnchanged = mzxid === czxid && aversion === 0;
+  if (!isEntry && !(isLock && isUnchanged)) yield [path, [czxid, mzxid, aversion, path === PLAIN && cversion].join()];
+  for (const name of tree.children(node)) yield* lastingPart(tree, joinPath(path, name), isLock);
+}
+
+function isBareContainer(tree: DataTree, node: NodeHandle): boolean {
+  return tree.persistedOwner(node) === CONTAINER_OWNER && tree.stat(node).dataLength === 0;
 }
 
 /** One start of the server, with one client. */
@@ -161,7 +174,7 @@ class Life {
       else send(oneIn(random, locksPerOther + 1) ? anyRequest(random) : lockRequest(random));
       this.#look();
     }
-    if (server.lastZxid === this.#seen.zxid) this.#seen.lasting = lastingPart(server.tree);
+    if (server.lastZxid === this.#seen.zxid) this.#seen.lasting = new Map(lastingPart(server.tree));
     server.stop();
   }
 

@@ -14,6 +14,9 @@ const LOCKS = [...BUSY, ...QUIET];
 /** The time in which everything must run again after the faults, in session timeouts. */
 const RECOVERY = 8;
 
+/** The kills or pauses after which a job gives a run up. `check lives` judges their count. */
+const DEATHS_MAX = 3;
+
 const MINE = new Error('the task fails on purpose');
 
 const NUMBER: StandardSchema<number, number> = {
@@ -71,8 +74,9 @@ class Service {
   }
 
   #open(actor: Actor): Promise<Coordinator> {
-    const error = ({ err }: { err?: unknown }, message: string): void => {
-      if (err !== MINE) this.#stage.fail('NoErrors', `${actor.id}: ${message}: ${err}`);
+    const error = ({ err, attempt }: { err?: unknown; attempt?: unknown }, message: string): void => {
+      const isGivenUp = message.includes('has given up its run') && Number(attempt) >= DEATHS_MAX;
+      if (err !== MINE && !isGivenUp) this.#stage.fail('NoErrors', `${actor.id}: ${message}: ${err}`);
     };
     return openCoordinator(actor, { logger: { info() {}, warn() {}, error } });
   }

@@ -1,13 +1,19 @@
-/** Tests a link in the short time between its `destroy` and the 'close' event of its socket. */
+/** Tests how a link takes turns, and what it does between `destroy` and its socket's 'close'. */
 import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode, type ServerMessage } from '@quorate/protocol';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { ANSWER_BYTES_PER_TURN, REQUESTS_PER_CHECK } from '../src/server/clients/limits.js';
 import { type LinkPort, type LinkShare, originOf, StreamLink } from '../src/server/clients/stream-link.js';
 import { linkShare } from './support/link-share.js';
 
 const MB = 1_000_000;
+const LIMITS = { handshakeTimeoutMs: 60_000, outboxBytesMax: 100 * MB };
+const SESSION = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: 20_000 };
+const HANDSHAKE = encodeConnectRequest({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...SESSION });
+const REQUEST = encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.sync, path: '/' } });
 
 /** Opens a link on loopback, to a client that never reads. */
 async function openLink(share: LinkShare, receive: LinkPort['receive'] = () => {}) {
@@ -17,8 +23,7 @@ async function openLink(share: LinkShare, receive: LinkPort['receive'] = () => {
   const [socket] = (await once(listener, 'connection')) as [Socket];
   listener.close();
   onTestFinished(() => void client.destroy());
-  const limits = { handshakeTimeoutMs: 60_000, outboxBytesMax: 100 * MB };
-  const link = new StreamLink(socket, () => ({ receive, heard: () => {}, closed: () => {} }), limits, share, originOf(socket));
+  const link = new StreamLink(socket, () => ({ receive, heard: () => {}, closed: () => {} }), LIMITS, share, originOf(socket));
   return { link, client, socket, closed: new Promise((resolve) => socket.on('close', resolve)) };
 }
 
@@ -43,9 +48,49 @@ test('a destroyed link drops the requests that it has not handled yet', async ()
     kinds.push(kind);
     link.destroy();
   });
-  const session = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: 20_000 };
-  const handshake = encodeConnectRequest({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...session });
-  client.write(Buffer.concat([handshake, encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.sync, path: '/' } })]));
+  client.write(Buffer.concat([HANDSHAKE, REQUEST]));
   await closed;
   expect(kinds).toEqual(['connect']);
+});
+
+describe('a client that sends many requests at once lets the others go first', () => {
+  const FRAMES = 4 * REQUESTS_PER_CHECK;
+
+  /** Gives a link all frames in one chunk. Returns how many it had handled when it first waited. */
+  async function handledBeforeWaiting({ turnEndsAfter = Infinity, answerBytes = 0 }): Promise<number | undefined> {
+    let handled = 0;
+    const waiting: (() => void)[] = [];
+    const turns = { isOver: turnEndsAfter === 0, wait: (resume: () => void) => void waiting.push(resume) };
+    const receive = (): void => {
+      if (++handled === turnEndsAfter) turns.isOver = true;
+      if (handled === 1) link.send({ kind: 'event', type: 1, state: 3, path: '/'.padEnd(answerBytes, 'a'), zxid: NO_ZXID });
+    };
+    const stream = new Duplex({ read() {}, write: (_chunk, _encoding, done) => void setImmediate(done) });
+    const port = { receive, heard() {}, closed() {} };
+    const link = new StreamLink(stream, () => port, LIMITS, { ...linkShare(100 * MB), turns }, originOf(new Socket()));
+    onTestFinished(() => link.destroy());
+    stream.push(Buffer.concat([HANDSHAKE, ...Array.from({ length: FRAMES - 1 }, () => REQUEST)]));
+    await nextTurn();
+    const before = waiting.length > 0 ? handled : undefined;
+    turns.isOver = false;
+    for (const resume of waiting) resume();
+    expect(handled).toBe(FRAMES);
+    return before;
+  }
+
+  test('if the turn is over when they arrive', async () => {
+    expect(await handledBeforeWaiting({ turnEndsAfter: 0 })).toBe(0);
+  });
+
+  test('if the turn ends among them', async () => {
+    expect(await handledBeforeWaiting({ turnEndsAfter: 1 })).toBe(REQUESTS_PER_CHECK);
+  });
+
+  test('after a large answer', async () => {
+    expect(await handledBeforeWaiting({ answerBytes: ANSWER_BYTES_PER_TURN })).toBe(1);
+  });
+
+  test('and not otherwise', async () => {
+    expect(await handledBeforeWaiting({})).toBeUndefined();
+  });
 });

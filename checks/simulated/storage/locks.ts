@@ -107,12 +107,12 @@ function undonePaths(tree: DataTree, seen: Seen['lasting']): string[] {
   return [...lost, ...revived];
 }
 
-/** Describes each znode, except unchanged bare containers, and the entries of locks. */
+/** Describes each znode, except unchanged bare containers, and the unnumbered entries of locks. */
 function* lastingPart(tree: DataTree, path = '/', isInLock = false): Generator<[path: string, state: string]> {
   const node = tree.find(path) as NodeHandle;
   const { czxid, mzxid, aversion, cversion, dataLength, ephemeralOwner } = tree.stat(node);
   const isLock = isBareContainer(tree, node);
-  const isEntry = isInLock && ephemeralOwner !== 0n && dataLength === 0;
+  const isEntry = isInLock && ephemeralOwner !== 0n && dataLength === 0 && !/\d{10}$/.test(path);
   const isUnchanged = mzxid === czxid && aversion === 0;
   if (!isEntry && !(isLock && isUnchanged)) yield [path, [czxid, mzxid, aversion, path === PLAIN && cversion].join()];
   for (const name of tree.children(node)) yield* lastingPart(tree, joinPath(path, name), isLock);

@@ -124,3 +124,15 @@ test('Rule 5: a suspicion ends when the suspect answers as a follower', () => {
   ensemble.step(1, { type: 'notification', from: 2, notification: { state: 'FOLLOWING', electionEpoch: 1, vote } });
   expect(ensemble.peer(1).state.suspects.size).toBe(0);
 });
+
+test('Rule 44: a follower does not vouch for its leader in the step in which it leaves it', () => {
+  const ensemble = serving([1, 2, 3]);
+  ensemble.fire(3, 'tick');
+  ensemble.run();
+  silence(ensemble, [1], 5);
+  const follower = ensemble.peer(1);
+  const vote = { leader: 2, zxid: makeZxid(0, 0), peerEpoch: 1 };
+  follower.step({ type: 'notification', from: 2, notification: { state: 'LOOKING', electionEpoch: 2, vote } });
+  const states = follower.effects.flatMap((effect) => (effect.type === 'notify' ? [effect.notification.state] : []));
+  expect(new Set(states)).toEqual(new Set(['LOOKING']));
+});

@@ -506,15 +506,17 @@ export class Following implements Role {
   }
 
   onNotification(from: Sid, notification: Notification): void {
-    if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
     const { doubters, stage } = this.state;
+    if (doubters !== undefined && from !== this.#leader) {
+      doubters.add(from);
+      // The leader can commit nothing without these servers, and they can elect another. This
+      // server leaves without an answer, which would send the asker back to that leader.
+      if (hasQuorum(this.#peer.config, (sid) => doubters.has(sid))) return this.#leaveSilentLeader();
+    }
+    if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
     // The leader is still saving its promise, and can send nothing on the channel before that.
     if (stage === 'DISCOVERY' && from === this.#leader && notification.state === 'LEADING' && notification.isApache !== true)
       this.#awaitLeader();
-    if (doubters === undefined || from === this.#leader) return;
-    doubters.add(from);
-    // The leader can commit nothing without these servers, and they can elect another.
-    if (hasQuorum(this.#peer.config, (sid) => doubters.has(sid))) this.#leaveSilentLeader();
   }
 
   /** Closes the channel at once, so that the sender learns that this server does not lead. */

@@ -109,9 +109,9 @@ export interface Status {
    */
   readonly votes: boolean;
   /**
-   * Present while this server does not serve because its storage is much slower than that of a
-   * quorum. Send its clients to another server. It still delivers txns as it stores them, and
-   * serves again once its storage is quick.
+   * Present while this server does not serve because its storage, or its link to the leader, is
+   * much slower than that of a quorum. Send its clients to another server. It still delivers txns
+   * as it stores them, and serves again once it keeps up.
    */
   readonly sick?: true;
 }

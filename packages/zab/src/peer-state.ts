@@ -54,6 +54,11 @@ export interface PeerState {
   /** The pending writes on the log lane, oldest first. */
   readonly lane: LaneOrder[];
   readonly disk: DiskState;
+  /**
+   * True while the link to the leader is too slow or silent. The verdict outlasts a channel,
+   * because a learner behind a narrow link is stale again by the time that it has rejoined.
+   */
+  hasBadLink: boolean;
   /** The highest acceptedEpoch of any learner, or `afterEpoch`. A new epoch must exceed it. */
   highestEpochSeen: number;
   /**
@@ -159,6 +164,7 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     },
     lane: [],
     disk: beginDiskState(),
+    hasBadLink: false,
     highestEpochSeen: 0,
     suspects: new Map(),
     apaches: new Set(),

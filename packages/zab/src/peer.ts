@@ -377,9 +377,10 @@ export class Peer implements RoleHost {
       this.state.resignations = 0;
       this.state.suspects.clear();
       this.membership.settle();
+      if (state === 'LEADING') this.state.hasBadLink = false;
     }
     const { votes } = this;
-    const sick = this.disk.isSick && state !== 'LEADING';
+    const sick = (this.disk.isSick || (serving && this.state.hasBadLink)) && state !== 'LEADING';
     // A spread with an added field gives each status its own hidden class, and slows every reader.
     const status: Status = sick ? { state, leader, epoch, serving: false, votes, sick } : { state, leader, epoch, serving, votes };
     const same =

@@ -2,7 +2,7 @@
 import { chosen } from './command-line.ts';
 
 /** A kind of stored data, and the name of its folder in `checks/repository/releases/VERSION`. */
-export type DataKind = 'stores' | 'reconfigured' | 'instances' | 'coordination' | 'work';
+export type DataKind = 'stores' | 'reconfigured' | 'instances' | 'coordination' | 'work' | 'full';
 
 export interface Release {
   readonly version: string;
@@ -13,6 +13,11 @@ export interface Release {
 
 /** Every release, the newest first, as in the changelog. */
 export const RELEASES: readonly [Release, ...Release[]] = [
+  {
+    version: '0.5.0',
+    commit: '33222663574f326319eb6b8aad5576806615e188',
+    data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],
+  },
   {
     version: '0.4.0',
     commit: 'bca683c746fa522d67bfa4d6debc1d90460c0935',

@@ -9,6 +9,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { RELEASES } from '../harness/release-table.ts';
 import { until } from '../harness/until.ts';
 import { quiet } from './releases/kept-coordination.ts';
+import { type Filling, NAMES, ONCE } from './releases/kept-full.ts';
 import { FORMS, HOUR_MS, kitchen, LIMIT, SERVER, setClock, startKitchen, tasksOf } from './releases/kept-work.ts';
 import { restoreStore } from './releases/shrunk-store.ts';
 
@@ -16,20 +17,26 @@ const KEPT = join(import.meta.dirname, 'releases');
 const [NOT_DUE_MS, DUE_MS] = [HOUR_MS / 2, 2 * HOUR_MS];
 const releases = RELEASES.filter(({ data }) => data.includes('work')).map(({ version }) => version);
 
+/** Opens a coordinator on the `backup.gz` of a folder, some time after it was written. */
+async function openBackup(folder: string, afterMs: number) {
+  const time = { afterMs };
+  onTestFinished(setClock(() => time.afterMs));
+  const copy = mkdtempSync(join(tmpdir(), 'work-'));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  restoreStore(folder, copy);
+  writeFileSync(join(copy, 'backup'), gunzipSync(readFileSync(join(copy, 'backup.gz'))));
+  await formatStore(join(copy, 'store'), 'kept', join(copy, 'backup'));
+  const server = await startServer({ ...SERVER, dataDir: join(copy, 'store') });
+  onTestFinished(() => server.close());
+  const servers = server.clientAddress as string;
+  const coordinator = await openCoordinator(servers, { logger: quiet });
+  onTestFinished(() => coordinator.close());
+  return { copy, time, servers, coordinator };
+}
+
 describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])))('the work of %s, in a %s', (release, form) => {
   async function open(afterMs: number, { keepsReplicas = false } = {}) {
-    const time = { afterMs };
-    onTestFinished(setClock(() => time.afterMs));
-    const copy = mkdtempSync(join(tmpdir(), 'work-'));
-    onTestFinished(() => rmSync(copy, { recursive: true }));
-    restoreStore(join(KEPT, release, 'work', form), copy);
-    writeFileSync(join(copy, 'backup'), gunzipSync(readFileSync(join(copy, 'backup.gz'))));
-    await formatStore(join(copy, 'store'), 'kept', join(copy, 'backup'));
-    const server = await startServer({ ...SERVER, dataDir: join(copy, 'store') });
-    onTestFinished(() => server.close());
-    const servers = server.clientAddress as string;
-    const coordinator = await openCoordinator(servers, { logger: quiet });
-    onTestFinished(() => coordinator.close());
+    const { copy, time, servers, coordinator } = await openBackup(join(KEPT, release, 'work', form), afterMs);
     const client = await connect(servers);
     onTestFinished(() => client.close());
     /** Returns a function that deletes the writer's znodes in a folder, as its expiry would. */
@@ -117,5 +124,37 @@ describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])
       await until('the last pot is ready', () => ready.includes('soup'));
       expect(ready).toEqual(['tea', 'eggs', 'rice', 'beans', 'soup']);
     });
+  });
+});
+
+describe.each(RELEASES.filter(({ data }) => data.includes('full')))('what $version has filled to its memory limit', ({ version }) => {
+  const ADVICE = 'estimates of the heap are a stored format: change them only in a new version of the machine';
+
+  async function open(name: string) {
+    const { copy, coordinator } = await openBackup(join(KEPT, version, 'full', name), 0);
+    const written: Filling = JSON.parse(readFileSync(join(copy, 'filling'), 'utf8'));
+    const { footprints } = coordinator.inspection.memory.use;
+    const othersBytes = footprints.bytes;
+    return { coordinator, written, footprintBytes: () => footprints.bytes - othersBytes };
+  }
+
+  test('a queue has exactly the tasks that it has accepted, and is still full', async () => {
+    const { coordinator, written, footprintBytes } = await open('queue');
+    const mails = await coordinator.queue('mails');
+    mails.work(() => {});
+    const found = await Promise.all(NAMES.map((id) => mails.find(id)));
+    expect(found.map((task, i) => Number(task?.data === NAMES[i])).join(''), ADVICE).toBe(written.accepted);
+    expect(footprintBytes(), ADVICE).toBe(written.footprintBytes);
+    await expect(mails.add('more')).rejects.toMatchObject({ code: 'FULL' });
+  });
+
+  test('a limiter knows exactly the keys that it has accepted, and is still full', async () => {
+    const { coordinator, written, footprintBytes } = await open('limiter');
+    const limiter = coordinator.limiter('payments', ONCE);
+    for (const [i, key] of NAMES.entries()) {
+      const answer = await limiter.run(() => {}, { key, ifAvailable: true }).catch((error: unknown) => error);
+      expect(answer, ADVICE).toMatchObject(written.accepted[i] === '1' ? { isGranted: false } : { code: 'FULL' });
+    }
+    expect(footprintBytes(), ADVICE).toBe(written.footprintBytes);
   });
 });

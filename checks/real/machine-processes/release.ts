@@ -7,7 +7,7 @@ import { releasedProgram } from '../../harness/released.ts';
 import type { ServerProcess } from '../../harness/server-process.ts';
 import type { Setting } from './branches.ts';
 import type { Ground } from './release/fleet.ts';
-import { FORMAT_1_SCENARIOS, FORMAT_2_SCENARIOS, type Scenario } from './release/scenarios.ts';
+import { type Scenario, scenariosFor } from './release/scenarios.ts';
 
 interface Loaded {
   readonly release: string;
@@ -20,8 +20,7 @@ const AT_ONCE = 4;
 
 export async function loadRelease(release: string, folder: string): Promise<Loaded> {
   const program = await releasedProgram(release, new URL('./release/library.ts', import.meta.url), join(folder, release));
-  const scenarios = release === '0.3.0' ? FORMAT_1_SCENARIOS : FORMAT_2_SCENARIOS;
-  return { release, scenarios, released: await import(pathToFileURL(program).href) };
+  return { release, scenarios: scenariosFor(release), released: await import(pathToFileURL(program).href) };
 }
 
 export async function runBesideRelease(setting: Setting, { release, released, scenarios }: Loaded, { isShort = false }): Promise<string> {

@@ -98,7 +98,7 @@ export async function writeWork(place: string, form: (typeof FORMS)[number]): Pr
 }
 
 /** Leaves a paused queue with tasks in every state. */
-async function fillQueue(coordinator: Coordinator): Promise<Queue<unknown>> {
+export async function fillQueue(coordinator: Coordinator): Promise<Queue<unknown>> {
   let isStrict = false;
   const validate = (value: unknown) => (isStrict && value === 'rejected' ? { issues: [{ message: 'too new' }] } : { value });
   const mails = await coordinator.queue('mails', { '~standard': { version: 1, vendor: 'kept', validate } });
@@ -125,11 +125,11 @@ async function fillQueue(coordinator: Coordinator): Promise<Queue<unknown>> {
   return mails;
 }
 
-function abortOf(signal: AbortSignal): Promise<unknown> {
+export function abortOf(signal: AbortSignal): Promise<unknown> {
   return new Promise((resolve) => signal.addEventListener('abort', resolve));
 }
 
-async function padUntilSnapshot(servers: string, path: string, pad: () => Promise<unknown>): Promise<void> {
+export async function padUntilSnapshot(servers: string, path: string, pad: () => Promise<unknown>): Promise<void> {
   await using client = await connect(servers);
   const segment = async (): Promise<number> => (await client.getData(`/quorate/${path}/head`)).stat.version;
   for (const first = await segment(); (await segment()) === first; ) await pad();

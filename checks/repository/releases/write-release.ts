@@ -1,7 +1,7 @@
 /**
  * Records a release for the compatibility tests: the stores of a static and of a reconfigured
  * ensemble, the directories of a service, the data of a coordinator and of machines, unfinished
- * work, the programs in its documentation, and every exported name.
+ * work, a full queue and limiter, the programs in its documentation, and every exported name.
  *
  *     node --import ./scripts/from-source.mjs \
  *       checks/repository/releases/write-release.ts 0.2.0
@@ -25,6 +25,7 @@ import { contentOf } from './content.ts';
 import { helpOf } from './help.ts';
 import { writeCoordination } from './kept-coordination.ts';
 import { crash, KeptService, SIDS, startServers } from './kept-ensembles.ts';
+import { writeFull } from './kept-full.ts';
 import { FORMS, setClock, writeWork } from './kept-work.ts';
 import { shrinkStore } from './shrunk-store.ts';
 
@@ -105,6 +106,9 @@ async function saveWork(): Promise<void> {
     await writeWork(join(place, form), form);
     shrinkStore(join(place, form), join(folder, 'work', form));
   }
+  mkdirSync(join(place, 'full'));
+  await writeFull(join(place, 'full'));
+  shrinkStore(join(place, 'full'), join(folder, 'full'));
   resetClock();
   rmSync(place, { recursive: true });
 }

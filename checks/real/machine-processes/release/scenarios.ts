@@ -19,7 +19,7 @@ const OLD: Codes = ['old', 'old', 'old'];
 const NEW: Codes = ['new', 'new', 'new'];
 
 /** The scenarios for a release that knows only format 1. */
-export const FORMAT_1_SCENARIOS: readonly Scenario[] = [
+const FORMAT_1_SCENARIOS: readonly Scenario[] = [
   scenario('a rolling update, with a rollback in the middle', rollingUpdate, { isEssential: true }),
   scenario('a rolling update with a codec', rollingUpdate, { hasCodec: true }),
   scenario('a full rollback from formatMax: 1', fullRollback),
@@ -46,15 +46,25 @@ export const FORMAT_1_SCENARIOS: readonly Scenario[] = [
 ];
 
 /** The scenarios for a release that has timers and effects. */
-export const FORMAT_2_SCENARIOS: readonly Scenario[] = [
+const ROLLING_SCENARIOS: readonly Scenario[] = [
   scenario('a rolling update and a full rollback', thereAndBack, { isEssential: true }),
   scenario('a rolling update and a full rollback with a codec', thereAndBack, { hasCodec: true }),
   scenario('a snapshot opens whole', reopening()),
   scenario('a log opens whole', reopening(), { takesSnapshots: false }),
+];
+
+/** The scenarios for a release that cannot read format 3. */
+const FORMAT_2_SCENARIOS: readonly Scenario[] = [
+  ...ROLLING_SCENARIOS,
   scenario('a version that lacks the command of a monitor keeps it', stranding(NEW), { isEssential: true }),
   scenario('beside the release, all drop that monitor alike', stranding(['new', 'old', 'new']), { takesSnapshots: false }),
   scenario('a log in which the release has dropped that monitor opens alike', stranding(OLD), { takesSnapshots: false }),
 ];
+
+export function scenariosFor(release: string): readonly Scenario[] {
+  if (release === '0.3.0') return FORMAT_1_SCENARIOS;
+  return release === '0.4.0' ? FORMAT_2_SCENARIOS : ROLLING_SCENARIOS;
+}
 
 function scenario(name: string, play: Play, { isEssential = false, ...options }: FleetOptions & { isEssential?: boolean } = {}): Scenario {
   const run = async (ground: Ground): Promise<void> => {

@@ -1,0 +1,2 @@
+export type { TcpProxy } from '@quorate/node';
+export { tcpProxy } from '@quorate/node';

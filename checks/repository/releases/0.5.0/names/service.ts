@@ -1,0 +1,2 @@
+export type { FailedTask, LimiterOptions } from '@quorate/service';
+export { PostponeError } from '@quorate/service';

@@ -1,0 +1,1 @@
+export type { DiskTrouble } from '@quorate/zab';

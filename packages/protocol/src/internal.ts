@@ -11,6 +11,7 @@ export { createModeFromFlag, hasTtl } from './create-mode.js';
 export { CONFIG_LENGTH_MAX, CONFIG_PATH, formatConfig, membersOf, parseConfig, SID_MAX } from './ensemble-config.js';
 export { CONTAINER_OWNER, isTtl, sessionOf, TTL_MS_MAX, ttlOf, ttlOwner } from './ephemeral-owner.js';
 export { errorName } from './errors.js';
+export { Fifo } from './fifo.js';
 export { FRAME_BYTES_MAX, FrameSplitter, type SkippedFrame } from './frame.js';
 export * from './index.js';
 export { Xid } from './messages.js';

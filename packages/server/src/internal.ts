@@ -12,7 +12,6 @@ export { apacheState } from './apache/apache-state.js';
 export { epochAfterLoss } from './fencing/first-epoch.js';
 export { lastTokenIn, spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
-export { Fifo } from './fifo.js';
 export * from './index.js';
 export { CONTAINER_CHECK_INTERVAL_MS } from './leader/container-sweep.js';
 export { withoutAliases } from './messages/auth-ids.js';

@@ -5,8 +5,7 @@
  * even if a link delivers them from inside `send`.
  */
 import type { Clock } from '@quorate/ports';
-import { assert } from '@quorate/protocol';
-import { Fifo } from '../fifo.js';
+import { assert, Fifo } from '@quorate/protocol/internal';
 import type { ClientPort } from './client-port.js';
 import type { ConnectedSession } from './connected-session.js';
 

@@ -1,4 +1,4 @@
-import type { Fifo } from '../fifo.js';
+import type { Fifo } from '@quorate/protocol/internal';
 import type { Connection, PendingRequest } from '../messages/pending-request.js';
 import type { OwnerStamp } from '../messages/session-messages.js';
 

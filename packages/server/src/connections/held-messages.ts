@@ -1,6 +1,6 @@
 /** The messages of one connection that have arrived but cannot be processed yet. */
-import type { ClientMessage } from '@quorate/protocol';
-import { Fifo } from '../fifo.js';
+import type { ClientMessage } from '@quorate/protocol/internal';
+import { Fifo } from '@quorate/protocol/internal';
 import { clientMessageBytes } from '../messages/message-bytes.js';
 import type { PortHost } from './port-host.js';
 

@@ -2,8 +2,8 @@
  * The messages of one connection that wait for a long list before them. The read has already taken
  * place, so the client sees what it would see over a slow network.
  */
-import type { ReplyMessage, ServerMessage } from '@quorate/protocol';
-import { Fifo } from '../fifo.js';
+import type { ReplyMessage, ServerMessage } from '@quorate/protocol/internal';
+import { Fifo } from '@quorate/protocol/internal';
 import { serverMessageBytes } from '../messages/message-bytes.js';
 import { LENGTH_BYTES } from '../messages/sizes.js';
 import type { LongList } from '../requests/long-lists.js';

@@ -10,13 +10,13 @@ import {
   assert,
   type ClientMessage,
   ErrorCode,
+  Fifo,
   OpCode,
   type ReplyMessage,
   type Response,
   type ServerMessage,
   type Zxid,
-} from '@quorate/protocol';
-import { Fifo } from '../fifo.js';
+} from '@quorate/protocol/internal';
 import { isWrite } from '../messages/forwarded-request.js';
 import { MESSAGE_BYTES_MIN, requestBytes } from '../messages/message-bytes.js';
 import type { Connection, PendingRequest } from '../messages/pending-request.js';

@@ -16,6 +16,7 @@ import {
   assert,
   ErrorCode,
   encodeTxn,
+  Fifo,
   formatConfig,
   JuteWriter,
   makeZxid,
@@ -31,7 +32,6 @@ import { SessionTracker } from '@quorate/session';
 import type { Config, Sid } from '@quorate/zab';
 import type { Broadcast } from '../broadcast.js';
 import type { TokenKeeper } from '../fencing/token-keeper.js';
-import { Fifo } from '../fifo.js';
 import { SUPER_SCHEME } from '../messages/auth-ids.js';
 import type { ForwardedRequest, LocalOrigin, TreeWrite } from '../messages/forwarded-request.js';
 import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../messages/session-messages.js';
@@ -113,8 +113,8 @@ export class Leadership {
    */
   #nextExpiry: { readonly after: Zxid; readonly nowMs: number } | undefined;
   /**
-   * Tasks queued during a pause; undefined if not paused. The servers' limits on outstanding
-   * requests bound its length.
+   * The tasks of this server's own clients during a pause; undefined if not paused. The limits on
+   * outstanding requests bound its length.
    */
   #waiting: (() => void)[] | undefined;
 

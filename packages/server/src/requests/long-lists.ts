@@ -4,8 +4,7 @@
  * bounds the memory for names.
  */
 import type { Clock } from '@quorate/ports';
-import { ErrorCode, type Response } from '@quorate/protocol';
-import { Fifo } from '../fifo.js';
+import { ErrorCode, Fifo, type Response } from '@quorate/protocol/internal';
 import { listEntryBytes, REPLY_BYTES_MAX } from '../messages/sizes.js';
 import type { LocalAnswer } from './reads.js';
 

@@ -3,8 +3,7 @@
  * the number of calls that wait for a server, do not grow with the number of jobs.
  */
 import type { Clock } from '@quorate/ports';
-import { assert } from '@quorate/protocol/internal';
-import { Fifo } from '@quorate/server/internal';
+import { assert, Fifo } from '@quorate/protocol/internal';
 
 /** The number of steps that are under way at a time. */
 export const STEPS_MAX = 32;

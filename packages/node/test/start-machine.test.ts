@@ -60,6 +60,16 @@ test('a replica takes its first snapshot after 16 MiB of commands', async () => 
   await vi.waitFor(() => expect(snapshots()).toHaveLength(1), WAIT);
 });
 
+test('a single replica that is deployed again with three peers goes on, and can add them', async () => {
+  await using place = await site();
+  await (await place.start(1, { peers: place.peersOf(1) })).submit('add');
+  await place.close();
+  const [first, , third] = await place.found();
+  expect(await first.changeMembers({ add: [2, 3] })).toEqual([1, 2, 3]);
+  await first.close();
+  expect(await third.submit('add')).toBe(2);
+});
+
 describe.concurrent('three replicas', () => {
   const protections = {
     plain: async () => ({}),

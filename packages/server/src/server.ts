@@ -182,7 +182,9 @@ export class Server {
       reconfig: {
         enabled: reconfigEnabled,
         standaloneEnabled,
-        initial: options.config,
+        get initial() {
+          return server.#replica.config;
+        },
         isChanging: () => this.#replica.isChanging,
         isQuorumReady: (config) => this.#replica.isQuorumReady(config),
       },
@@ -221,6 +223,7 @@ export class Server {
       application: this.#member,
       quickRestart: this.#member,
       copyBytes: false,
+      trustsSnapshots: true,
       isVolatile: hasVolatileTxns ? (run) => this.#member.isVolatile(run) : undefined,
       afterEpoch: epochOf(Math.max(minFencingToken, tokens?.beginsAtClock === true ? clockToken(clock.wallNow()) : 0) as Zxid),
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },

@@ -22,9 +22,10 @@ export interface Application {
    * Returns the whole state as of the last delivered txn, in pieces of any size. Pieces of about
    * 64 KiB keep the pauses short.
    *
-   * The driver copies an array of pieces at once. It reads any other iterable later, while it
-   * delivers more txns. Every piece must still show the state at the time of this call. If the
-   * driver stops early, it calls `return` on the iterator.
+   * The driver reads an array, a built-in collection or a generator method at once. For a large
+   * state, let a plain method fix the state and return an iterator. The driver takes its first
+   * piece at once, and the others while it delivers more txns. Every piece must still show the
+   * state at the time of this call. If the driver stops early, it calls `return` on the iterator.
    */
   snapshot(): Iterable<Uint8Array>;
   /**
@@ -39,10 +40,10 @@ export interface Application {
    * Reports this server's status, once the storage has been read and then on every change.
    *
    * If a LEADING server stops serving, it has paused. Next it serves in a new epoch, hands over
-   * (FOLLOWING) or steps down (LOOKING). The application holds back requests during the pause.
+   * (FOLLOWING) or steps down (LOOKING). The driver holds back requests during the pause.
    */
   onStatus(status: Status): void;
-  /** Receives, on the leader, a request that any server sent with `Replica.request`. */
+  /** Receives, on the serving leader, a request that any server sent with `Replica.request`. */
   onRequest?(from: Sid, payload: Uint8Array): void;
   /** Receives a learner's `Replica.revalidate` on the leader, and the reply on the learner. */
   onRevalidate?(from: Sid, payload: Uint8Array): void;
@@ -64,8 +65,8 @@ export interface Application {
 
 /**
  * An application's part in changing the members. A configuration is one of its txns, and its
- * snapshots keep the last one. The first such txn must repeat the configuration in force. Before
- * any later one, check `Replica.isChanging` and `Replica.isQuorumReady`.
+ * snapshots keep the last one. The first such txn must repeat the configuration in force. Any later
+ * one must wait for `Replica.isChanging` and `Replica.isQuorumReady`. The driver checks all that.
  */
 export interface Reconfiguration extends ConfigReader {
   /**

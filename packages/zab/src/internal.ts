@@ -3,12 +3,13 @@
 export { describeDiskTrouble, diskObstacleOf } from './disk/disk-trouble.js';
 export { isSlowNotice } from './disk/disk-watch.js';
 export { typeName } from './driver/arguments.js';
+export { CheckedStorage } from './driver/checked-storage.js';
 export { StallableStorage } from './driver/stallable-storage.js';
 export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';
 export * from './index.js';
 export { cutRun, follows, lastZxidOf } from './log.js';
-export { checkConfig, hasSameQuorums, readConfig } from './membership/config.js';
+export { checkConfig, checkSid, hasSameQuorums, readConfig } from './membership/config.js';
 export { configsOf } from './membership/config-history.js';
 export { extendChain } from './mending/content-chain.js';
 export { hasHandOverEnded, isChangeComplete } from './transitions.js';

@@ -23,7 +23,7 @@ import { Following } from './learner/following.js';
 import { COMMITTED_LOG_BYTES_MAX, type Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { type Config, checkConfig, type Sid } from './membership/config.js';
-import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf } from './membership/config-history.js';
+import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf, initialConfig } from './membership/config-history.js';
 import { Membership } from './membership/membership.js';
 import { Answering } from './mending/answering.js';
 import { endOf } from './mending/gaps.js';
@@ -112,7 +112,8 @@ export class Peer implements RoleHost {
     const isRecorded = (configs.committed ?? configs.pending) !== undefined;
     const keepsMark = isRecorded || (config.voters.length === 1 && config.voters[0] !== sid);
     const mark = founding === undefined || keepsMark ? image.mark : markAtStart(image, config, founding);
-    const peer = new Peer(options, recoverState(image, mark, configs));
+    const initial = initialConfig(config, configs, mark?.voters ?? (configReader?.mayBeginWithChange === true ? [] : undefined));
+    const peer = new Peer({ ...options, config: initial }, recoverState(image, mark, configs));
     peer.state.highestEpochSeen = options.afterEpoch ?? 0;
     if (mark !== image.mark) peer.saveMark(mark);
     return peer;

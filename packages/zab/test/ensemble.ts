@@ -70,6 +70,7 @@ export class TestEnsemble {
   /** The configurations that any server has delivered, oldest first. Snapshots refer to them. */
   readonly #configs = new Map<number, Config>();
   readonly #configReader: ConfigReader = {
+    mayBeginWithChange: true,
     inTxn: configIn,
     inSnapshot: ({ zxid }) => [...this.#configs.values()].findLast(({ version }) => version <= zxid),
   };

@@ -7,6 +7,7 @@ import { type Clock, type Random, realClock, realRandom, type Timer } from '@quo
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import {
   type Application,
+  CheckedStorage,
   type Config,
   hasHandOverEnded,
   Replica,
@@ -91,7 +92,7 @@ export class ZabLog implements ClosableLog {
     const { sid, transport, storage, host, restore, random = realRandom, autocreate = true } = this.#options;
     const { tickTimeMs = TICK_TIME_MS, initLimit = INIT_LIMIT, syncLimit = 5, snapshotEvery } = this.#options;
     this.#handler = handler;
-    this.#storage = new MachineStorage(storage, {
+    this.#storage = new MachineStorage(new CheckedStorage(storage), {
       name: this.#machine.name,
       mayFound: autocreate,
       handler,
@@ -113,6 +114,7 @@ export class ZabLog implements ClosableLog {
       clock: this.clock,
       config: this.#initial,
       copyBytes: false,
+      trustsSnapshots: true,
       snapshotEvery,
       storage: this.#storage,
       founding: { id: foundingIdOf(random), fromNothing: autocreate },
@@ -206,8 +208,7 @@ export class ZabLog implements ClosableLog {
       },
       restore: (pieces, zxid) => this.#restore(pieces, zxid),
       onStatus: (status) => this.#onStatus(status),
-      // A leader that pauses drops the entry. Its sender repeats it when the next epoch begins.
-      onRequest: (_from, entry) => void (this.zab.isServingLeader && this.#propose(entry)),
+      onRequest: (_from, entry) => this.#propose(entry),
       onRevalidate: (from, payload) => this.changes.onMessage(from, payload),
       onSynced: (tag) => handler.onSynced(tag),
     };
@@ -263,7 +264,7 @@ export class ZabLog implements ClosableLog {
   #onStatus({ serving }: Status): void {
     if (serving) this.#useOutdated();
     // The members can change only after the log has recorded the first ones.
-    if (this.zab.isServingLeader && this.#config === undefined && !this.zab.isChanging) this.#proposeVoters(this.#initial.voters);
+    if (this.zab.isServingLeader && this.#config === undefined && !this.zab.isChanging) this.#proposeVoters(this.zab.config.voters);
     if (serving) this.#handler.onConnected();
     else this.#handler.onDisconnected();
     this.#notify();

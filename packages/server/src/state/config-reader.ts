@@ -14,5 +14,6 @@ export function configReader(readsApacheSnapshots: boolean): ConfigReader {
   return {
     inTxn: (payload) => (isReconfigTxn(payload) ? readPayload(payload, (bytes) => configOfTxn(decodeTxn(bytes).txn)) : undefined),
     inSnapshot: (snapshot) => Database.configOf(snapshot, readsApacheSnapshots),
+    mayBeginWithChange: true,
   };
 }

@@ -141,6 +141,6 @@ export class LedgerServer implements SimServer, Application {
   }
 
   onRequest(_from: Sid, payload: Uint8Array): void {
-    if (this.replica.isServingLeader) this.propose(payload);
+    this.propose(payload);
   }
 }

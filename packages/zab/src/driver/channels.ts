@@ -4,6 +4,7 @@ import type { ChannelId, Input } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
 import type { Channel, ChannelHandler, Transport } from '../transport.js';
+import { LeaderOutbox } from './leader-outbox.js';
 import type { SnapshotReader } from './snapshot-reader.js';
 
 /** The report that a server has rejected a peer's message. */
@@ -25,15 +26,20 @@ interface LearnerChannel {
 export class Channels {
   readonly #transport: Transport;
   readonly #enqueue: (input: Input) => void;
+  readonly #wake: () => void;
   readonly #onRejection: ((rejection: Rejection) => void) | undefined;
   readonly #learners = new Map<ChannelId, LearnerChannel>();
   #nextLearner = 1;
-  #leader: { readonly id: ChannelId; readonly peer: Sid; readonly channel: Channel } | undefined;
+  #leader: { readonly id: ChannelId; readonly peer: Sid; readonly channel: Channel; readonly outbox: LeaderOutbox } | undefined;
 
-  /** @param enqueue receives every event of a channel as an input for the core. */
-  constructor(transport: Transport, enqueue: (input: Input) => void, onRejection?: (rejection: Rejection) => void) {
+  /**
+   * @param enqueue receives every event of a channel as an input for the core.
+   * @param wake asks for a turn, in which the driver calls `flush`.
+   */
+  constructor(transport: Transport, enqueue: (input: Input) => void, wake: () => void, onRejection?: (rejection: Rejection) => void) {
     this.#transport = transport;
     this.#enqueue = enqueue;
+    this.#wake = wake;
     this.#onRejection = onRejection;
   }
 
@@ -44,11 +50,20 @@ export class Channels {
       onMessage: (message) => this.#enqueue({ type: 'leaderMessage', channel: id, message }),
       onClose: () => this.#enqueue({ type: 'leaderClosed', channel: id }),
     });
-    this.#leader = { id, peer: to, channel };
+    this.#leader = { id, peer: to, channel, outbox: new LeaderOutbox(channel, this.#wake) };
   }
 
   sendToLeader(id: ChannelId, message: Message): void {
-    if (this.#leader?.id === id) this.#leader.channel.send(message);
+    if (this.#leader?.id === id) this.#leader.outbox.send(message);
+  }
+
+  /** True if messages of the application wait for room on the channel to the leader. */
+  get isBlocked(): boolean {
+    return this.#leader?.outbox.isBlocked === true;
+  }
+
+  flush(): void {
+    this.#leader?.outbox.flush();
   }
 
   closeToLeader(id: ChannelId, reason: string | undefined): void {

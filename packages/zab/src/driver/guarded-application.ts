@@ -3,38 +3,78 @@
  * bytes that cross them must not be shared: a store or a channel holds bytes for a long time.
  */
 import type { Zxid } from '@quorate/protocol';
-import type { Application } from '../application.js';
+import type { Application, QuickRestart } from '../application.js';
 import type { Run } from '../log.js';
-import { checkBytes, typeName } from './arguments.js';
+import type { Config } from '../membership/config.js';
+import type { Snapshot } from '../storage.js';
+import { checkBytes, checkFinished, checkMethods, checkSynchronous, isBytes, isGeneratorMethod, typeName } from './arguments.js';
+import type { GuardedReconfiguration } from './guarded-reconfiguration.js';
+import { LazyPieces } from './lazy-pieces.js';
+import type { ReplicaOptions } from './replica-options.js';
+
+type SnapshotMethod = 'snapshot' | 'localSnapshot';
+
+/** The built-in collections and their iterators. They show every later change of the state. */
+const LIVE_VIEW = /^(Array|Set|Map)( Iterator)?$/;
 
 export class GuardedApplication {
   readonly #application: Application;
+  readonly #quickRestart: QuickRestart | undefined;
   readonly #copies: boolean;
+  /** Defined if snapshots are searched for their configuration. */
+  readonly #reconfiguration: GuardedReconfiguration | undefined;
+  /** The configuration that was last found in a snapshot of each method, since the last restore. */
+  readonly #found = new Map<SnapshotMethod, Config>();
+  readonly #onError: (error: Error) => void;
 
-  /** @throws TypeError if a method that carries the state is async. */
-  constructor(application: Application, copies: boolean) {
-    for (const name of ['deliver', 'snapshot', 'restore'] as const)
-      if (typeName(application[name]).startsWith('Async')) throw asyncError(name);
+  /**
+   * @param onError called if making a piece fails while a store or a channel reads it.
+   * @throws TypeError if a method is missing, or returns before its work is done.
+   */
+  constructor(options: ReplicaOptions, reconfiguration: GuardedReconfiguration | undefined, onError: (error: Error) => void) {
+    const { application, quickRestart, copyBytes = true, trustsSnapshots = false } = options;
+    checkMethods('the application', application, ['deliver', 'snapshot', 'onStatus', ...(quickRestart === undefined ? ['restore'] : [])]);
+    checkSynchronous(application, ['deliver', 'snapshot', 'restore']);
+    for (const name of ['deliver', 'restore'] as const)
+      if (isGeneratorMethod(application, name)) throw new TypeError(`${name} must not be a generator: its body would never run`);
+    if (quickRestart !== undefined) {
+      checkMethods('quickRestart', quickRestart, ['localSnapshot', 'restoreInSteps']);
+      checkSynchronous(quickRestart, ['localSnapshot', 'restoreInSteps']);
+    }
     this.#application = application;
-    this.#copies = copies;
+    this.#quickRestart = quickRestart;
+    this.#copies = copyBytes;
+    this.#reconfiguration = trustsSnapshots ? undefined : reconfiguration;
+    this.#onError = onError;
   }
 
-  deliver(run: Run): void {
-    checkFinished('deliver', this.#application.deliver(run));
+  /** @param committed the newest committed configuration of the history. */
+  deliver(run: Run, committed: Config | undefined): void {
+    this.#reconfiguration?.onDelivered(run, committed);
+    // A store or a channel may still hold the run's own array.
+    const own = this.#copies ? { zxid: run.zxid, payloads: run.payloads.slice() } : run;
+    checkFinished('deliver', this.#application.deliver(own));
   }
 
-  restore(pieces: readonly Uint8Array[], zxid: Zxid): void {
+  /** Restores the state at once, or returns the steps that do so. */
+  restore(snapshot: Snapshot): Iterator<void> | undefined {
+    const { pieces, zxid } = snapshot;
+    this.#reconfiguration?.onRestored(snapshot);
+    this.#found.clear();
+    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(pieces, zxid);
     const own = pieces.map((piece) => this.copy(piece));
     checkFinished('restore', this.#application.restore(own, zxid));
+    return undefined;
   }
 
-  snapshot(): Iterable<Uint8Array> {
-    const pieces = this.#application.snapshot();
-    checkFinished('snapshot', pieces);
-    if (!this.#copies) return pieces;
-    // An array may hold the live state, which the next txn changes.
-    if (Array.isArray(pieces)) return pieces.map((piece) => this.#copyPiece(piece));
-    return { [Symbol.iterator]: () => this.#copyEach(pieces[Symbol.iterator]()) };
+  /** Returns the state for a learner. `zxid` is the last delivered txn. */
+  snapshot(zxid: Zxid): Iterable<Uint8Array> {
+    return this.#capture(this.#application, 'snapshot', zxid);
+  }
+
+  /** Returns the state for this server's own store. */
+  localSnapshot(zxid: Zxid): Iterable<Uint8Array> {
+    return this.#quickRestart === undefined ? this.snapshot(zxid) : this.#capture(this.#quickRestart, 'localSnapshot', zxid);
   }
 
   /** Returns bytes that the application's later changes do not reach. */
@@ -43,27 +83,38 @@ export class GuardedApplication {
     return this.#copies ? Uint8Array.prototype.slice.call(bytes) : bytes;
   }
 
-  /** Wraps an iterator. A generator would not pass on a `return` before its first `next`. */
-  #copyEach(pieces: Iterator<Uint8Array>): Iterator<Uint8Array> {
-    return {
-      next: () => {
-        const result = pieces.next();
-        return result.done === true ? result : { value: this.#copyPiece(result.value) };
+  /**
+   * Fixes the state as it is now. Only a plain method that returns an iterator of its own has had
+   * the chance to do that itself, so all other pieces are read at once.
+   */
+  #capture<M extends SnapshotMethod>(owner: Record<M, () => Iterable<Uint8Array>>, method: M, zxid: Zxid): Iterable<Uint8Array> {
+    const pieces = owner[method]();
+    checkPieces(method, pieces);
+    const isLazy = !isGeneratorMethod(owner, method) && !LIVE_VIEW.test(typeName(pieces));
+    const config = this.#reconfiguration?.delivered;
+    // The search needs all pieces in memory. A large state pays that once for each configuration.
+    const isSearched = config !== undefined && !(isLazy && this.#found.get(method) === config);
+    const kept: Uint8Array[] = [];
+    const guarded = new LazyPieces(pieces, {
+      onPiece: (piece) => {
+        checkBytes('each piece of a snapshot', piece);
+        const own = method === 'snapshot' ? this.copy(piece) : piece;
+        if (isSearched) kept.push(own);
+        return own;
       },
-      return: () => pieces.return?.() ?? { done: true, value: undefined },
-    };
-  }
-
-  #copyPiece(piece: Uint8Array): Uint8Array {
-    checkBytes('each piece of a snapshot', piece);
-    return this.copy(piece);
+      onEnd: () => {
+        if (!isSearched) return;
+        this.#reconfiguration?.checkSnapshot({ zxid, pieces: kept }, config);
+        this.#found.set(method, config);
+      },
+      onError: this.#onError,
+    });
+    return isLazy ? guarded : [...guarded];
   }
 }
 
-function checkFinished(name: string, result: unknown): void {
-  if (typeof (result as { readonly then?: unknown } | null | undefined)?.then === 'function') throw asyncError(name);
-}
-
-function asyncError(name: string): TypeError {
-  return new TypeError(`${name} must not be async or return a promise: the replica goes on at once, and would save an unfinished state`);
+function checkPieces(method: SnapshotMethod, pieces: unknown): void {
+  checkFinished(method, pieces);
+  if (typeof pieces !== 'object' || pieces === null || isBytes(pieces) || !(Symbol.iterator in pieces))
+    throw new TypeError(`${method} must return a list of pieces, such as [bytes], not ${typeName(pieces)}`);
 }

@@ -1,14 +1,9 @@
 /** Queues the inputs of a core: first external events, then batched completions and proposals. */
 
+import type { Zxid } from '@quorate/protocol';
 import { empty } from '../empty.js';
 import type { Input } from '../io.js';
-import { RUN_TXNS_MAX } from '../log.js';
-
-/**
- * The size at which a run takes no further proposal. A run must be stored whole before any of it
- * is delivered, and only then can a snapshot free its room on the disk.
- */
-const RUN_BYTES_FULL = 512 * 1024;
+import { PAYLOAD_OVERHEAD_BYTES, ProposalWindow, WINDOW_BYTES } from './proposal-window.js';
 
 export class Inbox {
   #arrived: Input[] = [];
@@ -18,13 +13,16 @@ export class Inbox {
   #takenCount = 0;
   /** The number of completed writes that the core has not been told about. */
   #completed = 0;
-  /** Payloads that take the next zxids. */
-  #proposals: Uint8Array[] = [];
+  #proposals = new ProposalWindow();
+  /** The cost of the application's requests in `#arrived`. */
+  #requestCost = 0;
   /** True if the core is owed a `paused` input after the remaining proposals. */
   #pausing = false;
 
   put(input: Input): void {
-    this.#arrived.push(input);
+    // A sync covers the proposals of earlier turns, so it must not overtake them.
+    if (this.#proposals.isBlocked && isSync(input)) this.#proposals.addBehind(input);
+    else this.#arrived.push(input);
   }
 
   /** Records that a write on the log lane has completed. */
@@ -32,13 +30,23 @@ export class Inbox {
     this.#completed++;
   }
 
-  propose(payload: Uint8Array): void {
-    this.#proposals.push(payload);
+  propose(zxid: Zxid, payload: Uint8Array): void {
+    this.#proposals.add(zxid, payload);
   }
 
-  /** The proposals that the core has not received yet. */
-  get proposals(): readonly Uint8Array[] {
-    return this.#proposals;
+  request(payload: Uint8Array): void {
+    this.#requestCost += payload.length + PAYLOAD_OVERHEAD_BYTES;
+    this.#arrived.push({ type: 'request', payload });
+  }
+
+  /** The number of proposals that the core has not received yet. */
+  get proposalCount(): number {
+    return this.#proposals.waitingCount;
+  }
+
+  /** True if the uncommitted proposals and the new requests fill a window. */
+  get isFull(): boolean {
+    return this.#proposals.cost + this.#requestCost >= WINDOW_BYTES;
   }
 
   /** Queues the input `paused` behind all pending proposals. */
@@ -48,7 +56,7 @@ export class Inbox {
 
   /** Drops the pending proposals, so that they cannot leak into the next term. */
   dropProposals(): void {
-    this.#proposals = [];
+    this.#proposals = new ProposalWindow();
     this.#pausing = false;
   }
 
@@ -59,11 +67,12 @@ export class Inbox {
   }
 
   /** Returns the next input, or undefined if there is none. */
-  take(): Input | undefined {
+  take(lastCommitted: Zxid): Input | undefined {
     if (this.#takenCount === this.#taken.length) {
       empty(this.#taken);
       this.#takenCount = 0;
-      this.#enqueueBatches();
+      this.#requestCost = 0;
+      this.#enqueueBatches(lastCommitted);
       const arrived = this.#arrived;
       this.#arrived = this.#taken;
       this.#taken = arrived;
@@ -72,25 +81,23 @@ export class Inbox {
     return this.#taken[this.#takenCount++];
   }
 
-  #enqueueBatches(): void {
+  #enqueueBatches(lastCommitted: Zxid): void {
     if (this.#completed > 0) {
       this.put({ type: 'completed', count: this.#completed });
       this.#completed = 0;
     }
     if (this.#arrived.length > 0) return;
-    if (this.#proposals.length > 0) this.put({ type: 'propose', payloads: this.#takeProposals() });
-    else if (this.#pausing) {
+    const run = this.#proposals.take(lastCommitted);
+    if (run !== undefined) {
+      this.#arrived.push({ type: 'propose', payloads: run.payloads });
+      if (run.behind !== undefined) for (const sync of run.behind) this.#arrived.push(sync);
+    } else if (this.#pausing && this.#proposals.waitingCount === 0) {
       this.#pausing = false;
-      this.put({ type: 'paused' });
+      this.#arrived.push({ type: 'paused' });
     }
   }
+}
 
-  #takeProposals(): Uint8Array[] {
-    const proposals = this.#proposals;
-    const countMax = Math.min(proposals.length, RUN_TXNS_MAX);
-    let count = 0;
-    for (let bytes = 0; count < countMax && bytes < RUN_BYTES_FULL; count++) bytes += (proposals[count] as Uint8Array).length;
-    this.#proposals = count < proposals.length ? proposals.splice(count) : [];
-    return proposals;
-  }
+function isSync(input: Input): boolean {
+  return input.type === 'sync' || (input.type === 'learnerMessage' && input.message.type === 'SYNC');
 }

@@ -107,7 +107,12 @@ export class MemoryStorage implements Storage {
     const readSome = (): void => {
       if (lives !== this.#lives) return;
       for (let taken = 0; taken < PIECES_PER_TURN; taken++) {
-        const piece = more.next();
+        let piece: IteratorResult<Uint8Array>;
+        try {
+          piece = more.next();
+        } catch (error) {
+          return this.#deferCallback(() => done(error as Error));
+        }
         if (piece.done === true) {
           this.#storeSnapshot({ zxid, pieces: read });
           this.#deferCallback(done);

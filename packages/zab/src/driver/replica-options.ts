@@ -40,6 +40,8 @@ export interface ReplicaOptions {
   readonly afterEpoch?: number | undefined;
   /** @internal Returns true if a power loss may take a run. It is only for a lone server. */
   readonly isVolatile?: ((run: Run) => boolean) | undefined;
+  /** @internal True if snapshots are not searched for their configuration. */
+  readonly trustsSnapshots?: boolean | undefined;
   /**
    * True if payloads and pieces of snapshots are copied, so that the application may reuse its
    * buffers. Set it to false if the application never changes such bytes. Default: true.

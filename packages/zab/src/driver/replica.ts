@@ -8,8 +8,8 @@
  * caller.
  */
 
-import type { Clock } from '@quorate/ports';
-import { unreachable, type Zxid } from '@quorate/protocol/internal';
+import type { Clock, Timer } from '@quorate/ports';
+import { checkFunction, counterOf, Fifo, unreachable, type Zxid } from '@quorate/protocol/internal';
 import type { Application, Status } from '../application.js';
 import { checkMs } from '../disk/checks.js';
 import type { DiskTrouble } from '../disk/disk-trouble.js';
@@ -20,21 +20,25 @@ import { Leading } from '../leader/leading.js';
 import { Following } from '../learner/following.js';
 import { DEFAULT_LIMITS } from '../limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
-import { type Config, checkConfig, hasQuorum, type Sid } from '../membership/config.js';
+import { type Config, hasQuorum, type Sid } from '../membership/config.js';
 import { Peer } from '../peer.js';
 import type { Snapshot, Storage, StoredImage } from '../storage.js';
 import type { Timing } from '../timing.js';
-import { checkPayload, checkTag, checkTiming } from './arguments.js';
+import { checkedTiming, checkPayload, checkTag } from './arguments.js';
 import { Channels } from './channels.js';
+import { CheckedStorage } from './checked-storage.js';
 import { GuardedApplication } from './guarded-application.js';
+import { ChangeRefusal, checkChange, GuardedReconfiguration } from './guarded-reconfiguration.js';
 import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotWatch } from './snapshot-watch.js';
 import { Snapshotter } from './snapshotter.js';
-import { startTransport } from './start-transport.js';
 import { Timers } from './timers.js';
+import { checkArrival, startTransport } from './transport-checks.js';
+
+type PeerPayload = Effect & { readonly type: 'request' | 'revalidate' };
 
 const NOTHING = new Uint8Array(0);
 
@@ -77,6 +81,13 @@ export class Replica {
   readonly #storage: Storage;
   readonly #application: Application;
   readonly #guarded: GuardedApplication;
+  readonly #reconfiguration: GuardedReconfiguration | undefined;
+  /** The zxid of the last configuration that was proposed in this leadership; else 0. */
+  #lastChange = 0 as Zxid;
+  #noOpDeadline: Timer | undefined;
+  /** The payloads that have reached this leader during a pause, in order. */
+  readonly #held = new Fifo<PeerPayload>();
+  readonly #drainWaiters = new Fifo<() => void>();
   readonly #syncs = new OpenSyncs();
   readonly #onInput: ReplicaOptions['onInput'];
   readonly #onEffect: ReplicaOptions['onEffect'];
@@ -104,17 +115,18 @@ export class Replica {
 
   /**
    * @throws RangeError if a time is not above 0.
-   * @throws TypeError if the application's `deliver`, `snapshot` or `restore` is async.
+   * @throws TypeError if the sid is no number, if a method of the application or the storage is
+   * missing, or if `deliver`, `snapshot` or `restore` is async.
    */
   constructor(options: ReplicaOptions) {
-    const { tickTimeMs = 2_000, initLimit = 10, syncLimit = 5 } = options;
-    this.#timing = { tickTimeMs, initLimit, syncLimit };
-    checkTiming(this.#timing);
+    this.#timing = checkedTiming(options);
     this.#options = options;
     this.#clock = options.clock;
-    this.#storage = options.storage;
+    this.#storage = new CheckedStorage(options.storage);
     this.#application = options.application;
-    this.#guarded = new GuardedApplication(options.application, options.copyBytes ?? true);
+    this.#reconfiguration = options.reconfiguration && new GuardedReconfiguration(options.reconfiguration);
+    const failLater = (error: Error): void => this.#clock.defer(() => this.#fail(error));
+    this.#guarded = new GuardedApplication(options, this.#reconfiguration, failLater);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshotWatch = new SnapshotWatch(options.clock, checkMs(this.#timing, options.limits), () => {
@@ -123,14 +135,16 @@ export class Replica {
     });
     this.#snapshots = new Snapshotter(options, {
       application: this.#guarded,
+      storage: this.#storage,
       watch: this.#snapshotWatch,
       applied: () => this.#applied,
       onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
       onFailure: (error) => this.#fail(error),
     });
     const isWriting = (): boolean => this.#peer?.state.lane.length !== 0;
-    this.#timers = new Timers(options.clock, (input) => this.#enqueue(input), isWriting);
-    this.#channels = new Channels(options.transport, (input) => this.#enqueue(input), options.onRejection);
+    const enqueue = (input: Input): void => this.#enqueue(input);
+    this.#timers = new Timers(options.clock, enqueue, isWriting);
+    this.#channels = new Channels(options.transport, enqueue, () => this.#schedule(), options.onRejection);
   }
 
   get sid(): Sid {
@@ -208,7 +222,7 @@ export class Replica {
   }
 
   get #hasQueuedChange(): boolean {
-    return this.#inbox.proposals.some((payload) => this.#options.reconfiguration?.inTxn(payload) !== undefined);
+    return this.#lastChange > this.lastLoggedZxid;
   }
 
   /**
@@ -239,7 +253,7 @@ export class Replica {
       throw new TypeError(
         `only a serving leader proposes, and server ${this.sid} is not one: check isServingLeader first, or call request`,
       );
-    return (this.#leading.nextZxid + this.#inbox.proposals.length) as Zxid;
+    return (this.#leading.nextZxid + this.#inbox.proposalCount) as Zxid;
   }
 
   /**
@@ -250,7 +264,7 @@ export class Replica {
   start(): void {
     if (this.#started) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
     this.#started = true;
-    this.#options.storage.recover((result) => {
+    this.#storage.recover((result) => {
       if (this.#stopped) return;
       if (result instanceof Error) this.#fail(result);
       else this.#joinEnsemble(result);
@@ -264,38 +278,68 @@ export class Replica {
     this.#leading = undefined;
     this.#status = { state: 'LOOKING', leader: undefined, epoch: this.#status.epoch, serving: false, votes: false };
     this.#inbox.clear();
+    this.#endLeadership();
+    this.#drainWaiters.clear();
+    this.#noOpDeadline?.cancel();
     this.#snapshots.stop();
     this.#timers.stop();
     try {
       if (this.#started) this.#options.transport.stop();
     } finally {
-      this.#options.storage.close();
+      this.#storage.close();
     }
   }
 
   /**
-   * Serving leader: assigns the next zxid to the payload and proposes it at the end of this turn.
-   * Every server delivers it once it is committed. It may be lost if this server loses the
-   * leadership, which `onStatus` reports.
+   * Serving leader: assigns the next zxid to the payload and proposes it at the end of this turn,
+   * or later if `isCongested`. Every server delivers it once it is committed. It may be lost if
+   * this server loses the leadership, which `onStatus` reports.
    *
    * @throws TypeError if this server is not the serving leader, or if the payload is not bytes.
    * @throws RangeError if the payload exceeds `Transport.payloadBytesMax`, or is a configuration
-   * that is inconsistent or follows an uncommitted one.
+   * that is inconsistent, follows an uncommitted one, or changes the voters too early.
    */
   propose(payload: Uint8Array): Zxid {
     const zxid = this.nextZxid;
     const own = this.#take(payload);
-    const config = this.#options.reconfiguration?.inTxn(own);
-    if (config !== undefined) this.#checkChange(config);
-    this.#inbox.propose(own);
+    const config = this.#reconfiguration?.inTxn(own);
+    if (config !== undefined) {
+      this.#checkChange(config);
+      this.#lastChange = zxid;
+    }
+    this.#inbox.propose(zxid, own);
     this.#schedule();
     return zxid;
   }
 
   #checkChange(config: Config): void {
-    checkConfig(config);
-    if (this.pendingConfig !== undefined || this.#hasQueuedChange)
-      throw new RangeError('the last configuration is not committed yet: propose the next one when isChanging is false');
+    const { committed, history } = (this.#peer as Peer).membership;
+    checkChange(config, {
+      current: committed,
+      isRecorded: history.committed !== undefined,
+      isPending: history.pending !== undefined || this.#hasQueuedChange,
+      readyServers: this.readyServers,
+      isQuorumReady: (next) => this.isQuorumReady(next),
+    });
+  }
+
+  /**
+   * True if further proposals and requests would wait in this server's memory. A learner sees only
+   * its channel, and not what waits at its leader.
+   */
+  get isCongested(): boolean {
+    return this.#inbox.isFull || this.#channels.isBlocked || this.#held.length > 0;
+  }
+
+  /**
+   * Calls `ready` once, in a later turn, when this server serves and is not congested. It may have
+   * another role by then. A stopped server does not call it.
+   */
+  awaitDrain(ready: () => void): void {
+    checkFunction('ready', ready);
+    if (this.#stopped) return;
+    this.#drainWaiters.push(ready);
+    this.#schedule();
   }
 
   /**
@@ -309,8 +353,11 @@ export class Replica {
   request(payload: Uint8Array): boolean {
     const own = this.#take(payload);
     const role = this.#servingRole;
+    if (role === undefined) return false;
     if (role instanceof Leading) this.#require('onRequest');
-    return this.#submitIf(role !== undefined, { type: 'request', payload: own });
+    this.#inbox.request(own);
+    this.#schedule();
+    return true;
   }
 
   /**
@@ -384,21 +431,26 @@ export class Replica {
 
   /**
    * Saves a snapshot early if this server has been idle for a second, so that its next start
-   * replays little. Call it regularly, and not from a method of the application.
+   * replays little. Call it regularly.
    */
   snapshotIfIdle(): void {
-    this.#snapshots.saveIfIdle();
+    // Within a turn, the application may have applied only a part of a run.
+    if (this.#inTurn) this.#clock.defer(() => this.snapshotIfIdle());
+    else this.#snapshots.saveIfIdle();
   }
 
   /**
-   * Saves a snapshot before a stop, if that makes the next start notably quicker. Do not call it
-   * from a method of the application.
+   * Saves a snapshot before a stop, if that makes the next start notably quicker.
    *
    * @param done called when the snapshot is durable or the server has stopped, or after 2 s.
    * @returns false if no snapshot is worth the wait. `done` is not called then.
    */
   snapshotBeforeStop(done: () => void): boolean {
-    return this.#snapshots.saveBeforeStop(done);
+    if (!this.#inTurn) return this.#snapshots.saveBeforeStop(done);
+    this.#clock.defer(() => {
+      if (!this.snapshotBeforeStop(done)) done();
+    });
+    return true;
   }
 
   #joinEnsemble(image: StoredImage): void {
@@ -406,7 +458,7 @@ export class Replica {
     const limits = { ...DEFAULT_LIMITS, ...this.#options.limits };
     try {
       const timing = this.#timing;
-      const configReader = this.#options.reconfiguration;
+      const configReader = this.#reconfiguration;
       this.#peer = Peer.recover({ sid, config, configReader, timing, limits, image, founding, afterEpoch });
       if (image.snapshot === undefined) this.#meetPeers();
       else this.#restore(image.snapshot, this.#meetPeers);
@@ -483,7 +535,10 @@ export class Replica {
     this.#txnsLeft = TURN_TXNS_MAX;
     try {
       this.#snapshots.continueRestore();
-      while (this.#performEffects() && this.#stepNextInput());
+      while (this.#performEffects() && (this.#passHeld() || this.#stepNextInput()));
+      if (!this.#stopped) this.#channels.flush();
+      this.#inTurn = false;
+      this.#reportDrain();
     } catch (error) {
       this.#fail(error as Error);
     } finally {
@@ -492,14 +547,22 @@ export class Replica {
     if (this.#isTurnOver) this.#schedule();
   };
 
+  /** Calls those who wait for a drain, until one of them has congested this server again. */
+  #reportDrain(): void {
+    for (let left = this.#drainWaiters.length; left > 0 && this.#status.serving && !this.isCongested; left--)
+      this.#drainWaiters.shift()?.();
+  }
+
   /** Feeds the next input to the core. Returns false if there is none. */
   #stepNextInput(): boolean {
-    const input = this.#inbox.take();
+    const peer = this.#peer as Peer;
+    const input = this.#inbox.take(peer.state.lastCommitted);
     if (input === undefined) return false;
     // An earlier input may have cancelled the timer while this one waited in the inbox.
     if (input.type === 'timer' && this.#timers.isCancelled(input)) return true;
+    checkArrival(input);
     this.#onInput?.(input);
-    (this.#peer as Peer).step(input);
+    peer.step(input);
     if (input.type === 'timer' || input.type === 'snapshotSaved') this.#reportTrouble();
     return true;
   }
@@ -536,9 +599,7 @@ export class Replica {
     switch (effect.type) {
       // The effects that every txn needs come first.
       case 'append':
-        // A user's store may take its last argument for the callback.
-        if (this.#options.isVolatile?.(effect.run) === true) this.#storage.append(effect.run, this.#onCompleted, true);
-        else this.#storage.append(effect.run, this.#onCompleted);
+        this.#storage.append(effect.run, this.#onCompleted, this.#options.isVolatile?.(effect.run));
         return;
       case 'sendToLearner':
         this.#channels.sendToLearner(effect.channel, effect.message);
@@ -548,7 +609,7 @@ export class Replica {
         return;
       case 'deliver':
         this.#applied = lastZxidOf(effect.run);
-        this.#guarded.deliver(effect.run);
+        this.#guarded.deliver(effect.run, this.#peer?.membership.history.committed);
         this.#txnsLeft -= effect.run.payloads.length;
         this.#snapshots.onDelivered(effect.run);
         return;
@@ -602,10 +663,8 @@ export class Replica {
         this.#setStatus(effect.status);
         return;
       case 'request':
-        this.#pass('onRequest', effect);
-        return;
       case 'revalidate':
-        this.#pass('onRevalidate', effect);
+        this.#passOrHold(effect);
         return;
       case 'heartbeat':
         this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
@@ -618,7 +677,7 @@ export class Replica {
         this.#application.onSynced?.(effect.tag);
         return;
       case 'readSnapshot':
-        this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot()));
+        this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot(this.#applied)));
         return;
       case 'readLog':
         this.#storage.readLog(effect.after, LOG_PIECE_BYTES, (result) => this.#onLogRead(effect.channel, result));
@@ -628,10 +687,32 @@ export class Replica {
     }
   }
 
-  /** Hands a peer's payload to the application, or reports that nobody takes it. */
-  #pass(callback: 'onRequest' | 'onRevalidate', { from, payload }: { readonly from: Sid; readonly payload: Uint8Array }): void {
-    if (this.#application[callback] !== undefined) this.#application[callback](from, payload);
-    else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
+  /** Holds a payload back while this leader pauses, because the application could not propose. */
+  #passOrHold(effect: PeerPayload): void {
+    const isPaused = this.#status.state === 'LEADING' && !this.#status.serving;
+    if (isPaused || this.#held.length > 0) this.#held.push(effect);
+    else this.#pass(effect);
+  }
+
+  /** Passes on the oldest payload that a pause has held back. Returns false if it cannot. */
+  #passHeld(): boolean {
+    if (this.#held.length === 0 || this.#leading === undefined) return false;
+    this.#txnsLeft--;
+    this.#pass(this.#held.shift() as PeerPayload);
+    return true;
+  }
+
+  /** Hands a peer's payload to the application, or reports why nothing comes of it. */
+  #pass({ type, from, payload }: PeerPayload): void {
+    const callback = type === 'request' ? 'onRequest' : 'onRevalidate';
+    try {
+      if (this.#application[callback] !== undefined) this.#application[callback](from, payload);
+      else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
+    } catch (error) {
+      // The sender cannot know whether a change is possible. Its retries would stop every leader.
+      if (!(error instanceof ChangeRefusal)) throw error;
+      this.#options.onRejection?.({ peer: from, reason: `a change of members was refused: ${error.message}` });
+    }
   }
 
   #heartbeatReply(): Uint8Array {
@@ -642,15 +723,31 @@ export class Replica {
   #setStatus(status: Status): void {
     this.#status = status;
     const role = this.#peer?.role;
-    const pauses = status.state === 'LEADING' && this.#leading !== undefined && !status.serving;
-    if (pauses) this.#inbox.pause();
-    else this.#inbox.dropProposals();
+    if (status.state !== 'LEADING') this.#endLeadership();
+    else if (this.#leading !== undefined && !status.serving) this.#inbox.pause();
+    this.#noOpDeadline?.cancel();
     this.#leading = status.serving && role instanceof Leading ? role : undefined;
     const lostSyncs = this.#syncs.takeLost(role);
     this.#application.onStatus(status);
     for (const tag of lostSyncs) if (!this.#stopped) this.#application.onSyncLost?.(tag);
-    if (!this.#stopped && this.#leading !== undefined && this.#peer?.membership.isDynamic === true)
-      this.#options.reconfiguration?.proposeNoOp();
+    if (!this.#stopped && this.#leading !== undefined && this.#peer?.membership.isDynamic === true) this.#demandNoOp();
+  }
+
+  #endLeadership(): void {
+    this.#inbox.dropProposals();
+    this.#held.clear();
+    this.#lastChange = 0 as Zxid;
+  }
+
+  /** Asks for the txn that each epoch needs. The application may propose it in a later turn. */
+  #demandNoOp(): void {
+    const lacksTxn = (): boolean => this.isServingLeader && counterOf(this.nextZxid) === 1;
+    this.#options.reconfiguration?.proposeNoOp();
+    if (!lacksTxn()) return;
+    this.#noOpDeadline = this.#clock.setTimer(this.#timing.initLimit * this.#timing.tickTimeMs, () => {
+      if (lacksTxn())
+        this.#fail(new TypeError('proposeNoOp has proposed nothing: let it call propose with a payload that deliver ignores'));
+    });
   }
 
   #onLogRead(channel: number, result: readonly Run[] | undefined | Error): void {

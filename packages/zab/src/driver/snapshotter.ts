@@ -2,8 +2,9 @@
 import type { Timer } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Run } from '../log.js';
-import type { Snapshot } from '../storage.js';
+import type { Snapshot, Storage } from '../storage.js';
 import type { GuardedApplication } from './guarded-application.js';
+import { LazyPieces } from './lazy-pieces.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotSchedule, STOP_WAIT_MS } from './snapshot-schedule.js';
 import type { SnapshotWatch } from './snapshot-watch.js';
@@ -13,6 +14,7 @@ const RESTORE_STEPS_PER_TURN = 16;
 /** The driver, as far as snapshots need it. */
 export interface SnapshotterHost {
   readonly application: GuardedApplication;
+  readonly storage: Storage;
   readonly watch: SnapshotWatch;
   /** Returns the last txn that the application has. */
   applied(): Zxid;
@@ -77,7 +79,7 @@ export class Snapshotter {
 
   /** True if the store asks for a snapshot, and the state is not about to be replaced. */
   get #isWanted(): boolean {
-    return !this.#awaitsRestore && this.#options.storage.wantsSnapshot?.(this.#host.applied()) === true;
+    return !this.#awaitsRestore && this.#host.storage.wantsSnapshot?.(this.#host.applied()) === true;
   }
 
   /** Saves a snapshot outside the driver's turn, which would catch an exception. */
@@ -91,18 +93,19 @@ export class Snapshotter {
 
   #save(): void {
     this.#isSaving = true;
-    const { storage, quickRestart } = this.#options;
+    const { application, storage, watch } = this.#host;
     const zxid = this.#host.applied();
-    const pieces = quickRestart?.localSnapshot() ?? this.#host.application.snapshot();
-    const { watch } = this.#host;
+    const pieces = application.localSnapshot(zxid);
     if (!this.#isStopped) watch.begin();
     storage.saveSnapshot(zxid, this.#schedule.begin(pieces, watch.onPiece), (error) => {
+      // A store need not read a snapshot that a leader's has superseded.
+      if (pieces instanceof LazyPieces) pieces.return();
       watch.end();
       this.#isSaving = false;
-      if (error !== undefined) return this.#host.onFailure(error);
+      if (error) return this.#host.onFailure(error);
       this.#host.onSaved(zxid);
       // On a full disk no further txn is delivered until a snapshot has freed the log.
-      if (this.#host.applied() > zxid && this.#isWanted) this.#save();
+      if (this.#host.applied() > zxid && this.#isWanted) this.#saveEarly();
       this.#releaseStoppers();
     });
   }
@@ -122,15 +125,11 @@ export class Snapshotter {
   }
 
   /** Begins to restore the application. Calls `done` now, or from a later `continueRestore`. */
-  restore({ pieces, zxid }: Snapshot, done: () => void): void {
-    this.#schedule.onRestored(pieces);
-    const steps = this.#options.quickRestart?.restoreInSteps(pieces, zxid);
+  restore(snapshot: Snapshot, done: () => void): void {
+    this.#schedule.onRestored(snapshot.pieces);
+    const steps = this.#host.application.restore(snapshot);
     this.#awaitsRestore = steps !== undefined;
-    if (steps === undefined) {
-      this.#host.application.restore(pieces, zxid);
-      done();
-      return;
-    }
+    if (steps === undefined) return done();
     this.#restoring = { steps, done };
     this.continueRestore();
   }

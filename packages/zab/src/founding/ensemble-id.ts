@@ -2,6 +2,7 @@
  * An ensemble id is a name plus a founding id, which the first leader appends: shop#5f0a61c2d3e4.
  * Either part may be missing.
  */
+import { crc32, encodeUtf8 } from '@quorate/protocol/internal';
 
 const FOUNDING = /#[0-9a-f]{12}$/;
 
@@ -19,8 +20,10 @@ export function isFounded(ensembleId: string): boolean {
   return FOUNDING.test(ensembleId);
 }
 
+/** Appends a founding id. One of another form is hashed, or it would count as part of the name. */
 export function foundedName(name: string, id: string): string {
-  return `${name}#${id}`;
+  const founding = `#${id}`;
+  return foundingOf(founding) === founding ? name + founding : `${name}#${crc32(encodeUtf8(founding)).toString(16).padStart(12, '0')}`;
 }
 
 /** Returns true if two ids differ in their name or founding id. A missing part matches anything. */

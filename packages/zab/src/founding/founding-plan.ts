@@ -16,7 +16,10 @@ import { foundedName, isForeign, nameOf } from './ensemble-id.js';
 
 /** Options for founding an ensemble together with the other voters. */
 export interface FoundingOptions {
-  /** Twelve hex digits, drawn at each start. They tell apart ensembles of the same name. */
+  /**
+   * Twelve hex digits, drawn at each start. They tell apart ensembles of the same name. Any other
+   * text is hashed into that form.
+   */
   readonly id: string;
   /** True if an empty store may found a new ensemble (`db.autocreate`). Default: true. */
   readonly fromNothing?: boolean;

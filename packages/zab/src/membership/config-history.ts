@@ -5,7 +5,7 @@
 import { epochOf, type Zxid } from '@quorate/protocol';
 import type { Run } from '../log.js';
 import type { Snapshot } from '../storage.js';
-import type { Config } from './config.js';
+import { type Config, hasSameQuorums, type Sid } from './config.js';
 
 /** Pure functions that find configurations in an application's payloads and snapshots. */
 export interface ConfigReader {
@@ -13,6 +13,8 @@ export interface ConfigReader {
   inTxn(payload: Uint8Array): Config | undefined;
   /** Returns the last configuration that a snapshot covers, with its txn's zxid as the version. */
   inSnapshot(snapshot: Snapshot): Config | undefined;
+  /** @internal True if the log may come from Apache's servers, which record only changes. */
+  readonly mayBeginWithChange?: boolean | undefined;
 }
 
 export interface ConfigHistory {
@@ -26,6 +28,21 @@ export interface ConfigHistory {
 export function configsOf(reader: ConfigReader | undefined, snapshot: Snapshot | undefined, runs: readonly Run[]): ConfigHistory {
   const base: ConfigHistory = { committed: snapshot && reader?.inSnapshot(snapshot), pending: undefined };
   return runs.reduce((history, run) => afterAppend(history, reader, run), base);
+}
+
+/**
+ * Returns the configuration that counts until the history proves a committed one. The first one in
+ * a log repeats the configuration in force, so it overrides a given one that was edited since. A
+ * log from Apache's servers may begin with a real change, which the store's mark reveals.
+ *
+ * @param markedVoters the voters in the store's mark; undefined if the log needs no such proof.
+ */
+export function initialConfig(given: Config, { committed, pending }: ConfigHistory, markedVoters: readonly Sid[] | undefined): Config {
+  if (committed !== undefined || pending === undefined || hasSameQuorums(given, pending)) return given;
+  const { voters } = pending;
+  const isRepeat =
+    markedVoters === undefined || (markedVoters.length === voters.length && voters.every((sid) => markedVoters.includes(sid)));
+  return isRepeat ? { ...pending, version: given.version, ...(given.neverLead && { neverLead: given.neverLead }) } : given;
 }
 
 /** Returns the configurations after a run is appended; the same object if nothing changes. */

@@ -1,4 +1,4 @@
-import { type EnsembleConfig, formatConfig, type Group, parseConfig, SID_MAX } from '@quorate/protocol/internal';
+import { checkWhole, describeValue, type EnsembleConfig, formatConfig, type Group, parseConfig, SID_MAX } from '@quorate/protocol/internal';
 
 export type { Group };
 
@@ -87,13 +87,18 @@ export function isObserver(config: Config, sid: Sid): boolean {
   return config.observers?.includes(sid) === true;
 }
 
+/** @throws TypeError if a server's own sid is wrong, such as a string from the environment. */
+export function checkSid(sid: Sid): void {
+  checkWhole('sid', sid, 1, SID_MAX);
+}
+
 /** @throws RangeError if the config is inconsistent. The message names the server and the rule. */
 export function checkConfig({ voters, observers = [], groups, neverLead = [] }: Config): void {
   if (voters.length === 0) throw new RangeError('an ensemble has at least one voter');
   const seen = new Set<Sid>();
   for (const sid of [...voters, ...observers]) {
     if (!Number.isInteger(sid) || sid < 1 || sid > SID_MAX)
-      throw new RangeError(`a sid is a whole number from 1 to ${SID_MAX}, not ${sid}`);
+      throw new RangeError(`a sid is a whole number from 1 to ${SID_MAX}, not ${describeValue(sid)}`);
     if (seen.has(sid)) throw new RangeError(`server ${sid} is named twice: list it once, as a voter or an observer`);
     seen.add(sid);
   }

@@ -1,6 +1,6 @@
 import type { Clock, Random } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
-import type { Config, Sid } from '../membership/config.js';
+import { type Config, checkSid, type Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
 import type { ByteTransport } from './byte-transport.js';
@@ -57,6 +57,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
  * clock.advance(1); // → ACK
  */
 export function framed(bytes: ByteTransport, options: FramedOptions): Transport {
+  checkSid(options.sid);
   return new FramedTransport(bytes, options);
 }
 

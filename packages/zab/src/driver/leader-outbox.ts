@@ -1,0 +1,48 @@
+/** Flow control for what a learner's application sends to its leader. */
+import { Fifo } from '@quorate/protocol/internal';
+import type { Message } from '../messages.js';
+import type { Channel } from '../transport.js';
+import { PAYLOAD_OVERHEAD_BYTES, WINDOW_BYTES } from './proposal-window.js';
+
+type ApplicationMessage = Message & { readonly type: 'REQUEST' | 'REVALIDATE' | 'SYNC' };
+
+export class LeaderOutbox {
+  readonly #channel: Channel;
+  readonly #onRoom: () => void;
+  readonly #waiting = new Fifo<ApplicationMessage>();
+  /** The cost of the messages that were sent since the channel last had room. */
+  #sentCost = 0;
+
+  /** @param onRoom called when `flush` can send more. */
+  constructor(channel: Channel, onRoom: () => void) {
+    this.#channel = channel;
+    this.#onRoom = onRoom;
+  }
+
+  get isBlocked(): boolean {
+    return this.#waiting.length > 0;
+  }
+
+  /** Sends a message. ACKs and heartbeats overtake those that wait, or commits would wait too. */
+  send(message: Message): void {
+    if (message.type !== 'REQUEST' && message.type !== 'REVALIDATE' && message.type !== 'SYNC') return this.#channel.send(message);
+    this.#waiting.push(message);
+    this.flush();
+  }
+
+  flush(): void {
+    while (this.#waiting.length > 0 && this.#sentCost < WINDOW_BYTES) {
+      const message = this.#waiting.shift() as ApplicationMessage;
+      this.#channel.send(message);
+      this.#sentCost += (message.type === 'SYNC' ? 0 : message.payload.length) + PAYLOAD_OVERHEAD_BYTES;
+      if (this.#sentCost >= WINDOW_BYTES) this.#awaitRoom();
+    }
+  }
+
+  #awaitRoom(): void {
+    this.#channel.awaitRoom(() => {
+      this.#sentCost = 0;
+      this.#onRoom();
+    });
+  }
+}

@@ -11,6 +11,7 @@ import type { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
 import { nextTick } from '@quorate/ports/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
+import { type Logger, silent } from '../../logging/logger.js';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../limits.js';
 import { schedulePeerFlush } from '../peer-flushes.js';
 
@@ -33,9 +34,11 @@ export class PeerSocket implements ByteChannel {
   /** True once either end has closed the stream. */
   #closed = false;
   readonly #open: Set<PeerSocket> | undefined;
+  readonly #log: Logger;
 
   /** @param open the set that holds this stream until it is fully closed. */
-  constructor(open?: Set<PeerSocket>) {
+  constructor(open?: Set<PeerSocket>, log = silent) {
+    this.#log = log;
     this.#open = open?.add(this);
   }
 
@@ -73,7 +76,16 @@ export class PeerSocket implements ByteChannel {
       this.#early.push(bytes);
       this.#earlyBytes += bytes.length;
     }
-    if (this.#waitingBytes > PEER_OUTBOX_BYTES_MAX) this.destroy();
+    if (this.#waitingBytes > PEER_OUTBOX_BYTES_MAX) this.#cutOff();
+  }
+
+  #cutOff(): void {
+    if (this.#socket?.destroyed === false)
+      this.#log.warn(
+        { address: (this.#socket as Partial<Socket>).remoteAddress, unsentBytes: this.#waitingBytes },
+        'a peer was cut off because it reads too slowly. It catches up when it reconnects: check its link and its CPU',
+      );
+    this.destroy();
   }
 
   awaitRoom(ready: () => void): void {

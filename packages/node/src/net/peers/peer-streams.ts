@@ -5,6 +5,8 @@ import { HostResolver } from '@quorate/connect';
 import { type Clock, nextTick, type Random } from '@quorate/ports/internal';
 import { hostPort } from '@quorate/protocol/internal';
 import type { AcceptedStream, ByteChannel, ByteChannelHandler, ChannelPurpose, Config, PeerStreams, Sid } from '@quorate/zab';
+import { checkSid } from '@quorate/zab/internal';
+import { loggerOf } from '../../logging/logger.js';
 import { CONNECTIONS_PER_PEER_MAX, EARLY_PEER_MS_MAX, LEARNER_TRIES, NON_MEMBERS_MAX } from '../limits.js';
 import { plainAddress } from '../plain-address.js';
 import { ownNameKnown } from './own-name.js';
@@ -34,6 +36,7 @@ export interface PeerStreamsOptions extends PeerPortsOptions {
  */
 export async function bindPeerStreams(options: PeerStreamsOptions): Promise<TcpPeerStreams> {
   const { sid, servers } = options;
+  checkSid(sid);
   const own = servers.get(sid);
   if (own === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);
   const host = options.bindHost ?? own.host;
@@ -191,7 +194,7 @@ export class TcpPeerStreams implements PeerStreams {
   /** Accepts a connection. With TLS, its certificate has already been verified. */
   #acceptSocket(socket: Socket, purpose: ChannelPurpose): void {
     if (this.#accept === undefined) return this.#holdUntilStart(socket, purpose);
-    const stream = new PeerSocket(this.#sockets);
+    const stream = new PeerSocket(this.#sockets, loggerOf(this.#options));
     const mayBe = (sid: Sid, announced?: string): boolean => {
       this.#lookUp(sid);
       const context = this.#context;

@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const EXAMPLE_MS_MAX = 180_000;
 
 /** @type {Record<string, readonly string[]>} the arguments of the examples that need any */
-const argumentsOf = { tour: ['--exit', '--port', '0'] };
+const argumentsOf = { tour: ['--exit', '--port', '0'], 'key-value': ['--kills', '0', '--changes', '0'] };
 
 const examples = readdirSync(`${root}examples/src`)
   .filter((file) => file.endsWith('.ts'))

@@ -19,6 +19,11 @@ beforeAll(async () => {
 test('every export has its type, in ES modules and in CommonJS', () => checkDeclarations(folder));
 test("the manual's code blocks have the right types", () => checkManualTypes(folder));
 
+test('its key-value store loses no write and serves no stale read', async () => {
+  const output = await run(folder, 'node', 'node_modules/quorate/examples/key-value/demo.mjs');
+  expect(output).toMatch(/20 kills, 5 changes, [1-9]\d+ writes: 0 lost, 0 stale reads/);
+});
+
 describe.concurrent('the tarball', () => {
   test.each(['mjs', 'cjs'] as const)('runs its README as .%s', (format) => tryReadme(folder, { format }));
   test('has the files to which its README links', () => expect(deadLinks(folder)).toEqual([]));

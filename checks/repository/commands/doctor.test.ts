@@ -20,7 +20,9 @@ test('doctor names the txn that stops the server at every start, and says what t
   });
   const served = await run('serve', '--data', data, '--port', '0');
   expect(served.code).toBe(1);
-  expect(served.text).toContain(`the server has ended: a changed znode exists: quorate doctor ${data} says what to do\n`);
+  expect(served.text).toContain(
+    `the server has ended: setData of "/none" breaks the rule that a changed znode exists: quorate doctor ${data} says what to do\n`,
+  );
   const { code, text } = await run('doctor', data);
   expect(code).toBe(1);
   expect(text).toContain('txn 0x100000001 cannot be applied: ');

@@ -61,10 +61,7 @@ export {
 export { /** @deprecated */ writeServerMessage } from './server-messages.js';
 export { /** @deprecated */ STAT_BYTES, /** @deprecated */ statCodec } from './stat.js';
 export {
-  /** @deprecated */ type DecodedTxn,
   /** @deprecated */ decodeApacheTxn,
-  /** @deprecated */ decodeTxn,
-  /** @deprecated */ encodeTxn,
 } from './txn-codec.js';
 export { /** @deprecated */ decodeUtf8, /** @deprecated */ encodeUtf8, /** @deprecated */ UTF8_BYTES_PER_UNIT_MAX } from './utf8.js';
 export {

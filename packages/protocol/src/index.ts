@@ -78,6 +78,7 @@ export type { MemberAddress } from './server-line.js';
 export { decodeServerMessage, encodeServerMessage } from './server-messages.js';
 export { formatSessionId } from './session-id.js';
 export type { Stat } from './stat.js';
+export { type DecodedTxn, decodeTxn, encodeTxn } from './txn-codec.js';
 export type {
   CheckTxn,
   CloseSessionTxn,

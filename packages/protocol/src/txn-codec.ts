@@ -4,7 +4,7 @@
  */
 import { readAclList, writeAclList } from './acl.js';
 import { isMarkedType, withoutMark } from './apache-txn.js';
-import { assert, unreachable } from './assert.js';
+import { unreachable } from './assert.js';
 import type { Codec } from './codec.js';
 import { ErrorCode } from './errors.js';
 import { JuteReader } from './jute-reader.js';
@@ -12,14 +12,17 @@ import { JuteWriter } from './jute-writer.js';
 import { formatOpCode, OpCode } from './opcode.js';
 import { ProtocolError } from './protocol-error.js';
 import { setAclCodec, setDataCodec } from './shared-codecs.js';
+import { checkTxn } from './txn-shape.js';
 import type { CloseSessionTxn, CreateContainerTxn, CreateTtlTxn, CreateTxn, SetDataTxn, Txn, TxnDigest, TxnHeader } from './txns.js';
 
 /**
  * Encodes a txn for proposals and the log. The header and body must have the same type. Txns from
  * one writer share arrays (see `JuteWriter.cut`).
+ *
+ * @throws TypeError if a field has the wrong type.
  */
 export function encodeTxn(header: TxnHeader, txn: Txn, digest?: TxnDigest, writer = new JuteWriter()): Uint8Array {
-  assert(header.type === txn.type, 'the header of a txn names the type of its body');
+  checkTxn(header, txn);
   writer.clear();
   headerCodec.write(writer, txn.type === OpCode.setData && txn.isReconfig === true ? { ...header, type: OpCode.reconfig } : header);
   writeTxn(writer, txn);
@@ -230,7 +233,7 @@ const closeSessionCodec: Codec<CloseSessionTxn> = {
     return { type: OpCode.closeSession, paths: hasRecord(reader) ? reader.strings() : null };
   },
   write(writer, txn) {
-    if (txn.paths !== null) writer.strings(txn.paths);
+    if (Array.isArray(txn.paths)) writer.strings(txn.paths);
   },
 };
 
@@ -264,7 +267,6 @@ function readPart(reader: JuteReader): Txn {
 }
 
 function writePart(writer: JuteWriter, txn: Txn): void {
-  assert(txn.type !== OpCode.multi, 'multis do not nest');
   writer.int(txn.type);
   const length = writer.beginLength();
   writeTxn(writer, txn);

@@ -4,7 +4,7 @@
  * closeSession txns change them, and every snapshot contains them. This table does not say where a
  * client is connected, nor when its session expires.
  */
-import { assert, JuteReader, JuteWriter, ProtocolError } from '@quorate/protocol';
+import { assert, checkSessionId, JuteReader, JuteWriter, ProtocolError, refuse } from '@quorate/protocol/internal';
 
 const FORMAT_VERSION = 1;
 
@@ -30,23 +30,25 @@ export class SessionTable {
    * Applies a createSession txn. If the session exists, it gets the new timeout, as in ZooKeeper.
    */
   add(id: bigint, timeoutMs: number): void {
-    assert(id !== 0n, 'a session has an id');
-    assert(Number.isInteger(timeoutMs) && timeoutMs >= 0 && timeoutMs <= 0x7fff_ffff, 'a session timeout is an int32 and not negative');
+    checkSessionId('a session id', id);
+    if (typeof timeoutMs !== 'number') refuse('timeoutMs', 'a number', timeoutMs);
+    assert(id !== 0n, 'a session id must not be 0n');
+    assert(Number.isInteger(timeoutMs) && timeoutMs >= 0 && timeoutMs <= 0x7fff_ffff, 'timeoutMs must be an int32, 0 or more');
     this.timeouts.set(id, timeoutMs);
   }
 
   /** Applies a closeSession txn. Returns false if the session does not exist. */
   remove(id: bigint): boolean {
-    return this.timeouts.delete(id);
+    return this.timeouts.delete(keyOf(id));
   }
 
   has(id: bigint): boolean {
-    return this.timeouts.has(id);
+    return this.timeouts.has(keyOf(id));
   }
 
   /** Returns the negotiated timeout; undefined if the session does not exist. */
   timeoutMs(id: bigint): number | undefined {
-    return this.timeouts.get(id);
+    return this.timeouts.get(keyOf(id));
   }
 
   /** Returns all sessions and their timeouts, in the order of their creation. */
@@ -74,6 +76,7 @@ export class SessionTable {
    * @throws ProtocolError if `serialize` did not write these bytes.
    */
   static deserialize(bytes: Uint8Array): SessionTable {
+    if (!ArrayBuffer.isView(bytes)) refuse('bytes', 'a Uint8Array', bytes);
     const reader = new JuteReader(bytes);
     if (reader.int() !== FORMAT_VERSION)
       throw new ProtocolError('BAD_VALUE', 'the snapshot of a session table is of a version that is not known');
@@ -87,4 +90,9 @@ export class SessionTable {
     }
     return table;
   }
+}
+
+/** Refuses 7 and '7', which would not find the session 7n. */
+function keyOf(id: bigint): bigint {
+  return typeof id === 'bigint' ? id : refuse('a session id', 'a bigint', id);
 }

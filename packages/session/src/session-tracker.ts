@@ -12,7 +12,7 @@
  * caller's process stood still: the clients are not to blame for a time in which the server could
  * not listen. After an election, the caller opens every session of the table anew.
  */
-import { assert } from '@quorate/protocol';
+import { assert, checkMs, refuse } from '@quorate/protocol/internal';
 
 /** The maximum number of ticks between calls of `look`. A longer gap means the server stalled. */
 const TICKS_OF_A_STALL = 2;
@@ -31,7 +31,7 @@ export interface TrackedSession<Owner> {
    * The time of the bucket that holds the session. Once the session is closing, no bucket holds it.
    */
   expiresAt: number;
-  /** True from the decision to close the session until `close`. A touch no longer renews it. */
+  /** True from the decision to close the session on. A touch no longer renews it. */
   closing: boolean;
   /** True if a stall has restarted its timeout, and nothing has come from its client since. */
   reprieved?: boolean;
@@ -58,10 +58,12 @@ export class SessionTracker<Owner = number> {
    */
   private readonly buckets = new Map<number, Set<bigint>>();
   private lastLookMs: number | undefined;
+  /** The type of the first id. A program in JavaScript may use strings or numbers throughout. */
+  private idType: string | undefined;
 
   /** @param tickMs the width of a bucket: ZooKeeper's tickTime. */
   constructor(tickMs: number) {
-    assert(Number.isFinite(tickMs) && tickMs > 0, 'a tick is longer than nothing');
+    if (!Number.isFinite(tickMs) || tickMs <= 0) refuse('tickMs', 'a number of milliseconds above 0', tickMs);
     this.tickMs = tickMs;
   }
 
@@ -74,8 +76,10 @@ export class SessionTracker<Owner = number> {
    * now.
    */
   open(id: bigint, timeoutMs: number, nowMs: number): void {
-    assert(Number.isFinite(timeoutMs) && timeoutMs >= 0, 'a session timeout is not negative');
-    const known = this.sessions.get(id);
+    checkMs('timeoutMs', timeoutMs);
+    checkTime(nowMs);
+    this.idType ??= typeof id;
+    const known = this.lookUp(id);
     if (known === undefined) {
       const session: TrackedSession<Owner> = {
         id,
@@ -94,15 +98,15 @@ export class SessionTracker<Owner = number> {
   }
 
   has(id: bigint): boolean {
-    return this.sessions.has(id);
+    return this.lookUp(id) !== undefined;
   }
 
   /**
    * Returns a session that is not closing. It is for callers that ask more than one thing about a
-   * session, because a search by a bigint is not cheap. The result is good until the session ends.
+   * session, because a search by a bigint is not cheap.
    */
   find(id: bigint): TrackedSession<Owner> | undefined {
-    const session = this.sessions.get(id);
+    const session = this.lookUp(id);
     return session?.closing === false ? session : undefined;
   }
 
@@ -116,7 +120,7 @@ export class SessionTracker<Owner = number> {
    * the session is closing or is not known.
    */
   touch(id: bigint, nowMs: number): boolean {
-    const session = this.sessions.get(id);
+    const session = this.lookUp(id);
     if (session === undefined || session.closing) return false;
     this.move(session, nowMs);
     return true;
@@ -127,7 +131,7 @@ export class SessionTracker<Owner = number> {
    * the session is closing already or is not known.
    */
   beginClosing(id: bigint): boolean {
-    const session = this.sessions.get(id);
+    const session = this.lookUp(id);
     if (session === undefined || session.closing) return false;
     this.leave(id, session.expiresAt);
     session.closing = true;
@@ -135,14 +139,15 @@ export class SessionTracker<Owner = number> {
   }
 
   isClosing(id: bigint): boolean {
-    return this.sessions.get(id)?.closing ?? false;
+    return this.lookUp(id)?.closing ?? false;
   }
 
   /** Ends a session whose closeSession is committed. Returns false if the session is not known. */
   close(id: bigint): boolean {
-    const session = this.sessions.get(id);
+    const session = this.lookUp(id);
     if (session === undefined) return false;
     if (!session.closing) this.leave(id, session.expiresAt);
+    session.closing = true;
     return this.sessions.delete(id);
   }
 
@@ -153,6 +158,7 @@ export class SessionTracker<Owner = number> {
    * @param countMax the most sessions to return. The others stay open, and a touch renews them.
    */
   expired(nowMs: number, countMax = Number.POSITIVE_INFINITY): bigint[] {
+    if (nowMs !== Number.POSITIVE_INFINITY) checkTime(nowMs);
     const due = [...this.buckets.keys()].filter((expiresAt) => expiresAt <= nowMs).sort((a, b) => a - b);
     const ids: bigint[] = [];
     for (const expiresAt of due) {
@@ -181,6 +187,7 @@ export class SessionTracker<Owner = number> {
    * regularly would never release the locks of a dead client.
    */
   look(nowMs: number): void {
+    checkTime(nowMs);
     const gapMs = nowMs - (this.lastLookMs ?? nowMs);
     this.lastLookMs = nowMs;
     if (gapMs <= TICKS_OF_A_STALL * this.tickMs) return;
@@ -199,6 +206,7 @@ export class SessionTracker<Owner = number> {
    * session has used half of its timeout. A client that runs pings after a third.
    */
   rest(untilMs: number): number {
+    if (typeof untilMs !== 'number' || Number.isNaN(untilMs)) refuse('untilMs', 'a number of milliseconds', untilMs);
     if (this.sessions.size > RESTING_SESSIONS_MAX) return Number.NEGATIVE_INFINITY;
     let endMs = untilMs;
     for (const { closing, expiresAt, timeoutMs } of this.sessions.values())
@@ -217,7 +225,7 @@ export class SessionTracker<Owner = number> {
    * or is not known.
    */
   setOwner(id: bigint, owner: Owner): boolean {
-    const session = this.sessions.get(id);
+    const session = this.lookUp(id);
     if (session === undefined || session.closing) return false;
     session.owner = owner;
     return true;
@@ -225,7 +233,14 @@ export class SessionTracker<Owner = number> {
 
   /** Returns the connection of a session; undefined if none was recorded. */
   ownerOf(id: bigint): Owner | undefined {
-    return this.sessions.get(id)?.owner;
+    return this.lookUp(id)?.owner;
+  }
+
+  /** Returns a session. Refuses 7 for 7n, or the session would expire despite its heartbeats. */
+  private lookUp(id: bigint): TrackedSession<Owner> | undefined {
+    const session = this.sessions.get(id);
+    if (session !== undefined || this.idType === undefined || typeof id === this.idType) return session;
+    return refuse('a session id', `a ${this.idType} like the others`, id);
   }
 
   private bucketOf(timeoutMs: number, nowMs: number): number {
@@ -233,6 +248,7 @@ export class SessionTracker<Owner = number> {
   }
 
   private move(session: TrackedSession<Owner>, nowMs: number): void {
+    checkTime(nowMs);
     session.reprieved = false;
     this.moveTo(session, this.bucketOf(session.timeoutMs, nowMs));
   }
@@ -255,4 +271,9 @@ export class SessionTracker<Owner = number> {
     assert(bucket?.delete(id) === true, 'a session is in the bucket of its expiry');
     if (bucket.size === 0) this.buckets.delete(expiresAt);
   }
+}
+
+/** Refuses a time with which a session would never expire. */
+function checkTime(nowMs: number): void {
+  if (!Number.isFinite(nowMs)) refuse('nowMs', 'a number of milliseconds', nowMs);
 }

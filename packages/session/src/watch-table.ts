@@ -22,7 +22,7 @@
  * the event is not sent because the watcher has just had it. The caller decides whether a watch may
  * be set at a path without a znode: exists and addWatch may do that.
  */
-import { EventType, parentOf } from '@quorate/protocol';
+import { checkString, EventType, parentOf, refuse } from '@quorate/protocol/internal';
 import { PathWatchers } from './path-watchers.js';
 
 /**
@@ -62,6 +62,8 @@ export class WatchTable<W> {
 
   /** Sets a watch. Setting the same watch again changes nothing. */
   add(kind: WatchKind, path: string, watcher: W): void {
+    checkString('path', path);
+    if (watcher === undefined) refuse('watcher', 'a value that names a connection', watcher);
     this.tableOf(kind).add(path, watcher);
   }
 
@@ -80,13 +82,15 @@ export class WatchTable<W> {
    * standard watches that fire.
    */
   trigger(change: WatchChange, path: string): WatchFiring<W>[] {
+    const type = eventTypeOf(change);
+    checkString('path', path);
     const firings: WatchFiring<W>[] = [];
     const watchers: W[] = [];
     this.takeData(watchers, path);
     // The watchers that the data table tells of a deletion are in the list already, so the child
     // table does not tell them again.
     if (change === 'deleted') this.takeChild(watchers, path);
-    if (watchers.length > 0) firings.push({ type: TYPE_OF[change], path, watchers });
+    if (watchers.length > 0) firings.push({ type, path, watchers });
     if (change === 'dataChanged') return firings;
     const above: W[] = [];
     const parent = parentOf(path);
@@ -141,8 +145,12 @@ export class WatchTable<W> {
       case 'data':
       case 'exist':
         return this.data;
-      default:
+      case 'child':
+      case 'persistent':
+      case 'recursive':
         return this[kind];
+      default:
+        return refuse('the kind of a watch', '"data", "exist", "child", "persistent" or "recursive"', kind);
     }
   }
 
@@ -162,7 +170,12 @@ export class WatchTable<W> {
   }
 }
 
-const TYPE_OF = { created: EventType.nodeCreated, deleted: EventType.nodeDeleted, dataChanged: EventType.nodeDataChanged } as const;
+function eventTypeOf(change: WatchChange): EventType {
+  if (change === 'dataChanged') return EventType.nodeDataChanged;
+  if (change === 'created') return EventType.nodeCreated;
+  if (change === 'deleted') return EventType.nodeDeleted;
+  return refuse('a change', '"created", "deleted" or "dataChanged"', change);
+}
 
 /** Adds the watchers that are not in the list yet. */
 function gather<W>(watchers: W[], more: Iterable<W>): void {

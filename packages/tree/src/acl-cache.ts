@@ -44,8 +44,8 @@ export class AclCache {
       return known;
     }
     const number = this.freeNumbers.pop() ?? this.entries.length;
-    const copy = acl.map((entry) => ({ perms: entry.perms, id: { scheme: entry.id.scheme, id: entry.id.id } }));
-    this.entries[number] = { key, acl: copy, users: 1 };
+    const copy = acl.map(({ perms, id }) => Object.freeze({ perms, id: Object.freeze({ scheme: id.scheme, id: id.id }) }));
+    this.entries[number] = { key, acl: Object.freeze(copy), users: 1 };
     this.numbers.set(key, number);
     return number;
   }

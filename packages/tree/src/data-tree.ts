@@ -2,12 +2,17 @@
 import {
   type Acl,
   assert,
+  checkTxn,
+  checkWhole,
   concatBytes,
   finish,
+  formatZxid,
+  InvariantError,
   type JuteReader,
   NO_ZXID,
   ProtocolError,
   QUOTA_PATH,
+  refuse,
   type Stat,
   type Steps,
   type Txn,
@@ -26,6 +31,7 @@ import { recountStats, usageBelow } from './quota-stats.js';
 import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
 import { type DecodedTree, decodeTree, encodePieces } from './tree-snapshot.js';
 import { TxnApplier } from './txn-applier.js';
+import { TxnGuard } from './txn-guard.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
 import { Int, type IntField, Long, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
@@ -79,6 +85,7 @@ export class DataTree {
   /** Undefined if the tree keeps no digest. */
   private readonly digests: DigestUpkeep | undefined;
   private readonly applier: TxnApplier;
+  private readonly guard = new TxnGuard();
   /** The znode `/zookeeper/quota`. It has a child if there are quotas. */
   private readonly quotaRoot: NodeHandle;
 
@@ -134,8 +141,8 @@ export class DataTree {
 
   /**
    * Returns each ephemeral with its session. The sessions come in the order of their first
-   * ephemeral. There may be a million ephemerals. The caller must take what it needs before the
-   * next txn.
+   * ephemeral. There may be a million ephemerals. If txns are applied meanwhile, their new
+   * ephemerals may be left out.
    */
   *ephemerals(): Generator<readonly [session: bigint, path: string]> {
     for (const [session, node] of this.store.ephemerals.ofSessions()) yield [session, this.store.rows.path(node)];
@@ -149,7 +156,7 @@ export class DataTree {
   /** Returns the Stat of a znode as clients see it. */
   stat(node: NodeHandle): Stat {
     const { rows } = this.store;
-    assert(rows.isLive(node), 'a handle is used while its znode lives');
+    this.checkHandle(node);
     const numChildren = rows.int(node, Int.childCount);
     return {
       czxid: rows.long(node, Long.czxid) as Zxid,
@@ -175,24 +182,26 @@ export class DataTree {
    */
   data(node: NodeHandle): Uint8Array | null {
     const { rows } = this.store;
-    assert(rows.isLive(node), 'a handle is used while its znode lives');
+    this.checkHandle(node);
     return rows.data(node);
   }
 
   /**
-   * Returns the access control list of a znode. All znodes with equal lists share one, so nobody
-   * may change it.
+   * Returns the access control list of a znode. All znodes with equal lists share one, which is
+   * frozen.
    */
   acl(node: NodeHandle): readonly Acl[] {
     return this.store.acls.get(this.liveInt(node, Int.acl));
   }
 
-  /**
-   * Returns the names of the children as they are now, in the order of their creation. Nobody may
-   * change the list.
-   */
+  /** Returns the names of the children as they are now, in the order of their creation. */
   children(node: NodeHandle): readonly string[] {
-    assert(this.store.rows.isLive(node), 'a handle is used while its znode lives');
+    return this.sharedChildren(node).slice();
+  }
+
+  /** @internal Returns `children` without copying the list. Nobody may change it. */
+  sharedChildren(node: NodeHandle): readonly string[] {
+    this.checkHandle(node);
     return this.store.childNames(node);
   }
 
@@ -282,7 +291,7 @@ export class DataTree {
   /** Returns the length of a znode's data, in bytes; 0 if there are none. */
   dataLength(node: NodeHandle): number {
     const { rows } = this.store;
-    assert(rows.isLive(node), 'a handle is used while its znode lives');
+    this.checkHandle(node);
     return rows.dataLength(node);
   }
 
@@ -320,7 +329,7 @@ export class DataTree {
 
   /** Returns the number of znodes below a znode, at any depth. */
   countBelow(node: NodeHandle): number {
-    assert(this.store.rows.isLive(node), 'a handle is used while its znode lives');
+    this.checkHandle(node);
     return this.store.countBelow(node);
   }
 
@@ -333,8 +342,8 @@ export class DataTree {
   }
 
   /**
-   * Returns the paths of the containers, and then those of the znodes with a TTL. The caller must
-   * read them to the end before the next txn.
+   * Returns the paths of the containers, and then those of the znodes with a TTL. If txns are
+   * applied meanwhile, their new znodes may be left out.
    */
   *containersAndTtls(): Generator<string> {
     for (const node of this.store.ephemerals.containersAndTtls()) yield this.store.rows.path(node);
@@ -355,6 +364,7 @@ export class DataTree {
 
   /** Returns the paths of a session's ephemerals, in the order of their creation. */
   ephemeralsOf(session: bigint): string[] {
+    if (typeof session !== 'bigint') refuse('session', 'a bigint', session);
     const paths: string[] = [];
     for (const node of this.store.ephemerals.nodesOf(session) ?? []) paths.push(this.store.rows.path(node));
     return paths;
@@ -362,21 +372,37 @@ export class DataTree {
 
   /**
    * Applies the next txn. `onChange` is called for every change of a znode, also for each one
-   * within a multi.
+   * within a multi. If it throws, its first error is thrown after the whole txn is applied.
+   *
+   * @throws TypeError if a field has the wrong type. The tree is then unchanged.
+   * @throws InvariantError if the txn does not fit the tree. If it has changed a znode by then, the
+   * tree refuses all further txns and snapshots.
    */
-  apply(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
-    assert(header.zxid > this.lastZxid, 'txns are applied in ascending order');
-    const result = this.applier.apply(header, txn, onChange);
+  apply(header: TxnHeader, txn: Txn, onChange: ChangeListener = ignore): TxnResult {
+    const { guard } = this;
+    checkTxn(header, txn);
+    this.checkNext(header);
+    guard.begin(onChange);
+    let result: TxnResult;
+    try {
+      result = this.applier.apply(header, txn, guard.onChange);
+    } catch (error) {
+      guard.fail(error as Error);
+      throw error;
+    }
     this.lastZxid = header.zxid;
+    guard.end();
     return result;
   }
 
   /**
    * Applies the next txn as Apache's servers do, to a tree in which the txn may already be done
-   * (`replay.ts`). `onChange` is called for every change that is made now.
+   * (`replay.ts`). `onChange` is called for every change that is made now. It must not throw, apply
+   * a txn or begin a snapshot.
    */
   replay(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
-    assert(header.zxid > this.lastZxid, 'txns are applied in ascending order');
+    checkTxn(header, txn);
+    this.checkNext(header);
     const result = this.applier.replay(header, txn, onChange);
     this.lastZxid = header.zxid;
     return result;
@@ -402,6 +428,8 @@ export class DataTree {
    * @param pieceBytesMax the length of the longest piece, in bytes; 64 KiB when absent.
    */
   snapshot(pieceBytesMax = 64 * 1024): Generator<Uint8Array> {
+    checkWhole('pieceBytesMax', pieceBytesMax, 1);
+    this.guard.checkBetweenTxns('snapshot or serialize');
     return encodePieces(this.store.freeze(), { lastZxid: this.lastZxid, digest: this.digests?.sum.copy() }, pieceBytesMax);
   }
 
@@ -418,6 +446,7 @@ export class DataTree {
    * @internal
    */
   pages(): Generator<Uint8Array> {
+    this.guard.checkBetweenTxns('pages');
     return encodePages(this.store.freeze(), { lastZxid: this.lastZxid, digest: this.digests?.sum.copy() });
   }
 
@@ -428,6 +457,7 @@ export class DataTree {
    * can be read, but do not form a tree, or form one with another digest.
    */
   static deserialize(bytes: Uint8Array, options?: DataTreeOptions): DataTree {
+    if (!ArrayBuffer.isView(bytes)) refuse('bytes', 'one Uint8Array with all pieces of the snapshot', bytes);
     return finish(DataTree.deserializeInSteps(bytes, options));
   }
 
@@ -481,11 +511,24 @@ export class DataTree {
     return tree;
   }
 
+  private checkNext({ zxid }: TxnHeader): void {
+    this.guard.checkBetweenTxns('apply');
+    if (zxid > this.lastZxid) return;
+    throw new InvariantError(`txns must be applied once and in order, but ${formatZxid(zxid)} comes after ${formatZxid(this.lastZxid)}`);
+  }
+
+  private checkHandle(node: NodeHandle): void {
+    if (typeof node !== 'number') refuse('node', 'the handle that find(path) returns if the znode exists', node);
+    assert(this.store.rows.isLive(node), 'the znode of a handle must exist: call find again after each txn');
+  }
+
   private liveInt(node: NodeHandle, field: IntField): number {
-    assert(this.store.rows.isLive(node), 'a handle is used while its znode lives');
+    this.checkHandle(node);
     return this.store.rows.int(node, field);
   }
 }
+
+function ignore(): void {}
 
 function nextOf(rows: ZnodePages, node: NodeHandle): NodeHandle {
   return rows.int(node, Int.nextSibling) as NodeHandle;

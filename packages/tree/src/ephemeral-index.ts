@@ -126,13 +126,22 @@ export class EphemeralIndex {
 
   /** Returns the znodes that sessions own, each with its session. */
   *ofSessions(): Generator<readonly [session: bigint, node: NodeHandle]> {
-    for (const { owner, nodes } of this.byOwner.values()) if (this.sessionOf(owner) !== 0n) for (const node of nodes) yield [owner, node];
+    for (const owner of this.byOwner.keys())
+      if (this.sessionOf(owner) !== 0n) for (const node of this.stillOwned(owner)) yield [owner, node];
   }
 
   /** Returns the containers, and then the znodes with a TTL. */
   *containersAndTtls(): Generator<NodeHandle> {
-    yield* this.nodesOf(CONTAINER_OWNER) ?? [];
-    for (const { owner, nodes } of this.byOwner.values()) if (ttlOf(owner) !== undefined && !this.ambiguous.has(owner)) yield* nodes;
+    yield* this.stillOwned(CONTAINER_OWNER);
+    for (const owner of this.byOwner.keys()) if (ttlOf(owner) !== undefined && !this.ambiguous.has(owner)) yield* this.stillOwned(owner);
+  }
+
+  /** Yields an owner's znodes. A set that a snapshot shares keeps those that are deleted since. */
+  private *stillOwned(id: bigint): Generator<NodeHandle> {
+    const owner = this.byOwner.get(id);
+    if (owner === undefined) return;
+    const { nodes } = owner;
+    for (const node of nodes) if (owner.nodes === nodes || owner.nodes.has(node)) yield node;
   }
 }
 

@@ -1,3 +1,4 @@
+export type { Zxid } from '@quorate/protocol';
 export type { Usage } from '@quorate/protocol/internal';
 export { DataTree, type DataTreeOptions } from './data-tree.js';
 export * from './deprecated.js';

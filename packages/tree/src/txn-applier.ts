@@ -12,9 +12,11 @@ import {
   CONTAINER_OWNER,
   ErrorCode,
   freed,
+  InvariantError,
   type MultiTxn,
   OpCode,
   type OpResult,
+  opCodeName,
   type SetAclTxn,
   type SetDataTxn,
   type Txn,
@@ -48,7 +50,6 @@ export class TxnApplier {
   }
 
   apply(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
-    assert(header.type === txn.type, 'a header names the type of its txn');
     return txn.type === OpCode.multi ? this.applyMulti(header, txn, onChange) : this.applySingle(header, txn, onChange);
   }
 
@@ -98,7 +99,18 @@ export class TxnApplier {
     return { err: 0, results };
   }
 
+  /** Applies one operation, and names it if it does not fit the tree. */
   private applySingle(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
+    try {
+      return this.dispatch(header, txn, onChange);
+    } catch (error) {
+      if (!(error instanceof InvariantError)) throw error;
+      const subject = 'path' in txn ? ` of ${JSON.stringify(txn.path)}` : '';
+      throw new InvariantError(`${opCodeName(txn.type)}${subject} breaks the rule that ${error.message}`);
+    }
+  }
+
+  private dispatch(header: TxnHeader, txn: Txn, onChange: ChangeListener): TxnResult {
     switch (txn.type) {
       case OpCode.create:
       case OpCode.create2:
@@ -134,12 +146,12 @@ export class TxnApplier {
     const { rows } = this.store;
     const { path } = txn;
     const parent = this.store.findParent(path);
-    assert(parent !== undefined, 'the parent of a created znode exists');
+    assert(parent !== undefined, 'a created path begins with / and has a parent');
     assert(this.tree.ephemeralOwner(parent) === NO_SESSION, 'an ephemeral has no children');
     // ZooKeeper only ever increases the parent's cversion and pzxid, because it also replays txns
     // over fuzzy snapshots. So its cversion stops at the int32 limit. Here the txn always carries
     // the next cversion, because the leader computed it from the same value.
-    assert(txn.parentCVersion === ((rows.int(parent, Int.cversion) + 1) | 0), 'a creation counts its parent one up');
+    assert(txn.parentCVersion === ((rows.int(parent, Int.cversion) + 1) | 0), 'parentCVersion is cversion(parent) + 1');
     const node = this.store.insert(parent, path, txn.data, txn.acl);
     const owner = ownerAfter(txn, clientId);
     if (owner !== NO_SESSION) this.store.own(node, owner);
@@ -168,7 +180,7 @@ export class TxnApplier {
     const { path, version } = txn;
     const node = this.store.find(path);
     assert(node !== undefined, 'a changed znode exists');
-    assert(txn.isReconfig === true || follows(version, rows.int(node, Int.version)), 'new data counts the version one up');
+    assert(txn.isReconfig === true || follows(version, rows.int(node, Int.version)), 'version is version(node) + 1');
     const lengthBefore = rows.dataLength(node);
     this.store.setData(node, txn.data);
     rows.setInt(node, Int.version, version);
@@ -186,7 +198,7 @@ export class TxnApplier {
     const { rows } = this.store;
     const node = this.store.find(path);
     assert(node !== undefined, 'a znode with a new ACL exists');
-    assert(follows(version, rows.int(node, Int.aversion)), 'a new ACL counts the aversion one up');
+    assert(follows(version, rows.int(node, Int.aversion)), 'version is aversion(node) + 1');
     this.store.setAcl(node, acl);
     rows.setInt(node, Int.aversion, version);
     this.digests?.onStatChanged(node);
@@ -219,10 +231,11 @@ export class TxnApplier {
     assert(node !== undefined, 'a deleted znode exists');
     assert(!isBuiltIn(path), 'a built-in znode is never deleted');
     const parent = rows.int(node, Int.parent) as NodeHandle;
-    this.digests?.sum.subtract(rows.int(node, Int.digest));
+    const digest = rows.int(node, Int.digest);
     const usage = usageOf(rows.dataLength(node));
     this.store.remove(node);
     rows.setLong(parent, Long.pzxid, zxid);
+    this.digests?.sum.subtract(digest);
     this.digests?.onStatChanged(parent);
     if (this.tree.hasQuotas) countUsage(this.store, path, freed(usage));
     onChange('deleted', path);

@@ -3,7 +3,10 @@ import type { OpResult, Stat } from '@quorate/protocol';
 /** The kind of a change of a znode, for watches. */
 export type ChangeType = 'created' | 'deleted' | 'dataChanged';
 
-/** Called right after each change, in the order of the txn. It must not apply a txn. */
+/**
+ * Called right after each change, in the order of the txn. It may read the tree, but neither apply
+ * a txn nor begin a snapshot.
+ */
 export type ChangeListener = (type: ChangeType, path: string) => void;
 
 /** The result of a txn, from which the reply to its request is made. */

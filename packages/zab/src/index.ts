@@ -1,3 +1,4 @@
+export type { Zxid } from '@quorate/protocol';
 export type { Application, QuickRestart, Reconfiguration, ServerState, Status } from './application.js';
 export * from './deprecated.js';
 export type { DiskTrouble } from './disk/disk-trouble.js';

@@ -106,7 +106,7 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
   if (!permits(tree.acl(node), Permission.READ, authIds)) return refused(ErrorCode.NO_AUTH);
   const stat = tree.stat(node);
   const isList = type === OpCode.getChildren || type === OpCode.getChildren2;
-  if (isList && !fitsReply(tree.children(node))) return refused(ErrorCode.BAD_ARGUMENTS);
+  if (isList && !fitsReply(tree.sharedChildren(node))) return refused(ErrorCode.BAD_ARGUMENTS);
   switch (type) {
     case OpCode.exists:
       if (watch) watches.add('exist', path, port);
@@ -116,10 +116,10 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
       return { err: ErrorCode.OK, response: { type, data: tree.data(node), stat } };
     case OpCode.getChildren:
       if (watch) watches.add('child', path, port);
-      return { err: ErrorCode.OK, response: { type, children: tree.children(node) } };
+      return { err: ErrorCode.OK, response: { type, children: tree.sharedChildren(node) } };
     case OpCode.getChildren2:
       if (watch) watches.add('child', path, port);
-      return { err: ErrorCode.OK, response: { type, children: tree.children(node), stat } };
+      return { err: ErrorCode.OK, response: { type, children: tree.sharedChildren(node), stat } };
   }
 }
 

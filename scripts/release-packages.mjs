@@ -2,13 +2,14 @@
  * Builds the packages of a release. A program may mix `quorate/NAME` with `@quorate/NAME`, so only
  * one of the two has the code, and the other passes it on.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { buildPackage } from './build-package.mjs';
 import { declarationOf } from './declarations.mjs';
 import { copyPages, writeFile, writeManifest } from './package-folder.mjs';
 import { runTool } from './run-tool.mjs';
+import { writePages } from './scoped-pages.mjs';
 import { entries, folders, manifestIn, publicEntries, ROOT } from './workspace.mjs';
 
 /** @typedef {import('./workspace.mjs').Entry} Entry */
@@ -74,7 +75,7 @@ async function buildScoped(folder, home, address) {
     writeFile(join(home, manifest.bin.quorate), COMMAND);
   }
   cpSync(join(ROOT, 'LICENSE'), join(home, 'LICENSE'));
-  writeFile(join(home, 'README.md'), readmeOf(folder, address && `${address}/blob/v${version}`));
+  writePages(folder, home, { standalone: STANDALONE, base: address && `${address}/blob/v${version}` });
 
   const exports = Object.fromEntries(own.map((entry) => [entry.subpath, filesOf(entry)]));
   const subpaths = own.filter(({ subpath }) => subpath !== '.');
@@ -105,16 +106,4 @@ function passOn(entry, specifier, home) {
   for (const file of [esm.default, esm.types, cjs.types]) writeFile(join(home, file), `export * from '${specifier}';\n`);
   writeFile(join(home, cjs.default), `module.exports = require('${specifier}');\n`);
   writeFile(join(home, 'dist/cjs/package.json'), '{ "type": "commonjs" }\n');
-}
-
-/**
- * Returns a README whose links lead to the repository, or are plain text if it has no address.
- * @param {string} folder @param {string} [base] the URL of the repository's files.
- */
-function readmeOf(folder, base) {
-  const readme = readFileSync(join(ROOT, 'packages', folder, 'README.md'), 'utf8');
-  return readme.replace(/^```[^]*?^```|\[([^[\]]*)\]\((?!https?:|#)([^)]+)\)/gm, (code, text, link) => {
-    if (link === undefined) return code;
-    return base === undefined ? text : `[${text}](${base}/${posix.join('packages', folder, link)})`;
-  });
 }

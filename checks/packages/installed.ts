@@ -14,6 +14,13 @@ export const tarball = once(async () => {
   return file;
 });
 
+/** The folder with all packages of a release. */
+export const tarballs = once(async () => {
+  const folder = join(WORK, 'tarballs');
+  await run(ROOT, process.execPath, 'scripts/tarballs.mjs', folder);
+  return folder;
+});
+
 /** A project with the packages that pages and examples import. */
 export const project = once(() =>
   projectWith('project', { ...SERVICE_DEPENDENCIES, '@opentelemetry/api': '1', 'fast-check': '4', 'node-cron': '4', vitest: '4' }),

@@ -1,7 +1,7 @@
-/** Checks the README of an installed package. */
+/** Checks the README and the guides of an installed package. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 
@@ -11,6 +11,8 @@ const NODE_TYPES = ['--types', 'node', '--typeRoots', join(ROOT, 'node_modules/@
 interface Options {
   /** The package. Default: `quorate`. */
   readonly name?: string;
+  /** A guide in the package. Only its blocks that show their output run. Default: the README. */
+  readonly page?: string;
   /** The kind of file in which a reader saves each example. Default: `mjs`. */
   readonly format?: 'mjs' | 'cjs' | 'mts';
   /** The Node executable. */
@@ -20,10 +22,11 @@ interface Options {
 /** Runs each example, which must print what it shows. Only CommonJS needs a change of the text. */
 export async function tryReadme(
   project: string,
-  { name = 'quorate', format = 'mjs', node = process.execPath }: Options = {},
+  { name = 'quorate', page, format = 'mjs', node = process.execPath }: Options = {},
 ): Promise<void> {
-  const blocks = [...readmeOf(project, name).matchAll(/^```ts\n([^]*?)^```/gm)];
-  assert(blocks.length > 0, `the README of ${name} has no example`);
+  const all = [...readmeOf(project, name, page).matchAll(/^```ts\n([^]*?)^```/gm)];
+  const blocks = all.filter(([code]) => page === undefined || code.includes('// →'));
+  assert(blocks.length > 0, `${page ?? 'the README'} of ${name} has no example`);
   const examples = new Map(blocks.map(([, code = ''], index) => [`readme-${format}-${index + 1}.${format}`, code]));
   for (const [file, code] of examples) writeFileSync(join(project, file), format === 'cjs' ? asCommonJs(code) : code);
   if (format === 'mts') await run(project, join(ROOT, 'node_modules/typescript/bin/tsc'), ...STRICT, ...NODE_TYPES, ...examples.keys());
@@ -35,13 +38,18 @@ export async function tryReadme(
 }
 
 /** Returns the relative links whose files the package lacks. */
-export function deadLinks(project: string, name = 'quorate'): readonly string[] {
-  const links = [...readmeOf(project, name).matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, path = '']) => path);
-  return links.filter((path) => !existsSync(join(project, 'node_modules', name, path)));
+export function deadLinks(project: string, name = 'quorate', page = 'README.md'): readonly string[] {
+  const links = [...readmeOf(project, name, page).matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, path = '']) => path);
+  return links.filter((path) => !existsSync(join(project, 'node_modules', name, dirname(page), path)));
 }
 
-export function readmeOf(project: string, name: string): string {
-  return readFileSync(join(project, 'node_modules', name, 'README.md'), 'utf8');
+/** Returns the paths of a primitive's pages within its package. */
+export function pagesOf(project: string, name: string): readonly string[] {
+  return ['README.md', ...readdirSync(join(project, 'node_modules', name, 'docs')).map((file) => `docs/${file}`)];
+}
+
+export function readmeOf(project: string, name: string, page = 'README.md'): string {
+  return readFileSync(join(project, 'node_modules', name, page), 'utf8');
 }
 
 function asCommonJs(code: string): string {

@@ -102,7 +102,7 @@ test.each([
   expect(packagesIn(project)).toEqual(cores.map(npmName));
   await tryReadme(project, { name });
   expect(deadLinks(project, name)).toEqual([]);
-  expect(readmeOf(project, name)).toContain(`](${ADDRESS}/blob/v${version}/docs/`);
+  expect(readmeOf(project, name, 'docs/installing.md')).toContain(`](${ADDRESS}/blob/v${version}/docs/`);
 });
 
 test('every scoped name installs and loads', async () => {

@@ -9,20 +9,19 @@ import { versionOf } from '../../../scripts/version.ts';
 import { folders, publicEntries, ROOT } from '../../../scripts/workspace.mjs';
 import { tryBundler } from '../bundlers.ts';
 import { checkDeclarations } from '../declarations.ts';
-import { WORK } from '../installed.ts';
+import { tarballs, WORK } from '../installed.ts';
 import { checkNotices } from '../notices.ts';
 import { checkVersion, createProject, install, packagesIn } from '../project.ts';
 import { deadLinks, tryReadme } from '../readme.ts';
 import { tryTypes } from '../types.ts';
 
-const TARBALLS = join(WORK, 'tarballs');
 const RELEASES = join(ROOT, 'checks/repository/releases');
 const names = folders.map(npmName);
 const project = join(WORK, 'scoped');
 
 beforeAll(async () => {
-  await run(ROOT, process.execPath, 'scripts/tarballs.mjs', TARBALLS);
-  const ours = names.map((name) => [name, `file:${TARBALLS}/${name.replace('@quorate/', 'quorate-')}-${versionOf(ROOT)}.tgz`]);
+  const packed = await tarballs();
+  const ours = names.map((name) => [name, `file:${packed}/${name.replace('@quorate/', 'quorate-')}-${versionOf(ROOT)}.tgz`]);
   const compilers = { typescript5: 'npm:typescript@5', typescript6: 'npm:typescript@6', typescript7: 'npm:typescript@7' };
   await install(project, { ...Object.fromEntries(ours), ...compilers, '@types/node': '20', 'fast-check': '4', zod: '4' });
 });
@@ -66,9 +65,10 @@ describe.concurrent('the command of installing.md', () => {
 
   test.each(['zab', 'tree', 'session', 'connect'])('installs %s alone', async (part) => {
     const name = npmName(part);
-    const command = new RegExp(`^npm install .*quorate-${part}-.*`, 'm').exec(page)?.[0] ?? expect.fail('the page has no such command');
+    const command =
+      new RegExp(`^npm install ./tarballs/quorate-${part}-.*`, 'm').exec(page)?.[0] ?? expect.fail('the page has no such command');
     const folder = createProject(join(WORK, part));
-    symlinkSync(TARBALLS, join(folder, 'tarballs'));
+    symlinkSync(await tarballs(), join(folder, 'tarballs'));
     await run(folder, 'sh', '-c', `${command.replaceAll('VERSION', versionOf(ROOT))} --offline`);
     expect(packagesIn(folder)).toHaveLength(command.split('.tgz').length - 1);
     await run(folder, process.execPath, '--eval', `require('${name}')`);

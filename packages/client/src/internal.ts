@@ -4,7 +4,7 @@ export { ownBytes } from './calls/arguments.js';
 export { Call } from './calls/call.js';
 export { isTransient, retryAfterNoNode, unless } from './calls/expected-errors.js';
 export { inBatches } from './calls/in-batches.js';
-export { CONNECT_TIMEOUT_MS, INSTANCE } from './client-options.js';
+export { CONNECT_TIMEOUT_MS, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
 export { explainAbort, LoginError, messagesOf } from './connection/failure-reasons.js';

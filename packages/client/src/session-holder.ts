@@ -85,7 +85,10 @@ export abstract class SessionHolder {
     this.random = options.random ?? realRandom;
     this.chroot = chroot ?? '/';
     this.#listeners = new Listeners(this.clock);
-    this.#lease = new LeaseSignal(() => this.#machine.keepLease());
+    this.#lease = new LeaseSignal({
+      keep: () => this.#machine.keepLease(),
+      setGuarding: (isGuarding) => this.#machine.setGuarding(isGuarding),
+    });
     this.#machine = new ClientMachine({
       connector: chroot === undefined ? connector : chrootConnector(connector, chroot),
       clock: this.clock,
@@ -179,7 +182,8 @@ export abstract class SessionHolder {
    * once a leader has answered.
    *
    * From the first read of this property on, the client asks the leader three times per session
-   * timeout, by a `sync`.
+   * timeout, by a `sync`. While the signal has a listener, as it does for every lock that is held,
+   * the client asks twenty times. The lease then outlasts the silent loss of a server.
    */
   get leaseSignal(): AbortSignal {
     return this.#lease.current;

@@ -78,7 +78,7 @@ describe('the lease', () => {
 
   test('is renewed by syncs of its own, from when they were sent', () => {
     const { clock, ensemble, client } = connected();
-    const aborted = abortOf(clock, client.leaseSignal);
+    const signal = client.leaseSignal;
     expect(ensemble.take()).toEqual(['0 send 1 sync /']);
     clock.advance(600);
     ensemble.last.reply(1);
@@ -88,6 +88,7 @@ describe('the lease', () => {
     ensemble.last.reply(2);
     clock.advance(500);
     expect(ensemble.take()).toEqual(['2000 send 3 sync /']);
+    const aborted = abortOf(clock, signal);
     clock.advance(999);
     expect(aborted()).toBeUndefined();
     clock.advance(1);
@@ -98,10 +99,10 @@ describe('the lease', () => {
     const { clock, ensemble, client } = connected();
     const aborted = abortOf(clock, client.leaseSignal);
     ensemble.last.reply(1);
-    clock.advance(500);
+    clock.advance(100);
     void client.exists('/a');
     ensemble.last.reply(1, undefined, ErrorCode.NO_NODE);
-    clock.advance(700);
+    clock.advance(1100);
     for (let at = 1200; at < 2000; at += 100) {
       ensemble.last.replyTo(Xid.ping, 0);
       clock.advance(100);
@@ -233,5 +234,52 @@ describe('a process that stood still', () => {
     ensemble.last.reply(1);
     clock.advance(10_000);
     expect([client.state, ensemble.connections.length]).toEqual(['CLOSED', 1]);
+  });
+});
+
+describe('a lease that guards something', () => {
+  test('is renewed twenty times in a timeout, until its signal has no listener', () => {
+    const { clock, ensemble, client } = connected();
+    const signal = client.leaseSignal;
+    const syncsInTimeout = (): number => {
+      let syncs = 0;
+      for (let ms = 0; ms < 3000; ms += 50) {
+        clock.advance(50);
+        if (!ensemble.take().some((line) => line.includes('sync'))) continue;
+        ensemble.last.reply(1);
+        syncs++;
+      }
+      return syncs;
+    };
+    const [one, other] = [() => {}, () => {}];
+    syncsInTimeout();
+    expect(syncsInTimeout()).toBe(3);
+    for (const listener of [one, one, other]) signal.addEventListener('abort', listener);
+    for (const listener of [other, other]) signal.removeEventListener('abort', listener);
+    expect(syncsInTimeout()).toBe(20);
+    signal.removeEventListener('abort', one);
+    expect(syncsInTimeout()).toBe(3);
+  });
+
+  test('takes the client from a silent server to another one before it ends', () => {
+    const { clock, ensemble, client } = connected();
+    const aborted = abortOf(clock, client.leaseSignal);
+    clock.advance(1699);
+    expect(client.state).toBe('CONNECTED');
+    clock.advance(1);
+    expect(client.disconnectReason?.message).toMatch('the lease of the session is about to end');
+    ensemble.handshake();
+    clock.advance(1000);
+    expect([aborted(), client.state]).toEqual([undefined, 'CONNECTED']);
+  });
+
+  test('leaves the client at its only server', () => {
+    const clock = new VirtualClock();
+    const connector = new FakeEnsemble(clock, 1);
+    const { client } = setUp({ connector }, clock);
+    connector.handshake();
+    abortOf(clock, client.leaseSignal);
+    clock.advance(1999);
+    expect(client.state).toBe('CONNECTED');
   });
 });

@@ -95,10 +95,13 @@ test('whatever the size of the tree and the number of pages, the servers get few
     for (let index = 0; index < 300; index++)
       await new Lock(await (index % 20 === 0 ? ensemble.connect() : client), `/large/n19999/locks/${index}`).acquire();
     await pass(1_000);
+    const atRest = received();
+    await pass(10_000);
+    const renewalsPerSecond = (received() - atRest) / 10;
     const [before, watches] = [received(), ensemble.reportingServer?.watchCount];
     const seconds = 300;
     for (let second = 0; second < seconds; second++) await Promise.all([pass(1_000), inspector.coordination(), inspector.coordination()]);
-    expect((received() - before) / seconds).toBeLessThan(60);
+    expect((received() - before) / seconds - renewalsPerSecond).toBeLessThan(56);
     expect(ensemble.reportingServer?.watchCount).toBe(watches);
     // The sessions lead to locks that the search does not reach.
     const { locks, gaps } = await inspector.coordination();

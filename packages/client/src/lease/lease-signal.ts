@@ -5,38 +5,48 @@
 import { allowManyListeners } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { checkedController } from './checked-signal.js';
+import { watchListeners } from './listened-signal.js';
+
+interface LeaseKeeper {
+  /** Returns true if the lease is good, and keeps it renewed from the first call on. */
+  readonly keep: () => boolean;
+  /** Called when the lease begins or ceases to guard something, which listens to its signal. */
+  readonly setGuarding: (isGuarding: boolean) => void;
+}
 
 export class LeaseSignal {
-  readonly #keep: () => boolean;
+  readonly #keeper: LeaseKeeper;
   #controller: AbortController;
 
-  /** @param keep returns true if the lease is good, and keeps it renewed from the first call on. */
-  constructor(keep: () => boolean) {
-    this.#keep = keep;
-    this.#controller = newController(keep);
+  constructor(keeper: LeaseKeeper) {
+    this.#keeper = keeper;
+    this.#controller = this.#newController();
   }
 
   /** The signal of the current lease. It has aborted if the lease is over. */
   get current(): AbortSignal {
-    if (this.#keep() && this.#controller.signal.aborted) this.#controller = newController(this.#keep);
+    if (this.#keeper.keep() && this.#controller.signal.aborted) this.#controller = this.#newController();
     return this.#controller.signal;
   }
 
   abort(code: 'CONNECTION_LOSS' | 'SESSION_EXPIRED', hasStalled = false): void {
     this.#controller.abort(new ZooKeeperError(code, reasons[hasStalled ? 'STALL' : code]));
   }
+
+  /** Returns a controller whose signal may have any number of the application's listeners. */
+  #newController(): AbortController {
+    const controller = checkedController(this.#keeper.keep);
+    allowManyListeners(controller.signal);
+    watchListeners(controller.signal, (hasListeners) => {
+      if (controller === this.#controller) this.#keeper.setGuarding(hasListeners);
+    });
+    return controller;
+  }
 }
 
 /** Returns true for the reason of a lease that is over because this process has stood still. */
 export function isStall(reason: unknown): boolean {
   return isZooKeeperError(reason) && reason.message === reasons.STALL;
-}
-
-/** Returns a controller whose signal may have any number of the application's listeners. */
-function newController(check: () => void): AbortController {
-  const controller = checkedController(check);
-  allowManyListeners(controller.signal);
-  return controller;
 }
 
 const reasons = {

@@ -11,11 +11,23 @@
  * which was cut off from its leader still answers reads and pings, and the leader does not hear of
  * them.
  *
+ * While the lease *guards* something, such as a lock, it must outlast the silent loss of a server.
+ * So it is renewed often, which leaves half of the timeout for the ensemble to replace its leader.
+ * If there is still no answer, the fault is the connected server's, and the rest of the lease is
+ * the time to reach another one.
+ *
  * Only one sent request is marked at a time, so that a message costs no more than a comparison.
  * Invariant: `#renewedAt` is the time at which an answered request was sent.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import { ErrorCode, Xid } from '@quorate/protocol/internal';
+
+/** The number of renewals in a session timeout, and that number while the lease guards. */
+const RENEWALS = 3;
+const GUARDING_RENEWALS = 20;
+
+/** The share of the session timeout that a guarding lease keeps for a change of server. */
+const MOVE_SHARE = 1 / 10;
 
 /** A moment, by the monotonic clock and by the wall clock. */
 export interface Moment {
@@ -34,6 +46,8 @@ export interface LeaseOptions {
    * is connected.
    */
   readonly onDue: () => void;
+  /** Called if the lease guards something, is about to end, and its sync has no answer. */
+  readonly onUnanswered: () => void;
   /**
    * Called when the lease is over, once after each time that `keep` has found it good.
    *
@@ -52,6 +66,9 @@ export class Lease {
   #connected = false;
   /** True once the application relies on the lease. */
   #isReliedOn = false;
+  #isGuarding = false;
+  /** True once `#moveAt` has passed for the marked request. */
+  #isUnansweredTold = false;
   /** True once `onOver` was called for the current lease. */
   #isOverTold = false;
   #ended = false;
@@ -111,6 +128,7 @@ export class Lease {
   mark(xid: number, now: number): void {
     this.#markXid = xid;
     this.#markedAt = now;
+    this.#isUnansweredTold = false;
     this.#wallMarkedAt = this.#options.clock.wallNow();
   }
 
@@ -135,6 +153,7 @@ export class Lease {
   look(): void {
     if (!this.#isReliedOn || this.#isOverTold || this.#holds) return;
     this.#isOverTold = true;
+    this.#isGuarding = false;
     this.#options.onOver(this.#connected && this.#options.clock.now() - this.#timerDueAt > this.#timeoutMs / 10);
   }
 
@@ -158,6 +177,13 @@ export class Lease {
       this.#arm();
     }
     return holds;
+  }
+
+  /** Notes whether anything is bound to the current lease. */
+  setGuarding(isGuarding: boolean): void {
+    this.#isGuarding = isGuarding && !this.#isOverTold;
+    // Many locks are held for a moment, so the timer is set again only if it would be too late.
+    if (this.#nextAt < this.#timerDueAt) this.#arm();
   }
 
   /** Ends the lease, because the session ends or the client is asked to close it. */
@@ -186,7 +212,17 @@ export class Lease {
   }
 
   get #dueAt(): number {
-    return this.#markedAt + this.#timeoutMs / 3;
+    return this.#markedAt + this.#timeoutMs / (this.#isGuarding ? GUARDING_RENEWALS : RENEWALS);
+  }
+
+  /** The time at which a server that owes the renewal is reported. */
+  get #moveAt(): number {
+    const isOwed = this.#isGuarding && this.#markXid !== 0 && !this.#isUnansweredTold;
+    return isOwed ? this.#endsAt - this.#timeoutMs * MOVE_SHARE : Infinity;
+  }
+
+  get #nextAt(): number {
+    return Math.min(this.#isOverTold ? Infinity : this.#endsAt, this.#mayAsk ? this.#dueAt : this.#moveAt);
   }
 
   get #mayAsk(): boolean {
@@ -196,7 +232,7 @@ export class Lease {
   #arm(): void {
     if (!this.#isReliedOn || this.#ended) return;
     this.#timer?.cancel();
-    const at = Math.min(this.#isOverTold ? Infinity : this.#endsAt, this.#mayAsk ? this.#dueAt : Infinity);
+    const at = this.#nextAt;
     this.#timerDueAt = at;
     if (at === Infinity) return;
     this.#timer = this.#options.clock.setTimer(Math.max(0, at - this.#options.clock.now()), () => this.#onTimer());
@@ -205,7 +241,15 @@ export class Lease {
 
   #onTimer(): void {
     this.look();
-    if (this.#mayAsk && this.#options.clock.now() >= this.#dueAt) this.#options.onDue();
+    const now = this.#options.clock.now();
+    if (this.#mayAsk && now >= this.#dueAt) this.#options.onDue();
+    else if (now >= this.#moveAt) this.#reportUnanswered(now);
     this.#arm();
+  }
+
+  #reportUnanswered(now: number): void {
+    this.#isUnansweredTold = true;
+    // A process that was blocked has asked late, which is not the server's fault.
+    if (now - this.#markedAt >= this.#timeoutMs * MOVE_SHARE) this.#options.onUnanswered();
   }
 }

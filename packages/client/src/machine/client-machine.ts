@@ -96,6 +96,7 @@ export class ClientMachine {
     this.#lease = new Lease({
       clock: this.#heartbeatClock,
       onDue: () => this.#askLeader(),
+      onUnanswered: () => this.#leaveQuietServer(),
       onOver: (hasStalled) => options.onLeaseOver?.(this.#isEnding ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS', hasStalled),
     });
     this.#link = new ServerLink(options, {
@@ -198,6 +199,11 @@ export class ClientMachine {
    */
   keepLease(): boolean {
     return this.#lease.keep();
+  }
+
+  /** Notes whether anything is bound to the current lease, which is then renewed more often. */
+  setGuarding(isGuarding: boolean): void {
+    this.#lease.setGuarding(isGuarding);
   }
 
   /** Sends the request now, or as soon as a server is connected. */
@@ -398,6 +404,12 @@ export class ClientMachine {
     const sync = new OwnCall({ type: OpCode.sync, path: '/' });
     this.#send(sync);
     this.#lease.mark(sync.xid, now);
+  }
+
+  /** Tries to renew the lease at another server, unless this one is busy with earlier calls. */
+  #leaveQuietServer(): void {
+    if (this.#link.serverCount > 1 && this.#heartbeat.isQuiet)
+      this.#onLost(new Error('the server has stopped answering, and the lease of the session is about to end'));
   }
 
   #sendAuth(entry: AuthEntry): void {

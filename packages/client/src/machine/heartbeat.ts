@@ -63,6 +63,11 @@ export class Heartbeat {
     this.#hasMoreTime = false;
   }
 
+  /** True if nothing was heard for a third of the timeout. */
+  get isQuiet(): boolean {
+    return this.#clock.now() - this.#heardAt >= this.#timeoutMs / 3;
+  }
+
   #arm(): void {
     const now = this.#clock.now();
     const silentAt = this.#hasMoreTime ? now + this.#timeoutMs / 6 : this.#silentAt;

@@ -91,11 +91,16 @@ export class ServerLink {
    * timeout (ZooKeeper: `connectTimeout`), and before `connect` gives up.
    */
   get attemptMs(): number {
+    const callerWaitsMs = this.#readyAt === undefined ? this.#connectTimeoutMs : Number.POSITIVE_INFINITY;
+    return Math.min(this.#owner.session.timeoutMs, callerWaitsMs) / this.serverCount;
+  }
+
+  /** The number of servers that the client can try. */
+  get serverCount(): number {
     // A host name may have resolved to several servers. But if the connector reports the members,
     // its count includes removed servers, and the rotation has the right one.
     const resolved = this.#connector.subscribeToConfig === undefined ? this.#connector.servers : 1;
-    const callerWaitsMs = this.#readyAt === undefined ? this.#connectTimeoutMs : Number.POSITIVE_INFINITY;
-    return Math.min(this.#owner.session.timeoutMs, callerWaitsMs) / Math.max(resolved, this.rotation.size);
+    return Math.max(resolved, this.rotation.size);
   }
 
   nextXid(): number {

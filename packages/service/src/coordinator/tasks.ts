@@ -65,11 +65,17 @@ export class Task {
   }
 }
 
+/** The running tasks of one lease. One listener for all is cheaper than one for each. */
+interface LeaseTasks {
+  readonly tasks: Set<Task>;
+  readonly unfollow: () => void;
+}
+
 export class Tasks {
   /** The running tasks, each with those that wait for its end. */
   readonly #running = new Map<Task, (() => void)[]>();
-  /** The running tasks of each lease. One listener for all is cheaper than one for each. */
-  readonly #byLease = new WeakMap<AbortSignal, Set<Task>>();
+  /** The leases that have tasks. No other is listened to, because that costs more renewals. */
+  readonly #byLease = new WeakMap<AbortSignal, LeaseTasks>();
 
   /** Begins a task under the current lease of a client. The caller ends it. */
   begin({ leaseSignal }: Pick<Client, 'leaseSignal'>): Task {
@@ -79,11 +85,12 @@ export class Tasks {
       const wasRunning = this.#running.delete(task);
       assert(wasRunning, 'a task ends once');
       assert(task.wasAborted, 'a task is aborted before what it holds is given back');
-      ofLease.delete(task);
+      ofLease.tasks.delete(task);
+      if (ofLease.tasks.size === 0) ofLease.unfollow();
       for (const resolve of waiters) resolve();
     });
     this.#running.set(task, waiters);
-    ofLease.add(task);
+    ofLease.tasks.add(task);
     task.check();
     return task;
   }
@@ -105,13 +112,18 @@ export class Tasks {
     for (const task of this.#running.keys()) task.abort(reason);
   }
 
-  #follow(lease: AbortSignal): Set<Task> {
+  #follow(lease: AbortSignal): LeaseTasks {
     const tasks = new Set<Task>();
-    this.#byLease.set(lease, tasks);
-    onAbort(lease, (reason) => {
+    const stopListening = onAbort(lease, (reason) => {
       for (const task of tasks) task.abort(reason);
     });
-    return tasks;
+    const unfollow = (): void => {
+      this.#byLease.delete(lease);
+      stopListening();
+    };
+    const ofLease = { tasks, unfollow };
+    this.#byLease.set(lease, ofLease);
+    return ofLease;
   }
 }
 

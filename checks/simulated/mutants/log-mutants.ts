@@ -602,7 +602,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: 'if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();\n      else ',
+        find: 'if (silence > this.#silentTicksMax * 2) return this.#leaveSilentLeader();',
         replace: '',
       },
     ],

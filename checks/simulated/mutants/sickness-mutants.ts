@@ -1,4 +1,4 @@
-/** Bugs that show only while a disk hangs or crawls for good. */
+/** Bugs that show only while a disk hangs or crawls for good, or a link is bad. */
 import type { Mutant } from '../../harness/mutant.ts';
 
 const COMMON = { origin: 'this code', level: 'server sick' } as const;
@@ -72,6 +72,54 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     rule: 52,
     edits: [
       { file: 'packages/zab/src/disk/disk-watch.ts', find: 'this.commits.lagOf(this.#peer.state.durable.lastZxid)', replace: 'Infinity' },
+    ],
+  },
+  {
+    id: 'doubt-comes-late',
+    title: 'the election begins only when half of syncLimit is over',
+    origin: 'this code',
+    rule: 44,
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'silenceStepMs(timing, silence)', replace: 'timing.tickTimeMs / 2' }],
+  },
+  {
+    id: 'relapse-is-forgotten',
+    title: 'a disk near the limit is sick again and again',
+    origin: 'this code',
+    rule: 46,
+    edits: [{ file: 'packages/zab/src/disk/disk-watch.ts', find: 'Math.min(state.relapses + 1, RELAPSES_MAX)', replace: '0' }],
+  },
+  {
+    id: 'cut-off-follower-serves',
+    title: 'a follower that is cut off serves for all of syncLimit',
+    origin: 'this code',
+    rule: 54,
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'silence >= cutOffHalfTicks(timing)', replace: 'false' }],
+  },
+  {
+    id: 'narrow-link-serves',
+    title: 'a learner behind a narrow link serves old data',
+    origin: 'this code',
+    rule: 55,
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'this.#link.check()', replace: 'false' }],
+  },
+  {
+    id: 'slow-quorum-blames-link',
+    title: 'a learner blames its link for a SYNC that waits for slow disks',
+    origin: 'this code',
+    rule: 55,
+    edits: [{ file: 'packages/zab/src/learner/link-watch.ts', find: ' && state.lastCommitted > trip.stalledAt', replace: '' }],
+  },
+  {
+    id: 'rejoining-clears-link',
+    title: 'a learner behind a narrow link serves again once it has rejoined',
+    origin: 'this code',
+    rule: 55,
+    edits: [
+      {
+        file: 'packages/zab/src/learner/following.ts',
+        find: '    peer.state.channelsOpened++;',
+        replace: '    peer.state.channelsOpened++;\n    peer.state.hasBadLink = false;',
+      },
     ],
   },
 ];

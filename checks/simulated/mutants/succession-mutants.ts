@@ -71,8 +71,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/zab/src/learner/following.ts',
-        find: 'this.#silentTicksMax * 2) this.#leaveSilentLeader();',
-        replace: 'this.#silentTicksMax * 2) this.#peer.becomeLooking();',
+        find: 'this.#silentTicksMax * 2) return this.#leaveSilentLeader();',
+        replace: 'this.#silentTicksMax * 2) return this.#peer.becomeLooking();',
       },
     ],
   },

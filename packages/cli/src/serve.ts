@@ -137,7 +137,7 @@ function reportRole(server: RunningServer, io: Io): () => void {
   const look = (): void => {
     const { mode, sick } = server.status;
     if (mode === 'read-only') report('read-only: without a quorum this server answers reads, which may be stale');
-    else if (sick === true) report('not serving: the disk is too slow');
+    else if (sick === true) report(`not serving: ${server.linkObstacle ?? 'the disk is too slow'}`);
     else if (mode === undefined && reported !== undefined) report('not serving: looking for a leader');
     if (!isWaiting) void announce();
   };

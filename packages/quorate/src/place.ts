@@ -17,7 +17,7 @@ export interface ServerInfo {
    * lost its store, until a leader has restored its data and its vote.
    */
   readonly votes: boolean;
-  /** Present while the server takes no requests because its disk trails the others. */
+  /** Present while the server takes no requests because its disk or its link is too slow. */
   readonly sick?: true;
   /** True while the server finds no leader and only answers reads. */
   readonly readOnly: boolean;

@@ -1,6 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { describeDiskTrouble, diskObstacleOf } from './disk/disk-trouble.js';
+export { describeDiskTrouble, diskObstacleOf, linkObstacleOf } from './disk/disk-trouble.js';
 export { isSlowNotice } from './disk/disk-watch.js';
 export { typeName } from './driver/arguments.js';
 export { CheckedStorage } from './driver/checked-storage.js';
@@ -12,6 +12,7 @@ export { cutRun, follows, lastZxidOf } from './log.js';
 export { checkConfig, checkSid, hasSameQuorums, readConfig } from './membership/config.js';
 export { configsOf } from './membership/config-history.js';
 export { extendChain } from './mending/content-chain.js';
+export { safeSessionTimeoutMs } from './timing.js';
 export { hasHandOverEnded, isChangeComplete } from './transitions.js';
 export type { SocketHandler } from './wire/byte-transport.js';
 export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';

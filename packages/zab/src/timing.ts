@@ -53,6 +53,50 @@ export function doubtHalfTicks({ syncLimit }: Timing): number {
   return Math.max(syncLimit, 4);
 }
 
+/** The silence that a pause of 2 s can cause at the usual tick, with time for a lost packet. */
+const PAUSE_MS = 3_500;
+
+/** The silence after which a learner's clients must move to keep sessions of 10 s. */
+const CUT_OFF_MS = 6_000;
+
+/**
+ * Returns how much earlier than `doubtHalfTicks` a follower doubts: a quarter of a tick, so that
+ * the election too ends within half of syncLimit. A limit that a pause could reach is not lowered.
+ */
+export function doubtLeadMs(timing: Timing): number {
+  const halfTickMs = timing.tickTimeMs / 2;
+  const spareMs = (doubtHalfTicks(timing) - 1) * halfTickMs - PAUSE_MS;
+  return Math.max(0, Math.min(spareMs, halfTickMs / 2));
+}
+
+/** Returns the time until a learner counts its next half tick of silence. */
+export function silenceStepMs(timing: Timing, silentHalfTicks: number): number {
+  const halfTickMs = timing.tickTimeMs / 2;
+  const untilDoubt = doubtHalfTicks(timing) - silentHalfTicks;
+  if (untilDoubt === 1) return halfTickMs - doubtLeadMs(timing);
+  return untilDoubt === 0 ? halfTickMs + doubtLeadMs(timing) : halfTickMs;
+}
+
+/**
+ * Returns the half ticks of silence after which a learner takes itself to be cut off. If the leader
+ * had failed, the other voters would have said so by then.
+ */
+export function cutOffHalfTicks(timing: Timing): number {
+  return Math.max(doubtHalfTicks(timing) + 1, Math.floor(CUT_OFF_MS / (timing.tickTimeMs / 2)));
+}
+
+/**
+ * Returns the least session timeout with which a client outlasts the silent loss of one server
+ * (docs/reference/guarantees.md). A leader must be replaced within half of it. A server that is cut
+ * off must send its clients away within two thirds. Half a tick is added for what follows.
+ */
+export function safeSessionTimeoutMs(timing: Timing): number {
+  const halfTickMs = timing.tickTimeMs / 2;
+  const doubtMs = doubtHalfTicks(timing) * halfTickMs - doubtLeadMs(timing);
+  const cutOffMs = Math.min(cutOffHalfTicks(timing), 2 * timing.syncLimit + 1) * halfTickMs;
+  return Math.ceil(Math.max(2 * doubtMs, 1.5 * cutOffMs) + halfTickMs);
+}
+
 /** Returns the delay before a retry. It doubles from finalizeWait up to one tick. */
 export function backOffMs(timing: Timing, tries: number): number {
   return Math.min(timing.tickTimeMs, finalizeWaitMs(timing) * 2 ** Math.min(tries, 10));

@@ -1,4 +1,5 @@
 /** The rules for disks that hang or crawl, with the default times. */
+import { randomBelow, SeededRandom } from '@quorate/ports';
 import { describe, expect, test } from 'vitest';
 import { BACKLOG_BYTES_MAX, BACKLOG_TXNS_MAX } from '../src/learner/backlog.js';
 import { HANGS, TimedEnsemble } from './support/timed-ensemble.js';
@@ -43,6 +44,30 @@ describe('Rule 46: a learner that trails the quorum is sick', () => {
     ensemble.stall(1, 500);
     ensemble.write(7_000);
     expect(ensemble.serving).toEqual([2, 3]);
+  });
+
+  test.each([210, 230, 250])('at most twice in five minutes, if its flushes keep taking %d ms', (flushMs) => {
+    let verdicts = 0;
+    const ensemble = new TimedEnsemble({ onEffect: (effect) => void (effect.type === 'status' && effect.status.sick && verdicts++) });
+    const random = new SeededRandom(1);
+    ensemble.stall(1, flushMs);
+    while (ensemble.clock.now() < 300_000) ensemble.deliveredWithin(randomBelow(random, 200));
+    expect(verdicts).toBeOneOf([1, 2]);
+  });
+
+  test('for longer after each relapse, until it has been well for ten minutes', () => {
+    const ensemble = new TimedEnsemble();
+    const secondsToRecover = (): number => {
+      ensemble.stall(1);
+      ensemble.write(2_000);
+      ensemble.stall(1, 0);
+      let seconds = 0;
+      for (; seconds < 60 && !ensemble.serving.includes(1); seconds++) ensemble.write(1_000);
+      return seconds;
+    };
+    expect(Array.from({ length: 6 }, secondsToRecover)).toEqual([1, 2, 4, 7, 13, 13]);
+    ensemble.write(610_000, { everyMs: 100 });
+    expect(secondsToRecover()).toBe(1);
   });
 
   test('also as an observer', () => {

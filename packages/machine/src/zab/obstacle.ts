@@ -1,11 +1,11 @@
-import { diskObstacleOf, type Replica } from '@quorate/zab/internal';
+import { diskObstacleOf, linkObstacleOf, type Replica } from '@quorate/zab/internal';
 import type { MemberHost } from './member-options.js';
 
 /** Returns the reason why a member does not serve, or undefined if it does. */
 export function obstacleOf(replica: Replica, host: MemberHost | undefined): string | undefined {
   const { status, noLeaderReasons, config } = replica;
-  const disk = diskObstacleOf(replica);
-  if (disk !== undefined || status.serving) return disk;
+  const sickness = diskObstacleOf(replica) ?? linkObstacleOf(replica);
+  if (sickness !== undefined || status.serving) return sickness;
   if (status.leader !== undefined) return `leader ${status.leader} has not brought this replica up to date yet`;
   if (noLeaderReasons === undefined) return 'no leader is elected yet';
   const reasons = [

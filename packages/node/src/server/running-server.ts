@@ -14,7 +14,7 @@ import {
   type TokenPolicy,
   type Transport,
 } from '@quorate/server/internal';
-import { diskObstacleOf, hasHandOverEnded } from '@quorate/zab/internal';
+import { diskObstacleOf, hasHandOverEnded, linkObstacleOf } from '@quorate/zab/internal';
 import { DiskLog } from '../logging/disk-log.js';
 import { type Logger, loggerOf } from '../logging/logger.js';
 import { waitingText } from '../logging/waiting-text.js';
@@ -169,6 +169,11 @@ export class RunningServer {
       ...(sick && { sick }),
       ...(this.#isRemoved && { removed: true }),
     };
+  }
+
+  /** @internal The reason why this server is sick, if its disk is not the cause. */
+  get linkObstacle(): string | undefined {
+    return linkObstacleOf(this.#server);
   }
 
   /** The newest configuration that this server knows to be committed. */

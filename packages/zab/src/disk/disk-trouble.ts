@@ -16,15 +16,21 @@ export function describeDiskTrouble({ operation, waitedMs, isHung }: DiskTrouble
   return isHung ? `a write to the log has not ended after ${time}` : `a write to the log has taken ${time}`;
 }
 
+interface Condition {
+  readonly status: { readonly sick?: true };
+  readonly diskTrouble: DiskTrouble | undefined;
+}
+
 /**
  * Returns why a server's disk keeps it from being ready, if it does. A disk that is merely slow
  * does not, because all disks may be slow together.
  */
-export function diskObstacleOf(server: {
-  readonly status: { readonly sick?: true };
-  readonly diskTrouble: DiskTrouble | undefined;
-}): string | undefined {
-  const { status, diskTrouble } = server;
+export function diskObstacleOf({ status, diskTrouble }: Condition): string | undefined {
   if (diskTrouble?.operation !== 'write' || !(diskTrouble.isHung || status.sick === true)) return undefined;
   return `its disk is slow: ${describeDiskTrouble(diskTrouble)}`;
+}
+
+/** Returns why a server is sick, if its disk is not the cause. */
+export function linkObstacleOf({ status, diskTrouble }: Condition): string | undefined {
+  return status.sick === true && diskTrouble?.operation !== 'write' ? 'its link to the leader is too slow or silent' : undefined;
 }

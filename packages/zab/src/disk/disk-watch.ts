@@ -28,6 +28,12 @@ const LAG_SUM_MAX = 50;
 /** The number of checks with quick writes, and no slow one among them, that end a sickness. */
 const CALM_CHECKS = 8;
 
+/** The number of times that relapses double `CALM_CHECKS`. */
+const RELAPSES_MAX = 4;
+
+/** The time for which a verdict or a recovery is remembered. A sickness within it is a relapse. */
+const PROBATION_CHECKS = 6_000;
+
 /** The time between two notices of a slow disk, and the time for which a notice counts. */
 const NOTICE_EVERY_CHECKS = 5;
 const NOTICE_CHECKS = 3 * NOTICE_EVERY_CHECKS;
@@ -51,6 +57,9 @@ export interface DiskState {
   slowReadChecks: number;
   isSick: boolean;
   calmChecks: number;
+  /** The number of relapses in a row, and the check at which they are forgotten. */
+  relapses: number;
+  probationEnd: number;
   /** The checks until the next notice. */
   noticeIn: number;
   /** The other servers whose disks are slow, with the checks for which that still counts. */
@@ -71,6 +80,8 @@ export function beginDiskState(): DiskState {
     slowReadChecks: 0,
     isSick: false,
     calmChecks: 0,
+    relapses: 0,
+    probationEnd: 0,
     noticeIn: 0,
     slowPeers: new Map(),
   };
@@ -215,6 +226,7 @@ export class DiskWatch {
     const wasQuick = state.hasCompleted && state.lastAge <= 1 && this.age <= 1;
     state.slowChecks = Math.max(0, state.slowChecks - (wasQuick ? QUICK_CREDIT : 1));
     state.slowReadChecks = Math.max(0, state.slowReadChecks - 1);
+    if (state.checks >= state.probationEnd) state.relapses = 0;
     for (const [sid, left] of state.slowPeers) {
       if (left > 1) state.slowPeers.set(sid, left - 1);
       else state.slowPeers.delete(sid);
@@ -226,6 +238,8 @@ export class DiskWatch {
     const lag = this.#measureLag(duty);
     const hasStalled = lag >= STALL_CHECKS || (duty.isLeftOut && this.age >= STALL_CHECKS && this.age > this.commits.excusedWait);
     if (hasStalled || state.lagSum >= LAG_SUM_MAX) {
+      if (!state.isSick && state.checks < state.probationEnd) state.relapses = Math.min(state.relapses + 1, RELAPSES_MAX);
+      state.probationEnd = state.checks + PROBATION_CHECKS;
       state.isSick = true;
       state.slowChecks = MEMORY_CHECKS;
       state.lagSum = 0;
@@ -249,12 +263,16 @@ export class DiskWatch {
     const state = this.#state;
     const { lane, currentEpoch } = this.#peer.state;
     // A store may need two flushes for a probe.
-    if (lag > 0 || this.age > 2 * lagMin + this.commits.excusedWait) state.calmChecks = 0;
+    const tolerated = 2 * lagMin + this.commits.excusedWait;
+    // A disk near the limit would pass and fail in turn. After a relapse, it must be well within.
+    const ageMax = state.relapses === 0 ? tolerated : 2 + this.commits.excusedWait / 2;
+    if (lag > 0 || this.age > ageMax) state.calmChecks = 0;
     else if (state.hasCompleted) state.calmChecks++;
     // An idle disk proves nothing, so probe it by a write that changes nothing.
     else if (mayProbe && lane.length === 0) this.#peer.saveCurrentEpoch(currentEpoch);
-    if (state.calmChecks < CALM_CHECKS) return;
+    if (state.calmChecks < CALM_CHECKS * 2 ** state.relapses) return;
     state.isSick = false;
+    state.probationEnd = state.checks + PROBATION_CHECKS;
     state.lagSum = 0;
   }
 

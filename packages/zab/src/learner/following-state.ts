@@ -3,6 +3,7 @@ import type { Zxid } from '@quorate/protocol';
 import type { ChannelId } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Vote } from '../messages.js';
+import { beginLinkState, type LinkState } from './link-watch.js';
 import type { Replacement } from './replacement.js';
 
 /**
@@ -50,6 +51,7 @@ export interface FollowingState {
   doubters: Set<Sid> | undefined;
   /** SYNC replies that wait until the txns committed before them are delivered. */
   syncs: SyncReply[];
+  readonly link: LinkState;
   /** The reason for leaving the leader, if this server has rejected one of its messages. */
   rejection: string | undefined;
 }
@@ -83,6 +85,7 @@ export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserv
     silentHalfTicks: 0,
     doubters: undefined,
     syncs: [],
+    link: beginLinkState(),
     rejection: undefined,
   };
 }

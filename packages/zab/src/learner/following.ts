@@ -28,9 +28,10 @@ import { hasQuorum, type Sid } from '../membership/config.js';
 import type { Message, Notification, Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { Role, RoleHost } from '../role.js';
-import { doubtHalfTicks, leaderWaitMs } from '../timing.js';
+import { cutOffHalfTicks, doubtHalfTicks, doubtLeadMs, leaderWaitMs, silenceStepMs } from '../timing.js';
 import { isBacklogFull } from './backlog.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
+import { LinkWatch } from './link-watch.js';
 import { beginReplacement } from './replacement.js';
 
 /** A shorter lag hurts a learner's clients less than the loss of their connections would. */
@@ -38,10 +39,12 @@ const LAG_CHECKS_MIN = 3;
 
 export class Following implements Role {
   readonly #peer: RoleHost;
+  readonly #link: LinkWatch;
   readonly state: FollowingState;
 
   private constructor(peer: RoleHost, state: FollowingState) {
     this.#peer = peer;
+    this.#link = new LinkWatch(peer, state.link);
     this.state = state;
   }
 
@@ -76,8 +79,13 @@ export class Following implements Role {
   /** True if the leader has a sound quorum without this server. An Apache leader does not say. */
   get #isLeftOut(): boolean {
     const { members, leaderIsApache } = this.state;
-    const { disk, sid, votes } = this.#peer;
-    return leaderIsApache ? !votes : !members.includes(sid) && disk.hasSoundQuorum((other) => members.includes(other));
+    const { sid, votes } = this.#peer;
+    return leaderIsApache ? !votes : !members.includes(sid) && this.#othersCanServe;
+  }
+
+  /** True if the other voters that the leader has last listed are a sound quorum. */
+  get #othersCanServe(): boolean {
+    return this.#peer.disk.hasSoundQuorum((sid) => this.state.members.includes(sid));
   }
 
   enter(): void {
@@ -118,9 +126,11 @@ export class Following implements Role {
         this.#onPiece(message.bytes, message.last);
         return;
       case 'PROPOSAL':
+        this.#link.onTxns();
         this.#onProposal(message.run);
         return;
       case 'INFORM':
+        this.#link.onTxns();
         this.#onInform(message.run);
         return;
       case 'NEWLEADER':
@@ -285,6 +295,9 @@ export class Following implements Role {
    * history is on its way, the reply waits for UPTODATE.
    */
   #onSync(tag: number): void {
+    const trip = this.#link.onReply();
+    // A sick server has no clients, so only its probes can show that the link has recovered.
+    if (trip?.isProbe === true) return this.#setBadLink(this.#peer.state.hasBadLink && trip.overdue > 0 && this.#othersCanServe);
     this.state.syncs.push({ tag, zxid: this.state.stage === 'BROADCAST' ? this.#peer.state.lastCommitted : undefined });
     this.#answerSyncs();
   }
@@ -301,6 +314,7 @@ export class Following implements Role {
     this.state.serving = true;
     this.#deliver();
     this.#reportServing();
+    if (state.hasBadLink) this.#probeLink();
   }
 
   #mark(): void {
@@ -445,20 +459,56 @@ export class Following implements Role {
   }
 
   sync(tag: number): void {
-    if (this.state.serving) this.#send({ type: 'SYNC', tag });
+    if (!this.state.serving) return;
+    this.#link.onSyncSent({ isProbe: false });
+    this.#send({ type: 'SYNC', tag });
   }
 
   onTimer(name: TimerName): void {
-    const { timing } = this.#peer;
     if (name === 'init') this.#leaveSilentLeader();
-    else if (name === 'disk') this.#limitBacklog();
-    else if (name === 'tick') {
-      this.state.silentHalfTicks++;
-      if (this.state.hasSeenHeartbeat && apache.mayDoubtLeader(this.state) && this.state.silentHalfTicks >= doubtHalfTicks(timing))
-        this.#doubt();
-      if (this.state.silentHalfTicks > this.#silentTicksMax * 2) this.#leaveSilentLeader();
-      else this.#peer.setTimer('tick', timing.tickTimeMs / 2);
+    else if (name === 'disk') this.#onCheck();
+    else if (name === 'tick') this.#onHalfTick();
+  }
+
+  #onCheck(): void {
+    if (this.#link.check()) this.#setBadLink(this.#othersCanServe);
+    this.#limitBacklog();
+  }
+
+  #onHalfTick(): void {
+    const { timing, votes, sid } = this.#peer;
+    const silence = ++this.state.silentHalfTicks;
+    if (this.state.hasSeenHeartbeat && apache.mayDoubtLeader(this.state)) {
+      const untilDoubt = doubtHalfTicks(timing) - silence;
+      const mayHurry = doubtLeadMs(timing) > 0;
+      if (votes && untilDoubt <= 0) this.#doubt();
+      // The followers' ticks are out of step. One that is about to doubt agrees with the first.
+      else if (votes && untilDoubt === 1 && mayHurry) this.state.doubters = new Set([sid]);
+      // Nobody tells an observer of the next leader, so it has to ask.
+      else if (untilDoubt <= 0 && mayHurry && this.state.serving) return this.#leaveSilentLeader();
     }
+    if (silence > this.#silentTicksMax * 2) return this.#leaveSilentLeader();
+    this.#peer.setTimer('tick', silenceStepMs(timing, silence));
+    if (!this.state.serving) return;
+    if (silence >= cutOffHalfTicks(timing)) this.#setBadLink(this.#othersCanServe);
+    this.#link.onHalfTick();
+    this.#probeLink();
+  }
+
+  /** Sends a SYNC of this server's own, if one is due. An Apache leader's link is not judged. */
+  #probeLink(): void {
+    if (this.state.leaderIsApache) return this.#setBadLink(false);
+    if (!this.#link.isProbeDue) return;
+    this.#link.onSyncSent({ isProbe: true });
+    this.#send({ type: 'SYNC', tag: 0 });
+  }
+
+  /** Makes this server sick because of its link, or ends that. It follows the leader either way. */
+  #setBadLink(isBad: boolean): void {
+    const { state, status } = this.#peer;
+    if (state.hasBadLink === isBad) return;
+    state.hasBadLink = isBad;
+    this.#peer.setStatus({ ...status, serving: this.state.serving });
   }
 
   /** Reconnects if a sick disk is too far behind. The leader sends no txn before ACKEPOCH. */
@@ -473,8 +523,7 @@ export class Following implements Role {
    * other notification unasked (docs/decisions/the-next-leader.md).
    */
   #doubt(): void {
-    const { sid, config, votes } = this.#peer;
-    if (!votes) return;
+    const { sid, config } = this.#peer;
     this.state.doubters ??= new Set([sid]);
     for (const voter of config.voters) if (voter !== sid && voter !== this.#leader) this.#peer.notify(voter, this.name, this.vote);
   }
@@ -484,6 +533,7 @@ export class Following implements Role {
    * direction could otherwise win every election.
    */
   #leaveSilentLeader(): void {
+    this.#peer.state.hasBadLink = false;
     this.#peer.suspect(this.#leader);
     this.#peer.becomeLooking();
   }
@@ -511,7 +561,12 @@ export class Following implements Role {
       doubters.add(from);
       // The leader can commit nothing without these servers, and they can elect another. This
       // server leaves without an answer, which would send the asker back to that leader.
-      if (hasQuorum(this.#peer.config, (sid) => doubters.has(sid))) return this.#leaveSilentLeader();
+      if (hasQuorum(this.#peer.config, (sid) => doubters.has(sid))) {
+        this.#leaveSilentLeader();
+        // Without this vote, the election would wait for its repetition.
+        if (notification.state === 'LOOKING') this.#peer.role.onNotification(from, notification);
+        return;
+      }
     }
     if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
     // The leader is still saving its promise, and can send nothing on the channel before that.

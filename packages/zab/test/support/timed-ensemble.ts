@@ -1,4 +1,4 @@
-/** Replicas in virtual time, whose disks a test can slow down. */
+/** Replicas in virtual time, whose disks and links a test can slow down. */
 import { VirtualClock } from '@quorate/ports';
 import {
   type DiskTrouble,
@@ -10,6 +10,7 @@ import {
   type Sid,
   StallableStorage,
 } from '@quorate/zab/internal';
+import { behindNarrowLink } from './narrow-link.js';
 
 export const HANGS = Number.POSITIVE_INFINITY;
 
@@ -21,6 +22,8 @@ export interface TimedServer {
   restores: number;
   /** The length of a turn of its event loop. No timer of its replica fires sooner. */
   turnMs: number;
+  /** The time for which each txn from its leader occupies its link. Later messages wait. */
+  txnMs: number;
 }
 
 export class TimedEnsemble {
@@ -55,6 +58,8 @@ export class TimedEnsemble {
     const transport = this.network.transport(sid);
     const notify = transport.notify.bind(transport);
     transport.notify = (to, notification) => void (this.drops(notification) || notify(to, notification));
+    const open = transport.open.bind(transport);
+    transport.open = (to, handler) => open(to, behindNarrowLink(handler, clock, server));
     let leads = false;
     const replica = new Replica({
       ...this.#options,
@@ -80,7 +85,7 @@ export class TimedEnsemble {
         },
       },
     });
-    const server: TimedServer = { replica, disk, synced: [], troubles: [], restores: 0, turnMs: 0 };
+    const server: TimedServer = { replica, disk, synced: [], troubles: [], restores: 0, turnMs: 0, txnMs: 0 };
     this.#servers.set(sid, server);
     disk.setFlushMs(flushMs);
     replica.start();

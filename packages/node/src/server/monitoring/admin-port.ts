@@ -9,7 +9,7 @@ import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
-import { diskObstacleOf } from '@quorate/zab/internal';
+import { diskObstacleOf, linkObstacleOf } from '@quorate/zab/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
 import { type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
@@ -102,7 +102,7 @@ export function adminAnswerer(view: ServerView): Answerer {
 
 function answerReady(view: ServerView): HttpAnswer {
   if (view.server.isReadOnly || view.isReady()) return textAnswer(200, `${modeOf(view)}`);
-  const obstacle = diskObstacleOf(view.server);
+  const obstacle = diskObstacleOf(view.server) ?? linkObstacleOf(view.server);
   return textAnswer(503, obstacle === undefined ? 'not serving' : `not serving, because ${obstacle}`);
 }
 

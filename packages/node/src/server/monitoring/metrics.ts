@@ -32,6 +32,7 @@ export function metricsAnswerer(view: ServerView, registry: MetricRegistry): Ans
 
 /** Returns the gauges of slow disks, which ZooKeeper does not have. */
 function diskGaugesOf({ server: { config, status, slowDisks, diskTrouble } }: ServerView): MetricFamily[] {
+  const isSick = status.sick === true && diskTrouble?.operation === 'write';
   const slow = membersOf(config).map((sid) => ({ labels: { key: sid }, value: Number(slowDisks.includes(sid)) }));
   const waits = ['write', 'read', 'snapshot'].map((operation) => ({
     labels: { operation },
@@ -40,7 +41,7 @@ function diskGaugesOf({ server: { config, status, slowDisks, diskTrouble } }: Se
   return [
     { name: 'disk_slow', help: '1 for each member whose disk is slow or hangs', type: 'gauge', values: slow },
     { name: 'disk_stall_time', help: "the longest wait during the present trouble of this server's disk", type: 'gauge', values: waits },
-    singleValue('gauge', 'disk_sick', '1 while this server serves no clients because of its disk', Number(status.sick === true)),
+    singleValue('gauge', 'disk_sick', '1 while this server serves no clients because of its disk', Number(isSick)),
   ];
 }
 

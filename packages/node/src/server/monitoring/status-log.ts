@@ -21,7 +21,7 @@ export interface RunningStatus {
    * Absent if it has a leader or has only just started looking.
    */
   readonly waitingFor?: string;
-  /** True if this server does not serve because its disk trails the others; otherwise absent. */
+  /** True if this server does not serve because its disk or its link is slow; otherwise absent. */
   readonly sick?: boolean;
   /** True if a reconfiguration has removed this server; otherwise absent. It still follows. */
   readonly removed?: boolean;

@@ -1,8 +1,9 @@
 /**
  * Chooses the *stand-in*: a sound voter that serves the clients of this instance, while a slow disk
- * keeps its own server from serving.
+ * or link keeps its own server from serving.
  */
 import type { Config, Server } from '@quorate/server';
+import { linkObstacleOf } from '@quorate/zab/internal';
 import type { Directory } from './directory.js';
 import type { Greeting } from './greeting.js';
 import type { Host, Settings } from './host.js';
@@ -57,7 +58,8 @@ export class Detour {
       return;
     }
     // A detour outlasts the trouble, because a recovered disk may have much to catch up on.
-    if (this.#standIn === undefined && server.diskTrouble?.operation !== 'write') return this.#stayLocal();
+    const hasTrouble = server.status.sick === true || server.diskTrouble?.operation === 'write';
+    if (this.#standIn === undefined && !hasTrouble) return this.#stayLocal();
     this.#neededAtMs = host.clock.now();
     if (!this.isServed) this.#search(server, config);
   }
@@ -76,7 +78,8 @@ export class Detour {
     const { address } = chosen;
     this.#standIn = chosen;
     this.#noteConfirmation();
-    host.log.warn({ address }, `the clients of this instance use the server at ${address}, because the local disk is slow`);
+    const reason = linkObstacleOf(server) ?? 'the local disk is slow';
+    host.log.warn({ address }, `the clients of this instance use the server at ${address}, because ${reason}`);
     // If the disk has stalled in an election, the server is not sick, and lets its clients wait.
     server.shedConnections(() => true);
   }

@@ -4,7 +4,7 @@
  */
 import { epochOf, formatConfig, parseConfig, type Zxid } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/server';
-import { diskObstacleOf, readConfig } from '@quorate/zab/internal';
+import { diskObstacleOf, linkObstacleOf, readConfig } from '@quorate/zab/internal';
 import { Directory } from './directory.js';
 import { Enrollment } from './enrollment.js';
 import { whyNoLeader, whySick } from './explanations.js';
@@ -137,7 +137,9 @@ export class Membership {
     const { hasSickDisk } = this;
     if (hasSickDisk !== this.#hadSickDisk) this.directory.refresh();
     this.#hadSickDisk = hasSickDisk;
-    return hasSickDisk ? whySick(this.#options.settings.dataDir) : reason;
+    if (hasSickDisk) return whySick(this.#options.settings.dataDir);
+    const link = this.member?.server && linkObstacleOf(this.member.server);
+    return link === undefined ? reason : `this instance trails the others, because ${link}. Check its network`;
   }
 
   /** Stops the server. No task may be running. */

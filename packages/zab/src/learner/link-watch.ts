@@ -1,0 +1,101 @@
+/**
+ * Judges a learner's link to its leader (docs/decisions/sick-disks.md). Behind a narrow link,
+ * messages keep arriving, and nothing in them shows their age. So the learner times a SYNC.
+ *
+ * A slow reply alone proves nothing, because the leader waits for its quorum. But the reply is due
+ * before the commit of any later txn. If a txn arrives long after the SYNC was sent, and even its
+ * commit precedes the reply, then the time was spent on the link.
+ *
+ * Times are in checks, as for disks. Safety does not depend on the verdict.
+ */
+import type { Zxid } from '@quorate/protocol';
+import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';
+import type { RoleHost } from '../role.js';
+
+/** The time for which a reply may stay overdue. After a pause, a leader needs a moment for it. */
+const OVERDUE_CHECKS_MAX = 10;
+
+/** The time without a timed SYNC after which a learner that receives txns sends a probe. */
+const PROBE_EVERY_CHECKS = 2 * STALL_CHECKS;
+
+/** The SYNC that is being timed. */
+interface Trip {
+  /** True if the learner has sent it for itself, and not for its application. */
+  readonly isProbe: boolean;
+  /** The replies that come before its own. A leader answers in order. */
+  repliesAhead: number;
+  age: number;
+  /** The end of the log when the age reached the stall limit; undefined before. */
+  stalledAt: Zxid | undefined;
+  /** The time since a txn above `stalledAt` was committed. */
+  overdue: number;
+}
+
+export interface LinkState {
+  /** The number of SYNCs without a reply. */
+  unanswered: number;
+  trip: Trip | undefined;
+  /** True if a txn has arrived since the last trip. An idle learner makes no probes. */
+  hasNewTxns: boolean;
+  /** The half ticks for which that has been so. */
+  untimedHalfTicks: number;
+}
+
+export function beginLinkState(): LinkState {
+  return { unanswered: 0, trip: undefined, hasNewTxns: false, untimedHalfTicks: 0 };
+}
+
+export class LinkWatch {
+  readonly #peer: RoleHost;
+  readonly #state: LinkState;
+
+  constructor(peer: RoleHost, state: LinkState) {
+    this.#peer = peer;
+    this.#state = state;
+  }
+
+  get isProbeDue(): boolean {
+    const { state, timing, disk } = this.#peer;
+    const { trip, untimedHalfTicks } = this.#state;
+    const untimedMs = (untimedHalfTicks * timing.tickTimeMs) / 2;
+    return trip === undefined && (state.hasBadLink || untimedMs >= PROBE_EVERY_CHECKS * disk.checkMs);
+  }
+
+  onTxns(): void {
+    this.#state.hasNewTxns = true;
+  }
+
+  onHalfTick(): void {
+    if (this.#state.hasNewTxns) this.#state.untimedHalfTicks++;
+  }
+
+  onSyncSent({ isProbe }: Pick<Trip, 'isProbe'>): void {
+    const state = this.#state;
+    state.trip ??= { isProbe, repliesAhead: state.unanswered, age: 0, stalledAt: undefined, overdue: 0 };
+    state.unanswered++;
+  }
+
+  /** Notes the reply to a SYNC. Returns the trip that it ends, if any. */
+  onReply(): Readonly<Trip> | undefined {
+    const state = this.#state;
+    const { trip } = state;
+    state.unanswered = Math.max(0, state.unanswered - 1);
+    if (trip === undefined || trip.repliesAhead-- > 0) return undefined;
+    state.trip = undefined;
+    state.hasNewTxns = false;
+    state.untimedHalfTicks = 0;
+    return trip;
+  }
+
+  /** Makes one check; the arrival of a txn starts them. Returns true if the link is too slow. */
+  check(): boolean {
+    const { disk, state } = this.#peer;
+    const { trip } = this.#state;
+    if (trip === undefined) return false;
+    disk.wake();
+    if (++trip.age === STALL_CHECKS) trip.stalledAt = state.log.lastZxid;
+    if (trip.stalledAt !== undefined && state.lastCommitted > trip.stalledAt) trip.overdue++;
+    // If the quorum's links are as slow, commits take long too. That excuses only so much.
+    return trip.overdue >= OVERDUE_CHECKS_MAX && trip.age > Math.min(disk.commits.excusedWait, HANG_CHECKS);
+  }
+}

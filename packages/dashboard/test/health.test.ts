@@ -221,3 +221,35 @@ test('srvr is read as ZooKeeper writes it, and other text is no answer', () => {
   expect(parseSrvr('This ZooKeeper instance is not currently serving requests\n')).toBe('looking');
   for (const other of ['', 'HTTP/1.1 400 Bad Request', text.replace('12', 'many')]) expect(parseSrvr(other)).toBeUndefined();
 });
+
+test.each([
+  [{ tickTimeMs: 2_000, syncLimit: 5 }, undefined],
+  [{ tickTimeMs: 2_000, syncLimit: 2 }, undefined],
+  [{ tickTimeMs: 500, syncLimit: 5 }, undefined],
+  [{ tickTimeMs: 2_000, syncLimit: 10 }, 'raise minSessionTimeout to 20000'],
+  [{ tickTimeMs: 2_000, syncLimit: 10, minSessionTimeoutMs: 20_000 }, undefined],
+  [{ tickTimeMs: 2_000, syncLimit: 10, servers: 2 }, undefined],
+  [{ tickTimeMs: 2_000, syncLimit: 5, maxSessionTimeoutMs: 6_000 }, 'raise minSessionTimeout and maxSessionTimeout to 10000'],
+])('the advice on the times %j is: %s', (times, advice) =>
+  inVirtualTime({ servers: 3, ...times }, async ({ monitor }) => {
+    const { warnings } = await monitor.health();
+    expect(warnings.find(({ text }) => text.includes('falls silent'))?.advice).toEqual(advice && expect.stringContaining(advice));
+  }),
+);
+
+test.each([
+  ['its host', ['a', 'b'], 'unreachable', 'looking down'],
+  ['counting', ['c', 'c'], 'looking', 'looking looking'],
+  ['its address alone', ['c', 'c'], 'unreachable', 'unknown unknown'],
+] as const)('a server that runs without a leader is told by %s', (_, [first, second], state, states) => {
+  const members = { voters: [1, 2, 3, 4, 5], observers: [], synchronized: [3, 4, 5], addresses: { 1: first, 2: second } };
+  const report = { ...members, sid: 5, leader: 5, epoch: 1, lastZxid: 0 as Zxid, startedMs: 0, znodes: 0, connections: 0, events: [] };
+  const readings: Reading[] = [
+    { sid: undefined, address: 'a:2181', state: 'looking' },
+    { sid: undefined, address: 'b:2181', state },
+    ...[3, 4, 5].map((sid): Reading => ({ sid, state: 'serving', report: { ...report, sid } })),
+  ];
+  const health = assess(readings, undefined);
+  expect(statesOf(health)).toBe(`${states} following following leading`);
+  expect(health.warnings.map(({ text }) => text).join()).toMatch('a:2181 runs, but');
+});

@@ -42,6 +42,14 @@ export interface Surroundings {
   readonly instances?: Readonly<Record<Sid, Presence | undefined>> | undefined;
 }
 
+/** The bounds on the session timeouts that a server grants. */
+export interface SessionTimeouts {
+  readonly minMs: number;
+  readonly maxMs: number;
+  /** The least timeout with which a client outlasts the silent loss of a server. */
+  readonly safeMs: number;
+}
+
 /** The JSON of `STATUS_PATH`. Other releases read it too, so fields may only be added. */
 export interface ServerReport extends Observation, Surroundings {
   readonly sid: Sid;
@@ -54,6 +62,8 @@ export interface ServerReport extends Observation, Surroundings {
   readonly slowDisks?: readonly Sid[] | undefined;
   /** The wait of this server for its own disk, if any. */
   readonly diskTrouble?: DiskTrouble | undefined;
+  /** Absent up to release 0.5.0. */
+  readonly sessionTimeouts?: SessionTimeouts | undefined;
   readonly startedMs: number;
   readonly znodes: number;
   readonly connections: number;
@@ -103,15 +113,17 @@ export class Reporter {
   readonly #member: Member;
   readonly #replica: Replica;
   readonly #clock: Clock;
+  readonly #sessionTimeouts: SessionTimeouts;
   readonly #startedMs: number;
   #tickedAtMs = -Infinity;
   #writes: LatencyReading | undefined;
 
-  constructor(sid: Sid, member: Member, replica: Replica, clock: Clock) {
+  constructor(sid: Sid, member: Member, replica: Replica, clock: Clock, sessionTimeouts: SessionTimeouts) {
     this.#sid = sid;
     this.#member = member;
     this.#replica = replica;
     this.#clock = clock;
+    this.#sessionTimeouts = sessionTimeouts;
     this.#startedMs = clock.wallNow();
   }
 
@@ -149,6 +161,7 @@ export class Reporter {
       learners: learners?.map(({ sid, isSynchronized, lastZxid: has }) => ({ sid, isSynchronized, behind: txnsBetween(has, lastZxid) })),
       slowDisks: slowDisks.length > 0 ? slowDisks : undefined,
       diskTrouble,
+      sessionTimeouts: this.#sessionTimeouts,
       startedMs: this.#startedMs,
       znodes: database.tree.nodeCount,
       connections: front.portCount,

@@ -20,8 +20,9 @@ import {
   type Sid,
   type Status,
   type Storage,
+  safeSessionTimeoutMs,
   type Transport,
-} from '@quorate/zab';
+} from '@quorate/zab/internal';
 import type { ClientPort } from './connections/client-port.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
 import type { ClientLink } from './connections/port-host.js';
@@ -213,7 +214,7 @@ export class Server {
       onPassedOver: options.onPassedOver,
       onFailure,
     });
-    const { config, transport, storage, initLimit, syncLimit, snapshotEvery, founding, limits, onInput, onEffect } = options;
+    const { config, transport, storage, initLimit = 10, syncLimit = 5, snapshotEvery, founding, limits, onInput, onEffect } = options;
     this.#replica = new Replica({
       sid,
       config,
@@ -242,7 +243,9 @@ export class Server {
       onDiskTrouble: options.onDiskTrouble,
       onFailure,
     });
-    this.reporter = new Reporter(sid, this.#member, this.#replica, clock);
+    const safeMs = safeSessionTimeoutMs({ tickTimeMs: this.#tickTimeMs, initLimit, syncLimit });
+    const sessionTimeouts = { minMs: minSessionTimeoutMs, maxMs: maxSessionTimeoutMs, safeMs };
+    this.reporter = new Reporter(sid, this.#member, this.#replica, clock, sessionTimeouts);
   }
 
   /** This server's role. Once stopped: LOOKING, without a vote. */

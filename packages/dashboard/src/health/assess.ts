@@ -2,6 +2,7 @@
 import { describeDiskTrouble, type Presence, type ServerReport } from '@quorate/server/internal';
 import type { Health, ServerHealth, ServerState } from '../answers.js';
 import { mayFail } from './may-fail.js';
+import { withSids } from './name-readings.js';
 import type { Reading } from './probe.js';
 import { warningsOf } from './warnings.js';
 
@@ -9,7 +10,8 @@ import { warningsOf } from './warnings.js';
 const BEHIND_MAX = 50_000;
 
 /** @param former the last result of `bestReport`. It names the members while none answers. */
-export function assess(readings: readonly Reading[], former: ServerReport | undefined): Omit<Health, 'atMs' | 'events'> {
+export function assess(given: readonly Reading[], former: ServerReport | undefined): Omit<Health, 'atMs' | 'events'> {
+  const readings = withSids(given, bestReport(given) ?? former);
   const serving = bestReport(readings.filter(({ state }) => state === 'serving'));
   const current = serving ?? bestReport(readings);
   const report = current ?? former;
@@ -26,7 +28,8 @@ export function assess(readings: readonly Reading[], former: ServerReport | unde
     const votes = report?.voters.includes(sid) === true;
     const trouble = reading?.report?.diskTrouble;
     const isSlow = current?.slowDisks?.includes(sid) === true;
-    const state = withPresence(withDisk(stateOf(sid, reading, serving), isSlow), presence, serving) ?? (areUnreadDown ? 'down' : 'unknown');
+    const seen = withPresence(withDisk(stateOf(sid, reading, serving), isSlow), presence, serving) ?? (areUnreadDown ? 'down' : 'unknown');
+    const state = seen === 'down' && reading === undefined ? stateOfUnread(unnamed, unread.length) : seen;
     return {
       sid,
       name: uniqueAt(hosts, index) ?? uniqueAt(addresses, index) ?? `Server ${sid}`,
@@ -54,6 +57,13 @@ export function assess(readings: readonly Reading[], former: ServerReport | unde
 export function bestReport(readings: readonly Reading[]): ServerReport | undefined {
   const rank = ({ epoch, sid, leader }: ServerReport): number => 2 * epoch + (sid === leader ? 1 : 0);
   return readings.flatMap(({ report }) => report ?? []).sort((a, b) => rank(b) - rank(a))[0];
+}
+
+/** Returns the state of a missing server that may be behind any of the unnamed addresses. */
+function stateOfUnread(unnamed: readonly Reading[], unreadCount: number): ServerState {
+  const running = unnamed.filter(({ state, address }) => state === 'looking' && address !== undefined).length;
+  if (running === 0) return 'down';
+  return running >= unreadCount ? 'looking' : 'unknown';
 }
 
 function readingOf(readings: readonly Reading[], sid: number): Reading | undefined {

@@ -2,7 +2,7 @@
  * Watches one server through a session that stays with it. A `sync` proves that the server has a
  * leader and a quorum. A Quorate server then reports the rest, and any other is asked for `srvr`.
  */
-import { type Blueprint, type Client, type Connector, unless } from '@quorate/client/internal';
+import { type Blueprint, type Client, type Connector, endsWithin, unless } from '@quorate/client/internal';
 import { addressAt, askWord } from '@quorate/connect/internal';
 import { type EnsembleConfig, epochOf, hasSameItems, hostPort, isZooKeeperError, NO_ZXID } from '@quorate/protocol/internal';
 import { HISTORY_PATH, Journal, type Outlook, reportOfConfig, type Sample, type ServerReport, STATUS_PATH } from '@quorate/server/internal';
@@ -16,6 +16,9 @@ export const SILENT_MS = 1_000;
 
 /** The least time between two `srvr`. Apache ZooKeeper logs each. */
 const SRVR_EVERY_MS = 2_000;
+
+/** The time without a session after which a server is asked whether it runs at all. */
+const SESSION_WAIT_MS = 400;
 
 const ONCE = { retry: false } as const;
 
@@ -57,7 +60,7 @@ export class SessionProbe implements Probe {
     if (this.#isAsking) return;
     this.#isAsking = true;
     try {
-      await client.connected();
+      if (client.state !== 'CONNECTED') await this.#awaitSession(client);
       this.#answer = await this.#ask(client);
       this.#problem = this.#unansweredSinceMs = undefined;
     } catch (error) {
@@ -85,7 +88,16 @@ export class SessionProbe implements Probe {
     if (clock.now() - (this.#unansweredSinceMs ?? Infinity) > SILENT_MS) return { ...known, state: 'silent' };
     if (this.#answer !== undefined) return { ...known, ...this.#answer, state: 'serving' };
     const problem = this.#problem ?? this.#client?.disconnectReason?.message;
-    return { ...known, problem, state: this.#srvr?.answer === 'looking' ? 'looking' : 'unreachable' };
+    const srvr = this.#srvr?.answer;
+    // A server that has just been cut off still claims to serve, but lets a handshake wait.
+    const isLooking = srvr === 'looking' || (srvr !== undefined && problem === undefined && this.#client?.state === 'CONNECTING');
+    return { ...known, problem, state: isLooking ? 'looking' : 'unreachable' };
+  }
+
+  async #awaitSession(client: Client): Promise<void> {
+    const connected = client.connected();
+    if (!(await endsWithin(client.clock, SESSION_WAIT_MS, connected))) void this.#checkAlive();
+    await connected;
   }
 
   #currentClient(): Client {

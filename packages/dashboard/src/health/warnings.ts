@@ -1,4 +1,5 @@
 /** Says what is wrong with the servers, and what somebody at this place can do about it. */
+import { SESSION_TIMEOUT_MS } from '@quorate/client/internal';
 import type { ServerReport } from '@quorate/server/internal';
 import type { ServerHealth, Warning } from '../answers.js';
 import type { Reading } from './probe.js';
@@ -23,11 +24,13 @@ export function warningsOf(findings: Findings): Warning[] {
   return [
     ...(serving === undefined ? [whyNoLeader(findings)] : toleranceWarnings(serving, findings)),
     ...addressWarnings(findings),
+    ...leaderlessWarnings(findings),
     ...servers.flatMap((server) => [
       ...slowDiskWarnings(server),
       ...diskWarnings(server),
       ...(serving === undefined ? [] : stateWarnings(server, findings)),
     ]),
+    ...timeWarnings(findings),
   ];
 }
 
@@ -73,6 +76,30 @@ function addressWarnings({ readings, serving }: Findings): Warning[] {
     }));
 }
 
+/** Returns the warnings about servers that run without a leader, and that only an address names. */
+function leaderlessWarnings({ readings }: Findings): Warning[] {
+  return readings
+    .filter(({ state, sid, address }) => state === 'looking' && sid === undefined && address !== undefined)
+    .map(({ address }) => ({ text: `${address} runs, but follows no leader.`, advice: AWAIT_JOIN }));
+}
+
+/** Warns if a session with the default timeout does not outlast the silent loss of a server. */
+function timeWarnings({ readings, serving, isService }: Findings): Warning[] {
+  const all = readings.flatMap(({ report }) => report?.sessionTimeouts ?? []);
+  const grantedMs = Math.min(...all.map(({ minMs, maxMs }) => Math.min(Math.max(SESSION_TIMEOUT_MS, minMs), maxMs)));
+  const safeMs = Math.max(...all.map((timeouts) => timeouts.safeMs));
+  // Fewer than three voters outlast no loss, whatever their times are.
+  if (serving === undefined || serving.voters.length < 3 || grantedMs >= safeMs) return [];
+  const unit = isService ? 'Ms' : '';
+  const bounds = `minSessionTimeout${unit}${all.some(({ maxMs }) => maxMs < safeMs) ? ` and maxSessionTimeout${unit}` : ''}`;
+  return [
+    {
+      text: `If a server falls silent, sessions shorter than ${safeMs} ms may lose their locks. A default session has ${grantedMs} ms.`,
+      advice: `Lower syncLimit or tickTime${unit}, or raise ${bounds} to ${safeMs}.`,
+    },
+  ];
+}
+
 function slowDiskWarnings({ name, slowDisk }: ServerHealth): Warning[] {
   if (slowDisk === undefined) return [];
   const advice = 'Check its volume, and what else uses it. The server recovers by itself once the disk is quick.';
@@ -110,7 +137,8 @@ function stateWarnings({ name, state, votes, slowDisk }: ServerHealth, { reading
 }
 
 const NEXT_INSTANCE = 'Once it is back, or another instance is ready, the vote counts again.';
-const AWAIT_JOIN = 'After a start it joins by itself. Otherwise check its network. Its log says more.';
+const AWAIT_JOIN =
+  'After a start it joins by itself. Otherwise it may be cut off from the other servers: check its network. Its log says more.';
 const ADD_ADDRESS = 'Add its client address to the connect string.';
 const ASK_LEADER = "The leader's dashboard sees all servers.";
 

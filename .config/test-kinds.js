@@ -43,7 +43,7 @@ export const LONG = [
   'packages/service/test/{dashboard,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,permissions}.test.ts',
   'packages/session/test/session-tracker.test.ts',
-  'packages/testkit/test/{*-suite,*under-faults,check-transport,model,simulation,sim-byte-transport}.test.ts',
+  'packages/testkit/test/{*-suite,*under-faults,check-transport,model,silent-server,simulation,sim-byte-transport}.test.ts',
   'packages/tree/test/{page-snapshot,replay,shapes}.test.ts',
   'packages/zab/test/{crash-between-effects,sick-disks,wrong-arguments}.test.ts',
 ];

@@ -57,6 +57,7 @@ const GROUPS = {
     sizes: { shows: 'values of every size survive restarts and replaced disks' },
     crash: { shows: 'killed servers lose no acknowledged write', needs: 'for --trace: strace' },
     network: { shows: 'five servers recover from cut and stalled connections', needs: 'for --netns: root, iproute2' },
+    silence: { shows: 'a server that is silenced, frozen or cut off costs no lock and no session', needs: 'Linux or macOS' },
     'sick-disk': { shows: 'one server whose disk hangs or crawls does not stop the other two', needs: 'Linux, gcc libc6-dev' },
     flood: { shows: 'misbehaving connections do not harm other clients', needs: 'Linux' },
     abandoned: { shows: 'abandoned waits leave no znode, watch or heap behind', needs: `for --apache: ${APACHE}` },

@@ -35,8 +35,8 @@ export class RelayNetwork implements Network {
     const ends = { from: by, to: sid };
     return {
       ...address,
-      quorumPort: await this.#listen(address.quorumPort, ends),
-      electionPort: await this.#listen(address.electionPort, ends),
+      quorumPort: await this.listen(address.quorumPort, ends),
+      electionPort: await this.listen(address.electionPort, ends),
     };
   }
 
@@ -64,7 +64,8 @@ export class RelayNetwork implements Network {
     for (const passage of this.#passages) passage.end();
   }
 
-  async #listen(port: number, { from, to }: { readonly from: Sid; readonly to: Sid }): Promise<number> {
+  /** Opens a relay to a port, and returns the port of the relay. */
+  async listen(port: number, { from, to }: { readonly from: Sid; readonly to: Sid }): Promise<number> {
     const server = createServer((near) => {
       if (this.#cuts.has(between(from, to))) {
         near.destroy();

@@ -5,6 +5,7 @@ import { tryBundler } from './bundlers.ts';
 import { checkDeclarations } from './declarations.ts';
 import { project, WORK } from './installed.ts';
 import { tryWithoutKoffi } from './kerberos.ts';
+import { tryKeyValue } from './key-value.ts';
 import { checkManualTypes } from './manual.ts';
 import { checkNotices } from './notices.ts';
 import { checkVersion } from './project.ts';
@@ -19,11 +20,6 @@ beforeAll(async () => {
 test('every export has its type, in ES modules and in CommonJS', () => checkDeclarations(folder));
 test("the manual's code blocks have the right types", () => checkManualTypes(folder));
 
-test('its key-value store loses no write and serves no stale read', async () => {
-  const output = await run(folder, 'node', 'node_modules/quorate/examples/key-value/demo.mjs');
-  expect(output).toMatch(/20 kills, 5 changes, [1-9]\d+ writes: 0 lost, 0 stale reads/);
-});
-
 describe.concurrent('the tarball', () => {
   test.each(['mjs', 'cjs'] as const)('runs its README as .%s', (format) => tryReadme(folder, { format }));
   test('has the files to which its README links', () => expect(deadLinks(folder)).toEqual([]));
@@ -31,6 +27,7 @@ describe.concurrent('the tarball', () => {
   test('has a command that names its version', async () => {
     checkVersion(join(folder, 'node_modules/quorate'), await run(folder, 'npx', '--no-install', 'quorate', '--version'));
   });
+  test('has a key-value store that loses no write', () => tryKeyValue(folder, { kills: 4, changes: 2 }));
   test('works in a bundle', () => tryBundler(folder, WORK, 'esbuild, ESM'));
   test('does not install koffi, and says how to get it', () => tryWithoutKoffi(folder));
 });

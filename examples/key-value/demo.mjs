@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { Cluster, pick } from './cluster.mjs';
 
 const CLIENTS = 8;
+const PAUSE_MS_MAX = 100;
 
 const { values: flags } = parseArgs({ options: { kills: { type: 'string', default: '20' }, changes: { type: 'string', default: '5' } } });
 const [kills, changes] = [Number(flags.kills), Number(flags.changes)];
@@ -49,6 +50,7 @@ async function runClient(client) {
     paths.push(path);
     counts.writes++;
     if ((await cluster.call('GET', path)) !== path) counts.stale++;
+    await sleep(Math.random() * PAUSE_MS_MAX);
   }
   return paths;
 }

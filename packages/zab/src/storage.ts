@@ -9,14 +9,16 @@ import type { Run } from './log.js';
  *
  * - A call completes once it and all earlier calls would survive a power loss.
  * - Calls complete in the order in which they were made.
- * - If power fails, some prefix of the pending changes to the history survives, the last of them
- *   possibly in part. Each pending epoch or mark survives or is lost independently.
+ * - If power fails or the store is closed, some prefix of the pending changes to the history
+ *   survives. The last of them may survive in part: an append without its newest txns, or a
+ *   truncation of only the newest. Each pending epoch or mark survives or is lost independently.
  *
  * `saveSnapshot` is the *background lane*. It is not ordered with the log lane and must never delay
  * it.
  *
  * Never call a callback before its method has returned. Passing an error to a callback means that
- * the store can no longer be trusted: the server stops and retries nothing.
+ * the store can no longer be trusted: the server stops and retries nothing. A callback may
+ * call the store. Never change a run or a snapshot: the server keeps using them.
  */
 export interface Storage {
   /** Reads the stored state. Called once, before any other method. */
@@ -48,9 +50,10 @@ export interface Storage {
   saveMark(mark: Mark | undefined, done: Completion): void;
   /**
    * Saves a local snapshot. Once it is durable, the store may drop the entries that it covers. The
-   * store reads the pieces at its own pace, so a large state need not be written in one turn. An
-   * `installSnapshot` call supersedes a save that is still in progress. The snapshot belongs to the
-   * history after all earlier calls, so it must not be recovered with a log that they replace.
+   * store reads the pieces once, at its own pace, so a large state need not be written in one turn.
+   * An `installSnapshot` call supersedes a save that is still in progress, which must still call
+   * `done`. The snapshot belongs to the history after all earlier calls, so it must not be
+   * recovered with a log that they replace.
    */
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void;
   /**
@@ -68,6 +71,7 @@ export interface Storage {
   close(): void;
 }
 
+/** The callback of a write. A server also takes `null` as success, as Node's callbacks pass it. */
 export type Completion = (error?: Error) => void;
 
 /** An application's exact state after the txn `zxid`. */

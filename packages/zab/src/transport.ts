@@ -25,7 +25,10 @@ export interface Transport {
   readonly payloadBytesMax?: number | undefined;
   /** Starts reporting to `handler`. Called once, before any other method. */
   start(handler: TransportHandler): void;
-  /** Sends an election notification. It may be dropped; only the newest to each peer matters. */
+  /**
+   * Sends an election notification. It may be dropped; only the newest to each peer matters. Send
+   * it even if it equals the last one: the peer may have restarted, or begun another election.
+   */
   notify(to: Sid, notification: Notification): void;
   /**
    * Opens a learner channel to `to`, which can be used at once. If the peer is unreachable, the

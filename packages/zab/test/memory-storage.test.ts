@@ -72,3 +72,11 @@ test('an installed snapshot is not overwritten by an older one that was being sa
   expect(done).toBe(true);
   expect(recovered()).toMatchObject({ snapshot: { zxid: zxid(9) }, runs: [] });
 });
+
+test('an installed snapshot supersedes a save in progress that has a higher zxid', () => {
+  const { clock, storage, recovered } = setUp();
+  storage.saveSnapshot(zxid(3), pieces(), () => {});
+  storage.installSnapshot({ zxid: zxid(2), pieces: [] }, [], () => {});
+  clock.advance(0);
+  expect(recovered().snapshot?.zxid).toBe(zxid(2));
+});

@@ -30,6 +30,8 @@ export class MemoryStorage implements Storage {
   #nextWaiting = 0;
   /** The number of times this store was closed. Closing abandons a snapshot in progress. */
   #lives = 0;
+  /** The number of installed snapshots. Each supersedes a snapshot in progress. */
+  #installs = 0;
 
   constructor(options: { readonly clock: Clock }) {
     this.#clock = options.clock;
@@ -88,6 +90,7 @@ export class MemoryStorage implements Storage {
   }
 
   installSnapshot(snapshot: Snapshot, runs: readonly Run[], done: Completion): void {
+    this.#installs++;
     this.#snapshot = snapshot;
     this.#log.reset(snapshot.zxid);
     for (const run of runs) this.#log.append(run);
@@ -102,6 +105,7 @@ export class MemoryStorage implements Storage {
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     const more = pieces[Symbol.iterator]();
     const lives = this.#lives;
+    const installs = this.#installs;
     const read: Uint8Array[] = [];
     // A turn reads only a few pieces, because each takes time and there may be thousands.
     const readSome = (): void => {
@@ -114,7 +118,7 @@ export class MemoryStorage implements Storage {
           return this.#deferCallback(() => done(error as Error));
         }
         if (piece.done === true) {
-          this.#storeSnapshot({ zxid, pieces: read });
+          if (installs === this.#installs) this.#storeSnapshot({ zxid, pieces: read });
           this.#deferCallback(done);
           return;
         }
@@ -127,7 +131,7 @@ export class MemoryStorage implements Storage {
 
   #storeSnapshot(snapshot: Snapshot): void {
     const older = this.#snapshot?.zxid;
-    // A newer snapshot was installed in the meantime.
+    // A newer snapshot was saved in the meantime.
     if (older !== undefined && older > snapshot.zxid) return;
     this.#snapshot = snapshot;
     if (older !== undefined) this.#log.compact(older, 0);

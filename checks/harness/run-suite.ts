@@ -31,8 +31,8 @@ export async function firstFailure(suite: Suite, options: Omit<RunOptions, 'test
 
 /** Returns a `test` that leaves out the tests for which a world needs optional members. */
 export function unconditional(test: RunOptions['test']): RunOptions['test'] {
-  return (name, body) => {
-    if (!name.startsWith('if the ')) test(name, body);
+  return (name, ...rest) => {
+    if (!name.startsWith('if the ')) test(name, ...rest);
   };
 }
 

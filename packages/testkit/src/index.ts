@@ -40,10 +40,12 @@ export { type ClockSuiteOptions, type ClockSuiteWorld, clockSuite } from './suit
 export { type ConnectionSuiteOptions, type ConnectionSuiteWorld, connectionSuite } from './suites/connection-suite.js';
 export { type DiskSuiteOptions, type DiskSuiteWorld, diskSuite } from './suites/disk-suite.js';
 export { StorageFaults } from './suites/storage/storage-faults.js';
-export { type StorageSuiteOptions, type StorageSuiteWorld, storageSuite } from './suites/storage/storage-suite.js';
+export { type StorageSuiteOptions, storageSuite } from './suites/storage/storage-suite.js';
+export type { StorageSuiteWorld } from './suites/storage/tested-store.js';
 export type { StorageOnDisk, StorageWorkload } from './suites/storage/workload.js';
 export type { SuiteOptions, TestRunner } from './suites/suite.js';
-export { type TransportSuiteOptions, type TransportSuiteWorld, transportSuite } from './suites/transport/transport-suite.js';
+export type { TransportSuiteWorld } from './suites/transport/fixture.js';
+export { type TransportSuiteOptions, transportSuite } from './suites/transport/transport-suite.js';
 export type { SuiteWorld } from './suites/trial.js';
 export type {
   FaultSpan,

@@ -18,6 +18,7 @@ test.each(Object.entries(CORRECT_TRANSPORTS))('passes %s', async (_, { world }) 
 test.each([
   ['duplicates a message', 'a message arrives once', 1],
   ['reuses its receive buffer', 'a message arrives unchanged', 1],
+  ['skips a vote that equals the last one', 'a notification that is repeated arrives again', 1],
   ['reports no close', 'a close is reported to the other end', 2],
   ['drops its queue at a close', 'no message is lost', 2],
   ['goes on after its broker has lost messages', 'no message is lost', 3],

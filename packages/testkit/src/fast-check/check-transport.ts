@@ -5,8 +5,8 @@ import { unreachedByAll } from '../check/unreached.js';
 import type { Violation } from '../check/verdict.js';
 import { formatRecords, literal } from '../faults/schedule.js';
 import { ContractError } from '../monitors/contract-error.js';
-import { RULES } from '../monitors/rules.js';
-import { shrink } from '../schedules/shrink-schedule.js';
+import { REPEATED_NOTIFICATION, RULES } from '../monitors/rules.js';
+import { announceFailure, shrink } from '../schedules/shrink-schedule.js';
 import { type BreakStep, breaksOf, StepPlayer } from '../suites/transport/step-player.js';
 import { checkSteps, simplerSteps, type TransportStep } from '../suites/transport/steps.js';
 import type { TransportSuiteOptions } from '../suites/transport/transport-suite.js';
@@ -38,7 +38,7 @@ const CONFIRMATIONS = 3;
 /** The runs of a printed replay, for the same reason. */
 const REPLAYS = 10;
 /** The rules whose violation is known only after `timeoutMs`. Confirming those is too slow. */
-const SLOW_RULES: readonly string[] = [RULES.noSilence, RULES.closeReported];
+const SLOW_RULES: readonly string[] = [RULES.noSilence, RULES.closeReported, REPEATED_NOTIFICATION];
 
 /**
  * Tests a transport on its own network, with random sends, closes, restarts and breaks of the
@@ -123,6 +123,8 @@ async function play(steps: Steps, options: Seeded): Promise<Outcome> {
 }
 
 async function explainFailure(failed: Outcome, runs: number, options: Seeded): Promise<ContractError> {
+  const first = failed.error as ContractError;
+  await announceFailure(runs, { property: first.rule, message: first.detail }, options.seed);
   const confirm = async (steps: Steps, left = CONFIRMATIONS): Promise<Outcome> => {
     const outcome = await play(steps, options);
     const isDecided = left === 1 || outcome.error === undefined || SLOW_RULES.includes(outcome.error.rule);

@@ -7,7 +7,7 @@ import { aimAtReplicas, explainMachineFailure, runWithSeed, withRollingUpgrade }
 import { TallyReport } from '../machines/tally-report.js';
 import { checkProgramNames, ViolationError, warnIfUnharmed } from '../schedules/replay.js';
 import { checkFaultOptions, type FaultOptions, type FaultRun, runSchedule } from '../schedules/run-schedule.js';
-import { shrinkSchedule } from '../schedules/shrink-schedule.js';
+import { announceFailure, shrinkSchedule } from '../schedules/shrink-schedule.js';
 import { warnOfUntriedRules } from '../schedules/transport-watch.js';
 
 type Schedules = FaultSchedule | fc.Arbitrary<FaultSchedule>;
@@ -37,7 +37,10 @@ export async function underFaults(schedules: Schedules, options: FaultOptions | 
   let run: FaultRun | undefined;
   for (const [index, schedule] of (await drawSchedules(schedules, options)).entries()) {
     run = await runSchedule(schedule, options);
-    if (run.violation !== undefined) throw await explainFailure(run, index + 1, options);
+    if (run.violation !== undefined) {
+      await announceFailure(index + 1, run.violation, options.seed);
+      throw await explainFailure(run, index + 1, options);
+    }
     checkProgramNames(run);
     passed.push({ schedule, unreached: run.unreached });
   }
@@ -91,7 +94,10 @@ async function machineUnderFaults(schedules: Schedules, options: MachineFaultOpt
     const aimed = schedule === schedules ? schedule : aimAtReplicas(schedule, options);
     const own = seeds[index] as number;
     const attempt = await runWithSeed(withRollingUpgrade(aimed, own, options), own, options, tally);
-    if (attempt.violation !== undefined) throw await explainMachineFailure(attempt, index + 1, options);
+    if (attempt.violation !== undefined) {
+      await announceFailure(index + 1, attempt.violation, seed);
+      throw await explainMachineFailure(attempt, index + 1, options);
+    }
     run = attempt.run;
     checkProgramNames(run);
     passed.push({ schedule: run.schedule, unreached: run.unreached });

@@ -1,4 +1,5 @@
 import type { RunRecord } from '../trace/run-record.js';
+import { printedError } from './printed-error.js';
 
 /** A violation that a suite or a monitor has found. */
 export interface Finding {
@@ -33,5 +34,10 @@ export class ContractError extends Error {
   /** A transport's traffic, for `story` and `picture`. Test runners would print a plain field. */
   get record(): RunRecord | undefined {
     return this.#record;
+  }
+
+  /** Returns what a test runner should print: the error without its `record`. */
+  toJSON(): object {
+    return printedError(this);
   }
 }

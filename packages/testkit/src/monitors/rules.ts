@@ -2,6 +2,7 @@
 
 export const NO_EARLY_CALLBACK = 'no callback runs before the method has returned';
 export const ONE_CALLBACK = 'a callback runs once';
+export const REPEATED_NOTIFICATION = 'a notification that is repeated arrives again';
 
 /** The rules of a transport. */
 export const RULES = {

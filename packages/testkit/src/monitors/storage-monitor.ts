@@ -65,7 +65,7 @@ export class StorageMonitor {
       },
       saveSnapshot: (zxid, pieces, done) => {
         const noted = { [Symbol.iterator]: () => this.#notePieces(zxid, pieces) };
-        this.#call(opening, 'saveSnapshot', (own) => storage.saveSnapshot(zxid, noted, own), done);
+        this.#call(opening, 'saveSnapshot', (own) => storage.saveSnapshot(zxid, noted, nullAsSuccess(own)), done);
       },
       wantsSnapshot: (zxid) => storage.wantsSnapshot?.(zxid) ?? false,
       readLog: (...call) => this.#readLog(opening, storage, ...call),
@@ -78,7 +78,7 @@ export class StorageMonitor {
 
   #recover(opening: Opening, storage: Storage, done: (result: StoredImage | Error) => void): void {
     const onResult: typeof done = (result) => {
-      if ('runs' in result) this.#onRecovered(result);
+      if (isImage(result)) this.#onRecovered(result);
       done(result);
     };
     this.#call(opening, 'recover', (own) => storage.recover(own), onResult);
@@ -91,9 +91,9 @@ export class StorageMonitor {
     const rule = STORAGE_RULES.kept;
     if (loss !== undefined)
       (isEmpty || this.#record.hasHeld(image) ? this.#onWentBack : this.#report)({ rule, detail: `recover: ${loss}` });
-    if (snapshot !== undefined && this.#snapshots.get(snapshot.zxid)?.has(checksumOf(snapshot.pieces)) === false)
+    if (snapshot && this.#snapshots.get(snapshot.zxid)?.has(checksumOf(snapshot.pieces)) === false)
       this.#report({ rule, detail: `recover: the snapshot at ${formatZxid(snapshot.zxid)} has other bytes than were saved` });
-    if (snapshot !== undefined) this.#noteSnapshot(snapshot.zxid, checksumOf(snapshot.pieces));
+    if (snapshot) this.#noteSnapshot(snapshot.zxid, checksumOf(snapshot.pieces));
     this.#record.restart(image);
   }
 
@@ -112,14 +112,19 @@ export class StorageMonitor {
     const call = { name };
     const onDurable = this.#record.completion();
     opening.pending.add(call);
-    this.#call<Parameters<Completion>>(opening, name, start, (error) => {
-      const [oldest = call] = opening.pending;
-      opening.pending.delete(call);
-      if (error === undefined) onDurable();
-      if (error === undefined && oldest !== call)
-        this.#report({ rule: STORAGE_RULES.inOrder, detail: `${name} completed before an earlier ${oldest.name}` });
-      done(error);
-    });
+    this.#call<Parameters<Completion>>(
+      opening,
+      name,
+      (own) => start(nullAsSuccess(own)),
+      (error) => {
+        const [oldest = call] = opening.pending;
+        opening.pending.delete(call);
+        if (error === undefined) onDurable();
+        if (error === undefined && oldest !== call)
+          this.#report({ rule: STORAGE_RULES.inOrder, detail: `${name} completed before an earlier ${oldest.name}` });
+        done(error);
+      },
+    );
   }
 
   #call<Result extends unknown[]>(
@@ -150,6 +155,16 @@ export class StorageMonitor {
   #noteSnapshot(zxid: Zxid, checksum: number): void {
     getOrAdd(this.#snapshots, zxid, () => new Set<number>()).add(checksum);
   }
+}
+
+/** Returns true if a result of `recover` has a log. A store may pass anything. */
+export function isImage(result: unknown): result is StoredImage {
+  return Array.isArray((result as Partial<StoredImage> | undefined)?.runs);
+}
+
+/** Accepts the `done(null)` of Node's callbacks, as a server does. */
+function nullAsSuccess(done: Completion): Completion {
+  return (error) => done(error ?? undefined);
 }
 
 function checksumOf(pieces: readonly Uint8Array[]): number {

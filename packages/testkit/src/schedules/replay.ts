@@ -1,5 +1,6 @@
 import { platformWarning } from '@quorate/ports/internal';
 import { literal, nameFault } from '../faults/schedule.js';
+import { printedError } from '../monitors/printed-error.js';
 import { story } from '../picture/story.js';
 import type { FaultRun } from './run-schedule.js';
 
@@ -21,6 +22,11 @@ export class ViolationError extends Error {
   /** The failed run. This is a getter so that test runners do not print all of its events. */
   get run(): FaultRun {
     return this.#run;
+  }
+
+  /** Returns what a test runner should print: the error without its `run`. */
+  toJSON(): object {
+    return printedError(this);
   }
 }
 

@@ -7,7 +7,10 @@
  * and leaves a fragile regression test.
  */
 
+import { platformWarning } from '@quorate/ports/internal';
+import type { Violation } from '../check/verdict.js';
 import type { Fault, FaultSchedule } from '../faults/schedule.js';
+import { nextTurn } from '../scenario/next-turn.js';
 import type { FaultRun } from './run-schedule.js';
 
 const RUNS_MAX = 300;
@@ -19,6 +22,14 @@ interface Shrinking<Run, Input> {
   simpler(run: Run): Iterable<Input>;
   keyOf(input: Input): string;
   run(input: Input): Promise<Run>;
+}
+
+/** Tells of a failure before it is shrunk, which may take longer than a test runner allows. */
+export async function announceFailure(run: number, { property, message }: Violation, seed?: number): Promise<void> {
+  const origin = seed === undefined ? `run ${run}` : `run ${run} of seed ${seed}`;
+  platformWarning(`${origin} has failed, and is being shrunk, which can take minutes. It broke "${property}": ${message}`);
+  // The warning is printed in a later task, and a run in virtual time may never yield to one.
+  await nextTurn();
 }
 
 /** Returns the run with the simplest schedule that violates the same rule as `failed`. */

@@ -10,7 +10,7 @@ export interface Place<Port> {
   settle(): void;
 }
 
-/** Adapts a place to the suites. Only the test runner's timeout ends a wait. */
+/** Adapts a place to the suites. */
 export function worldOf<Port>(place: Place<Port>): SuiteWorld & { open(): Port } {
   return {
     open: () => place.open(),

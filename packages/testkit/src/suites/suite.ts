@@ -1,12 +1,14 @@
 /** The shape that all contract suites share: a list of clauses, each of which becomes a test. */
 import { platformWarning } from '@quorate/ports/internal';
 import { ContractError } from '../monitors/contract-error.js';
-import { type SuiteWorld, Trial, type TrialOptions } from './trial.js';
+import { nextTurn } from '../scenario/next-turn.js';
+import { type RunOptions, type SuiteWorld, Trial, type TrialOptions } from './trial.js';
 
 /** The two functions that vitest, node:test, Jest and Bun all have. */
 export interface TestRunner {
   describe(name: string, body: () => void): void;
-  test(name: string, body: () => Promise<void>): void;
+  /** @param timeLimitMs the test's time limit. node:test ignores it, and has none by default. */
+  test(name: string, body: () => Promise<void>, timeLimitMs?: number): void;
 }
 
 export interface SuiteOptions<World> extends TrialOptions {
@@ -29,6 +31,8 @@ export interface ContractClause<World> {
   readonly name: string;
   /** The kind of test, which decides how often it runs: see `SuiteOptions.runs`. */
   readonly kind?: 'generated' | 'expensive';
+  /** True if a busy computer can fail the test in real time, so that a recheck must fail too. */
+  readonly needsRecheck?: boolean;
   /** Returns why the test cannot run in this world; undefined if it can. */
   lacks?(world: World): string | undefined;
   /** Runs the test once. @throws ContractError if the implementation breaks a rule. */
@@ -42,6 +46,9 @@ export interface Clause<Fixture, World = SuiteWorld> extends Omit<ContractClause
 
 const GENERATED_RUNS = 10;
 const RUNS_PER_EXPENSIVE_RUN = 100;
+const RECHECKS = 2;
+/** The runner's time limit. It is generous, because each wait of a test has a limit of its own. */
+const TIME_LIMIT_MS = { base: 600_000, perRun: 60_000, max: 0x7fff_ffff };
 
 /** Turns clauses into tests that each set up a fixture, name their rule and clean up. */
 export function defineContract<World extends SuiteWorld, Fixture>(
@@ -75,7 +82,7 @@ export function registerSuite<World extends SuiteWorld>(
     for (const clause of contract) {
       // Runners inspect a test's parameters: Jest would pass `done`, and vitest look for fixtures.
       // A bound function shows none.
-      test(clause.name, (runClause<World>).bind(undefined, clause, options));
+      test(clause.name, (runClause<World>).bind(undefined, clause, options), timeLimitOf(clause, options));
     }
   });
 }
@@ -90,20 +97,42 @@ async function runClause<World extends SuiteWorld>(
   options: SuiteOptions<World>,
   context: TestContext = {},
 ): Promise<void> {
-  const { world, runs, seed = 1 } = options;
+  const { runs, seed = 1 } = options;
   for (let run = 0; run < countRuns(clause, runs); run++) {
-    const created = await world();
-    try {
-      const lack = clause.lacks?.(created);
-      if (lack !== undefined) return reportNotRun(clause.name, lack, context);
-      await clause.check(created, { ...options, seed: seed + run });
-    } catch (error) {
-      if (error instanceof ContractError) await options.onFailure?.(error);
-      throw error;
-    } finally {
-      await created.close?.();
-    }
+    const seeded = { ...options, seed: seed + run };
+    const { lack, suspected } = await runOnce(clause, seeded);
+    if (lack !== undefined) return reportNotRun(clause.name, lack, context);
+    if (suspected === undefined) continue;
+    platformWarning(`a run has failed, and is repeated with longer pauses, in case the computer was busy: ${suspected.message}`);
+    for (let i = 0; i < RECHECKS; i++) await runOnce(clause, { ...seeded, isRecheck: true });
   }
+}
+
+/** Runs a test in a new world. Returns what that lacks, or a failure that needs a recheck. */
+async function runOnce<World extends SuiteWorld>(
+  clause: ContractClause<World>,
+  options: SuiteOptions<World> & RunOptions,
+): Promise<{ readonly lack?: string | undefined; readonly suspected?: ContractError }> {
+  // A run in virtual time never yields, and the runner needs turns for its reports.
+  await nextTurn();
+  const world = await options.world();
+  try {
+    const lack = clause.lacks?.(world);
+    if (lack === undefined) await clause.check(world, options);
+    return { lack };
+  } catch (error) {
+    if (!(error instanceof ContractError)) throw error;
+    if (clause.needsRecheck && !options.isRecheck && world.clock?.advance === undefined) return { suspected: error };
+    await options.onFailure?.(error);
+    throw error;
+  } finally {
+    await world.close?.();
+  }
+}
+
+function timeLimitOf(clause: ContractClause<never>, { runs, timeoutMs = 0 }: SuiteOptions<unknown>): number {
+  const { base, perRun, max } = TIME_LIMIT_MS;
+  return Math.min(max, base + countRuns(clause, runs) * (perRun + Math.ceil(timeoutMs)));
 }
 
 function reportNotRun(name: string, lack: string, context?: TestContext): void {

@@ -25,11 +25,12 @@ export interface SuiteWorld extends Partial<ContractWorld> {
 export interface TrialOptions {
   /** The seed of the first run; 1 if absent. */
   readonly seed?: number;
-  /**
-   * How long to wait for one event. If absent, a minute of virtual time or 3,000 ms of real time,
-   * which is less than test runners allow for a test.
-   */
+  /** How long to wait for one event. If absent, a minute of virtual or 3,000 ms of real time. */
   readonly timeoutMs?: number;
+}
+
+export interface RunOptions extends TrialOptions {
+  readonly isRecheck?: boolean;
 }
 
 /** A finding whose rule is the name of the test, if absent. */
@@ -37,6 +38,11 @@ type TrialFinding = Omit<Finding, 'rule'> & { readonly rule?: string };
 
 const REAL_TIMEOUT_MS = 3_000;
 const VIRTUAL_TIMEOUT_MS = 60_000;
+/** The number of txns, pieces or messages for which a wait gets `timeoutMs` once more. */
+const ITEMS_PER_TIMEOUT = { real: 16, virtual: 100 };
+const REAL_PATIENCE_MAX = 20;
+/** The real time after which a world's own `until` is ended, unless `timeoutMs` is longer. */
+const OWN_WAIT_MS = 60_000;
 const SETTLE_POLLS = 10;
 /** How often the world settles before a message that was overtaken counts as lost. */
 const LATE_SETTLES_MAX = 30;
@@ -50,13 +56,20 @@ export class Trial {
   readonly timeoutMs: number;
   /** The source of the record that a failure carries, if the suite keeps one. */
   toRecord: ((title: string, rule: string, detail: string) => RunRecord) | undefined;
+  /** True if a run has failed, and this one repeats it with longer pauses. */
+  readonly isRecheck: boolean;
+  /** The input that the test is trying now. The detail of a failure begins with it. */
+  situation: string | undefined;
+  /** The multiple of `timeoutMs` that a wait may take. */
+  #patience = 1;
   readonly #rule: string;
   readonly #world: SuiteWorld;
   readonly #finalChecks: (() => void)[] = [];
   readonly #cleanUps: (() => void)[] = [];
   #reported: (() => TrialFinding) | undefined;
 
-  constructor(rule: string, world: SuiteWorld, { seed = 1, timeoutMs }: TrialOptions) {
+  constructor(rule: string, world: SuiteWorld, { seed = 1, timeoutMs, isRecheck = false }: RunOptions) {
+    this.isRecheck = isRecheck;
     this.seed = seed;
     this.random = new SeededRandom(seed);
     this.isVirtual = world.clock?.advance !== undefined;
@@ -74,8 +87,12 @@ export class Trial {
   }
 
   error(finding: TrialFinding): ContractError {
-    const { rule = this.#rule, detail } = finding;
-    return new ContractError({ ...finding, rule, seed: this.seed }, this.toRecord?.(`${this.#rule}, seed ${this.seed}`, rule, detail));
+    const { rule = this.#rule } = finding;
+    const detail = this.situation === undefined ? finding.detail : `${this.situation}: ${finding.detail}`;
+    return new ContractError(
+      { ...finding, rule, detail, seed: this.seed },
+      this.toRecord?.(`${this.#rule}, seed ${this.seed}`, rule, detail),
+    );
   }
 
   /** Throws unless the condition holds. */
@@ -98,13 +115,20 @@ export class Trial {
     this.#reported ??= explain;
   }
 
+  /** Gives the following waits the time for this many txns, pieces or messages. */
+  allowFor(items: number): void {
+    const { real, virtual } = ITEMS_PER_TIMEOUT;
+    this.#patience = Math.ceil(this.isVirtual ? items / virtual : Math.min(items / real, REAL_PATIENCE_MAX));
+  }
+
   /** Waits for a condition. `awaited` names the event, or explains why it has not happened. */
   async until(holds: () => boolean, awaited: string | (() => TrialFinding)): Promise<void> {
     let isOver = false;
     const poll = (): boolean => (isOver ||= this.hasFailed || holds());
     let cause: unknown;
-    if (this.#world.until === undefined) await this.#pollUntilTimeout(poll);
-    else await this.#world.until(poll).catch((error: unknown) => (cause = error));
+    const deadline = realClock.now() + Math.max(OWN_WAIT_MS, this.#patience * this.timeoutMs);
+    if (this.#world.until === undefined) for (let i = 0; i < this.#patience && !isOver; i++) await this.#pollUntilTimeout(poll);
+    else await this.#world.until(() => poll() || realClock.now() > deadline).catch((error: unknown) => (cause = error));
     await this.#throwReported();
     if (isOver && cause === undefined) return;
     const finding = typeof awaited === 'string' ? { detail: `timed out waiting for ${awaited}` } : awaited();
@@ -158,6 +182,7 @@ export class Trial {
   async run(test: () => Promise<void>): Promise<void> {
     try {
       await test();
+      this.situation = undefined;
       for (const check of this.#finalChecks) check();
       await this.#throwReported();
     } catch (cause) {

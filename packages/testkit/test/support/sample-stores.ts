@@ -4,6 +4,8 @@ import { type Answered, type Clock, type Disk, DiskError, type DiskFile, MemoryD
 import { diskSuite, storageSuite } from '@quorate/testkit';
 import { MemoryStorage, type Storage } from '@quorate/zab';
 import { type Broken, override, type Suite } from '../../../../checks/harness/run-suite.ts';
+import { reading, TABLE_BUGS } from './table-bugs.js';
+import { tableStore } from './table-store.js';
 
 /** Returns the methods to replace. */
 type Change<T> = (inner: T, clock: Clock) => Partial<T>;
@@ -73,6 +75,11 @@ export const CORRECT_STORES: Record<string, Suite> = {
       },
     }),
   LogStorage: changedStore({}),
+  'a store that completes with null, and prefers a snapshot to a long read': tableStore((db, sound) => ({
+    append: (run, done) => sound.append(run, () => done(null as never)),
+    saveSnapshot: (zxid, pieces, done) => sound.saveSnapshot(zxid, pieces, () => done(null as never)),
+    ...reading(({ runs, after }) => (db.above(after).length > 200 ? undefined : runs))(db, sound),
+  })),
   'MemoryDisk, reading into Buffers': changedDisk(
     inEveryFile((file) => ({
       read: (offset, length, done) => file.read(offset, length, (bytes) => done(Buffer.from(bytes as Uint8Array))),
@@ -81,6 +88,7 @@ export const CORRECT_STORES: Record<string, Suite> = {
 };
 
 export const BROKEN_STORES: Record<string, Broken> = {
+  ...Object.fromEntries(Object.entries(TABLE_BUGS).map(([name, [message, change]]) => [name, [tableStore(change), message]])),
   'acknowledges before the flush': [
     changedStore({
       disk: inEveryFile((file, clock) => ({

@@ -1,6 +1,8 @@
 /** Transports in virtual time: correct ones, and ones with a single bug. */
 import { type Clock, SeededRandom, VirtualClock } from '@quorate/ports';
 import {
+  type ByteChannel,
+  type ByteTransport,
   type Channel,
   type ChannelHandler,
   framed,
@@ -139,6 +141,91 @@ const withoutBackpressure = (clock: Clock): Changes => ({
   }),
 });
 
+const skipsEqualVotes = (): Changes => {
+  const last = new Map<Sid, string>();
+  return {
+    transport: (inner) => ({
+      notify(to, notification) {
+        if (last.get(to) !== JSON.stringify(notification)) inner.notify(to, notification);
+        last.set(to, JSON.stringify(notification));
+      },
+    }),
+  };
+};
+
+/** Keeps a failed connection, and never dials that peer again. */
+const remembersFailure = (): Changes => {
+  const failed = new Set<Sid>();
+  const nobody = 99;
+  return {
+    transport: (inner) => ({
+      open(to, handler) {
+        let isConnected = false;
+        return inner.open(failed.has(to) ? nobody : to, {
+          onMessage(message) {
+            isConnected = true;
+            handler.onMessage(message);
+          },
+          onClose() {
+            if (!isConnected) failed.add(to);
+            handler.onClose();
+          },
+        });
+      },
+    }),
+  };
+};
+
+/** Ignores a method in the turn in which its channel was opened. */
+function ignoresWhileConnecting(method: 'close' | 'awaitRoom'): SampleTransport {
+  return changed((clock) => ({
+    channel(inner) {
+      const methods: Partial<Channel> = { [method]() {} };
+      clock.defer(() => Object.assign(methods, { [method]: inner[method].bind(inner) }));
+      return methods;
+    },
+  }));
+}
+
+const dropsWhenFull = (clock: Clock): Changes => ({
+  channel(inner) {
+    let queued = 0;
+    return {
+      send(message) {
+        if (queued++ < 1_000) inner.send(message);
+        clock.defer(() => queued--);
+      },
+    };
+  },
+});
+
+const reconnectsAtNewConfigs = (): Changes => {
+  const channels: Channel[] = [];
+  return {
+    channel(inner) {
+      channels.push(inner);
+      return {};
+    },
+    transport: () => ({ setConfigs: () => channels.pop()?.close() }),
+  };
+};
+
+/** Returns `framed` over a byte transport in which some methods are replaced. */
+function overBytes(change: (inner: ByteTransport) => Partial<ByteTransport>): SampleTransport {
+  return suiteOf((clock) => {
+    const network = new MemoryByteNetwork({ clock });
+    const random = new SeededRandom(1);
+    return (sid) => {
+      const inner = network.transport(sid);
+      return framed(override(inner, change(inner)), { sid, clock, random });
+    };
+  });
+}
+
+function overByteChannels(methods: Partial<ByteChannel>): SampleTransport {
+  return overBytes((inner) => ({ open: (to, handler) => override(inner.open(to, handler), methods) }));
+}
+
 export const CORRECT_TRANSPORTS: Record<string, SampleTransport> = {
   MemoryNetwork: changed(() => ({})),
   'over a broker': overBroker(),
@@ -220,6 +307,25 @@ export const BROKEN_TRANSPORTS: Record<string, Broken<SampleTransport>> = {
   'goes on after its broker has lost messages': [overBroker('gaps are ignored'), /"no message is lost"/],
   'is used before it is ready': [overBroker('no ready'), /FOLLOWERINFO\) never arrived/],
   'drops every notification': [changed(() => ({ transport: () => ({ notify() {} }) })), /timed out waiting for the newest notification/],
+  'skips a vote that equals the last one': [changed(skipsEqualVotes), /"a notification that is repeated arrives again"/],
+  'skips a message that equals the last one': [sending((message, all) => (message === all.at(-2) ? [] : [message])), /\((ACK|COMMIT)\)/],
+  'never dials again after a failure': [changed(remembersFailure), /every new channel closes/],
+  'ignores a close while it connects': [ignoresWhileConnecting('close'), /"a close is reported to the other end"/],
+  'forgets a waiter while it connects': [ignoresWhileConnecting('awaitRoom'), /room on a channel that had just been opened/],
+  'drops messages from a full queue': [changed(dropsWhenFull), /messages in a burst: message \d+ of \d+ \(SYNC\) never arrived/],
+  'closes a channel in setConfigs': [changed(reconnectsAtNewConfigs), /"a channel stays open until one end closes it"/],
+  'counts the txns of a run in 16 bits': [
+    sending((message) => [
+      'run' in message ? { ...message, run: { ...message.run, payloads: message.run.payloads.slice(0, 0xffff) } } : message,
+    ]),
+    /with \d{5} txns in a run/,
+  ],
+  'loses a write that fills its chunk exactly': [inFrames((chunk) => (chunk.length === 16_384 ? [] : [chunk])), /"a channel stays open/],
+  'carries less than its payloadBytesMax': [inFrames((chunk) => [chunk.subarray(0, 8_000_000)]), /\(REQUEST, 16\d{6} bytes\)/],
+  'repeats bytes': [inFrames((chunk, { index }) => (index === 9 ? [chunk, chunk] : [chunk])), /"a channel stays open/],
+  'does not close its byte channels': [overByteChannels({ close() {} }), /"a close is reported to the other end"/],
+  'has room for bytes synchronously': [overByteChannels({ awaitRoom: (ready) => ready() }), /"no callback runs before/],
+  'does not stop its byte channels': [overBytes(() => ({ stop() {} })), /"a close is reported to the other end"/],
   'continues after stop': [
     changed(() => ({ transport: () => ({ stop() {} }) })),
     /"nothing is reported after close or stop": .* after stop\(\)/,

@@ -42,7 +42,7 @@ export class StorageModel {
   static stateOf({ acceptedEpoch, currentEpoch, mark, snapshot, runs }: StoredImage): StoreState {
     const below =
       snapshot === undefined ? '' : snapshot.pieces.map((piece) => Reflect.apply(String.fromCharCode, undefined, piece)).join('');
-    return { acceptedEpoch, currentEpoch, mark: mark?.ensembleId, history: below + print(entriesOf(runs)) };
+    return { acceptedEpoch, currentEpoch, mark: mark?.ensembleId, history: below + printRuns(runs) };
   }
 
   /** Returns the epochs, the mark and the history as one text. */
@@ -123,12 +123,7 @@ export class StorageModel {
   }
 
   #takeSnapshot(pieceBytes = 100): Snapshot {
-    const text = print(this.#entries);
-    const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
-    const pieces = Array.from({ length: Math.ceil(bytes.length / pieceBytes) }, (_, i) =>
-      bytes.subarray(i * pieceBytes, (i + 1) * pieceBytes),
-    );
-    return { zxid: this.lastZxid, pieces };
+    return { zxid: this.lastZxid, pieces: cutText(print(this.#entries), pieceBytes) };
   }
 
   /** Returns a zxid to pass to `readLog`. */
@@ -162,6 +157,16 @@ export function explainHistory(found: string, expected: string): string {
 
 function printState({ acceptedEpoch, currentEpoch, mark, history }: StoreState): string {
   return `${acceptedEpoch} ${currentEpoch} ${mark}: ${history}`;
+}
+
+/** Returns a history as the pieces of a snapshot. */
+export function cutText(text: string, pieceBytes: number): Uint8Array[] {
+  const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  return Array.from({ length: Math.ceil(bytes.length / pieceBytes) }, (_, i) => bytes.subarray(i * pieceBytes, (i + 1) * pieceBytes));
+}
+
+export function printRuns(runs: readonly Run[]): string {
+  return print(entriesOf(runs));
 }
 
 function print(entries: readonly StoredTxn[]): string {

@@ -3,6 +3,7 @@ import type { Sid, Transport } from '@quorate/zab';
 import { isEqual } from '../../check/difference.js';
 import type { End, TestedServer } from '../../monitors/channel-end.js';
 import { explainSilence, explainUnreportedClose } from '../../monitors/diagnosis.js';
+import { REPEATED_NOTIFICATION, RULES } from '../../monitors/rules.js';
 import { type SentNotification, TransportMonitor } from '../../monitors/transport-monitor.js';
 import type { Trial } from '../trial.js';
 import { MessageGenerator, type OpeningType } from './message-generator.js';
@@ -81,8 +82,8 @@ export class Driver extends TransportMonitor {
     super.send(end, message);
   }
 
-  notify(from: TestedServer, to: Sid): SentNotification {
-    return this.sendNotification(from, to, this.generate.notification(from.sid));
+  notify(from: TestedServer, to: Sid, notification = this.generate.notification(from.sid)): SentNotification {
+    return this.sendNotification(from, to, notification);
   }
 
   // Waiting
@@ -94,6 +95,20 @@ export class Driver extends TransportMonitor {
     this.send(leader, this.generate.message(learner.sent[0]?.type === 'MEND' ? 'FOUND' : 'LEADERINFO'));
     await this.untilDelivered(leader);
     return { learner, leader };
+  }
+
+  /** Opens a channel. After a fault, the first attempts may meet dead connections and close. */
+  async connect(from: TestedServer, to: Sid): Promise<ChannelEnds> {
+    for (let pauseMs = 1; ; pauseMs *= 2) {
+      const learner = this.open(from, to);
+      await this.untilDelivered(learner);
+      if (learner.isOpen) await this.accept(learner);
+      if (learner.received.length > 0) return { learner, leader: learner.peer as End };
+      this.close(learner);
+      const detail = `every new channel closes, although the fault is over, ${learner.route}`;
+      if (pauseMs > this.#trial.timeoutMs) throw this.#trial.error({ rule: RULES.staysOpen, detail });
+      await this.#trial.wait(pauseMs);
+    }
   }
 
   /** Waits until everything that these ends have sent has arrived. */
@@ -116,12 +131,29 @@ export class Driver extends TransportMonitor {
 
   /** Repeats notifications until they have arrived, because a transport may drop any of them. */
   async untilNotified(...notifications: readonly SentNotification[]): Promise<void> {
+    for (const sent of notifications) await this.#trial.until(() => this.#repeat(sent), `the newest notification, ${routeOf(sent)}`);
+  }
+
+  /** Repeats notifications that have arrived. A leader gives each new election the same answer. */
+  async untilNotifiedAgain(...notifications: readonly SentNotification[]): Promise<void> {
+    await this.#trial.settle();
     for (const sent of notifications) {
-      const { from, to, notification } = sent;
-      await this.#trial.until(() => {
-        if (!sent.hasArrived) from.transport.notify(to, notification);
-        return sent.hasArrived;
-      }, `the newest notification, server ${from.sid} → ${to}`);
+      const detail = `a notification that equals the last one never arrived, however often it was sent, ${routeOf(sent)}`;
+      sent.hasArrived = false;
+      await this.#trial.until(
+        () => this.#repeat(sent),
+        () => ({ rule: REPEATED_NOTIFICATION, detail }),
+      );
     }
   }
+
+  /** Returns true if a notification has arrived, and sends it again otherwise. */
+  #repeat(sent: SentNotification): boolean {
+    if (!sent.hasArrived) sent.from.transport.notify(sent.to, sent.notification);
+    return sent.hasArrived;
+  }
+}
+
+function routeOf({ from, to }: SentNotification): string {
+  return `server ${from.sid} → ${to}`;
 }

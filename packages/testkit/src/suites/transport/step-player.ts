@@ -3,12 +3,11 @@ import { makeZxid, unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import { nameFault } from '../../faults/schedule.js';
 import type { End, TestedServer } from '../../monitors/channel-end.js';
-import { RULES } from '../../monitors/rules.js';
 import { randomBytes } from '../random-bytes.js';
 import type { Trial } from '../trial.js';
 import { Driver } from './driver.js';
+import type { TransportSuiteWorld } from './fixture.js';
 import { SIDS, type TransportStep } from './steps.js';
-import type { TransportSuiteWorld } from './transport-suite.js';
 
 type Route = { readonly from: Sid; readonly to: Sid };
 export type BreakStep = TransportStep & { type: 'break' };
@@ -55,10 +54,10 @@ export class StepPlayer {
     }
     for (const end of this.#ends) await this.#drain(end);
     const routes = new Map(steps.flatMap((step) => ('to' in step ? [[`${step.from} ${step.to}`, step]] : [])));
-    for (const route of routes.values()) {
-      await this.#connect(route);
-      await driver.untilNotified(driver.notify(this.#server(route.from), route.to));
-    }
+    for (const route of routes.values()) await this.#connect(route);
+    const notifications = [...routes.values()].map(({ from, to }) => driver.notify(this.#server(from), to));
+    await driver.untilNotified(...notifications);
+    await driver.untilNotifiedAgain(...notifications);
     await this.#trial.settle();
   }
 
@@ -108,25 +107,10 @@ export class StepPlayer {
     }
   }
 
-  /** Opens a channel. After a fault, the first attempts may meet dead connections and close. */
   async #connect({ from, to }: Route): Promise<End> {
-    const driver = this.#driver;
-    for (let pauseMs = 1; ; pauseMs *= 2) {
-      const learner = driver.open(this.#server(from), to);
-      await driver.untilDelivered(learner);
-      if (learner.isOpen) await driver.accept(learner);
-      if (learner.received.length > 0) {
-        this.#ends.push(learner, learner.peer as End);
-        return learner;
-      }
-      driver.close(learner);
-      if (pauseMs > this.#trial.timeoutMs)
-        throw this.#trial.error({
-          rule: RULES.staysOpen,
-          detail: `every new channel closes, although the fault is over, ${learner.route}`,
-        });
-      await this.#trial.wait(pauseMs);
-    }
+    const { learner, leader } = await this.#driver.connect(this.#server(from), to);
+    this.#ends.push(learner, leader);
+    return learner;
   }
 
   async #restart(server: TestedServer): Promise<void> {

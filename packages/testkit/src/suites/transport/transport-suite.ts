@@ -1,36 +1,16 @@
 /** The contract of `Transport`, as tests. The clauses cause traffic, and a monitor checks it. */
-import { type Clock, oneIn, realClock } from '@quorate/ports/internal';
-import { makeZxid } from '@quorate/protocol';
-import type { Sid } from '@quorate/zab';
-import type { End, TestedServer } from '../../monitors/channel-end.js';
-import { between, pick, shuffled } from '../../world/random-streams.js';
-import { randomBytes } from '../random-bytes.js';
-import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions } from '../suite.js';
-import type { ContractWorld, SuiteWorld, Trial } from '../trial.js';
-import { type ChannelEnds, Driver, type TransportSource } from './driver.js';
-import { LEADER_TYPES, LEARNER_TYPES, type OpeningType } from './message-generator.js';
-
-/** A network for servers 1, 2 and 3. A server runs only if a test starts it. */
-export interface TransportSuiteWorld extends SuiteWorld, TransportSource {
-  /**
-   * Breaks the medium, for example by killing the broker. Anything that is sent may be lost until
-   * `mendMedium`. If absent, the tests of a broken medium are reported as not run.
-   *
-   * @param how one of `breaks`. Only `checkTransport` passes it.
-   */
-  breakMedium?(how?: string): void | Promise<void>;
-  /** The ways in which the medium can break. One may follow another without a repair. */
-  readonly breaks?: readonly string[];
-  /** Repairs the medium. Required with `breakMedium`. */
-  mendMedium?(): void | Promise<void>;
-  /**
-   * The bytes that may be in flight without the transport's knowledge, such as in the kernel's
-   * socket buffers. If absent, 0 in virtual time and 16 MiB in real time.
-   */
-  readonly bufferedBytesMax?: number;
-  /** The length of the idle period. If absent, ten minutes of virtual or 300 ms of real time. */
-  readonly idleMs?: number;
-}
+import { oneIn, platformWarning } from '@quorate/ports/internal';
+import type { End } from '../../monitors/channel-end.js';
+import { pick, shuffled } from '../../world/random-streams.js';
+import { type ContractClause, defineContract, registerSuite, type SuiteOptions } from '../suite.js';
+import type { ContractWorld, Trial } from '../trial.js';
+import { closeClauses } from './close-clauses.js';
+import { type ChannelEnds, Driver } from './driver.js';
+import { connectTwo, exchange, type Fixture, ROLES, startThree, type TrafficClause, type TransportSuiteWorld } from './fixture.js';
+import { LEADER_TYPES, LEARNER_TYPES } from './message-generator.js';
+import { notificationClauses } from './notification-clauses.js';
+import { roomClauses } from './room-clauses.js';
+import { volumeClauses } from './volume-clauses.js';
 
 /** A network that does its own waiting and cleaning up. */
 export interface TransportWorld extends ContractWorld, Pick<TransportSuiteWorld, 'transport'> {}
@@ -54,52 +34,6 @@ export type TransportClause = ContractClause<TransportSuiteWorld>;
  */
 export function transportSuite(options: TransportSuiteOptions): void {
   registerSuite('Transport', transportContract, options);
-}
-
-const KIB = 1024;
-const MIB = 1024 * KIB;
-/** The limit that `Channel.awaitRoom` promises. */
-const ROOM_BYTES = 192 * KIB;
-const PIECE_BYTES = 64 * KIB;
-const PIECES_PER_BURST = 8;
-const BURSTS_MIN = 4;
-const BUSY_MS = 24;
-
-/** Starts servers 1 and 2, and opens a channel from 1 to 2. */
-async function connectTwo(driver: Driver, type?: OpeningType): Promise<ChannelEnds> {
-  const one = await driver.start(1);
-  await driver.start(2);
-  return driver.accept(driver.open(one, 2, type));
-}
-
-/** Starts three servers, and returns the six routes between them. */
-async function startThree(driver: Driver): Promise<[from: TestedServer, to: Sid][]> {
-  const servers = [await driver.start(1), await driver.start(2), await driver.start(3)];
-  return servers.flatMap((from) => servers.filter((to) => to !== from).map((to): [TestedServer, Sid] => [from, to.sid]));
-}
-
-/** Sends messages in both directions, and waits for them. */
-function exchange(driver: Driver, { learner, leader }: ChannelEnds, count: number): Promise<void> {
-  for (let i = 0; i < count; i++) for (const end of [learner, leader]) driver.send(end);
-  return driver.untilDelivered(learner, leader);
-}
-
-interface Fixture {
-  readonly driver: Driver;
-  readonly world: TransportSuiteWorld;
-}
-
-/** Returns the most bytes that may be in flight when `awaitRoom` calls back. */
-function roomLimit({ bufferedBytesMax }: TransportSuiteWorld, trial: Trial): number {
-  return ROOM_BYTES + (bufferedBytesMax ?? (trial.isVirtual ? 0 : 16 * MIB));
-}
-
-/** Delays the clock's next tasks as a busy process does, so that a fast medium falls behind too. */
-function occupy(clock: Clock): void {
-  const spin = (): void => {
-    for (const endMs = realClock.now() + 1; realClock.now() < endMs; );
-  };
-  for (let ms = 0; ms < BUSY_MS; ms++) clock.defer(spin);
 }
 
 /** Runs `meanwhile` while the medium is broken. The ends of `link` may close from now on. */
@@ -133,12 +67,7 @@ function lacksMedium({ breakMedium }: TransportSuiteWorld): string | undefined {
   return breakMedium === undefined ? 'the world has no breakMedium. Over TCP, tcpProxy of quorate/node supplies one' : undefined;
 }
 
-const ROLES = [
-  ['learner', 'leader'],
-  ['leader', 'learner'],
-] as const;
-
-const clauses: readonly Clause<Fixture, TransportSuiteWorld>[] = [
+const clauses: readonly TrafficClause[] = [
   {
     name: 'messages arrive once each, in order, in both directions',
     async check({ driver }, trial) {
@@ -158,6 +87,63 @@ const clauses: readonly Clause<Fixture, TransportSuiteWorld>[] = [
     },
   },
   {
+    name: 'messages that are equal, or of one type, all arrive',
+    async check({ driver }) {
+      const { learner, leader } = await connectTwo(driver);
+      for (const end of [learner, leader]) {
+        for (const type of end === learner ? (['ACK', 'PING', 'REQUEST'] as const) : (['COMMIT', 'PING', 'PROPOSAL'] as const)) {
+          const message = driver.generate.message(type);
+          for (const each of [message, message, driver.generate.message(type)]) driver.send(end, each);
+        }
+      }
+      await exchange(driver, { learner, leader }, 1);
+    },
+  },
+  {
+    name: 'one message may be sent on several channels',
+    async check({ driver }) {
+      const first = await connectTwo(driver);
+      const second = await driver.accept(driver.open(await driver.start(3), 2));
+      const proposal = driver.generate.message('PROPOSAL');
+      for (const { leader } of [first, second]) driver.send(leader, proposal);
+      await driver.untilDelivered(first.leader, second.leader);
+    },
+  },
+  {
+    name: 'a callback may send, and a new channel may wait for room',
+    async check({ driver }, trial) {
+      const one = await driver.start(1);
+      await driver.start(2);
+      const opened = driver.open(one, 2);
+      let hasRoom = false;
+      driver.awaitRoom(opened, () => (hasRoom = true));
+      const { learner, leader } = await driver.accept(opened);
+      await trial.until(() => hasRoom, `room on a channel that had just been opened, ${learner.route}`);
+      leader.handler = { onMessage: () => driver.send(leader) };
+      for (let i = 0; i < 5; i++) driver.send(learner);
+      await driver.untilDelivered(learner, leader);
+    },
+  },
+  {
+    name: 'after setConfigs, channels stay open, and a server that is no member is answered',
+    async check({ driver }, trial) {
+      const link = await connectTwo(driver);
+      const [one, two] = [link.learner.server, link.leader.server];
+      if (two.transport.setConfigs === undefined) return;
+      try {
+        two.transport.setConfigs([{ version: 1, voters: [1, 2, 3] }]);
+        two.transport.setConfigs([{ version: 2, voters: [2, 3] }]);
+      } catch (error) {
+        return platformWarning(`setConfigs was not tested, because it refuses a configuration without addresses: ${String(error)}`);
+      }
+      await trial.settle();
+      await exchange(driver, link, 2);
+      await driver.accept(driver.open(one, 2));
+      await driver.untilNotified(driver.notify(one, 2));
+      await driver.untilNotified(driver.notify(two, 1));
+    },
+  },
+  {
     name: 'a channel may begin with MEND, and then FOUND and MEND alternate',
     kind: 'generated',
     async check({ driver }) {
@@ -166,26 +152,6 @@ const clauses: readonly Clause<Fixture, TransportSuiteWorld>[] = [
         driver.send(end, driver.generate.message(end === learner ? 'MEND' : 'FOUND'));
         await driver.untilDelivered(end);
       }
-    },
-  },
-  {
-    name: 'messages of every size arrive whole',
-    kind: 'expensive',
-    async check({ driver }, { random }) {
-      const { learner, leader } = await connectTwo(driver);
-      // A transport may split a run above 1 MiB into several, so this one stays below that.
-      const payloads = [0, 1, 70_000, 900_000].map((length) => randomBytes(random, length));
-      driver.send(learner, { type: 'REQUEST', payload: randomBytes(random, 4 * MIB) });
-      driver.send(leader, { type: 'PROPOSAL', run: { zxid: makeZxid(8, 1), payloads } });
-      await exchange(driver, { learner, leader }, 1);
-    },
-  },
-  {
-    name: 'a channel still delivers after 5,000 messages',
-    kind: 'expensive',
-    async check({ driver }) {
-      const link = await connectTwo(driver);
-      for (let sent = 0; sent <= 5_000; sent += 50) await exchange(driver, link, 50);
     },
   },
   {
@@ -250,141 +216,6 @@ const clauses: readonly Clause<Fixture, TransportSuiteWorld>[] = [
     },
   },
   {
-    name: 'messages sent before a close arrive, then onClose, then nothing',
-    async check({ driver }, trial) {
-      const { learner, leader } = await connectTwo(driver);
-      driver.send(learner);
-      driver.send(learner);
-      driver.close(learner);
-      driver.send(learner);
-      driver.send(leader);
-      await driver.untilClosed(leader);
-      await driver.untilDelivered(learner);
-      driver.send(leader);
-      await trial.settle();
-    },
-  },
-  {
-    name: 'a close from inside onMessage stops the delivery at once',
-    async check({ driver }, trial) {
-      const { learner, leader } = await connectTwo(driver);
-      leader.handler = { onMessage: () => driver.close(leader) };
-      for (let i = 0; i < 20; i++) driver.send(learner);
-      await driver.untilClosed(learner);
-      await trial.settle();
-    },
-  },
-  {
-    name: 'a channel to a server that is down reports onClose and nothing else',
-    async check({ driver }, trial) {
-      const end = driver.open(await driver.start(1), 3);
-      end.mayClose = true;
-      await driver.untilClosed(end);
-      driver.send(end);
-      await trial.settle();
-    },
-  },
-  {
-    name: 'awaitRoom calls back once, and not after a close',
-    async check({ driver }, trial) {
-      const link = await connectTwo(driver);
-      let calls = 0;
-      driver.awaitRoom(link.learner, () => calls++);
-      await trial.until(() => calls > 0, 'room on an empty channel');
-      await exchange(driver, link, 1);
-      driver.awaitRoom(link.learner);
-      driver.close(link.learner);
-      driver.awaitRoom(link.learner);
-      await trial.settle();
-      trial.equal(calls, 1, 'the number of callbacks');
-    },
-  },
-  {
-    name: 'awaitRoom waits until less than 192 KiB are in flight',
-    kind: 'expensive',
-    async check({ driver, world }, trial) {
-      const { learner, leader } = await connectTwo(driver);
-      const limit = roomLimit(world, trial);
-      let [bursts, peak, isDone] = [0, 0, false];
-      const sendPiece = (last: boolean): void =>
-        driver.send(leader, { type: 'PIECE', bytes: randomBytes(trial.random, PIECE_BYTES), last });
-      // Sends for as long as the backlog grows. Without backpressure it grows beyond any limit.
-      const onRoom = (): void => {
-        const inFlight = (leader.sent.length - learner.received.length) * PIECE_BYTES;
-        isDone = inFlight > limit || (bursts++ >= BURSTS_MIN && inFlight <= peak);
-        peak = Math.max(peak, inFlight);
-        if (isDone) return;
-        for (let i = 0; i < PIECES_PER_BURST; i++) sendPiece(false);
-        driver.awaitRoom(leader, onRoom);
-      };
-      driver.send(leader, driver.generate.message('SNAP'));
-      await driver.untilDelivered(leader);
-      driver.awaitRoom(leader, onRoom);
-      await trial.until(() => isDone, `room for the pieces of a snapshot, ${leader.route}`);
-      trial.check(
-        peak <= limit,
-        `it called back with ${peak / KIB} KiB in flight (bufferedBytesMax is ${limit - ROOM_BYTES}), ${leader.route}`,
-      );
-      sendPiece(true);
-      await driver.untilDelivered(leader);
-    },
-  },
-  {
-    name: 'awaitRoom calls back each of several waiters',
-    async check({ driver }, trial) {
-      const { learner, leader } = await connectTwo(driver);
-      for (const pieces of [0, PIECES_PER_BURST]) {
-        const calls = [0, 0, 0];
-        for (let i = 0; i < pieces; i++) driver.send(learner, { type: 'REQUEST', payload: randomBytes(trial.random, PIECE_BYTES) });
-        for (const index of calls.keys()) driver.awaitRoom(learner, () => calls.splice(index, 1, (calls[index] as number) + 1));
-        const explain = () => ({ detail: `waiter ${calls.indexOf(0) + 1} of ${calls.length} was never called, ${learner.route}` });
-        await trial.until(() => !calls.includes(0), explain);
-        await exchange(driver, { learner, leader }, 1);
-        trial.equal(calls, [1, 1, 1], 'the calls of each waiter');
-      }
-    },
-  },
-  {
-    name: 'awaitRoom does not call back while nobody receives',
-    kind: 'expensive',
-    async check({ driver, world }, trial) {
-      const { learner, leader } = await connectTwo(driver);
-      const bytes = randomBytes(trial.random, PIECE_BYTES);
-      let [sentBytes, hasRoom] = [0, false];
-      learner.handler = { onMessage: () => driver.close(learner) };
-      if (!trial.isVirtual) occupy(world.clock ?? realClock);
-      driver.send(leader, driver.generate.message('SNAP'));
-      for (; sentBytes <= roomLimit(world, trial); sentBytes += PIECE_BYTES) driver.send(leader, { type: 'PIECE', bytes, last: false });
-      // After the close the sender may drop its queue, and then it has room.
-      driver.awaitRoom(leader, () => (hasRoom = learner.isOpen));
-      await driver.untilClosed(leader);
-      trial.check(!hasRoom, `it called back with ${sentBytes / KIB} KiB in flight, of which nothing was received, ${leader.route}`);
-    },
-  },
-  {
-    name: 'the newest notification arrives, between any two of three servers',
-    kind: 'generated',
-    async check({ driver }, { random }) {
-      const routes = shuffled(random, await startThree(driver));
-      for (let round = 0; round < 2; round++) {
-        for (let older = between(random, 0, 12); older > 0; older--) driver.notify(...pick(random, routes));
-        await driver.untilNotified(...routes.map(([from, to]) => driver.notify(from, to)));
-      }
-    },
-  },
-  {
-    name: 'if the world reconfigures: a notification arrives with its configs',
-    lacks: ({ reconfigures }) =>
-      reconfigures ? undefined : 'the world does not say reconfigures: true. Only changes of members need that',
-    async check({ driver }) {
-      const one = await driver.start(1);
-      await driver.start(2);
-      let sent = driver.notify(one, 2);
-      while (sent.notification.configs === undefined) sent = driver.notify(one, 2);
-      await driver.untilNotified(sent);
-    },
-  },
-  {
     name: 'a restarted server is reachable, reaches others, and gets nothing from its old channels',
     async check({ driver }, trial) {
       const old = await connectTwo(driver);
@@ -415,7 +246,7 @@ const clauses: readonly Clause<Fixture, TransportSuiteWorld>[] = [
       await trial.settle();
     },
   },
-  ...ROLES.flatMap(([role, other]): Clause<Fixture, TransportSuiteWorld>[] => [
+  ...ROLES.flatMap(([role, other]): TrafficClause[] => [
     {
       name: `a ${role} that restarts at once gets nothing from its old channel`,
       async check({ driver }, trial) {
@@ -478,5 +309,5 @@ const clauses: readonly Clause<Fixture, TransportSuiteWorld>[] = [
 /** The tests of `transportSuite`, for use without a test runner. */
 export const transportContract: readonly TransportClause[] = defineContract(
   (world: TransportSuiteWorld, trial) => ({ world, driver: new Driver(world, trial) }),
-  clauses,
+  [...clauses, ...closeClauses, ...roomClauses, ...notificationClauses, ...volumeClauses],
 );

@@ -3,13 +3,15 @@ import dns from 'node:dns';
 import { once } from 'node:events';
 import { connect as connectSocket, isIP } from 'node:net';
 import { HostAddresses } from '@quorate/connect';
+import { defineMachine } from '@quorate/machine';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import fc from 'fast-check';
 import { Ensemble } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { inTemporaryFolder } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
-import { connect, type Listener, listen, type ServerConfig, startServer } from '../src/index.js';
+import { connect, joinEnsemble, type Listener, type Logger, listen, type ServerConfig, startMachine, startServer } from '../src/index.js';
 import { ownNameKnown } from '../src/net/peers/own-name.js';
 
 /** The records of the mocked DNS. */
@@ -145,6 +147,38 @@ test('servers elect a leader while DNS is down, and say why they miss the old on
   await others[0]?.close();
   const refused = `server ${leader.sid} cannot be reached at zk-${leader.sid}:${ports[leader.sid + 2]}: ECONNREFUSED`;
   await vi.waitFor(() => expect(warnings).toContain(refused), 20_000);
+});
+
+describe.each(['a server', 'an instance', 'a machine'])('%s whose own name leads to loopback', (kind) => {
+  async function start(host: string, bindHost: string | undefined, given: { readonly dataDir: string; readonly logger: Logger }) {
+    const [port = 0, ...ports] = await freePorts(4);
+    const [address, options] = [`${host}:${port}`, { ...given, insecurePeers: true }];
+    if (kind === 'an instance')
+      return (await joinEnsemble({ ...options, bindHost, listen: address, members: [address], name: 'shop', founders: 1 })).member;
+    if (kind === 'a machine') {
+      const machine = defineMachine({ name: 'idle', initial: () => ({}), commands: { rest() {} } });
+      return startMachine(machine, { ...options, bindHost, sid: 1, peers: { 1: address } });
+    }
+    const servers = [1, 2].map((sid) => ({ sid, host, quorumPort: ports.pop() ?? port, electionPort: ports.pop() ?? port }));
+    return startServer({ ...options, peerHost: bindHost, sid: 1, servers, client: { port: 0 } });
+  }
+
+  const wayOut = kind === 'a server' ? 'quorumListenOnAllIPs' : 'bindHost';
+
+  test.each([
+    ['says so, with the way out', 'zk1', undefined, [expect.stringMatching(`^zk1 .* 127.0.0.1 .*/etc/hosts.*${wayOut}`)]],
+    ['says nothing if it binds all addresses', 'zk1', '*', []],
+    ['says nothing of localhost', 'localhost', undefined, []],
+    ['says nothing of an address', '127.0.0.1', undefined, []],
+  ])('%s', (_, host, bindHost, expected) =>
+    inTemporaryFolder(async (dataDir) => {
+      names.set(host, ['127.0.0.1']);
+      const warnings: string[] = [];
+      const logger: Logger = { info() {}, error() {}, warn: (_fields, message) => void warnings.push(message) };
+      await (await start(host, bindHost, { dataDir, logger })).close();
+      expect(warnings.filter((message) => message.includes('loopback'))).toEqual(expected);
+    }),
+  );
 });
 
 test('a server waits for its own name, but not for ever', async () => {

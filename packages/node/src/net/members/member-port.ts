@@ -2,9 +2,9 @@
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { realClock } from '@quorate/ports';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
-import type { Logger } from '../../logging/logger.js';
+import { type Logger, type LoggerOptions, loggerOf } from '../../logging/logger.js';
 import { closeServer, listenAt, track } from '../listen-port.js';
-import { ownNameKnown } from '../peers/own-name.js';
+import { ownNameKnown, warnIfLoopback } from '../peers/own-name.js';
 import { PeerSocket, tuned } from '../peers/peer-socket.js';
 import { parseAddress } from './member-address.js';
 import { type MemberSockets, memberSockets } from './member-sockets.js';
@@ -14,13 +14,13 @@ const CONNECTIONS_MAX = 2_048;
 const SAME_PROTECTION = 'is secret or tls the same on all instances?';
 
 export class MemberPort {
-  readonly #options: PortOptions;
+  readonly #options: PortOptions & LoggerOptions;
   readonly #factory: MemberSockets;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
 
   /** @param accept returns the handler of an authenticated connection. */
-  constructor(options: PortOptions, accept: (channel: ByteChannel) => SocketHandler, log?: Logger) {
+  constructor(options: PortOptions & LoggerOptions, accept: (channel: ByteChannel) => SocketHandler, log?: Logger) {
     this.#options = options;
     this.#factory = memberSockets(options);
     this.#server = this.#factory.createServer((socket) => {
@@ -41,6 +41,7 @@ export class MemberPort {
     const { bindHost = host } = this.#options;
     await ownNameKnown(bindHost, realClock);
     await listenAt(this.#server, bindHost, port);
+    warnIfLoopback(this.#server, bindHost, loggerOf(this.#options), "bindHost: '*'");
   }
 
   /** The IP version on which this port listens; 0 for both. */

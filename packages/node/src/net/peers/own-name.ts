@@ -1,9 +1,14 @@
-/** Waits for this server's own host name, which Kubernetes DNS may not know when a pod starts. */
+/**
+ * This server's own host name. Kubernetes DNS may not know it when a pod starts, and Debian's
+ * `/etc/hosts` gives it the address 127.0.1.1.
+ */
 
 import dns from 'node:dns';
-import { isIP } from 'node:net';
+import { type AddressInfo, isIP, type Server } from 'node:net';
 import { pause } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
+import { type Logger, silent } from '../../logging/logger.js';
+import { isLoopback } from './peer-address.js';
 
 /** How long a server waits for its own name, in milliseconds. */
 const WAIT_MS_MAX = 60_000;
@@ -20,6 +25,20 @@ export async function ownNameKnown(host: string, clock: Clock): Promise<void> {
     if (tries === 0) process.emitWarning(`waiting for ${host}, the name of this server, to resolve`);
     await pause(clock, PAUSE_MS);
   }
+}
+
+/**
+ * Warns if a name has bound a port to loopback. That is no error: all peers may share a computer.
+ *
+ * @param bindAll the setting that binds all addresses.
+ */
+export function warnIfLoopback(server: Server, host: string, log: Logger, bindAll: string): void {
+  const { address = '' } = (server.address() as AddressInfo | null) ?? {};
+  if (!isLoopback(address) || isIP(host) !== 0 || /(^|\.)localhost\.?$/i.test(host)) return;
+  const fact = `${host} resolves to the loopback address ${address} here, so no other computer can reach this one's peer port`;
+  const message = `${fact}: give ${host} its network address in /etc/hosts, or set ${bindAll}`;
+  if (log === silent) process.emitWarning(message);
+  else log.warn({ host, address }, message);
 }
 
 function isKnown(host: string): Promise<boolean> {

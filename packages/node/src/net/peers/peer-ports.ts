@@ -9,6 +9,7 @@ import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import { listenAt, track } from '../listen-port.js';
 import { noCounts } from '../listener-counts.js';
 import { TlsFailures } from '../tls/tls-failures.js';
+import { warnIfLoopback } from './own-name.js';
 import { type Endpoint, isLoopback, type PeerAddress } from './peer-address.js';
 import type { PeerSasl } from './peer-sasl.js';
 import type { PeerContext, QuorumTls } from './peer-tls.js';
@@ -31,6 +32,8 @@ export interface PeerPortsOptions {
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
 }
+
+const BIND_ALL = "quorumListenOnAllIPs=true (peerHost: '*')";
 
 interface Port {
   readonly server: Server;
@@ -119,6 +122,7 @@ export class PeerPorts {
     if (bound !== undefined) return Object.assign(bound, { purpose });
     const port: Port = { server: this.#createServer(at, (socket) => this.#accept(socket, port.purpose)), purpose, wasConfigured: false };
     await listenAt(port.server, at.host, at.port);
+    if (purpose === 'ELECTION') warnIfLoopback(port.server, at.host, loggerOf(this.#options), BIND_ALL);
     if (this.#stopped) port.server.close();
     this.#ports.set(key, port);
     return port;

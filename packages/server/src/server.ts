@@ -322,6 +322,11 @@ export class Server {
     return this.#member.database.snapshot();
   }
 
+  /** @internal True if an Apache leader has lost txns that this server has applied. */
+  get holdsLostTxns(): boolean {
+    return this.#replica.holdsLostTxns;
+  }
+
   /** The sessions that exist, and their timeouts in milliseconds. */
   get sessions(): Iterable<[id: bigint, timeoutMs: number]> {
     return this.#member.database.sessions.entries();

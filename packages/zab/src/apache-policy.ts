@@ -9,6 +9,7 @@
  * - It offers its history (`PeerState.offersHistory`), because the others lack some of its txns and
  *   no better candidate has appeared. All votes count. It steps down once a quorum has the history.
  */
+import { counterOf, formatZxid, type Zxid } from '@quorate/protocol';
 import { hasQuorum, type Sid } from './membership/config.js';
 import type { Notification, Vote } from './messages.js';
 import type { PeerState } from './peer-state.js';
@@ -23,9 +24,41 @@ interface LeaderKind {
   readonly joinedAsObserver: boolean;
 }
 
-export function noteSender({ apaches }: PeerState, from: Sid, { isApache }: Notification): void {
-  if (isApache === true) apaches.add(from);
-  else apaches.delete(from);
+export function noteSender(state: PeerState, from: Sid, { isApache, state: role, vote }: Notification): void {
+  if (isApache === true) state.apaches.add(from);
+  else state.apaches.delete(from);
+  // A leader's own vote keeps the zxid with which it has won (`QuorumPeer.updateElectionVote`).
+  const isLaterLeader = role === 'LEADING' && vote.leader === from && vote.peerEpoch > (state.served?.epoch ?? 0);
+  if (isLaterLeader && vote.zxid >= 0) noteHistoryEnd(state, from, vote.zxid);
+}
+
+/**
+ * Records the last txn that a learner has served. `lastDelivered` alone proves no commit, because
+ * the snapshot of a new Apache leader may have txns that never reach a quorum.
+ */
+export function noteServed(state: PeerState, { leaderIsApache }: LeaderKind): void {
+  const { lastDelivered: zxid, currentEpoch: epoch } = state;
+  // An Apache snapshot may end at counter 0, which is no txn.
+  if (leaderIsApache && counterOf(zxid) > 0) state.served = { zxid, epoch };
+}
+
+/** Records a loss if an Apache leader's history ends below a txn that this server has served. */
+export function noteHistoryEnd(state: PeerState, leader: Sid, end: Zxid): void {
+  if (state.apaches.has(leader) && state.served !== undefined && end < state.served.zxid) state.sawLossIn = state.currentEpoch;
+}
+
+/**
+ * Returns true if this server may have the last copy of committed txns. Once their leader writes
+ * again, no zxid reveals that a snapshot lacks them. So this server takes no snapshot until it has
+ * joined an epoch that continues its own log.
+ */
+export function holdsLostTxns({ sawLossIn, currentEpoch }: PeerState): boolean {
+  return sawLossIn === currentEpoch;
+}
+
+export function lostTxnsReason({ lastDelivered }: PeerState): string {
+  const fact = `SNAP would drop delivered txns up to ${formatZxid(lastDelivered)}, which an Apache leader has lost`;
+  return `${fact}: see "If Apache's servers lose writes" in docs/operating/from-apache.md`;
 }
 
 /** Returns true if Apache servers do not keep `candidate` from being elected. */

@@ -73,6 +73,10 @@ export interface PeerState {
    * them the txns that they lack, and then steps down.
    */
   offersHistory: boolean;
+  /** The last txn that this server has served under an Apache leader, and that leader's epoch. */
+  served: { readonly zxid: Zxid; readonly epoch: number } | undefined;
+  /** This server's currentEpoch when it last saw an Apache leader that lacks that txn. */
+  sawLossIn: number | undefined;
   /** The epoch in which this server needs a full snapshot, after a txn failed to apply; else 0. */
   renewsIn: number;
   /** The number of elections since this server last served. It sets the back-off. */
@@ -169,6 +173,8 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     suspects: new Map(),
     apaches: new Set(),
     offersHistory: false,
+    served: undefined,
+    sawLossIn: undefined,
     renewsIn: 0,
     failedTries: 0,
     resignations: 0,

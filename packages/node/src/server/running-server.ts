@@ -36,6 +36,7 @@ import type { ServerJoin } from './server-join.js';
 import { ownLibraries, type ServerLibraries } from './server-libraries.js';
 import { ServerPorts } from './server-ports.js';
 import { foundingOf, removeInitializeFile } from './store/founding.js';
+import { LastCopy } from './store/last-copy.js';
 import { ServerStore } from './store/server-store.js';
 import { sizesOf } from './store/store-files.js';
 
@@ -68,6 +69,7 @@ export class RunningServer {
   readonly #log: Logger;
   /** Undefined if the server has no port for metrics. */
   readonly #timings: ServerTimings | undefined;
+  readonly #lastCopy = new LastCopy();
   readonly #store: ServerStore;
   readonly #founding: FoundingOptions;
   readonly #adviceIfLost: string | undefined;
@@ -268,7 +270,8 @@ export class RunningServer {
     if (this.#config.memory !== true) await this.#saveSnapshot();
     // Each connection sends its pending replies and then closes.
     await this.#ports.closeClientPorts(() => this.#server.stop());
-    await awaitRelease(this.#store.released, { dataDir: this.#config.dataDir, log: this.#log });
+    const released = this.#lastCopy.saved.then(() => this.#store.released);
+    await awaitRelease(released, { dataDir: this.#config.dataDir, log: this.#log });
     await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);
     recordAudit(this.#config, this.#log, [{ operation: 'serverStop', result: 'success' }]);
     this.#log.info({ sid: this.sid }, 'closed');
@@ -298,8 +301,9 @@ export class RunningServer {
   }
 
   #coreOptions(transport: Transport, { watch, tokens, hasVolatileTxns }: EarlyParts): ServerOptions {
+    const configured = coreOptionsOf(this.#config, this.#log);
     return {
-      ...coreOptionsOf(this.#config, this.#log),
+      ...configured,
       transport,
       storage: this.#store.storage,
       clock: this.#clock,
@@ -313,6 +317,10 @@ export class RunningServer {
       onConfig: (config) => {
         this.#noteConfig();
         this.#config.onConfig?.(config);
+      },
+      onRejection: (rejection) => {
+        configured.onRejection?.(rejection);
+        this.#lastCopy.saveIfNeeded(this.#server, this.#config.dataDir, this.#log);
       },
       onReadOnly: () => this.#onStatus(),
       onDiskTrouble: () => {

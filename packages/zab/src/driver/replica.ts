@@ -10,6 +10,7 @@
 
 import type { Clock, Timer } from '@quorate/ports';
 import { checkFunction, counterOf, Fifo, unreachable, type Zxid } from '@quorate/protocol/internal';
+import { holdsLostTxns } from '../apache-policy.js';
 import type { Application, Status } from '../application.js';
 import { checkMs } from '../disk/checks.js';
 import type { DiskTrouble } from '../disk/disk-trouble.js';
@@ -193,6 +194,11 @@ export class Replica {
   /** @internal The connected learners; undefined unless this server is the serving leader. */
   get learners(): Leading['progress'] | undefined {
     return this.#leading?.progress;
+  }
+
+  /** @internal True if an Apache leader has lost txns that this server has delivered. */
+  get holdsLostTxns(): boolean {
+    return this.#peer !== undefined && holdsLostTxns(this.#peer.state);
   }
 
   /** @internal True if `handOver()` would begin. */

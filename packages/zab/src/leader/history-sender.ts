@@ -6,13 +6,14 @@
  * the same step, so the learner misses no proposal or commit.
  */
 import { assert, type Zxid } from '@quorate/protocol';
+import * as apache from '../apache-policy.js';
 import { STALL_CHECKS } from '../disk/checks.js';
 import type { Input } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import type { Message } from '../messages.js';
 import type { RoleHost } from '../role.js';
 import type { Learner } from './learners.js';
-import { planSync } from './sync-plan.js';
+import { planApacheSync, planSync, type SyncPlan } from './sync-plan.js';
 import type { Term } from './term.js';
 
 /** The maximum payload size of one piece of the in-memory log. A single txn may be larger. */
@@ -32,8 +33,20 @@ export class HistorySender {
     assert(learner.stage === 'PROMISED', 'a learner gets the history only after its promise');
     learner.hasSyncPlan = false;
     learner.restores = false;
+    if (!apache.canServeAsLearner(this.#peer, learner.sid)) return this.#beginForApache(learner);
     if (learner.lastZxid < this.#peer.state.outdatedThrough) return this.#beginSnapshot(learner);
-    const plan = planSync(this.#peer.state.log, learner.lastZxid);
+    this.#beginPlan(learner, planSync(this.#peer.state.log, learner.lastZxid));
+  }
+
+  /** Sends the history only if an Apache server is to lead next. Each try may cost a snapshot. */
+  #beginForApache(learner: Learner): void {
+    const { log, offersHistory } = this.#peer.state;
+    if (this.#term.state.established)
+      this.#term.dismiss(learner, `server ${learner.sid} is Apache's and cannot follow this server: stop it, or replace it by Quorate`);
+    else if (offersHistory) this.#beginPlan(learner, planApacheSync(log, learner.lastZxid));
+  }
+
+  #beginPlan(learner: Learner, plan: SyncPlan): void {
     if (plan.mode === 'SNAP') return this.#beginSnapshot(learner);
     learner.stage = 'LOG';
     learner.sent = plan.from;

@@ -34,3 +34,15 @@ export function planSync(log: Log, learnerLastZxid: Zxid): SyncPlan {
   if (last !== undefined && last < learnerLastZxid && counterOf(last) > 0) return { mode: 'TRUNC', from: last };
   return { mode: 'SNAP' };
 }
+
+/**
+ * Chooses a plan for an Apache follower, which stores txns safely only after SNAP (class
+ * `ApacheLearner`). SNAP leaves its log in place, and a restart replays all that is above the
+ * snapshot. So a follower that is ahead gets TRUNC, also across epochs: it has a txn of an
+ * established epoch, and a leader without such a txn has just the history with which that began.
+ */
+export function planApacheSync({ lastZxid }: Log, learnerLastZxid: Zxid): SyncPlan {
+  if (learnerLastZxid === lastZxid) return { mode: 'DIFF', from: lastZxid };
+  const areTxns = counterOf(lastZxid) > 0 && counterOf(learnerLastZxid) > 0;
+  return learnerLastZxid > lastZxid && areTxns ? { mode: 'TRUNC', from: lastZxid } : { mode: 'SNAP' };
+}

@@ -103,6 +103,7 @@ export class Following implements Role {
   }
 
   leave(): void {
+    if (this.state.serving) apache.noteServed(this.#peer.state, this.state);
     this.#peer.cancelTimer('init');
     this.#peer.cancelTimer('tick');
     this.#peer.effects.push({ type: 'closeToLeader', channel: this.state.channel, reason: this.state.rejection });
@@ -202,8 +203,10 @@ export class Following implements Role {
     if (this.#hasAbandonedId) return this.#adoptId();
     this.state.hasSyncPlan = true;
     if (message.type === 'SNAP') {
+      if (apache.holdsLostTxns(this.#peer.state)) return this.#reject(apache.lostTxnsReason(this.#peer.state));
       this.state.replacement = beginReplacement(message.zxid);
     } else if (message.type === 'TRUNC') {
+      apache.noteHistoryEnd(this.#peer.state, this.#leader, message.zxid);
       // A leader that has the committed history never truncates to an unknown zxid, or below a
       // delivered txn.
       if (!log.contains(message.zxid)) return this.#reject(`TRUNC names ${formatZxid(message.zxid)}, which is not in the log`);
@@ -266,6 +269,8 @@ export class Following implements Role {
     if (epoch !== this.state.epoch) return this.#reject(`NEWLEADER names epoch ${epoch}, but LEADERINFO named ${this.state.epoch}`);
     if (replacement !== undefined) {
       const { zxid, pieces, log, lastCommitted } = replacement;
+      apache.noteHistoryEnd(this.#peer.state, this.#leader, log.lastZxid);
+      if (apache.holdsLostTxns(this.#peer.state)) return this.#reject(apache.lostTxnsReason(this.#peer.state));
       this.state.replacement = undefined;
       this.#peer.replaceHistory({ zxid, pieces }, log.runs(log.base, log.lastZxid));
       this.#peer.commit(lastCommitted);

@@ -92,23 +92,35 @@ const following = (): Meeting => {
   return meeting;
 };
 
-test('txns are sent singly, and ACK(NEWLEADER) is withheld until all of them and UPTODATE are acknowledged', () => {
+test('every txn after a snapshot is committed before NEWLEADER, and the follower is never told to serve', () => {
   const meeting = following();
   expect(meeting.heard).toEqual([
     { type: 'FOLLOWERINFO', acceptedEpoch: 4, ensembleId: '' },
     { type: 'ACKEPOCH', currentEpoch: 4, lastZxid: makeZxid(4, 1) },
   ]);
-  meeting.lead({ type: 'PING', round: 1, payload: hex() }, { type: 'DIFF' }, run(2, 7, 8));
-  meeting.lead({ type: 'COMMIT', zxid: makeZxid(4, 3) }, { type: 'NEWLEADER', epoch: 5 });
-  expect(meeting.takePackets()).toEqual(['DIFF 0', 'PROPOSAL 400000002 aa07', 'PROPOSAL 400000003 aa08', 'NEWLEADER 500000000']);
-  meeting.say('ACK', makeZxid(4, 2));
-  meeting.say('ACK', makeZxid(5, 0));
-  expect(meeting.takePackets()).toEqual([]);
+  meeting.lead({ type: 'SNAP', zxid: makeZxid(4, 1) }, { type: 'PIECE', bytes: hex('01'), last: true });
+  meeting.queue.take(meeting.queue.length);
+  meeting.lead({ type: 'PING', round: 1, payload: hex() }, run(2, 7, 8));
+  meeting.lead({ type: 'COMMIT', zxid: makeZxid(4, 2) }, { type: 'NEWLEADER', epoch: 5 });
+  expect(meeting.takePackets()).toEqual([
+    'PROPOSAL 400000002 aa07',
+    'COMMIT 400000002',
+    'PROPOSAL 400000003 aa08',
+    'COMMIT 400000003',
+    'NEWLEADER 500000000',
+  ]);
   meeting.say('ACK', makeZxid(4, 3));
-  expect(meeting.takePackets()).toEqual(['UPTODATE 500000000']);
   expect(meeting.heard).toHaveLength(2);
   meeting.say('ACK', makeZxid(5, 0));
   expect(meeting.heard.slice(2)).toEqual([{ type: 'ACK', zxid: makeZxid(5, 0) }]);
+  expect(meeting.takePackets()).toEqual([]);
+});
+
+test.each<Message>([{ type: 'DIFF' }, { type: 'TRUNC', zxid: makeZxid(4, 1) }])('no txn and no NEWLEADER follow $type', (plan) => {
+  const meeting = following();
+  meeting.lead(plan, run(2, 7), { type: 'NEWLEADER', epoch: 5 });
+  expect(meeting.takePackets().join()).not.toMatch(/PROPOSAL|NEWLEADER/);
+  expect(meeting.violations).toMatchObject([{ message: expect.stringContaining('election ports') }]);
 });
 
 test("a snapshot is sent in Apache's format, and later messages wait for it", () => {

@@ -3,17 +3,16 @@
  * `Learner.syncWithLeader`). The leader only transfers its history, and steps down once a quorum
  * has it.
  *
- * An Apache follower logs the proposals of a DIFF after NEWLEADER, and acknowledges each once it is
- * on disk. Its ACK(NEWLEADER) does not wait for them (ZOOKEEPER-4646). So that ACK is withheld from
- * the core until all proposals are acknowledged. No COMMIT is sent, so the follower never shows a
- * client a txn that a quorum may lack.
+ * A follower must store the history before it raises its epoch, or it could win an election without
+ * that history. After DIFF or TRUNC, 3.8.0 raises the epoch first (ZOOKEEPER-4643, 4646). After
+ * SNAP, both 3.8.0 and 3.9.4 apply each committed txn, flush a snapshot of the result, and only
+ * then raise the epoch. So txns follow only a snapshot, each with a COMMIT.
  *
- * The follower votes with these txns in its next election only if it has served
- * (`ZooKeeperServer.canShutdown`). So it is also sent UPTODATE, and the channel stays open until it
- * has acknowledged that.
+ * A quorum may still lack these txns. No client sees them, because UPTODATE is never sent
+ * (docs/decisions/a-history-for-apaches.md).
  */
-import { counterOf, JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
-import { lastZxidOf } from '../../log.js';
+import { JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
+import type { Run } from '../../log.js';
 import type { Message } from '../../messages.js';
 import type { PacketLink } from './packet-link.js';
 import { NO_IDS, PacketType, type QuorumPacket } from './zookeeper-packet.js';
@@ -27,16 +26,13 @@ export interface ApacheLearnerOptions {
 }
 
 const NONE = -1 as Zxid;
+const CANNOT_FOLLOW = 'cannot follow this server, which leads without it';
 
 export class ApacheLearner {
   readonly #options: ApacheLearnerOptions;
   /** The zxid of NEWLEADER, once it has been sent. */
   #newLeader = NONE;
-  #lastProposed = NONE;
-  /** The last handshake message that the follower has acknowledged. */
-  #stage: 'JOINING' | 'NEWLEADER' | 'UPTODATE' = 'JOINING';
-  #lastAcked = NONE;
-  #toldToServe = false;
+  #hasSentSnapshot = false;
   /** The pieces of this server's snapshot collected so far. */
   #snapshot: { readonly zxid: Zxid; readonly pieces: Uint8Array[] } | undefined;
   /** The messages queued behind the snapshot being sent. */
@@ -56,13 +52,8 @@ export class ApacheLearner {
         return this.#send(PacketType.DIFF, makeZxid(0, 0));
       case 'TRUNC':
         return this.#send(PacketType.TRUNC, message.zxid);
-      case 'PROPOSAL': {
-        const { zxid, payloads } = message.run;
-        const { txnForApache = (payload: Uint8Array) => payload } = this.#options.payloads;
-        payloads.forEach((payload, i) => this.#send(PacketType.PROPOSAL, (zxid + i) as Zxid, txnForApache(payload)));
-        this.#lastProposed = lastZxidOf(message.run);
-        return;
-      }
+      case 'PROPOSAL':
+        return this.#sendTxns(message.run);
       case 'NEWLEADER':
         this.#newLeader = makeZxid(message.epoch, 0);
         return this.#send(PacketType.NEWLEADER, this.#newLeader);
@@ -74,10 +65,21 @@ export class ApacheLearner {
         if (message.last) this.#beginSnapshot();
         return;
       case 'UPTODATE':
-        return this.#fail('cannot follow this server, which leads without it');
+        return this.#fail(CANNOT_FOLLOW);
       default:
         // An Apache follower fails on a heartbeat before its history. It needs no other message.
         return;
+    }
+  }
+
+  #sendTxns({ zxid, payloads }: Run): void {
+    if (this.#newLeader !== NONE) return this.#fail(CANNOT_FOLLOW);
+    // The core recognizes an Apache server only by its vote, which may not have arrived.
+    if (!this.#hasSentSnapshot) return this.#fail('gets no txns until its vote has arrived: check the election ports');
+    const { txnForApache = (payload: Uint8Array) => payload } = this.#options.payloads;
+    for (const [i, payload] of payloads.entries()) {
+      this.#send(PacketType.PROPOSAL, (zxid + i) as Zxid, txnForApache(payload));
+      this.#send(PacketType.COMMIT, (zxid + i) as Zxid);
     }
   }
 
@@ -88,6 +90,7 @@ export class ApacheLearner {
     this.#snapshot = undefined;
     if (payloads.snapshotForApache === undefined) return this.#fail('needs a snapshot in a format that is not known here');
     this.#send(PacketType.SNAP, zxid);
+    this.#hasSentSnapshot = true;
     this.#waiting = [];
     this.#sendSnapshot(payloads.snapshotForApache(pieces, zxid)[Symbol.iterator]());
   }
@@ -119,12 +122,7 @@ export class ApacheLearner {
 
   #onAck(zxid: Zxid): void {
     if (this.#newLeader === NONE) throw new ProtocolError('BAD_VALUE', 'the follower sent ACK before it was sent NEWLEADER');
-    if (counterOf(zxid) > 0) this.#lastAcked = zxid;
-    else this.#stage = this.#toldToServe ? 'UPTODATE' : 'NEWLEADER';
-    if (this.#stage === 'UPTODATE') return this.#options.onMessage({ type: 'ACK', zxid: this.#newLeader });
-    if (this.#stage === 'JOINING' || this.#toldToServe || this.#lastAcked < this.#lastProposed) return;
-    this.#toldToServe = true;
-    this.#send(PacketType.UPTODATE, this.#newLeader);
+    if (zxid === this.#newLeader) this.#options.onMessage({ type: 'ACK', zxid });
   }
 
   #send(type: number, zxid: Zxid, data: Uint8Array | null = null): void {

@@ -12,7 +12,7 @@ export interface ZookeeperPayloads {
   txnForApache?(payload: Uint8Array): Uint8Array;
   /**
    * Converts a snapshot into pieces in Apache's format: sessions, ACL lists and znodes. Without
-   * this method, an Apache follower that needs a snapshot is refused.
+   * this method, an Apache follower that lacks any txn is refused.
    *
    * @param zxid the last txn that the snapshot includes.
    */

@@ -59,6 +59,18 @@ with_namespaces() {
   fi
 }
 
+# Runs a command with the jars of ZOOKEEPER_3_9_CLASSPATH, or else with those from conda-forge.
+with_apache_3_9() {
+  if [[ -n ${ZOOKEEPER_3_9_CLASSPATH:-} ]]; then
+    ZOOKEEPER_CLASSPATH=$ZOOKEEPER_3_9_CLASSPATH "$@"
+  elif command -v micromamba >/dev/null; then
+    step bash .ci/apache-3.9.sh "$work/apache-3.9"
+    ZOOKEEPER_CLASSPATH="$work/apache-3.9/*" "$@"
+  else
+    echo "left out, because Apache 3.9 needs micromamba or ZOOKEEPER_3_9_CLASSPATH: $*" >>"$work/stages"
+  fi
+}
+
 debian() {
   local packages
   read -ra packages <<<"$(sed 's/#.*//' .ci/debian-packages | xargs)"

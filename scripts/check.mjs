@@ -83,6 +83,7 @@ const GROUPS = {
   "Beside Apache ZooKeeper and other makers' clients": {
     differential: { shows: "random histories get Apache's answers", needs: `unless --model: ${APACHE}` },
     mixed: { shows: 'a Quorate server works among Apache servers', needs: APACHE },
+    history: { shows: 'writes that only a Quorate server has reach Apache servers, also through crashes', needs: APACHE },
     moves: { shows: 'a tree moves from Apache to Quorate and back unchanged', needs: APACHE },
     sasl: {
       shows: 'logins by Kerberos and DIGEST-MD5 work as they do with Apache',

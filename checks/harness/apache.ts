@@ -1,6 +1,6 @@
 /**
- * Runs Debian's Apache ZooKeeper (`zookeeper`, 3.8.0), standalone or as an ensemble, on 127.0.0.1
- * and in a temporary folder.
+ * Runs Apache ZooKeeper, standalone or as an ensemble, on 127.0.0.1 and in a temporary folder. It
+ * is Debian's (`zookeeper`, 3.8.0), unless ZOOKEEPER_CLASSPATH names the jars of another version.
  */
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -18,17 +18,31 @@ import {
 import { type Started, tcpWay } from './way.ts';
 
 /** Debian's jar. Its manifest names the libraries that it needs. */
-export const JAR = '/usr/share/java/zookeeper.jar';
+const JAR = '/usr/share/java/zookeeper.jar';
+const { ZOOKEEPER_CLASSPATH = '' } = process.env;
+
+export const CLASS_PATH = classPathWith();
 /** TLS needs Netty, and the manifest of Debian's jar omits some of its parts. */
-export const TLS_CLASS_PATH = [
-  JAR,
-  ...['codec', 'resolver', 'transport-native-unix-common'].map((part) => `/usr/share/java/netty-${part}.jar`),
-].join(':');
+export const TLS_CLASS_PATH = classPathWith('netty-codec', 'netty-resolver', 'netty-transport-native-unix-common');
+export const LOGGING_CLASS_PATH = classPathWith('slf4j-simple');
 /** Options for a JVM that starts quickly, and shares a machine with others. */
 export const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
+/** Returns the chosen class path, or else Debian's jar and these libraries of Debian. */
+function classPathWith(...libraries: readonly string[]): string {
+  return ZOOKEEPER_CLASSPATH || [JAR, ...libraries.map((name) => `/usr/share/java/${name}.jar`)].join(':');
+}
+
+/** @throws RangeError if there are no jars of Apache ZooKeeper. */
+export function requireApache(): void {
+  if (CLASS_PATH.split(':').some((entry) => existsSync(entry.replace(/\*$/, '')))) return;
+  throw new RangeError(
+    `there is no ${CLASS_PATH}: install Debian's zookeeper and default-jre-headless, or name other jars in ZOOKEEPER_CLASSPATH`,
+  );
+}
+
 /** Returns the command line of a server. */
-export function apacheCommand(file: string, java: readonly string[], { isStandalone = false, classPath = JAR } = {}): string[] {
+export function apacheCommand(file: string, java: readonly string[], { isStandalone = false, classPath = CLASS_PATH } = {}): string[] {
   const main = isStandalone ? 'ZooKeeperServerMain' : 'quorum.QuorumPeerMain';
   return ['java', ...java, '-cp', classPath, `org.apache.zookeeper.server.${main}`, file];
 }
@@ -65,7 +79,7 @@ const SETTINGS = [
 
 /** Starts servers in a new folder below `under`, and resolves when all of them serve. */
 export async function startApache(servers: number, under = tmpdir()): Promise<StartedApache> {
-  if (!existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
+  requireApache();
   const folder = await mkdtemp(join(under, 'quorate-apache-'));
   const places = await choosePlaces(servers, folder);
   const ensemble = servers > 1 ? [`initLimit=${PEER_LIMIT_TICKS}`, `syncLimit=${PEER_LIMIT_TICKS}`, ...places.map(serverLine)] : [];

@@ -1,8 +1,7 @@
 /** The servers that are compared. Each runs with its default settings. */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { apacheCommand, JAR } from '../../../checks/harness/apache.ts';
+import { apacheCommand, requireApache } from '../../../checks/harness/apache.ts';
 import { clientLines, type Place, serverLine, srvr, writeZooCfg } from '../../../checks/harness/server-process.ts';
 import { type Build, buildOf, WORKING_TREE } from './builds.js';
 import type { Launcher, Setup } from './cluster.js';
@@ -53,7 +52,7 @@ export function quorateAt(commit: string): Contestant {
 }
 
 export function apache(): Contestant {
-  if (!existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
+  requireApache();
   return {
     name: 'ZooKeeper',
     protocol: 'zookeeper',

@@ -1,7 +1,7 @@
 /**
- * `npm run check mixed` runs a Quorate server in an ensemble with two Apache ZooKeeper 3.8 servers
+ * `npm run check mixed` runs a Quorate server in an ensemble with two Apache ZooKeeper servers
  * (docs/decisions/peers-in-zookeepers-bytes.md). Its tree must match Apache's log by digest.
- * Needs Debian's zookeeper and default-jre-headless, and about two minutes.
+ * Needs Debian's zookeeper and default-jre-headless, or ZOOKEEPER_CLASSPATH, and two minutes.
  *
  *     --only greatest     our server has the greatest sid
  *     --only least        it has the least sid
@@ -12,6 +12,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { Sid } from '@quorate/zab';
+import { requireApache } from '../../harness/apache.ts';
 import { inTemporaryFolder } from '../../harness/bundle.ts';
 import { command } from '../../harness/command-line.ts';
 import { chooseMixed, Ours, Theirs } from '../../harness/mixed-ensemble.ts';
@@ -70,6 +71,7 @@ async function main(): Promise<boolean> {
   const { values } = parseArgs({ options: { only: { type: 'string' } } });
   const { only } = values;
   if (only !== undefined && !(only in CASTS)) throw new RangeError(`--only is one of ${Object.keys(CASTS).join(', ')}, not "${only}"`);
+  requireApache();
   let good = true;
   for (const [name, cast] of Object.entries(CASTS)) if (only === undefined || only === name) good = (await run(name, cast)) && good;
   return good;

@@ -5,7 +5,7 @@ import type { Client } from '@quorate/client';
 import { connect } from '@quorate/node';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
-import { apacheCommand, JAR, JVM as QUICK_JVM } from '../../harness/apache.ts';
+import { apacheCommand, LOGGING_CLASS_PATH, JVM as QUICK_JVM } from '../../harness/apache.ts';
 import { freePorts } from '../../harness/free-ports.ts';
 import { ServerProcess, serverLine, writeZooCfg } from '../../harness/server-process.ts';
 import { SUPER_DIGEST, SUPER_PROOF } from '../../harness/settings.ts';
@@ -28,6 +28,7 @@ export const JVM = ['-Xmx200m', ...QUICK_JVM];
 /** The number of txns that an Apache leader keeps for a DIFF. */
 export const DIFF_TXNS_MAX = 3_000;
 const APACHE_PROPERTIES = [
+  '-Dlog4j2.level=INFO',
   '-Dzookeeper.snapshotSizeFactor=-1',
   `-Dzookeeper.commitLogCount=${DIFF_TXNS_MAX}`,
   '-Dzookeeper.fastleader.maxNotificationInterval=400',
@@ -59,7 +60,7 @@ export class Member extends ServerProcess {
     ]);
     const forLogins = logins === undefined ? [] : [`-Djava.security.auth.login.config=${logins.jaas}`, ...logins.java];
     const java = apacheCommand(file, [...JVM, ...APACHE_PROPERTIES, ...forLogins], {
-      classPath: `${JAR}:/usr/share/java/slf4j-simple.jar`,
+      classPath: LOGGING_CLASS_PATH,
     });
     this.command = this.maker === 'Apache' ? java : [process.execPath, program, 'serve', file, ...(logins ? ['--jaas', logins.jaas] : [])];
   }

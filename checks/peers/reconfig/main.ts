@@ -12,9 +12,8 @@
  * `--only` may be repeated. `--only turnover --ours` needs no Java.
  * Exits with 1 if a part fails, and with 2 if it cannot start.
  */
-import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { JAR } from '../../harness/apache.ts';
+import { requireApache } from '../../harness/apache.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command, whole } from '../../harness/command-line.ts';
 import { PROGRAM } from '../../harness/quorate.ts';
@@ -34,7 +33,7 @@ async function main(): Promise<boolean> {
   const tickTimeMs = whole('tick', tick, 50);
   for (const name of only) if (!names.includes(name)) throw new RangeError(`--only is one of ${names.join(', ')}, not "${name}"`);
   const needsJava = !ours || only.some((name) => name !== 'turnover');
-  if (needsJava && !existsSync(JAR)) throw new RangeError(`there is no ${JAR}: install Debian's zookeeper and default-jre-headless`);
+  if (needsJava) requireApache();
   return inTemporaryFolder(async (folder) => {
     const setup = { program: await bundle(PROGRAM, { folder }), folder, tickTimeMs };
     let good = true;

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pick, type Random, randomBelow, SeededRandom } from '@quorate/ports/internal';
 import { parseAuthToLocal, shortName } from '../../../packages/server/src/access/auth-to-local.ts';
-import { JAR, JVM } from '../../harness/apache.ts';
+import { CLASS_PATH, JVM } from '../../harness/apache.ts';
 import { test } from './fixtures.ts';
 
 /** Among them are the long s, the Kelvin sign, two Turkish i, and blanks and line ends. */
@@ -23,7 +23,7 @@ test('random rules give the same name, unless we refuse them', ({ kdc, folder })
   }));
   const file = join(folder, 'cases');
   writeFileSync(file, cases.map(({ rule, primary }) => `${rule}\t${primary}@R\n`).join(''));
-  const java = [...JVM, kdc.javaOption, '-cp', JAR, join(import.meta.dirname, 'ShortNames.java'), file];
+  const java = [...JVM, kdc.javaOption, '-cp', CLASS_PATH, join(import.meta.dirname, 'ShortNames.java'), file];
   const theirs = execFileSync('java', java, { encoding: 'utf8', maxBuffer: 2 ** 28 }).split('\n');
   let changed = 0;
   for (const [index, { rule, primary }] of cases.entries()) {

@@ -1,0 +1,57 @@
+/** An ensemble of processes on files: one of Quorate, and the others of Apache. */
+import { apacheCommand, JVM } from '../../harness/apache.ts';
+import { ask } from '../../harness/ask.ts';
+import { inTemporaryFolder } from '../../harness/bundle.ts';
+import { choosePlaces, clientLines, ServerProcess, serverLine, writeZooCfg } from '../../harness/server-process.ts';
+
+export interface Ensemble {
+  readonly ours: ServerProcess;
+  /** The first leader. */
+  readonly leader: ServerProcess;
+  /** The other Apache servers. */
+  readonly followers: readonly [ServerProcess, ...ServerProcess[]];
+  readonly all: readonly ServerProcess[];
+}
+
+const SETTINGS = ['tickTime=1000', 'initLimit=15', 'syncLimit=10', 'admin.enableServer=false'];
+const JAVA = [
+  ...['-Xmx128m', ...JVM, '-Dzookeeper.fastleader.maxNotificationInterval=400'],
+  // Such small logs make a small tree behave like a large one, which needs the next setting.
+  '-Dzookeeper.preAllocSize=16',
+  '-Dzookeeper.snapshotSizeFactor=-1',
+];
+
+/** Runs a trial on a new ensemble, and returns Apache's version. */
+export function withEnsemble(program: string, voters: number, play: (ensemble: Ensemble) => Promise<void>): Promise<string | undefined> {
+  return inTemporaryFolder(async (folder) => {
+    const places = await choosePlaces(voters, folder);
+    const all = places.map((place) => {
+      const file = writeZooCfg(place, [...SETTINGS, ...clientLines(place), ...places.map(serverLine)]);
+      return new ServerProcess(place, place.sid === 1 ? [process.execPath, program, 'serve', file] : apacheCommand(file, JAVA));
+    });
+    const [ours, ...theirs] = all as [ServerProcess, ...ServerProcess[]];
+    try {
+      const leader = theirs[(await start(theirs)).indexOf('leader')] as ServerProcess;
+      const followers = theirs.filter((server) => server !== leader) as [ServerProcess, ...ServerProcess[]];
+      const version = /version: ([\d.]+)/.exec(await ask(leader.address, 'srvr'))?.[1];
+      await ours.start();
+      await play({ ours, leader, followers, all });
+      return version;
+    } catch (error) {
+      console.error(ours.logTail);
+      throw error;
+    } finally {
+      await kill(all);
+    }
+  });
+}
+
+/** Starts the servers that do not run, and returns the modes of all once they serve. */
+export function start(servers: readonly ServerProcess[]): Promise<(string | undefined)[]> {
+  for (const server of servers) if (!server.isStarted) server.launch();
+  return Promise.all(servers.map((server) => server.serving()));
+}
+
+export async function kill(servers: readonly ServerProcess[]): Promise<void> {
+  await Promise.all(servers.map((server) => server.kill()));
+}

@@ -22,11 +22,11 @@ export class LastCopy {
     const { sid, lastZxid } = server;
     if (!server.holdsLostTxns || lastZxid === this.#zxid) return;
     this.#zxid = lastZxid;
-    if (dataDir === undefined) return log.error({ sid }, `${LOSS}. It has them only in memory: ${GUIDE}`);
+    if (dataDir === undefined) return log.warn({ sid }, `${LOSS}. It has them only in memory: ${GUIDE}`);
     const file = join(dataDir, `lost-writes-${formatZxid(lastZxid)}.backup`);
     this.saved = saveBackup(file, writeBackup(lastZxid, server.snapshot()), undefined).then(
-      () => log.error({ sid, file }, `${LOSS}. It has saved its tree in ${file}: ${GUIDE}`),
-      (err: unknown) => log.error({ sid, err }, `${LOSS}. It cannot save a backup, so copy ${dataDir} before a restart: ${GUIDE}`),
+      () => log.warn({ sid }, `${LOSS}. It has saved its tree in ${file}: ${GUIDE}`),
+      (err: unknown) => log.warn({ sid, err }, `${LOSS}. It cannot save a backup, so copy ${dataDir} before a restart: ${GUIDE}`),
     );
   }
 }

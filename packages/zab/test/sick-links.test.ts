@@ -88,12 +88,15 @@ describe('Rule 54: a follower that alone misses its leader is sick', () => {
 });
 
 describe('Rule 55: a learner behind a narrow link is sick', () => {
-  describe.each([1, 4])('server %d', (sid) => {
-    test.each([55, 200, 2_000])('before its data is 10 s old, if a txn takes %d ms, and until it has caught up', (txnMs) => {
+  describe.each([
+    ['a follower', 10_000, 1],
+    ['an observer', 15_000, 4],
+  ])('%s, before its data is %d ms old', (_, ageMsMax, sid) => {
+    test.each([55, 200, 2_000])('if a txn takes %d ms, and until it has caught up', (txnMs) => {
       const ensemble = new TimedEnsemble(WITH_OBSERVER);
       ensemble.write(1_000);
       ensemble.server(sid).txnMs = txnMs;
-      expect(stalestMs(ensemble, sid, 120_000)).toBeLessThan(10_000);
+      expect(stalestMs(ensemble, sid, 150_000)).toBeLessThan(ageMsMax);
       expect(ensemble.replica(sid).status.serving).toBe(false);
       ensemble.server(sid).txnMs = 0;
       ensemble.clock.advance(4_000);
@@ -103,9 +106,13 @@ describe('Rule 55: a learner behind a narrow link is sick', () => {
 
   test('also after it has rejoined', () => {
     const ensemble = new TimedEnsemble();
-    ensemble.server(1).txnMs = 200;
+    ensemble.server(1).txnMs = 1_000;
     ensemble.write(10_000);
+    // Txns pile up before UPTODATE while the learner stores the snapshot.
+    ensemble.stall(1, 500);
     ensemble.replica(1).renew();
+    ensemble.write(1_500);
+    ensemble.stall(1, 0);
     expect(stalestMs(ensemble, 1, 60_000)).toBeLessThan(10_000);
   });
 
@@ -119,9 +126,19 @@ describe('Rule 55: a learner behind a narrow link is sick', () => {
 
   test('but not if its SYNC waits for the disks of the quorum', () => {
     const ensemble = new TimedEnsemble();
-    for (const sid of ensemble.sids) ensemble.stall(sid, 15_000);
+    ensemble.drops = ({ state }) => state === 'OBSERVING';
+    for (const sid of [1, 2]) ensemble.stall(sid, 30_000);
     ensemble.write(25_000);
     expect(ensemble.serving).toEqual([1, 2, 3]);
+  });
+
+  test('and a burst that fills the links of all voters makes nobody sick', () => {
+    const ensemble = new TimedEnsemble(WITH_OBSERVER);
+    for (const sid of [1, 2]) ensemble.server(sid).txnMs = 100;
+    for (let ms = 0; ms < 20_000; ms += 100) {
+      ensemble.write(100, { everyMs: ms < 4_000 ? 50 : 100 });
+      expect(ensemble.serving).toEqual([1, 2, 3, 4]);
+    }
   });
 
   test('and the application gets the replies to its own syncs only', () => {

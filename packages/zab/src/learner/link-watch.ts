@@ -82,6 +82,8 @@ export class LinkWatch {
     state.unanswered = Math.max(0, state.unanswered - 1);
     if (trip === undefined || trip.repliesAhead-- > 0) return undefined;
     state.trip = undefined;
+    // A link that was nearly too slow is probed again without a pause.
+    if (trip.overdue > 0) return trip;
     state.hasNewTxns = false;
     state.untimedHalfTicks = 0;
     return trip;
@@ -95,7 +97,15 @@ export class LinkWatch {
     disk.wake();
     if (++trip.age === STALL_CHECKS) trip.stalledAt = state.log.lastZxid;
     if (trip.stalledAt !== undefined && state.lastCommitted > trip.stalledAt) trip.overdue++;
-    // If the quorum's links are as slow, commits take long too. That excuses only so much.
-    return trip.overdue >= OVERDUE_CHECKS_MAX && trip.age > Math.min(disk.commits.excusedWait, HANG_CHECKS);
+    return trip.overdue >= OVERDUE_CHECKS_MAX && trip.age > this.#excusedAge;
+  }
+
+  /**
+   * The age that slow links of the whole quorum may explain. An observer gets a txn only at its
+   * commit, so it cannot tell how long the quorum has taken, and assumes the most.
+   */
+  get #excusedAge(): number {
+    const { disk, participates } = this.#peer;
+    return participates ? Math.min(disk.commits.excusedWait, HANG_CHECKS) : HANG_CHECKS;
   }
 }

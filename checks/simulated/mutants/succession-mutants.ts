@@ -4,16 +4,19 @@
  */
 import type { Mutant } from '../../harness/mutant.ts';
 
+const CANDIDATES = 'packages/zab/src/election/candidates.ts';
 const CONFIG = 'packages/zab/src/membership/config.ts';
 const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
 const FOLLOWING = 'packages/zab/src/learner/following.ts';
 const HISTORY_SENDER = 'packages/zab/src/leader/history-sender.ts';
+const LEADING = 'packages/zab/src/leader/leading.ts';
 const LEARNERS = 'packages/zab/src/leader/learners.ts';
 const LOOKING = 'packages/zab/src/election/looking.ts';
 const PEER = 'packages/zab/src/peer.ts';
 const PEER_STATE = 'packages/zab/src/peer-state.ts';
 const SUCCESSION = 'packages/zab/src/leader/succession.ts';
 const SYNC_PLAN = 'packages/zab/src/leader/sync-plan.ts';
+const TIMING = 'packages/zab/src/timing.ts';
 
 export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   // Voters and candidates
@@ -88,6 +91,76 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
         replace: '      void sid, left;\n',
       },
     ],
+  },
+  {
+    id: 'failed-leader-stands',
+    title: 'a leader that no quorum has joined stands again at once',
+    origin: 'this code',
+    rule: 56,
+    edits: [{ file: LEADING, find: 'if (!this.state.established) standBack', replace: 'if (this.state.epoch < 0) standBack' }],
+  },
+  {
+    id: 'unaware-leader-stands',
+    title: 'a server stands again although a voter has followed it in vain',
+    origin: 'this code',
+    rule: 56,
+    edits: [{ file: LOOKING, find: "?.info?.type === 'FOLLOWERINFO';", replace: "?.info?.type === 'OBSERVERINFO';" }],
+  },
+  {
+    id: 'minority-stands',
+    title: 'a candidate that hears only a minority keeps its votes',
+    origin: 'this code',
+    rule: 56,
+    edits: [{ file: CANDIDATES, find: 'heard.size > 0', replace: 'heard.size < 0' }],
+  },
+  {
+    id: 'stands-back-for-ever',
+    title: 'the only server with the newest history never stands again',
+    origin: 'this code',
+    rule: 56,
+    edits: [{ file: LOOKING, find: 'setbacks.standsBackFor--', replace: 'setbacks.standsBackFor++' }],
+  },
+  {
+    id: 'stands-back-for-anybody',
+    title: 'a server that stands back votes for an older history',
+    origin: 'this code',
+    rule: 56,
+    edits: [{ file: LOOKING, find: 'hasOlderHistory(vote, ownVote(this.#peer))', replace: 'hasOlderHistory(vote, vote)' }],
+  },
+  {
+    id: 'absent-candidate',
+    title: 'a voter follows a candidate whose own vote has not arrived',
+    origin: 'this code',
+    rule: 1,
+    edits: [{ file: LOOKING, find: '!supporters.has(this.state.vote.leader)', replace: 'supporters.size === 0' }],
+  },
+  {
+    id: 'voters-stay-away',
+    title: 'a voter does not follow its candidate unless it hears the other voters',
+    origin: 'this code',
+    rule: 3,
+    edits: [{ file: LOOKING, find: 'leader === this.state.vote.leader) return true;', replace: 'leader === 0) return true;' }],
+  },
+  {
+    id: 'rejoins-suspect',
+    title: 'a server returns at once to a leader that it has followed in vain',
+    origin: 'this code',
+    rule: 5,
+    edits: [{ file: LOOKING, find: 'state.setbacks.failures.has(leader)', replace: 'state.setbacks.failures.has(0)' }],
+  },
+  {
+    id: 'no-time-to-dial',
+    title: 'a leader with a short tick gives up before distant followers connect',
+    origin: 'this code',
+    rule: 22,
+    edits: [{ file: TIMING, find: 'DIAL_MS_MAX = 2_000', replace: 'DIAL_MS_MAX = 0' }],
+  },
+  {
+    id: 'long-hand-over',
+    title: 'the servers wait syncLimit for a successor that they cannot reach',
+    origin: 'this code',
+    rule: 22,
+    edits: [{ file: TIMING, find: 'failedTries === 0 ? dialTicksMax', replace: 'failedTries === 0 ? syncLimit' }],
   },
   // Lost stores
   {

@@ -22,9 +22,16 @@ const JOBS_MAX = 2;
 /** A test that is only slow must not seem to catch a mutant. */
 const TEST_MS_MAX = 150_000;
 const ROOT = resolve(import.meta.dirname, '../../..');
-const FILES_OF_RULES: readonly string[] = ['rules', 'replica', 'progress', 'reconfiguration', 'failover', 'sick-disks', 'sick-links'].map(
-  (name) => `packages/zab/test/${name}.test.ts`,
-);
+const FILES_OF_RULES: readonly string[] = [
+  'rules',
+  'replica',
+  'progress',
+  'reconfiguration',
+  'failover',
+  'bad-links',
+  'sick-disks',
+  'sick-links',
+].map((name) => `packages/zab/test/${name}.test.ts`);
 const CONDITIONS = ['@quorate/source'];
 
 /** Returns the numbers of the rules in docs/internals/zab.md. */

@@ -10,6 +10,7 @@
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import { beginDiskState, type DiskState } from './disk/disk-watch.js';
+import { noSetbacks, type Setbacks } from './election/setbacks.js';
 import { beginFounding, type FoundingState, grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
@@ -66,6 +67,7 @@ export interface PeerState {
    * serves, or has resent its vote this many more times (docs/decisions/suspects.md).
    */
   readonly suspects: Map<Sid, number>;
+  setbacks: Setbacks;
   /** The peers known to be Apache servers. */
   readonly apaches: Set<Sid>;
   /**
@@ -171,6 +173,7 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     hasBadLink: false,
     highestEpochSeen: 0,
     suspects: new Map(),
+    setbacks: noSetbacks(),
     apaches: new Set(),
     offersHistory: false,
     served: undefined,

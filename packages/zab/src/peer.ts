@@ -11,9 +11,10 @@ import { assert, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from './apache-policy.js';
 import type { Status } from './application.js';
 import { DiskWatch, isSlowNotice } from './disk/disk-watch.js';
-import type { NoLeaderReasons } from './election/attendance.js';
+import { type NoLeaderReasons, withFailedElections } from './election/attendance.js';
 import { ownVote } from './election/candidates.js';
 import { Looking } from './election/looking.js';
+import { noSetbacks, noteFailure } from './election/setbacks.js';
 import { empty } from './empty.js';
 import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
 import { type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
@@ -178,9 +179,9 @@ export class Peer implements RoleHost {
     return { isNew, ensembleId: mark?.ensembleId ?? '', currentEpoch: durable.currentEpoch, lastZxid: durable.lastZxid };
   }
 
-  /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
+  /** The reasons why no leader is found; undefined if one serves or it is too early to say. */
   get noLeaderReasons(): NoLeaderReasons | undefined {
-    return this.#role instanceof Looking ? this.#role.noLeaderReasons : undefined;
+    return this.#role instanceof Looking ? this.#role.noLeaderReasons : withFailedElections(undefined, this);
   }
 
   /** @deprecated Use `noLeaderReasons`. */
@@ -305,6 +306,7 @@ export class Peer implements RoleHost {
   #onNotification(from: Sid, notification: Notification): void {
     const { configs } = notification;
     apache.noteSender(this.state, from, notification);
+    this.state.setbacks.heardAt.set(from, this.state.failedTries);
     if (isSlowNotice(from, notification)) {
       if (from !== this.sid && !isForeign(this.state.ensembleId, configs?.ensembleId ?? '')) this.disk.noteSlowPeer(from);
       return;
@@ -338,8 +340,15 @@ export class Peer implements RoleHost {
 
   /** @param lostLeader the leader whose channel has closed, if it had begun to lead. */
   becomeLooking(lostLeader?: Sid): void {
+    const { leader } = this.#status;
+    if (leader !== undefined && !this.#hasServedInRole) noteFailure(this.state.setbacks, leader);
     if (this.#followsAnyFounding) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
     this.#become(Looking.begin(this, lostLeader));
+  }
+
+  get #hasServedInRole(): boolean {
+    const role = this.#role;
+    return role instanceof Leading ? role.state.established : role instanceof Following && role.state.serving;
   }
 
   /**
@@ -361,14 +370,10 @@ export class Peer implements RoleHost {
     this.#become(Leading.begin(this, vote, early));
   }
 
-  /**
-   * Leads or follows after a hand-over. The servers wait syncLimit for each other, longer than
-   * after an election: if they give up, clients with pending writes lose their connections.
-   */
+  /** Leads or follows after a hand-over. If that fails, an election follows. */
   acceptSuccessor(leader: Sid): void {
     if (leader === this.sid) this.becomeLeading(ownVote(this), new Map());
     else this.becomeFollowing({ leader, zxid: this.state.log.lastZxid, peerEpoch: this.state.currentEpoch });
-    this.setTimer('init', this.timing.syncLimit * this.timing.tickTimeMs);
   }
 
   /** Reports a role's status. A sick server does not serve, unless it has to lead. */
@@ -377,6 +382,7 @@ export class Peer implements RoleHost {
       this.state.failedTries = 0;
       this.state.resignations = 0;
       this.state.suspects.clear();
+      this.state.setbacks = noSetbacks();
       this.membership.settle();
       if (state === 'LEADING') this.state.hasBadLink = false;
     }

@@ -11,13 +11,22 @@ export interface Timing {
 /** The number of failed elections after which a new leader waits one tick longer. */
 const TRIES_PER_TICK = 4;
 
+/** The time for the handshakes of a new connection between continents: about five round trips. */
+const DIAL_MS_MAX = 2_000;
+
 /**
- * Returns how long an elected leader waits for a quorum to connect. One tick is normally enough,
- * because all servers decide at nearly the same time. After failed elections the wait grows up to
+ * Returns how long a new leader waits for a quorum to connect. One tick is normally enough, because
+ * all servers decide at nearly the same time. After failed elections the wait grows up to
  * initLimit, in case the network or the disks are slow.
+ *
+ * @param failedTries 0 after a hand-over, and 1 after the first election.
  */
-export function followersWaitMs({ tickTimeMs, initLimit }: Timing, failedTries: number): number {
-  return Math.min(initLimit, 1 + Math.floor(failedTries / TRIES_PER_TICK)) * tickTimeMs;
+export function followersWaitMs({ tickTimeMs, initLimit, syncLimit }: Timing, failedTries: number): number {
+  // A short tick does not make a distant follower's handshakes any quicker.
+  // A hand-over gets all of that time, because it has no second try.
+  const dialTicksMax = Math.min(syncLimit, DIAL_MS_MAX / tickTimeMs);
+  const dialTicks = failedTries === 0 ? dialTicksMax : Math.min(dialTicksMax, 1 + Math.ceil(failedTries / 2));
+  return Math.min(initLimit, Math.max(dialTicks, 1 + Math.floor(failedTries / TRIES_PER_TICK))) * tickTimeMs;
 }
 
 /**

@@ -108,7 +108,7 @@ describe('Rule 1', () => {
     (state) => {
       const ensemble = new TestEnsemble([1, 2, 3, 4, 5]);
       ensemble.start(1);
-      for (const from of [2, 3]) say(ensemble, from, 4);
+      for (const from of [3, 4]) say(ensemble, from, 4);
       expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
       // This is either a delayed older vote, or a decision that server 1 has not heard about.
       say(ensemble, 3, 3, state);

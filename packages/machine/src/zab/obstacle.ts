@@ -1,4 +1,4 @@
-import { diskObstacleOf, linkObstacleOf, type Replica } from '@quorate/zab/internal';
+import { describeFailedElections, diskObstacleOf, linkObstacleOf, type Replica } from '@quorate/zab/internal';
 import type { MemberHost } from './member-options.js';
 
 /** Returns the reason why a member does not serve, or undefined if it does. */
@@ -6,7 +6,8 @@ export function obstacleOf(replica: Replica, host: MemberHost | undefined): stri
   const { status, noLeaderReasons, config } = replica;
   const sickness = diskObstacleOf(replica) ?? linkObstacleOf(replica);
   if (sickness !== undefined || status.serving) return sickness;
-  if (status.leader !== undefined) return `leader ${status.leader} has not brought this replica up to date yet`;
+  const series = describeFailedElections(noLeaderReasons, (sid) => `replica ${sid}`);
+  if (status.leader !== undefined) return series ?? `leader ${status.leader} has not brought this replica up to date yet`;
   if (noLeaderReasons === undefined) return 'no leader is elected yet';
   const reasons = [
     ...noLeaderReasons.unreached.map((sid) => [`replica ${sid} is out of reach`, host?.whyUnreached?.(sid)].filter(Boolean).join(' ')),
@@ -14,6 +15,7 @@ export function obstacleOf(replica: Replica, host: MemberHost | undefined): stri
     ...noLeaderReasons.voteless.map((sid) => `replica ${sid} has no vote, because its store is new or damaged`),
     ...(noLeaderReasons.slow ?? []).map((sid) => `replica ${sid} has a disk that is slow or hangs`),
   ];
+  if (series !== undefined) reasons.push(series);
   const rule = config.version === 0 ? 'the first start needs all' : 'a leader needs a majority';
   return `${rule} of the voters ${config.voters.join(', ')}: ${reasons.join('; ')}`;
 }

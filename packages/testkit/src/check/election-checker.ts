@@ -169,12 +169,16 @@ export class ElectionChecker {
     return false;
   }
 
-  /** Returns true if a quorum follows the leader, and the leader itself says that it leads. */
+  /**
+   * Returns true if the leader itself says that it leads, and either a quorum follows it or this
+   * server voted for it in that round. The leader's own quorum is checked when it decides.
+   */
   #isJoined({ decided, said }: Election, sid: Sid, leader: Sid, votes: boolean): boolean {
     if (leader !== sid && decided.get(leader)?.state !== 'LEADING') return false;
     for (const { vote, electionEpoch } of decided.values()) {
       if (vote.leader !== leader) continue;
       const isInRound = votes && said?.electionEpoch === electionEpoch;
+      if (leader !== sid && isInRound && said.vote.leader === leader) return true;
       // While it backs off after a failed attempt, a server has not announced its round yet.
       if (leader === sid && !isInRound && said !== undefined) continue;
       const supports = (voter: Sid): boolean => {

@@ -5,7 +5,7 @@ import { type Config, mayLead, type Sid } from '../membership/config.js';
 import type { FounderStanding, Notification } from '../messages.js';
 import type { RoleHost } from '../role.js';
 
-/** The reasons why a server finds no leader. Each voter appears in at most one list. */
+/** The reasons why a server finds no leader. No voter is in two of the first four lists. */
 export interface NoLeaderReasons {
   /** Voters that have been silent for several ticks. */
   readonly unreached: readonly Sid[];
@@ -15,6 +15,15 @@ export interface NoLeaderReasons {
   readonly foreign: readonly Sid[];
   /** Voters whose disks are slow, so that they may abstain. Absent if there are none. */
   readonly slow?: readonly Sid[];
+  /** What this server knows of a series of failed elections. Absent if there is no such series. */
+  readonly failedElections?: {
+    /** The servers that were elected in vain. */
+    readonly elected: readonly Sid[];
+    /** The other voters that this server has heard lately. */
+    readonly heard: readonly Sid[];
+    /** The voters that it has not heard lately. */
+    readonly unheard: readonly Sid[];
+  };
 }
 
 export interface AttendanceState {
@@ -24,8 +33,17 @@ export interface AttendanceState {
   readonly heard: Map<Sid, { readonly timeout: number; readonly votes: boolean }>;
 }
 
+/** The number of timeouts, about a tick and a half, within which a connected voter is heard. */
+export const TIMEOUTS_TO_HEAR = 4;
+
 /** The number of timeouts after which a silent voter counts as unreached. */
 const SILENT_TIMEOUTS_MAX = 6;
+
+/** The number of failed elections that make a series. */
+const SERIES_MIN = 3;
+
+/** The number of timeouts after which an election has failed, although all can vote in it. */
+const UNDECIDED_TIMEOUTS_MAX = 2 * SILENT_TIMEOUTS_MAX;
 
 export function beginAttendance(): AttendanceState {
   return { timeouts: 0, heard: new Map() };
@@ -60,4 +78,40 @@ export function noLeaderReasonsOf(
   }
   if (slow.length > 0) return { unreached, voteless, foreign, slow };
   return unreached.length + voteless.length + foreign.length === 0 ? undefined : { unreached, voteless, foreign };
+}
+
+/**
+ * Adds a series of failed elections to the reasons. Each of them may have been too short to yield a
+ * reason of its own.
+ *
+ * @param timeouts those of the present election, if there is one.
+ */
+export function withFailedElections(
+  reasons: NoLeaderReasons | undefined,
+  { config, sid, state: { setbacks, failedTries } }: Pick<RoleHost, 'config' | 'sid' | 'state'>,
+  timeouts = 0,
+): NoLeaderReasons | undefined {
+  const { failures, heardAt } = setbacks;
+  const count = [...failures.values()].reduce((sum, each) => sum + each, 0);
+  const isUndecided = reasons === undefined && timeouts >= UNDECIDED_TIMEOUTS_MAX;
+  if (count < SERIES_MIN && !isUndecided) return reasons;
+  const isHeard = (voter: Sid): boolean =>
+    failedTries - (heardAt.get(voter) ?? Number.NEGATIVE_INFINITY) < SERIES_MIN && reasons?.unreached.includes(voter) !== true;
+  const others = config.voters.filter((voter) => voter !== sid);
+  const elected = [...failures.keys()].sort((a, b) => a - b);
+  const failedElections = { elected, heard: others.filter(isHeard), unheard: others.filter((voter) => !isHeard(voter)) };
+  return { unreached: [], voteless: [], foreign: [], ...reasons, failedElections };
+}
+
+/**
+ * Describes a series of failed elections, if there is one. The text has no counts, because each new
+ * text is logged.
+ */
+export function describeFailedElections(reasons: NoLeaderReasons | undefined, nameOf: (sid: Sid) => string): string | undefined {
+  if (reasons?.failedElections === undefined) return undefined;
+  const { elected, heard, unheard } = reasons.failedElections;
+  const list = (sids: readonly Sid[]): string => sids.map(nameOf).join(' and ') || 'nobody';
+  const outcome = elected.length === 0 ? 'no quorum agrees on a leader' : `${list(elected)} won, but synchronization did not complete`;
+  const votes = `Votes arrive here from ${list(heard)}${unheard.length === 0 ? '' : `, but not from ${list(unheard)}`}`;
+  return `elections keep failing: ${outcome}. ${votes}. Check that the voters can connect to each other on every port, and that large packets pass`;
 }

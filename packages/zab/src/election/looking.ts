@@ -19,12 +19,18 @@ import { emptyVote, type Message, type Notification, type Vote } from '../messag
 import { clonePlain } from '../plain.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
-import { type AttendanceState, beginAttendance, type NoLeaderReasons, noLeaderReasonsOf, noteHeard } from './attendance.js';
-import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote, shouldAbstain } from './candidates.js';
-import { compareVotes, sameLeadership, sameVote } from './vote.js';
-
-/** The number of timeouts, about a tick and a half, within which a candidate must be heard. */
-const TIMEOUTS_TO_HEAR_CANDIDATE = 4;
+import {
+  type AttendanceState,
+  beginAttendance,
+  type NoLeaderReasons,
+  noLeaderReasonsOf,
+  noteHeard,
+  TIMEOUTS_TO_HEAR,
+  withFailedElections,
+} from './attendance.js';
+import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote, shouldAbstain, shouldStandBack } from './candidates.js';
+import { standBack } from './setbacks.js';
+import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } from './vote.js';
 
 /** The number of timeouts, about a tick and a half, that a slow server leaves to the sound ones. */
 const TIMEOUTS_TO_ABSTAIN = 4;
@@ -33,6 +39,8 @@ interface LookingState {
   vote: Vote;
   /** True while this server neither stands nor votes, because its disk is slow. */
   abstains: boolean;
+  /** True while this server prefers any other candidate that has its whole history. */
+  standsBack: boolean;
   /** The latest vote of each server in this round, whatever its state. */
   readonly received: Map<Sid, Notification>;
   /** The latest vote of each server that follows or leads, in any round. */
@@ -68,9 +76,12 @@ export class Looking implements Role {
   static begin(peer: RoleHost, lostLeader: Sid | undefined): Looking {
     peer.state.offersHistory = false;
     const abstains = shouldAbstain(peer);
+    const attendance = beginAttendance();
+    const standsBack = shouldStandBack(peer, attendance);
     return new Looking(peer, {
-      vote: abstains ? emptyVote(peer.sid) : ownVote(peer),
+      vote: initialVote(peer, { abstains, standsBack }),
       abstains,
+      standsBack,
       received: new Map(),
       decided: new Map(),
       early: new Map(),
@@ -78,7 +89,7 @@ export class Looking implements Role {
       resends: 0,
       announced: false,
       lostLeader,
-      attendance: beginAttendance(),
+      attendance,
     });
   }
 
@@ -127,6 +138,7 @@ export class Looking implements Role {
     // candidate for which this server is voting.
     const own = this.state.vote;
     if (own.peerEpoch >= 0 && !isCandidate(this.#peer, own.leader)) return this.#peer.becomeLooking();
+    if (this.state.standsBack) this.#reviewCandidacy();
     const hadDecided = state === 'LOOKING' && this.state.decided.delete(from);
     // Others may still vote for this server although it has lost its store.
     if (vote.leader === sid && !this.#votes) return;
@@ -160,13 +172,15 @@ export class Looking implements Role {
   }
 
   get #ownVote(): Vote {
-    return this.state.abstains ? emptyVote(this.#peer.sid) : ownVote(this.#peer);
+    return initialVote(this.#peer, this.state);
   }
 
   /** The reasons why no leader is found; undefined while it is too early to say. */
   get noLeaderReasons(): NoLeaderReasons | undefined {
     const { standing, state } = this.#peer;
-    return noLeaderReasonsOf(this.state.attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });
+    const { attendance } = this.state;
+    const reasons = noLeaderReasonsOf(attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });
+    return withFailedElections(reasons, this.#peer, attendance.timeouts);
   }
 
   get #votes(): boolean {
@@ -230,6 +244,7 @@ export class Looking implements Role {
     if (apache.isStaleCandidate(this.#peer, vote)) return false;
     // A leader that has just given up may have a stalled disk or a bad link. Try the others first.
     if (vote.leader === this.state.lostLeader && this.state.resends === 0 && apache.mayRefuseBestVote(this.#peer)) return false;
+    if (this.state.standsBack && (vote.leader === this.#peer.sid || hasOlderHistory(vote, ownVote(this.#peer)))) return false;
     return compareVotes(vote, than) > 0 && !this.#peer.state.suspects.has(vote.leader);
   }
 
@@ -272,6 +287,11 @@ export class Looking implements Role {
     // its current round.
     if (leader === sid && !isInRound) return false;
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
+    // The followers of a suspect may be waiting in vain, as this server has. If they all left and
+    // came back in turn, they would never meet in an election.
+    if (state.suspects.has(leader) && state.setbacks.failures.has(leader) && apache.mayRefuseBestVote(this.#peer)) return false;
+    // This server's candidate has counted a quorum, of which this server may not hear everybody.
+    if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
     // This server counts too, if it would vote for that leader in this round.
@@ -289,6 +309,8 @@ export class Looking implements Role {
     const supporters = this.#supportersOf(this.state.vote);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
+    // A candidate whose own vote does not arrive is out of reach, or has chosen another.
+    if (this.#votes && !supporters.has(this.state.vote.leader) && apache.mayRefuseBestVote(this.#peer)) return this.#unfinalize();
     if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
       this.#conclude();
       return;
@@ -386,11 +408,24 @@ export class Looking implements Role {
     if (this.#yieldToElected()) return;
     this.#ageSuspicions();
     this.state.attendance.timeouts++;
+    if (this.#reviewCandidacy()) return this.#decide();
     if (this.#dropUnheardCandidate()) return;
     // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
     this.#announce();
+  }
+
+  /** Stands back, or stands again, if that is due. Returns true if it has sent a new vote. */
+  #reviewCandidacy(): boolean {
+    const { state } = this.#peer;
+    const standsBack = shouldStandBack(this.#peer, this.state.attendance);
+    if (standsBack === this.state.standsBack) return false;
+    this.state.standsBack = standsBack;
+    if (!this.#votes) return false;
+    // Only a new round makes the others forget the former vote.
+    this.#beginRound(state.electionEpoch + 1);
+    return true;
   }
 
   /**
@@ -418,8 +453,7 @@ export class Looking implements Role {
   #dropUnheardCandidate(): boolean {
     const { sid, state } = this.#peer;
     const { vote, attendance, finalizing } = this.state;
-    if (!this.#votes || finalizing || !apache.mayRefuseBestVote(this.#peer) || attendance.timeouts < TIMEOUTS_TO_HEAR_CANDIDATE)
-      return false;
+    if (!this.#votes || finalizing || !apache.mayRefuseBestVote(this.#peer) || attendance.timeouts < TIMEOUTS_TO_HEAR) return false;
     if (vote.leader === sid || attendance.heard.has(vote.leader)) return false;
     this.#peer.suspect(vote.leader);
     this.#beginRound(state.electionEpoch + 1);
@@ -436,7 +470,8 @@ export class Looking implements Role {
 
   /** Counts down all suspicions, because a suspect may be the only server that can lead. */
   #ageSuspicions(): void {
-    const { suspects } = this.#peer.state;
+    const { suspects, setbacks } = this.#peer.state;
+    if (setbacks.standsBackFor > 0) setbacks.standsBackFor--;
     for (const [sid, left] of suspects) {
       if (left > 1) suspects.set(sid, left - 1);
       else suspects.delete(sid);
@@ -492,8 +527,13 @@ export class Looking implements Role {
     this.#peer.effects.push({ type: 'closeToLearner', channel, reason });
   }
 
+  /** Stands back if a voter has elected this server, and has waited for it in vain. */
   onLearnerClosed(channel: ChannelId): void {
+    const hasFollowed = this.state.early.get(channel)?.info?.type === 'FOLLOWERINFO';
     this.state.early.delete(channel);
+    if (!hasFollowed) return;
+    standBack(this.#peer);
+    this.#reviewCandidacy();
   }
 
   // Answers to MEND arrive on an outgoing channel, so they look like messages from a leader.
@@ -521,4 +561,10 @@ export class Looking implements Role {
   onLogRead(): void {}
   onPaused(): void {}
   handOver(): void {}
+}
+
+/** Returns the vote with which a server begins a round. */
+function initialVote(peer: RoleHost, { abstains, standsBack }: Pick<LookingState, 'abstains' | 'standsBack'>): Vote {
+  if (abstains) return emptyVote(peer.sid);
+  return standsBack ? weakestVote(peer.sid) : ownVote(peer);
 }

@@ -1,9 +1,24 @@
 /** The order of votes (class `FastLeaderElection.totalOrderPredicate`). */
+import type { Zxid } from '@quorate/protocol';
+import type { Sid } from '../membership/config.js';
 import type { Vote } from '../messages.js';
 
 /** Compares by peerEpoch, then zxid, then leader. The result is negative if `a` loses. */
 export function compareVotes(a: Vote, b: Vote): number {
   return a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader;
+}
+
+/** Returns true if the candidate of `a` has an older history than that of `b`. */
+export function hasOlderHistory(a: Vote, b: Vote): boolean {
+  return compareVotes({ ...a, leader: b.leader }, b) < 0;
+}
+
+/**
+ * Returns the vote of a server that stands back. It names no history, so every server with a
+ * history outvotes it. Unlike an empty vote, it carries the server's round to the others.
+ */
+export function weakestVote(sid: Sid): Vote {
+  return { leader: sid, zxid: 0 as Zxid, peerEpoch: 0 };
 }
 
 /** Returns true if two votes name the same leader and the same history. */

@@ -14,6 +14,7 @@
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { DiskDuty } from '../disk/disk-watch.js';
+import { standBack } from '../election/setbacks.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
@@ -146,7 +147,13 @@ export class Leading implements Role {
     if (stage === 'DISCOVERY') return;
     // A voter that has reconnected cannot promise this epoch again. Only a later epoch counts it.
     if (stage === 'EPOCH' && !established && !this.#term.learners.quorumOf(mayPromise)) return this.#peer.becomeLooking();
-    if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) this.#peer.becomeLooking();
+    if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) this.#giveUp();
+  }
+
+  /** Steps down for lack of a quorum. If this leader never had one, its links may be to blame. */
+  #giveUp(): void {
+    if (!this.state.established) standBack(this.#peer);
+    this.#peer.becomeLooking();
   }
 
   onLearnerMessage(channel: ChannelId, message: Message): void {
@@ -367,7 +374,7 @@ export class Leading implements Role {
 
   #onDeadline(): void {
     if (this.#supervision.waitsForDisk) this.#succession.awaitStage();
-    else this.#peer.becomeLooking();
+    else this.#giveUp();
   }
 
   #onDiskCheck(): void {

@@ -1,9 +1,11 @@
 /** Replicas in virtual time, whose disks and links a test can slow down. */
 import { VirtualClock } from '@quorate/ports';
 import {
+  type Channel,
   type DiskTrouble,
   MemoryNetwork,
   MemoryStorage,
+  type Message,
   type Notification,
   Replica,
   type ReplicaOptions,
@@ -33,7 +35,9 @@ export class TimedEnsemble {
   /** Each server that has begun to lead, whether or not it came to serve. */
   readonly elected: Sid[] = [];
   /** Returns true for the notifications that are lost. */
-  drops: (notification: Notification) => boolean = () => false;
+  drops: (notification: Notification, from: Sid, to: Sid) => boolean = () => false;
+  /** Returns the delay of a learner's message to its leader. Later messages wait behind it. */
+  delayMs: (message: Message, from: Sid, to: Sid) => number = () => 0;
   readonly #options: Partial<ReplicaOptions> & Pick<ReplicaOptions, 'config'>;
   readonly #stores = new Map<Sid, MemoryStorage>();
   readonly #servers = new Map<Sid, TimedServer>();
@@ -57,9 +61,9 @@ export class TimedEnsemble {
     const disk = new StallableStorage(this.store(sid), clock);
     const transport = this.network.transport(sid);
     const notify = transport.notify.bind(transport);
-    transport.notify = (to, notification) => void (this.drops(notification) || notify(to, notification));
+    transport.notify = (to, notification) => void (this.drops(notification, sid, to) || notify(to, notification));
     const open = transport.open.bind(transport);
-    transport.open = (to, handler) => open(to, behindNarrowLink(handler, clock, server));
+    transport.open = (to, handler) => this.#delayed(open(to, behindNarrowLink(handler, clock, server)), sid, to);
     let leads = false;
     const replica = new Replica({
       ...this.#options,
@@ -89,6 +93,22 @@ export class TimedEnsemble {
     this.#servers.set(sid, server);
     disk.setFlushMs(flushMs);
     replica.start();
+  }
+
+  #delayed(channel: Channel, from: Sid, to: Sid): Channel {
+    const waiting: Message[] = [];
+    let dueMs = 0;
+    return {
+      send: (message) => {
+        const nowMs = this.clock.now();
+        dueMs = Math.max(dueMs, nowMs + this.delayMs(message, from, to));
+        if (dueMs === nowMs && waiting.length === 0) return channel.send(message);
+        waiting.push(message);
+        if (dueMs !== HANGS) this.clock.setTimer(dueMs - nowMs, () => channel.send(waiting.shift() as Message));
+      },
+      awaitRoom: (ready) => channel.awaitRoom(ready),
+      close: () => channel.close(),
+    };
   }
 
   server(sid: Sid): TimedServer {

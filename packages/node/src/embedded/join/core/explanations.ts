@@ -1,5 +1,6 @@
 /** The sentences in which an instance tells its operator what it lacks. */
 import type { Config, Server, Sid } from '@quorate/server';
+import { describeFailedElections } from '@quorate/zab/internal';
 import type { Directory } from './directory.js';
 import type { Greeting, Settled } from './greeting.js';
 import { idOf } from './roster.js';
@@ -23,7 +24,8 @@ export function whyNoLeader(server: Server, config: Config, directory: Directory
   const slow = slowDisks.filter((sid) => sid === own || config.voters.includes(sid));
   // A slow voter is not lost, so it is no reason to advise a recovery.
   const disks = slow.map((sid) => `the disk of ${sid === own ? 'this instance' : nameOf(sid, config, directory)} is slow or hangs`);
-  return [...disks, describeElection(server, config, directory, isFounded)].join('; ');
+  const series = describeFailedElections(server.noLeaderReasons, (sid) => nameOf(sid, config, directory)) ?? [];
+  return disks.concat(describeElection(server, config, directory, isFounded), series).join('; ');
 }
 
 function describeElection({ sid: own, status, noLeaderReasons }: Server, config: Config, directory: Directory, isFounded: boolean): string {

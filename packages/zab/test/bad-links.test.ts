@@ -1,0 +1,200 @@
+/** Elections over links that stay bad, and the limits of docs/operating/network-failures.md. */
+import { makeZxid } from '@quorate/protocol';
+import type { ServerState, Sid } from '@quorate/zab';
+import { describe, expect, test } from 'vitest';
+import { TestEnsemble } from './ensemble.js';
+import { HANGS, TimedEnsemble } from './support/timed-ensemble.js';
+
+const TICK_MS = 2_000;
+const FIVE = [1, 2, 3, 4, 5];
+
+describe('one voter of five', () => {
+  /** Starts server 1 with the history of epoch 2. The test speaks for the others. */
+  function lone() {
+    const ensemble = new TestEnsemble(FIVE);
+    ensemble.start(1, { acceptedEpoch: 2, currentEpoch: 2 });
+    const peer = ensemble.peer(1);
+    const hear = (from: Sid, leader: Sid, state: ServerState = 'LOOKING', peerEpoch = 2): void => {
+      const notification = { state, electionEpoch: peer.state.electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch } };
+      ensemble.step(1, { type: 'notification', from, notification });
+    };
+    const wait = (timeouts: number): void => {
+      for (let i = 0; i < timeouts; i++) ensemble.fire(1, 'election');
+    };
+    const failAsLeader = (): void => {
+      for (const from of [2, 3, 4, 5]) hear(from, 1);
+      ensemble.fire(1, 'init');
+    };
+    return { ensemble, peer, hear, wait, failAsLeader };
+  }
+
+  test("Rule 1: a quorum counts only with the candidate's own vote", () => {
+    const { ensemble, hear } = lone();
+    hear(2, 5);
+    hear(3, 5);
+    expect(ensemble.hasTimer(1, 'finalize')).toBe(false);
+    hear(5, 5);
+    expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
+  });
+
+  test('Rule 3: it follows its candidate once that leads, although it hears no other voter', () => {
+    const { peer, hear } = lone();
+    hear(5, 5);
+    hear(5, 5, 'LEADING');
+    expect(peer.status.leader).toBe(5);
+  });
+
+  test('Rule 5: it returns to a leader that it has followed in vain only after the suspicion', () => {
+    const { ensemble, peer, hear, wait } = lone();
+    const ask = (): Sid | undefined => {
+      for (const from of [3, 4]) hear(from, 5, 'FOLLOWING');
+      hear(5, 5, 'LEADING');
+      return peer.status.leader;
+    };
+    expect(ask()).toBe(5);
+    ensemble.fire(1, 'init');
+    expect(ask()).toBeUndefined();
+    wait(5);
+    expect(ask()).toBe(5);
+  });
+
+  test('Rule 56: after it has failed as the leader, it refuses an older history, and later stands again', () => {
+    const { peer, hear, wait, failAsLeader } = lone();
+    failAsLeader();
+    for (const from of [2, 3]) hear(from, 3, 'LOOKING', 1);
+    wait(8);
+    expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 0 });
+    wait(1);
+    expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
+  });
+
+  test('Rule 56: it stands back if a voter has followed it in vain', () => {
+    const { ensemble, peer } = lone();
+    ensemble.step(1, { type: 'learnerOpened', from: 2, channel: 7 });
+    ensemble.step(1, { type: 'learnerMessage', channel: 7, message: { type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: '' } });
+    ensemble.step(1, { type: 'learnerClosed', channel: 7 });
+    expect(peer.role.vote.peerEpoch).toBe(0);
+  });
+
+  test('Rule 56: it stands back only while it hears no quorum', () => {
+    const { peer, hear, wait } = lone();
+    hear(2, 1);
+    wait(4);
+    expect(peer.role.vote.peerEpoch).toBe(0);
+    hear(3, 3, 'LOOKING', 1);
+    expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
+  });
+
+  test('it reports an election in which it hears everybody, and nobody hears it', () => {
+    const { peer, hear, wait } = lone();
+    for (let i = 0; i < 12; i++) {
+      expect(peer.noLeaderReasons).toBeUndefined();
+      for (const from of [2, 3, 4, 5]) hear(from, from, 'LOOKING', 1);
+      wait(1);
+    }
+    expect(peer.noLeaderReasons?.failedElections).toEqual({ elected: [], heard: [2, 3, 4, 5], unheard: [] });
+  });
+});
+
+/** Lets each new connection to these servers take some time. */
+function delayDials(ensemble: TimedEnsemble, sids: readonly Sid[], ms: number): void {
+  ensemble.delayMs = ({ type }, _from, to) => (type === 'FOLLOWERINFO' && sids.includes(to) ? ms : 0);
+}
+
+function restart(ensemble: TimedEnsemble, sids: readonly Sid[]): void {
+  for (const sid of sids) ensemble.replica(sid).stop();
+  for (const sid of sids) ensemble.start(sid);
+}
+
+test('Rule 56: the last two voters serve although the better one takes no connections', () => {
+  const ensemble = new TimedEnsemble();
+  delayDials(ensemble, [2], HANGS);
+  ensemble.replica(3).stop();
+  ensemble.clock.advance(2 * TICK_MS);
+  expect(ensemble.elected).toEqual([2, 1]);
+  expect(ensemble.serving).toEqual([1, 2]);
+});
+
+test('Rule 22: a hand-over to a voter that takes no connections costs less than two ticks', () => {
+  const ensemble = new TimedEnsemble();
+  delayDials(ensemble, [2], HANGS);
+  ensemble.replica(3).handOver(2);
+  ensemble.clock.advance(2 * TICK_MS);
+  expect(ensemble.elected).toEqual([2, 3]);
+  expect(ensemble.serving).toEqual([1, 2, 3]);
+});
+
+test.each([
+  { dialMs: 900, elections: 1 },
+  { dialMs: 1_400, elections: 3 },
+])('Rule 22: with a short tick and handshakes of $dialMs ms, election $elections succeeds', ({ dialMs, elections }) => {
+  const ensemble = new TimedEnsemble({ tickTimeMs: 500 });
+  delayDials(ensemble, ensemble.sids, dialMs);
+  ensemble.replica(3).stop();
+  ensemble.clock.advance(6_000);
+  expect(ensemble.elected).toHaveLength(elections);
+  expect(ensemble.serving).toEqual([1, 2]);
+});
+
+test('Rule 22: a hand-over between continents needs no election', () => {
+  const ensemble = new TimedEnsemble({ tickTimeMs: 500 });
+  delayDials(ensemble, ensemble.sids, 1_900);
+  ensemble.replica(3).handOver(1);
+  ensemble.clock.advance(2_000);
+  expect(ensemble.elected).toEqual([1]);
+  expect(ensemble.serving).toEqual([1, 2, 3]);
+});
+
+test('a series of failed elections is reported in every role, until the server serves', () => {
+  const ensemble = new TimedEnsemble();
+  delayDials(ensemble, ensemble.sids, HANGS);
+  ensemble.replica(3).stop();
+  ensemble.clock.advance(2 * TICK_MS);
+  expect(ensemble.replica(1).noLeaderReasons).toBeUndefined();
+  ensemble.clock.advance(10 * TICK_MS);
+  for (let i = 0; i < 100; i++) {
+    ensemble.clock.advance(TICK_MS / 4);
+    expect(ensemble.replica(1).noLeaderReasons?.failedElections).toEqual({ elected: [1, 2], heard: [2], unheard: [3] });
+  }
+  delayDials(ensemble, [], 0);
+  ensemble.clock.advance(15 * TICK_MS);
+  expect(ensemble.replica(1).noLeaderReasons).toBeUndefined();
+});
+
+describe('limits', () => {
+  test('the centre of a star can lead, but a voter that restarts stays out and says why', () => {
+    const ensemble = new TimedEnsemble({ config: { version: 0, voters: FIVE } });
+    ensemble.drops = (_notification, from, to) => from !== 1 && to !== 1;
+    restart(ensemble, FIVE);
+    ensemble.clock.advance(30 * TICK_MS);
+    expect(ensemble.leader).toBe(ensemble.replica(1));
+    restart(ensemble, [2]);
+    ensemble.clock.advance(30 * TICK_MS);
+    expect(ensemble.replica(2).noLeaderReasons?.unreached).toEqual([3, 4, 5]);
+  });
+
+  test('a leader that is merely slow stays until it hands over', () => {
+    const ensemble = new TimedEnsemble();
+    ensemble.delayMs = (_message, _from, to) => (to === 3 ? 1_000 : 0);
+    ensemble.write(20 * TICK_MS, { everyMs: 500 });
+    expect(ensemble.elected).toEqual([]);
+    expect(ensemble.deliveredWithin(900)).toEqual([]);
+    ensemble.replica(3).handOver();
+    ensemble.clock.advance(TICK_MS);
+    expect(ensemble.deliveredWithin(10)).toEqual([1, 2, 3]);
+  });
+
+  test('a large write that cannot reach the leader makes its follower reconnect, and the leader stays', () => {
+    const ensemble = new TimedEnsemble();
+    const reconnected: Sid[] = [];
+    ensemble.delayMs = ({ type }, from) => {
+      if (type === 'FOLLOWERINFO') reconnected.push(from);
+      return type === 'REQUEST' ? HANGS : 0;
+    };
+    ensemble.replica(1).request(new Uint8Array(2_000));
+    ensemble.clock.advance(7 * TICK_MS);
+    expect(reconnected).toEqual([1]);
+    expect(ensemble.elected).toEqual([]);
+    expect(ensemble.serving).toEqual([1, 2, 3]);
+  });
+});

@@ -32,6 +32,7 @@ const GROUPS = {
   },
   'Simulated, in virtual time': {
     sim: { shows: 'the guarantees hold under random faults', hasHelp: true },
+    graphs: { shows: 'a fully connected majority serves in time, whichever other links are bad' },
     'join-faults': { shows: 'a service with joinEnsemble survives deployments and disasters' },
     'machine-faults': { shows: 'a replicated machine stays correct under faults' },
     'caller-faults': { shows: 'a caller without state gets each answer once, while replicas die', needs: `for --apache: ${APACHE}` },

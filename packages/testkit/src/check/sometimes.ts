@@ -36,6 +36,7 @@ const ENSEMBLE_CONDITIONS = [
   'partial partition with a bridge',
   'links stop and come back one by one',
   'slow links',
+  'impaired links',
   'channels reset',
   'server paused',
   'serving leader paused',

@@ -8,6 +8,7 @@ import { unreachable } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/zab';
 import type { SimWorld } from '../sim-world.js';
 import type { Part } from '../world/disk-content.js';
+import type { LinkDefect } from '../world/link.js';
 import type { DiskBackup } from '../world/server-disk.js';
 import type { Route } from '../world/sim-network.js';
 import type { DiskOperation } from '../world/stall.js';
@@ -20,6 +21,7 @@ export type LastingFault =
   | { readonly type: 'clockRate'; readonly server: Sid; readonly rate: number }
   /** With `resets`, some streams across the cut are reset after a random delay. */
   | { readonly type: 'cutLinks'; readonly routes: readonly Route[]; readonly resets?: boolean }
+  | { readonly type: 'impairLinks'; readonly routes: readonly Route[]; readonly defect: LinkDefect }
   | { readonly type: 'slowLinks'; readonly routes: readonly Route[]; readonly factor: number };
 
 /** A change that happens at once. The contents of a disk can change only while it is closed. */
@@ -85,6 +87,8 @@ export function injectFault({ ensemble, network }: SimWorld, fault: LastingFault
       return ensemble.restoreAll(fault.backups);
     case 'cutLinks':
       return fault.resets === true ? network.cutWithResets(fault.routes, random) : network.cut(fault.routes);
+    case 'impairLinks':
+      return network.impair(fault.routes, fault.defect);
     case 'slowLinks':
       return network.slow(fault.routes, fault.factor);
     case 'resetLinks':

@@ -14,6 +14,18 @@ export interface LinkConditions {
   datagramLatePermille: number;
 }
 
+/** The ways in which a link can be bad although it is not cut. */
+export interface LinkDefect {
+  /** The latency that distance adds. */
+  readonly delayMs?: number;
+  /** The bandwidth of each stream. */
+  readonly bytesPerMs?: number;
+  /** The size above which a message vanishes. As in TCP, it holds up the rest of its stream. */
+  readonly messageBytesMax?: number;
+  /** True if a firewall drops new streams. Open streams and datagrams pass. */
+  readonly dropsDials?: boolean;
+}
+
 /** The highest share of lost or late datagrams at which a link counts as healthy. */
 const LOST_PERMILLE_MAX = 100;
 
@@ -27,6 +39,7 @@ export class Link {
   #cuts = 0;
   /** The factor on the normal latency. */
   slowness = 1;
+  #defect: LinkDefect | undefined;
   /** The time at which the link was last restored or had a connection reset. */
   #disturbedAt = 0;
   /** The time at which the last delayed message arrives. */
@@ -50,7 +63,7 @@ export class Link {
   get worksSince(): number | undefined {
     const { datagramLossPermille, datagramLatePermille } = this.#conditions;
     const loses = datagramLossPermille + datagramLatePermille > LOST_PERMILLE_MAX;
-    return this.isCut || this.slowness !== 1 || loses ? undefined : this.#disturbedAt;
+    return this.isCut || this.slowness !== 1 || this.#defect !== undefined || loses ? undefined : this.#disturbedAt;
   }
 
   /** Records a disruption, such as a connection reset. */
@@ -62,9 +75,14 @@ export class Link {
     const { latencyMinMs, latencyMaxMs, latencySpikePermille } = this.#conditions;
     let latency = millis(this.#random, latencyMinMs, latencyMaxMs);
     if (chance(this.#random, latencySpikePermille)) latency *= millis(this.#random, 2, 30);
-    latency *= this.slowness;
-    if (latency > latencyMaxMs) this.#lateUntil = Math.max(this.#lateUntil, this.clock.now() + latency);
+    latency = latency * this.slowness + (this.#defect?.delayMs ?? 0);
+    if (latency > latencyMaxMs) this.noteLate(this.clock.now() + latency);
     return latency;
+  }
+
+  /** Records that a fault delays a message until this time. */
+  noteLate(until: number): void {
+    this.#lateUntil = Math.max(this.#lateUntil, until);
   }
 
   /** True while a delayed message is in flight. It holds up the later ones on its connection. */
@@ -79,7 +97,20 @@ export class Link {
   mend(): void {
     if (this.#cuts === 0) return;
     this.#cuts--;
-    if (this.#cuts > 0) return;
+    this.#release();
+  }
+
+  get defect(): LinkDefect | undefined {
+    return this.#defect;
+  }
+
+  set defect(defect: LinkDefect | undefined) {
+    this.#defect = defect;
+    this.#release();
+  }
+
+  #release(): void {
+    if (this.isCut) return;
     this.disturb();
     for (const goOn of this.#blocked.splice(0)) goOn();
   }

@@ -1,7 +1,7 @@
 import type { Random, VirtualClock } from '@quorate/ports';
 import type { Sid } from '@quorate/zab';
 import { getOrAdd } from '../get-or-add.js';
-import { Link, type LinkConditions } from './link.js';
+import { Link, type LinkConditions, type LinkDefect } from './link.js';
 import { chance, millis } from './random-streams.js';
 import type { SimProcess } from './sim-process.js';
 import { Direction, StreamEnd, type StreamHandler } from './stream.js';
@@ -159,6 +159,15 @@ export class SimNetwork {
         link.slowness = 1;
         link.disturb();
       }
+    });
+  }
+
+  /** Gives these routes a defect, in place of any other, and returns a function that ends it. */
+  impair(routes: readonly Route[], defect: LinkDefect): () => void {
+    const links = routes.map(({ from, to }) => this.link(from, to));
+    for (const link of links) link.defect = defect;
+    return this.#registerFault(() => {
+      for (const link of links) if (link.defect === defect) link.defect = undefined;
     });
   }
 

@@ -4,6 +4,7 @@
  */
 
 import type { Random } from '@quorate/ports';
+import type { Message } from '@quorate/zab';
 import type { Link } from './link.js';
 import { between, chance, millis } from './random-streams.js';
 import type { SimProcess } from './sim-process.js';
@@ -150,6 +151,11 @@ export class Direction {
   push(item: unknown, extraMs = 0): void {
     const due = this.link.clock.now() + this.link.drawLatencyMs() + extraMs;
     this.#lastDue = due > this.#lastDue ? due : this.#lastDue;
+    const bytesPerMs = this.link.defect?.bytesPerMs;
+    if (bytesPerMs !== undefined) {
+      this.#lastDue += Math.ceil(bytesOf(item) / bytesPerMs);
+      this.link.noteLate(this.#lastDue);
+    }
     this.#queue.push({ item, due: this.#lastDue });
     if (!this.#waiting) this.#scheduleDelivery();
   }
@@ -159,13 +165,21 @@ export class Direction {
     this.#queue.length = Math.max(this.#queue.length - count, this.#queue[0]?.item instanceof Connect ? 1 : 0);
   }
 
+  /** True if the link does not carry the oldest item. */
+  get #isBlocked(): boolean {
+    const { isCut, defect } = this.link;
+    if (isCut || defect === undefined) return isCut;
+    const item = this.#queue[0]?.item;
+    return item instanceof Connect ? defect.dropsDials === true : bytesOf(item) > (defect.messageBytesMax ?? Number.POSITIVE_INFINITY);
+  }
+
   #scheduleDelivery(): void {
     this.#waiting = true;
-    if (this.link.isCut) this.link.whenMended(this.#resume);
+    if (this.#isBlocked) this.link.whenMended(this.#resume);
     else this.link.clock.setTimer((this.#queue[0] as InFlight).due - this.link.clock.now(), this.#deliver);
   }
 
-  /** Resends the items that a cut has held up. */
+  /** Resends the items that the link has held up. */
   readonly #resume = (): void => {
     this.#waiting = false;
     if (this.length === 0) return;
@@ -178,7 +192,7 @@ export class Direction {
   readonly #deliver = (): void => {
     this.#waiting = false;
     const now = this.link.clock.now();
-    for (let next = this.#queue[0]; next !== undefined && next.due <= now && !this.link.isCut; next = this.#queue[0]) {
+    for (let next = this.#queue[0]; next !== undefined && next.due <= now && !this.#isBlocked; next = this.#queue[0]) {
       this.#queue.shift();
       this.#arrive(next.item);
     }
@@ -192,4 +206,17 @@ export class Direction {
     if (far.process.isPaused) far.process.enter(() => far.take(item));
     else if (!far.process.hasEnded) far.take(item);
   }
+}
+
+/** The estimated size of a message or a txn, without its payload. */
+const HEADER_BYTES = 20;
+
+/** Returns the size of a chunk of bytes, or estimates that of a message between servers. */
+function bytesOf(item: unknown): number {
+  if (item instanceof Uint8Array) return item.length;
+  if (typeof item === 'symbol' || item instanceof Marker) return 0;
+  const message = item as Message;
+  if ('run' in message) return message.run.payloads.reduce((sum, { length }) => sum + HEADER_BYTES + length, HEADER_BYTES);
+  if ('bytes' in message) return HEADER_BYTES + message.bytes.length;
+  return HEADER_BYTES + ('payload' in message ? message.payload.length : 0);
 }

@@ -1,5 +1,6 @@
 /** Network faults between servers. */
 import type { Sid } from '@quorate/zab';
+import type { LinkDefect } from '../../world/link.js';
 import { between, chance, millis, pick, shuffled } from '../../world/random-streams.js';
 import { bothWays, oneWay } from '../../world/sim-network.js';
 import type { FaultContext } from './fault-context.js';
@@ -132,6 +133,23 @@ export function slowDown(context: FaultContext): void {
   context.seen('slow links');
   context.note(`the links of S${sid} are ${factor} times slower`);
   context.begin({ type: 'slowLinks', routes: bothWays([sid], context.othersThan(sid)), factor }, context.outageMs());
+}
+
+/** Makes some links of a server narrow or distant, or lets them drop large messages or dials. */
+export function impairLinks(context: FaultContext): void {
+  const { random } = context;
+  const sid = context.victim();
+  const others = shuffled(random, context.othersThan(sid));
+  const some = chance(random, 600) ? others : others.slice(0, 1);
+  const [words, defect] = pick<readonly [string, LinkDefect]>(random, [
+    ['are narrow', { bytesPerMs: between(random, 1, 8) }],
+    ['are distant', { delayMs: between(random, 10, 150) }],
+    ['drop large messages', { messageBytesMax: between(random, 60, 200) }],
+    ['drop new connections', { dropsDials: true }],
+  ]);
+  context.seen('impaired links');
+  context.note(`the links between S${sid} and ${some} ${words}`);
+  context.begin({ type: 'impairLinks', routes: bothWays([sid], some), defect }, 2 * context.outageMs());
 }
 
 export function resetChannels(context: FaultContext): void {

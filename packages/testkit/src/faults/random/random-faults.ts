@@ -18,6 +18,7 @@ import {
   cutOffUntilLeaderCrashes,
   cutOneWay,
   depose,
+  impairLinks,
   leaveBehind,
   leaveBridge,
   partition,
@@ -50,7 +51,7 @@ export interface RandomFaultsOptions extends FaultPolicy {
 type DrawFault = (context: FaultContext) => void;
 
 interface FaultKind extends Weighted<DrawFault> {
-  /** True if the fault affects clocks or disks, which a gentle run spares. */
+  /** True for a fault of clocks or disks, or a defect of links. A gentle run has none of these. */
   readonly isHarsh?: boolean;
 }
 
@@ -80,6 +81,7 @@ const KINDS: readonly FaultKind[] = [
   { draw: wipe, weight: 6, isHarsh: true },
   { draw: rot, weight: 7, isHarsh: true },
   { draw: rollBackDisk, weight: 4, isHarsh: true },
+  { draw: impairLinks, weight: 10, isHarsh: true },
 ];
 
 /** The additional faults for seeds that may lose more disks than the ensemble can tolerate. */

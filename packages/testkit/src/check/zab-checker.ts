@@ -175,10 +175,14 @@ export class ZabChecker {
     }
   }
 
-  /** Counts the current notification again, because its `configs` may restart the election. */
+  /**
+   * Counts the current notification again if it may have begun the election: by its `configs`, or
+   * as the vote that makes a doubting follower leave.
+   */
   #recount(sid: Sid): void {
-    if (this.#notified?.notification.configs !== undefined)
-      this.#election.onNotification(sid, this.#notified.from, this.#notified.notification);
+    if (this.#notified === undefined) return;
+    const { from, notification } = this.#notified;
+    if (notification.configs !== undefined || notification.state === 'LOOKING') this.#election.onNotification(sid, from, notification);
   }
 
   #onSentToLearner(sid: Sid, channel: number, message: Message): void {

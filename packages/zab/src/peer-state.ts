@@ -10,13 +10,13 @@
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import { beginDiskState, type DiskState } from './disk/disk-watch.js';
-import { noSetbacks, type Setbacks } from './election/setbacks.js';
 import { beginFounding, type FoundingState, grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
 import type { Sid } from './membership/config.js';
 import type { ConfigHistory } from './membership/config-history.js';
 import type { MembershipState } from './membership/membership.js';
+import { noSetbacks, type Setbacks } from './setbacks.js';
 import type { Mark, Salvage, Snapshot, StoredImage } from './storage.js';
 
 export interface PeerState {

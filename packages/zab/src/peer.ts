@@ -14,7 +14,6 @@ import { DiskWatch, isSlowNotice } from './disk/disk-watch.js';
 import { type NoLeaderReasons, withFailedElections } from './election/attendance.js';
 import { ownVote } from './election/candidates.js';
 import { Looking } from './election/looking.js';
-import { noSetbacks, noteFailure } from './election/setbacks.js';
 import { empty } from './empty.js';
 import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
 import { type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
@@ -32,6 +31,7 @@ import type { FounderStanding, Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
 import type { EarlyLearner, Role, RoleHost } from './role.js';
+import { noSetbacks, noteFailure } from './setbacks.js';
 import type { Mark, Snapshot, StoredImage } from './storage.js';
 import { suspicionLength, type Timing } from './timing.js';
 

@@ -110,7 +110,10 @@ export function withFailedElections(
 export function describeFailedElections(reasons: NoLeaderReasons | undefined, nameOf: (sid: Sid) => string): string | undefined {
   if (reasons?.failedElections === undefined) return undefined;
   const { elected, heard, unheard } = reasons.failedElections;
-  const list = (sids: readonly Sid[]): string => sids.map(nameOf).join(' and ') || 'nobody';
+  const list = (sids: readonly Sid[]): string => {
+    const names = sids.map(nameOf);
+    return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : (names[0] ?? 'nobody');
+  };
   const outcome = elected.length === 0 ? 'no quorum agrees on a leader' : `${list(elected)} won, but synchronization did not complete`;
   const votes = `Votes arrive here from ${list(heard)}${unheard.length === 0 ? '' : `, but not from ${list(unheard)}`}`;
   return `elections keep failing: ${outcome}. ${votes}. Check that the voters can connect to each other on every port, and that large packets pass`;

@@ -18,6 +18,7 @@ import { Mending } from '../mending/mending.js';
 import { emptyVote, type Message, type Notification, type Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
+import { standBack } from '../setbacks.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
 import {
   type AttendanceState,
@@ -29,7 +30,6 @@ import {
   withFailedElections,
 } from './attendance.js';
 import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote, shouldAbstain, shouldStandBack } from './candidates.js';
-import { standBack } from './setbacks.js';
 import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } from './vote.js';
 
 /** The number of timeouts, about a tick and a half, that a slow server leaves to the sound ones. */
@@ -278,7 +278,7 @@ export class Looking implements Role {
     this.#conclude();
   }
 
-  /** Returns true if a quorum supports this vote's leader, and that leader reports LEADING. */
+  /** Returns true if this vote's leader reports LEADING, and is known to have a quorum. */
   #isLeaderConfirmed({ electionEpoch, vote }: Notification): boolean {
     const { sid, state } = this.#peer;
     const { leader } = vote;

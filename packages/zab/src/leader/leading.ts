@@ -14,7 +14,6 @@
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { DiskDuty } from '../disk/disk-watch.js';
-import { standBack } from '../election/setbacks.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
@@ -23,6 +22,7 @@ import type { Sid } from '../membership/config.js';
 import type { Message, Notification, Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
+import { standBack } from '../setbacks.js';
 import { followersWaitMs } from '../timing.js';
 import { Broadcast } from './broadcast.js';
 import { Establishment } from './establishment.js';

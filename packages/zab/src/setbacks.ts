@@ -3,8 +3,8 @@
  * keeps the same failure from repeating, and explains the failures to the operator.
  */
 
-import type { Config, Sid } from '../membership/config.js';
-import { suspicionLength, type Timing } from '../timing.js';
+import type { Config, Sid } from './membership/config.js';
+import { suspicionLength, type Timing } from './timing.js';
 
 export interface Setbacks {
   /** For each server: how often it was elected, and this server did not come to serve. */

@@ -35,6 +35,9 @@ export async function runTrial(site: Site, { fault, victim, phase }: Trial): Pro
   const heartbeatMs = TICK_TIME_MS / 2;
   await pause(heartbeatMs * (1 + phase) - (performance.now() % heartbeatMs));
   await site.inflict(fault, server);
+  // A write whose leader is lost costs its connection, and the next server may be the silent one.
+  for (const [index, { coordinator }] of holders.entries())
+    if (index % 2 === 0) coordinator.locks.request(`brief-${index}`, () => {}).catch(() => {});
   const delays = monitorEventLoopDelay();
   delays.enable();
   await pause(FAULT_MS);

@@ -159,7 +159,8 @@ export class Server {
       tickTimeMs: this.#tickTimeMs,
       isAlone,
       onActivity: () => this.#ticker.wake(),
-      hearsQuorum: () => hasQuorum(this.config, (peer) => peer === sid || this.#heard.has(peer)),
+      // The deciding vote may have arrived while this server still served.
+      hearsQuorum: () => this.status.leader !== undefined || hasQuorum(this.config, (peer) => peer === sid || this.#heard.has(peer)),
       minSessionTimeoutMs,
       maxSessionTimeoutMs,
       // A standalone server has no local sessions, as in ZooKeeper.

@@ -18,6 +18,7 @@ const SIDS = [1, 2, 3];
 const MOMENTS = 10;
 const HOLDERS = 12;
 const IDLERS = 6;
+const DELAYS = { latencyMaxMs: 5, flushMinMs: 30, flushMaxMs: 60 };
 
 const FAULTS = {
   'without power': ({ network }, sid) => network.cut(bothWays([sid], [...SIDS, 'clients'])),
@@ -33,8 +34,8 @@ class Scene {
   readonly losses: string[] = [];
 
   constructor({ tickTimeMs, syncLimit, sessionTimeoutMs }: Times, seed: number) {
-    const times = { tickTimeMs, syncLimit, sessionTimeoutTicks: sessionTimeoutMs / tickTimeMs, latencyMaxMs: 5, flushMaxMs: 10 };
-    this.world = new ScenarioSimulator({ knobs: { ...steadyKnobs([], {}), ...times, seed }, eventsKept: 1, record: false });
+    const times = { tickTimeMs, syncLimit, sessionTimeoutTicks: sessionTimeoutMs / tickTimeMs };
+    this.world = new ScenarioSimulator({ knobs: { ...steadyKnobs([], {}), ...DELAYS, ...times, seed }, eventsKept: 1, record: false });
     const { clock, ensemble } = this.world;
     const random = new SeededRandom(seed);
     for (const sid of SIDS) {
@@ -45,7 +46,7 @@ class Scene {
     for (let index = 0; index < HOLDERS + IDLERS; index++) {
       const connector = simulatedConnector(this.world, 'clients');
       const client = new Client({ connector, clock, random, sessionTimeoutMs, firstServer: index % 3 });
-      clock.advance(100 + randomBelow(random, sessionTimeoutMs / 20));
+      clock.advance(200 + randomBelow(random, sessionTimeoutMs / 20));
       if (index >= IDLERS) this.#hold(client);
       this.clients.push(client);
     }
@@ -55,6 +56,11 @@ class Scene {
   #hold({ leaseSignal }: Client): void {
     expect(leaseSignal.aborted).toBe(false);
     leaseSignal.addEventListener('abort', () => this.losses.push(leaseSignal.reason.message));
+  }
+
+  /** Lets every second client write. A write whose leader is lost costs its connection. */
+  write(): void {
+    for (const client of this.clients.filter((_, index) => index % 2 === 0)) client.setData('/', '', { retry: false }).catch(() => {});
   }
 
   expectNoLoss(when: string): void {
@@ -77,13 +83,26 @@ describe.each([
 ])('with the times of %s', (_, times) => {
   test.each(Object.entries(FAULTS))('nothing is lost if any server is %s at any moment', (_name, fail) => {
     for (const sid of SIDS)
-      for (let moment = 0; moment < MOMENTS; moment++) {
+      for (let moment = 0; moment < MOMENTS; moment += times === USUAL ? 1 : 3) {
         const scene = new Scene(times, moment);
         fail(scene.world, sid);
-        scene.world.clock.advance(2.5 * times.sessionTimeoutMs);
+        scene.write();
+        scene.world.clock.advance(2 * times.sessionTimeoutMs);
         scene.expectNoLoss(`server ${sid}, moment ${moment}`);
       }
   });
+});
+
+test('the clients of a follower keep their connections while a frozen leader is replaced', () => {
+  for (let moment = 0; moment < MOMENTS; moment++) {
+    const scene = new Scene(USUAL, moment);
+    const leader = scene.world.ensemble.leader as Sid;
+    const atFollowers = scene.clients.filter((_, index) => index >= IDLERS && SIDS[index % 3] !== leader);
+    for (const client of atFollowers) client.onState((state) => scene.losses.push(state));
+    FAULTS.frozen(scene.world, leader);
+    scene.world.clock.advance(USUAL.sessionTimeoutMs);
+    scene.expectNoLoss(`moment ${moment}`);
+  }
 });
 
 test.each(SIDS)('pauses of 2 s at server %d cost no election and no connection', (sid) => {

@@ -46,6 +46,8 @@ export interface LeaseOptions {
    * is connected.
    */
   readonly onDue: () => void;
+  /** Returns true if the client knows more than one server. */
+  readonly canMove: () => boolean;
   /** Called if the lease guards something, is about to end, and its sync has no answer. */
   readonly onUnanswered: () => void;
   /**
@@ -186,6 +188,16 @@ export class Lease {
     if (this.#nextAt < this.#timerDueAt) this.#arm();
   }
 
+  /**
+   * The time that an attempt to connect may take if it begins now. Its server may be the silent
+   * one, so a lease that guards something keeps time for another attempt.
+   */
+  get attemptMsMax(): number {
+    const now = this.#options.clock.now();
+    if (!this.#mayMove || now >= this.#lastChanceAt) return Infinity;
+    return Math.max(this.#lastChanceAt - now, (this.#endsAt - now) / 2);
+  }
+
   /** Ends the lease, because the session ends or the client is asked to close it. */
   end(): void {
     if (this.#ended) return;
@@ -217,8 +229,16 @@ export class Lease {
 
   /** The time at which a server that owes the renewal is reported. */
   get #moveAt(): number {
-    const isOwed = this.#isGuarding && this.#markXid !== 0 && !this.#isUnansweredTold;
-    return isOwed ? this.#endsAt - this.#timeoutMs * MOVE_SHARE : Infinity;
+    const isOwed = this.#markXid !== 0 && this.#mayMove && !this.#isUnansweredTold;
+    return isOwed ? this.#lastChanceAt : Infinity;
+  }
+
+  get #mayMove(): boolean {
+    return this.#isGuarding && this.#options.canMove();
+  }
+
+  get #lastChanceAt(): number {
+    return this.#endsAt - this.#timeoutMs * MOVE_SHARE;
   }
 
   get #nextAt(): number {

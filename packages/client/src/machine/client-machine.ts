@@ -96,6 +96,7 @@ export class ClientMachine {
     this.#lease = new Lease({
       clock: this.#heartbeatClock,
       onDue: () => this.#askLeader(),
+      canMove: () => this.#link.serverCount > 1,
       onUnanswered: () => this.#leaveQuietServer(),
       onOver: (hasStalled) => options.onLeaseOver?.(this.#isEnding ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS', hasStalled),
     });
@@ -408,8 +409,7 @@ export class ClientMachine {
 
   /** Tries to renew the lease at another server, unless this one is busy with earlier calls. */
   #leaveQuietServer(): void {
-    if (this.#link.serverCount > 1 && this.#heartbeat.isQuiet)
-      this.#onLost(new Error('the server has stopped answering, and the lease of the session is about to end'));
+    if (this.#heartbeat.isQuiet) this.#onLost(new Error('the server has stopped answering, and the lease of the session is about to end'));
   }
 
   #sendAuth(entry: AuthEntry): void {

@@ -65,6 +65,8 @@ export class ServerLink {
   #readyAt: number | undefined;
   /** The time at which the current attempt began. */
   #attemptBegan = 0;
+  /** The time that the lease allows for the handshake of the current attempt, in milliseconds. */
+  #leaseAllowsMs = Number.POSITIVE_INFINITY;
   /** The time at which the handshake of the current connection was sent. */
   #handshakeAt: Moment;
   /** The error of the last attempt at each server, by the server's index, the oldest first. */
@@ -117,7 +119,8 @@ export class ServerLink {
     this.#attemptBegan = this.#clock.now();
     const handler = this.#newHandler();
     this.#handler = handler;
-    this.#limitAttempt(this.attemptMs);
+    this.#leaseAllowsMs = this.#owner.lease.attemptMsMax;
+    this.#limitAttempt(this.#handshakeMs);
     try {
       this.server = this.rotation.next();
       this.#connection = this.#connector.connect(this.server, handler);
@@ -170,6 +173,7 @@ export class ServerLink {
     disconnect();
     this.#adopt(taken, handler);
     this.isMoving = true;
+    this.#leaseAllowsMs = this.#owner.lease.attemptMsMax;
     this.disconnectReason = new Error('the client is moving to another member of the ensemble');
     this.#attemptBegan = this.#clock.now();
     this.startExpiry();
@@ -215,11 +219,15 @@ export class ServerLink {
     this.#expiryTimer?.cancel();
   }
 
+  get #handshakeMs(): number {
+    return Math.min(this.attemptMs, this.#leaseAllowsMs);
+  }
+
   /** Gives up the current attempt after a time, in milliseconds. */
   #limitAttempt(ms: number): void {
     this.#timer?.cancel();
     this.#timer = this.#clock.setTimer(Math.max(0, ms), () =>
-      this.#owner.onLost(this.#login?.delay ?? new Error(`no session within ${Math.ceil(this.attemptMs)} ms`)),
+      this.#owner.onLost(this.#login?.delay ?? new Error(`no session within ${Math.ceil(this.#handshakeMs)} ms`)),
     );
   }
 
@@ -230,7 +238,7 @@ export class ServerLink {
       onOpen: () => {
         if (this.#handler !== handler) return;
         // The host name is resolved by now, and may have turned out to be several servers.
-        this.#limitAttempt(this.#attemptBegan + this.attemptMs - this.#clock.now());
+        this.#limitAttempt(this.#attemptBegan + this.#handshakeMs - this.#clock.now());
         this.#handshakeAt = momentOf(this.#heartbeatClock);
         this.#connection?.send(session.handshake(this.#canBeReadOnly));
       },

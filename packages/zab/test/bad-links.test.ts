@@ -8,92 +8,90 @@ import { HANGS, TimedEnsemble } from './support/timed-ensemble.js';
 const TICK_MS = 2_000;
 const FIVE = [1, 2, 3, 4, 5];
 
-describe('one voter of five', () => {
-  /** Starts server 1 with the history of epoch 2. The test speaks for the others. */
-  function lone() {
-    const ensemble = new TestEnsemble(FIVE);
-    ensemble.start(1, { acceptedEpoch: 2, currentEpoch: 2 });
-    const peer = ensemble.peer(1);
-    const hear = (from: Sid, leader: Sid, state: ServerState = 'LOOKING', peerEpoch = 2): void => {
-      const notification = { state, electionEpoch: peer.state.electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch } };
-      ensemble.step(1, { type: 'notification', from, notification });
-    };
-    const wait = (timeouts: number): void => {
-      for (let i = 0; i < timeouts; i++) ensemble.fire(1, 'election');
-    };
-    const failAsLeader = (): void => {
-      for (const from of [2, 3, 4, 5]) hear(from, 1);
-      ensemble.fire(1, 'init');
-    };
-    return { ensemble, peer, hear, wait, failAsLeader };
-  }
-
-  test("Rule 1: a quorum counts only with the candidate's own vote", () => {
-    const { ensemble, hear } = lone();
-    hear(2, 5);
-    hear(3, 5);
-    expect(ensemble.hasTimer(1, 'finalize')).toBe(false);
-    hear(5, 5);
-    expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
-  });
-
-  test('Rule 3: it follows its candidate once that leads, although it hears no other voter', () => {
-    const { peer, hear } = lone();
-    hear(5, 5);
-    hear(5, 5, 'LEADING');
-    expect(peer.status.leader).toBe(5);
-  });
-
-  test('Rule 5: it returns to a leader that it has followed in vain only after the suspicion', () => {
-    const { ensemble, peer, hear, wait } = lone();
-    const ask = (): Sid | undefined => {
-      for (const from of [3, 4]) hear(from, 5, 'FOLLOWING');
-      hear(5, 5, 'LEADING');
-      return peer.status.leader;
-    };
-    expect(ask()).toBe(5);
+/** Starts server 1 of five with the history of epoch 2. The test speaks for the others. */
+function lone() {
+  const ensemble = new TestEnsemble(FIVE);
+  ensemble.start(1, { acceptedEpoch: 2, currentEpoch: 2 });
+  const peer = ensemble.peer(1);
+  const hear = (from: Sid, leader: Sid, state: ServerState = 'LOOKING', peerEpoch = 2): void => {
+    const notification = { state, electionEpoch: peer.state.electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch } };
+    ensemble.step(1, { type: 'notification', from, notification });
+  };
+  const wait = (timeouts: number): void => {
+    for (let i = 0; i < timeouts; i++) ensemble.fire(1, 'election');
+  };
+  const failAsLeader = (): void => {
+    for (const from of [2, 3, 4, 5]) hear(from, 1);
     ensemble.fire(1, 'init');
-    expect(ask()).toBeUndefined();
-    wait(5);
-    expect(ask()).toBe(5);
-  });
+  };
+  return { ensemble, peer, hear, wait, failAsLeader };
+}
 
-  test('Rule 56: after it has failed as the leader, it refuses an older history, and later stands again', () => {
-    const { peer, hear, wait, failAsLeader } = lone();
-    failAsLeader();
-    for (const from of [2, 3]) hear(from, 3, 'LOOKING', 1);
-    wait(8);
-    expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 0 });
+test("Rule 1: a quorum counts only with the candidate's own vote", () => {
+  const { ensemble, hear } = lone();
+  hear(2, 5);
+  hear(3, 5);
+  expect(ensemble.hasTimer(1, 'finalize')).toBe(false);
+  hear(5, 5);
+  expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
+});
+
+test('Rule 3: a voter follows its candidate once that leads, although it hears no other voter', () => {
+  const { peer, hear } = lone();
+  hear(5, 5);
+  hear(5, 5, 'LEADING');
+  expect(peer.status.leader).toBe(5);
+});
+
+test('Rule 5: a voter returns to a leader that it has followed in vain only after the suspicion', () => {
+  const { ensemble, peer, hear, wait } = lone();
+  const ask = (): Sid | undefined => {
+    for (const from of [3, 4]) hear(from, 5, 'FOLLOWING');
+    hear(5, 5, 'LEADING');
+    return peer.status.leader;
+  };
+  expect(ask()).toBe(5);
+  ensemble.fire(1, 'init');
+  expect(ask()).toBeUndefined();
+  wait(5);
+  expect(ask()).toBe(5);
+});
+
+test('Rule 56: after a voter has failed as the leader, it refuses an older history, and later stands again', () => {
+  const { peer, hear, wait, failAsLeader } = lone();
+  failAsLeader();
+  for (const from of [2, 3]) hear(from, 3, 'LOOKING', 1);
+  wait(8);
+  expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 0 });
+  wait(1);
+  expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
+});
+
+test('Rule 56: a voter stands back if a voter has followed it in vain', () => {
+  const { ensemble, peer } = lone();
+  ensemble.step(1, { type: 'learnerOpened', from: 2, channel: 7 });
+  ensemble.step(1, { type: 'learnerMessage', channel: 7, message: { type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: '' } });
+  ensemble.step(1, { type: 'learnerClosed', channel: 7 });
+  expect(peer.role.vote.peerEpoch).toBe(0);
+});
+
+test('Rule 56: a voter stands back only while it hears no quorum', () => {
+  const { peer, hear, wait } = lone();
+  hear(2, 1);
+  wait(4);
+  expect(peer.role.vote.peerEpoch).toBe(0);
+  hear(3, 3, 'LOOKING', 1);
+  expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
+});
+
+test('a voter reports an election in which it hears everybody, and nobody hears it', () => {
+  const { peer, hear, wait } = lone();
+  for (let i = 0; i < 12; i++) {
+    expect(peer.noLeaderReasons).toBeUndefined();
+    for (const from of [2, 3, 4, 5]) hear(from, from, 'LOOKING', 1);
     wait(1);
-    expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
-  });
-
-  test('Rule 56: it stands back if a voter has followed it in vain', () => {
-    const { ensemble, peer } = lone();
-    ensemble.step(1, { type: 'learnerOpened', from: 2, channel: 7 });
-    ensemble.step(1, { type: 'learnerMessage', channel: 7, message: { type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: '' } });
-    ensemble.step(1, { type: 'learnerClosed', channel: 7 });
-    expect(peer.role.vote.peerEpoch).toBe(0);
-  });
-
-  test('Rule 56: it stands back only while it hears no quorum', () => {
-    const { peer, hear, wait } = lone();
-    hear(2, 1);
-    wait(4);
-    expect(peer.role.vote.peerEpoch).toBe(0);
-    hear(3, 3, 'LOOKING', 1);
-    expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
-  });
-
-  test('it reports an election in which it hears everybody, and nobody hears it', () => {
-    const { peer, hear, wait } = lone();
-    for (let i = 0; i < 12; i++) {
-      expect(peer.noLeaderReasons).toBeUndefined();
-      for (const from of [2, 3, 4, 5]) hear(from, from, 'LOOKING', 1);
-      wait(1);
-    }
-    expect(peer.noLeaderReasons?.failedElections).toEqual({ elected: [], heard: [2, 3, 4, 5], unheard: [] });
-  });
+  }
+  expect(peer.noLeaderReasons?.failedElections).toEqual({ elected: [], heard: [2, 3, 4, 5], unheard: [] });
 });
 
 /** Lets each new connection to these servers take some time. */

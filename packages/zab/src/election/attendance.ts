@@ -15,7 +15,7 @@ export interface NoLeaderReasons {
   readonly foreign: readonly Sid[];
   /** Voters whose disks are slow, so that they may abstain. Absent if there are none. */
   readonly slow?: readonly Sid[];
-  /** What this server knows of a series of failed elections. Absent if there is no such series. */
+  /** The series of failed elections since this server last served. Absent if there is none. */
   readonly failedElections?: {
     /** The servers that were elected in vain. */
     readonly elected: readonly Sid[];

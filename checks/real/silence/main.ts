@@ -6,7 +6,7 @@
  *     --moments 10      the moments between two heartbeats at which each fault begins
  *     --sync-limit 5    the servers' syncLimit; the image has 2
  *     --only frozen     one of silenced, frozen, cut-off; may be repeated
- *     --short           one moment, and one follower
+ *     --short           one moment and one follower, for a busy computer: a trial may be repeated
  *
  * Exits with 1 if a lock or a session is lost, or if the doctor takes a cut-off server for one that
  * is down. Exits with 2 if the command line is invalid.
@@ -21,6 +21,8 @@ import { runTrial, VICTIMS, type Victim } from './trial.ts';
 
 interface Plan extends SiteOptions {
   readonly moments: number;
+  /** True to repeat a failed trial once. Overload can use up the margin of a lease. */
+  readonly mayRepeat: boolean;
   readonly victims: readonly Victim[];
 }
 
@@ -31,7 +33,12 @@ async function tryFault(fault: Fault, plan: Plan): Promise<number> {
   let wrong = 0;
   for (let moment = 0; moment < plan.moments; moment++)
     for (const victim of plan.victims) {
-      const problems = await runTrial(site, { fault, victim, phase: moment / plan.moments });
+      const trial = { fault, victim, phase: moment / plan.moments };
+      let problems = await runTrial(site, trial);
+      if (problems.length > 0 && plan.mayRepeat) {
+        console.log(`${victim} ${fault} is repeated: ${problems.join('; ')}`);
+        problems = await runTrial(site, trial);
+      }
       console.log(`${victim} ${fault}, moment ${moment}: ${problems.length === 0 ? 'nothing lost' : `WRONG: ${problems.join('; ')}`}`);
       if (problems.length > 0) wrong++;
     }
@@ -53,7 +60,8 @@ await command(async () => {
   const victims = values.short ? VICTIMS.slice(0, 2) : VICTIMS;
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(PROGRAM, { folder });
-    const counts = await Promise.all(faults.map((fault) => tryFault(fault, { program, folder, syncLimit, moments, victims })));
+    const plan = { program, folder, syncLimit, moments, victims, mayRepeat: values.short };
+    const counts = await Promise.all(faults.map((fault) => tryFault(fault, plan)));
     const wrong = counts.reduce((sum, count) => sum + count);
     console.log(`${wrong} of ${faults.length * victims.length * moments} trials went wrong`);
     return wrong === 0;

@@ -47,6 +47,7 @@ async function route(store, request) {
       return { status: 204 };
     case 'PUT members':
     case 'DELETE members': {
+      if (!/^\d+$/.test(name)) throw new RangeError(`a sid is a number, not "${name}"`);
       const { state, leader = 0, members } = store.status;
       const to = members[leader];
       if (state !== 'LEADING' && to !== undefined) return { status: 307, location: `http://${to.host}:${to.port}${url}` };

@@ -2,6 +2,7 @@
 /** @import { ReplicaOptions, Run, Status } from 'quorate/zab' */
 /** @import { Command, Members } from './state.mjs' */
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { Replica } from 'quorate/zab';
 import { configOf, decode, encode, State } from './state.mjs';
 
@@ -97,6 +98,8 @@ export class Store {
     const { membership } = this.#state;
     if (!replica.isServingLeader || replica.isChanging || membership === undefined) throw new Unavailable('a change is under way');
     const { [sid]: present, ...others } = membership.members;
+    if (present && address && !isDeepStrictEqual(present, address))
+      throw new RangeError(`server ${sid} has another address: remove it first`);
     const isInForce = (present === undefined) === (address === undefined);
     // A removed server may be stopped only after the new voters have committed a write.
     if (isInForce) return this.#write({ type: 'nothing' });

@@ -121,6 +121,13 @@ test('deliver may consume its array of payloads', () => {
   expect([1, 2, 3].map((sid) => ensemble.at(sid).state.texts)).toEqual([texts, texts, texts]);
 });
 
+test('an exception of onRequest itself stops the leader, whose state may be half changed', () => {
+  const ensemble = new TextsEnsemble({ methods: { onRequest: () => JSON.parse('') } });
+  ensemble.at(1).replica.request(encode({}));
+  ensemble.settle();
+  expect(ensemble.failures).toEqual([expect.stringContaining('JSON')]);
+});
+
 describe('while a leader pauses', () => {
   test.each([1, 3])('the requests of server %i are kept, in order with its questions', (sid) => {
     const ensemble = new TextsEnsemble({ methods: { onRevalidate: Texts.prototype.onRequest } });
@@ -171,12 +178,15 @@ describe('a change of members', () => {
     expect(ensemble.leader.config.voters).toEqual(next);
   });
 
-  test('that a follower has requested too early is reported, and stops no leader', () => {
+  test('that a follower has requested too early or malformed is reported, and stops no leader', () => {
     const ensemble = new TextsEnsemble();
     ensemble.commit({ voters: [1, 2, 3] });
     ensemble.at(1).replica.request(encode({ voters: [3, 4] }));
     ensemble.settle();
-    expect(ensemble.rejections).toContainEqual(expect.stringContaining('a change of members was refused: the voters 3, 4'));
+    expect(ensemble.rejections).toContainEqual(expect.stringContaining('a payload was dropped: RangeError: the voters 3, 4'));
+    ensemble.at(1).replica.request(Buffer.from('no JSON'));
+    ensemble.settle();
+    expect(ensemble.rejections.at(-1)).toContain('a payload was dropped: SyntaxError');
     expect(ensemble.failures).toEqual([]);
   });
 

@@ -69,6 +69,19 @@ describe('a store', () => {
     expect(answering({ [method]: answer }).failures[0]).toContain(message);
   });
 
+  test.each([{ acceptedEpoch: 0 }, Promise.resolve({ acceptedEpoch: 0 })])('whose recover returns %o is told so', async (image) => {
+    const { failures } = new TextsEnsemble({ change: ({ storage }) => ({ storage: { ...storage, recover: () => image } }) });
+    await image;
+    expect(failures[0]).toContain('it returned its result. Pass that to done');
+  });
+
+  test('that reads the pieces of a snapshot twice is told so', () => {
+    const saveSnapshot: Storage['saveSnapshot'] = (_zxid, pieces) => [[...pieces], [...pieces]];
+    const ensemble = new TextsEnsemble({ change: ({ storage }) => ({ snapshotEvery: 1, storage: { ...storage, saveSnapshot } }) });
+    ensemble.write(1);
+    expect(ensemble.failures[0]).toContain('it read the pieces twice');
+  });
+
   test('that completes a later write first gets no txn delivered', () => {
     let calls = 0;
     const ensemble = answering({ append: (done) => ++calls > 3 && done() });

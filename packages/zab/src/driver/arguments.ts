@@ -47,7 +47,7 @@ export function isGeneratorMethod<T>(object: T, method: keyof T): boolean {
   return typeName(object[method]) === 'GeneratorFunction';
 }
 
-function isPromise(value: unknown): boolean {
+export function isPromise(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as { readonly then?: unknown } | null | undefined)?.then === 'function';
 }
 

@@ -5,7 +5,7 @@
 import { describeValue, type Zxid } from '@quorate/protocol/internal';
 import type { Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
-import { checkMethods, typeName } from './arguments.js';
+import { checkMethods, isPromise, typeName } from './arguments.js';
 import { checkedImage, checkedRuns } from './stored-values.js';
 
 /** The methods that every store needs. Only one that reports a `salvage` needs `mend`. */
@@ -35,7 +35,19 @@ export class CheckedStorage implements Storage {
   }
 
   recover(done: (result: StoredImage | Error) => void): void {
-    this.#store.recover(answering('recover', done, checkedImage));
+    let isAnswered = false;
+    const answer = (result: StoredImage | Error): void => {
+      isAnswered = true;
+      done(result);
+    };
+    const returned: unknown = this.#store.recover(answering('recover', answer, checkedImage));
+    // No timer watches this call, because a large store may take any time.
+    const checkReturned = (value: unknown): void => {
+      if (!isAnswered && value !== this.#store && 'acceptedEpoch' in Object(value))
+        done(mistake('recover', 'it returned its result. Pass that to done'));
+    };
+    if (isPromise(returned)) void returned.then(checkReturned);
+    else checkReturned(returned);
   }
 
   append(run: Run, done: Completion, isVolatile?: boolean): void {
@@ -70,7 +82,7 @@ export class CheckedStorage implements Storage {
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     const completion = answering<Error | undefined>('saveSnapshot', done, (result) => errorOf('saveSnapshot', result));
-    this.#store.saveSnapshot(zxid, pieces, completion);
+    this.#store.saveSnapshot(zxid, readableOnce(pieces), completion);
   }
 
   wantsSnapshot(zxid: Zxid): boolean {
@@ -99,6 +111,25 @@ export class CheckedStorage implements Storage {
       done();
     };
   }
+}
+
+/** Refuses a second pass over the pieces, which would find none and save an empty state. */
+function readableOnce(pieces: Iterable<Uint8Array>): IterableIterator<Uint8Array> {
+  const source = pieces[Symbol.iterator]();
+  let stage: 'READING' | 'ENDED' | 'RESTARTED' = 'READING';
+  return {
+    [Symbol.iterator]() {
+      if (stage === 'ENDED') stage = 'RESTARTED';
+      return this;
+    },
+    next() {
+      if (stage === 'RESTARTED') throw mistake('saveSnapshot', 'it read the pieces twice. Collect them in an array first');
+      const result = source.next();
+      if (result.done === true) stage = 'ENDED';
+      return result;
+    },
+    return: () => source.return?.() ?? { done: true, value: undefined },
+  };
 }
 
 /** Wraps a callback outside the log lane. `check` returns the result to pass on, or throws. */

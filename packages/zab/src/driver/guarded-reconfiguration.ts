@@ -10,9 +10,6 @@ import { afterAppend, type ConfigReader } from '../membership/config-history.js'
 import type { Snapshot } from '../storage.js';
 import { checkMethods, checkSynchronous } from './arguments.js';
 
-/** The refusal of a change of members. It leaves the leader as it was. */
-export class ChangeRefusal extends RangeError {}
-
 /** What a serving leader knows when a change is proposed. */
 export interface ChangeFacts {
   readonly current: Config;
@@ -24,22 +21,18 @@ export interface ChangeFacts {
   isQuorumReady(config: Config): boolean;
 }
 
-/** @throws ChangeRefusal if the change could split the ensemble, or stop it for ever. */
+/** @throws RangeError if the change could split the ensemble, or stop it for ever. */
 export function checkChange(next: Config, facts: ChangeFacts): void {
-  try {
-    checkConfig(next);
-  } catch (error) {
-    throw new ChangeRefusal((error as Error).message);
-  }
+  checkConfig(next);
   const { current, isRecorded, isPending, readyServers } = facts;
-  if (isPending) throw new ChangeRefusal('the last configuration is not committed yet: propose the next one when isChanging is false');
+  if (isPending) throw new RangeError('the last configuration is not committed yet: propose the next one when isChanging is false');
   if (hasSameQuorums(current, next)) return;
   if (!isRecorded)
-    throw new ChangeRefusal(
+    throw new RangeError(
       `the first configuration in the log must repeat the one in force: propose the voters ${current.voters.join(', ')} first`,
     );
   if (facts.isQuorumReady(next)) return;
-  throw new ChangeRefusal(
+  throw new RangeError(
     `the voters ${next.voters.join(', ')} could not elect a leader, because only ${readyServers.join(', ')} can vote now: ` +
       'start each new server first, and propose the change when isQuorumReady(config) is true',
   );

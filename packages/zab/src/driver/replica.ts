@@ -29,7 +29,7 @@ import { checkedTiming, checkPayload, checkTag } from './arguments.js';
 import { Channels } from './channels.js';
 import { CheckedStorage } from './checked-storage.js';
 import { GuardedApplication } from './guarded-application.js';
-import { ChangeRefusal, checkChange, GuardedReconfiguration } from './guarded-reconfiguration.js';
+import { checkChange, GuardedReconfiguration } from './guarded-reconfiguration.js';
 import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
 import type { ReplicaOptions } from './replica-options.js';
@@ -85,6 +85,8 @@ export class Replica {
   readonly #reconfiguration: GuardedReconfiguration | undefined;
   /** The zxid of the last configuration that was proposed in this leadership; else 0. */
   #lastChange = 0 as Zxid;
+  /** The last error with which `propose` has refused the contents of a payload. */
+  #lastRefusal: unknown;
   #noOpDeadline: Timer | undefined;
   /** The payloads that have reached this leader during a pause, in order. */
   readonly #held = new Fifo<PeerPayload>();
@@ -308,14 +310,22 @@ export class Replica {
   propose(payload: Uint8Array): Zxid {
     const zxid = this.nextZxid;
     const own = this.#take(payload);
-    const config = this.#reconfiguration?.inTxn(own);
-    if (config !== undefined) {
-      this.#checkChange(config);
-      this.#lastChange = zxid;
-    }
+    if (this.#isChange(own)) this.#lastChange = zxid;
     this.#inbox.propose(zxid, own);
     this.#schedule();
     return zxid;
+  }
+
+  /** Returns true for a configuration. Throws if that is refused, or if `inTxn` throws. */
+  #isChange(payload: Uint8Array): boolean {
+    try {
+      const config = this.#reconfiguration?.inTxn(payload);
+      if (config !== undefined) this.#checkChange(config);
+      return config !== undefined;
+    } catch (error) {
+      this.#lastRefusal = error;
+      throw error;
+    }
   }
 
   #checkChange(config: Config): void {
@@ -715,9 +725,9 @@ export class Replica {
       if (this.#application[callback] !== undefined) this.#application[callback](from, payload);
       else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
     } catch (error) {
-      // The sender cannot know whether a change is possible. Its retries would stop every leader.
-      if (!(error instanceof ChangeRefusal)) throw error;
-      this.#options.onRejection?.({ peer: from, reason: `a change of members was refused: ${error.message}` });
+      // A refusal has changed nothing here, and the sender's retries would stop every leader.
+      if (error === undefined || error !== this.#lastRefusal) throw error;
+      this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: ${String(error)}` });
     }
   }
 

@@ -73,9 +73,9 @@ export type Message =
     }
   /**
    * learner → leader, DISCOVERY: the highest epoch that the learner has promised. `ensembleId` is
-   * empty if the learner knows none.
+   * empty if the learner knows none. The leader's end of the channel adds `isApache`.
    */
-  | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number; readonly ensembleId: string }
+  | { readonly type: 'FOLLOWERINFO'; readonly acceptedEpoch: number; readonly ensembleId: string; readonly isApache?: true }
   /** learner → leader, DISCOVERY: like FOLLOWERINFO, from an observer or an unmarked voter. */
   | { readonly type: 'OBSERVERINFO'; readonly acceptedEpoch: number; readonly ensembleId: string }
   /** leader → learner, DISCOVERY: the new epoch. In BROADCAST: the same leader's next epoch. */

@@ -14,8 +14,8 @@ describe('an Apache follower', () => {
   const LOOKING = { state: 'LOOKING', vote: { leader: 2, zxid: makeZxid(0, 0), peerEpoch: 0 } } as const;
 
   /** Connects server 2, and returns the first effect of its ACKEPOCH. */
-  function join(ensemble: TestEnsemble, leader: number, lastZxid: Zxid) {
-    joinAs(ensemble, leader, { from: 2, channel: 50 })({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
+  function join(ensemble: TestEnsemble, leader: number, lastZxid: Zxid, hello: { isApache?: true } = { isApache: true }) {
+    joinAs(ensemble, leader, { from: 2, channel: 50 })({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '', ...hello });
     ensemble.run();
     const peer = ensemble.peer(leader);
     peer.step({ type: 'learnerMessage', channel: 50, message: { type: 'ACKEPOCH', currentEpoch: 1, lastZxid } });
@@ -49,6 +49,14 @@ describe('an Apache follower', () => {
     ensemble.run();
     notify(ensemble, 3, 2, LOOKING);
     expect(join(ensemble, 3, makeZxid(0, 0))).toMatchObject({ type: 'closeToLearner', reason: expect.stringContaining('cannot follow') });
+  });
+
+  test('is not confused with a server of 0.1.0, which votes alike', () => {
+    const ensemble = serving([1, 2, 3]);
+    ensemble.crash(2);
+    ensemble.run();
+    notify(ensemble, 3, 2, LOOKING);
+    expect(join(ensemble, 3, makeZxid(0, 0), {})).toMatchObject({ message: { type: 'DIFF' } });
   });
 });
 

@@ -24,7 +24,8 @@ export class Establishment {
     this.#onEstablished = onEstablished;
   }
 
-  noteInfo(learner: Learner, { type, acceptedEpoch }: LearnerInfo): void {
+  noteInfo(learner: Learner, info: LearnerInfo): void {
+    const { type, acceptedEpoch } = info;
     const { state } = this.#term.peer;
     // No epoch can exceed this promise. Only a broken server sends it, and that server must not
     // block the ensemble.
@@ -33,6 +34,7 @@ export class Establishment {
     learner.counts = !learner.observes;
     learner.marked = !learner.observes;
     learner.acceptedEpoch = acceptedEpoch;
+    learner.isApache = info.type === 'FOLLOWERINFO' && info.isApache === true;
     learner.stage = 'INFORMED';
     state.highestEpochSeen = Math.max(state.highestEpochSeen, acceptedEpoch);
   }

@@ -6,7 +6,6 @@
  * the same step, so the learner misses no proposal or commit.
  */
 import { assert, type Zxid } from '@quorate/protocol';
-import * as apache from '../apache-policy.js';
 import { STALL_CHECKS } from '../disk/checks.js';
 import type { Input } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
@@ -33,7 +32,7 @@ export class HistorySender {
     assert(learner.stage === 'PROMISED', 'a learner gets the history only after its promise');
     learner.hasSyncPlan = false;
     learner.restores = false;
-    if (!apache.canServeAsLearner(this.#peer, learner.sid)) return this.#beginForApache(learner);
+    if (learner.isApache) return this.#beginForApache(learner);
     if (learner.lastZxid < this.#peer.state.outdatedThrough) return this.#beginSnapshot(learner);
     this.#beginPlan(learner, planSync(this.#peer.state.log, learner.lastZxid));
   }

@@ -25,6 +25,8 @@ export interface Learner {
   readonly channel: ChannelId;
   stage: LearnerStage;
   acceptedEpoch: number;
+  /** True if its hello was Apache's. Its vote cannot tell, because Quorate 0.1.0 votes alike. */
+  isApache: boolean;
   /** True if its ACKEPOCH counts toward the quorum. */
   promised: boolean;
   /** The end of its history, from ACKEPOCH. */
@@ -128,6 +130,7 @@ export class Learners {
       channel,
       stage: 'OPENED',
       acceptedEpoch: 0,
+      isApache: false,
       promised: false,
       lastZxid: 0 as Zxid,
       acked: -1 as Zxid,

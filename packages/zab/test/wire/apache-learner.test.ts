@@ -95,7 +95,7 @@ const following = (): Meeting => {
 test('every txn after a snapshot is committed before NEWLEADER, and the follower is never told to serve', () => {
   const meeting = following();
   expect(meeting.heard).toEqual([
-    { type: 'FOLLOWERINFO', acceptedEpoch: 4, ensembleId: '' },
+    { type: 'FOLLOWERINFO', acceptedEpoch: 4, ensembleId: '', isApache: true },
     { type: 'ACKEPOCH', currentEpoch: 4, lastZxid: makeZxid(4, 1) },
   ]);
   meeting.lead({ type: 'SNAP', zxid: makeZxid(4, 1) }, { type: 'PIECE', bytes: hex('01'), last: true });
@@ -120,7 +120,7 @@ test.each<Message>([{ type: 'DIFF' }, { type: 'TRUNC', zxid: makeZxid(4, 1) }])(
   const meeting = following();
   meeting.lead(plan, run(2, 7), { type: 'NEWLEADER', epoch: 5 });
   expect(meeting.takePackets().join()).not.toMatch(/PROPOSAL|NEWLEADER/);
-  expect(meeting.violations).toMatchObject([{ message: expect.stringContaining('election ports') }]);
+  expect(meeting.violations).toMatchObject([{ message: expect.stringContaining('only after a snapshot') }]);
 });
 
 test("a snapshot is sent in Apache's format, and later messages wait for it", () => {

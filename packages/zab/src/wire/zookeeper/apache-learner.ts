@@ -74,8 +74,7 @@ export class ApacheLearner {
 
   #sendTxns({ zxid, payloads }: Run): void {
     if (this.#newLeader !== NONE) return this.#fail(CANNOT_FOLLOW);
-    // The core recognizes an Apache server only by its vote, which may not have arrived.
-    if (!this.#hasSentSnapshot) return this.#fail('gets no txns until its vote has arrived: check the election ports');
+    if (!this.#hasSentSnapshot) return this.#fail('gets txns only after a snapshot: a transport that wraps this one must pass on isApache');
     const { txnForApache = (payload: Uint8Array) => payload } = this.#options.payloads;
     for (const [i, payload] of payloads.entries()) {
       this.#send(PacketType.PROPOSAL, (zxid + i) as Zxid, txnForApache(payload));

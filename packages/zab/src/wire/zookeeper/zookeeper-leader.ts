@@ -84,7 +84,7 @@ export class LeaderEnd implements Channel, PacketHandler {
       return;
     }
     this.#stage = 'WELCOME';
-    this.#handler.onMessage({ type, acceptedEpoch, ensembleId: ours?.ensembleId ?? '' });
+    this.#handler.onMessage({ type, acceptedEpoch, ensembleId: ours?.ensembleId ?? '', ...(ours === undefined && { isApache: true }) });
   }
 
   /** Sets up an Apache learner. Returns false for an observer, or if `payloads` is missing. */

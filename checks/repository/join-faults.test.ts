@@ -1,5 +1,6 @@
-import type { Server, Storage } from '@quorate/server';
+import type { Server } from '@quorate/server';
 import { picture } from '@quorate/testkit';
+import { StallableStorage } from '@quorate/zab/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Autopilot } from '../../packages/node/src/embedded/join/core/autopilot.ts';
 import type { Settled } from '../../packages/node/src/embedded/join/core/greeting.ts';
@@ -51,12 +52,17 @@ test("a spare that answers, but cannot synchronize, gets no absent voter's vote 
   world.play(service.joined(...voters));
   const volume = new Volume();
   let isStalled = true;
+  const stores: StallableStorage[] = [];
   const open = volume.storage.bind(volume);
   volume.storage = (clock, latencyMs) => {
-    const store = open(clock, latencyMs);
-    const saveCurrentEpoch: Storage['saveCurrentEpoch'] = (epoch, done) =>
-      isStalled ? void clock.setTimer(100, () => saveCurrentEpoch(epoch, done)) : store.saveCurrentEpoch(epoch, done);
-    return { ...store, saveCurrentEpoch };
+    const store = new StallableStorage(open(clock, latencyMs), clock);
+    const saveCurrentEpoch = store.saveCurrentEpoch.bind(store);
+    store.saveCurrentEpoch = (epoch, done) => {
+      if (isStalled) store.setFlushMs(Number.POSITIVE_INFINITY);
+      saveCurrentEpoch(epoch, done);
+    };
+    stores.push(store);
+    return store;
   };
   const spare = service.start(random, { volume });
   const { instance: leader } = voters.find(({ isLeading }) => isLeading) as Pod;
@@ -67,6 +73,7 @@ test("a spare that answers, but cannot synchronize, gets no absent voter's vote 
   expect(leader.directory.isPresent(volume.identity?.id ?? '')).toBe(true);
   expect(leader.config).toMatchObject({ voters: before, observers: [sid] });
   isStalled = false;
+  for (const store of stores) store.setFlushMs(0);
   world.play(service.joined(spare));
   expect(leader.config.voters).toContain(sid);
 });

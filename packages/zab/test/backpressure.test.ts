@@ -3,6 +3,7 @@ import type { Channel, Effect, Message, Run } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { LeaderOutbox } from '../src/driver/leader-outbox.js';
 import { TextsEnsemble } from './support/texts.js';
+import { TimedEnsemble } from './support/timed-ensemble.js';
 
 const MIB = 1024 * 1024;
 const LARGE = new Uint8Array(MIB);
@@ -121,4 +122,16 @@ test('requests and syncs wait in order for room on the channel, but heartbeats d
   expect([sent.slice(8), outbox.isBlocked]).toEqual([['PING'], true]);
   waiters.shift()?.();
   expect([sent.slice(8), outbox.isBlocked]).toEqual([['PING', 'REQUEST', 'SYNC'], false]);
+});
+
+test('a backlog that takes many seconds makes no sound follower sick', () => {
+  const ensemble = new TimedEnsemble({}, 100);
+  ensemble.clock.advance(10_000);
+  const leader = ensemble.replica(3);
+  for (let i = 0; i < 2_000; i++) leader.propose(LARGE);
+  for (let tag = 0; tag < 200; tag++) {
+    ensemble.replica(1).sync(tag);
+    ensemble.clock.advance(100);
+    expect([leader.isCongested, ensemble.serving]).toEqual([true, [1, 2, 3]]);
+  }
 });

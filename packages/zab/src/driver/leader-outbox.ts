@@ -1,5 +1,6 @@
 /** Flow control for what a learner's application sends to its leader. */
 import { Fifo } from '@quorate/protocol/internal';
+import { PROBE_TAG } from '../learner/link-watch.js';
 import type { Message } from '../messages.js';
 import type { Channel } from '../transport.js';
 import { PAYLOAD_OVERHEAD_BYTES, WINDOW_BYTES } from './proposal-window.js';
@@ -25,7 +26,7 @@ export class LeaderOutbox {
 
   /** Sends a message. ACKs and heartbeats overtake those that wait, or commits would wait too. */
   send(message: Message): void {
-    if (message.type !== 'REQUEST' && message.type !== 'REVALIDATE' && message.type !== 'SYNC') return this.#channel.send(message);
+    if (!isFromApplication(message)) return this.#channel.send(message);
     this.#waiting.push(message);
     this.flush();
   }
@@ -45,4 +46,8 @@ export class LeaderOutbox {
       this.#onRoom();
     });
   }
+}
+
+function isFromApplication(message: Message): message is ApplicationMessage {
+  return message.type === 'SYNC' ? message.tag !== PROBE_TAG : message.type === 'REQUEST' || message.type === 'REVALIDATE';
 }

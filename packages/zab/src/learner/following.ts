@@ -31,7 +31,7 @@ import type { Role, RoleHost } from '../role.js';
 import { cutOffHalfTicks, doubtHalfTicks, doubtLeadMs, leaderWaitMs, silenceStepMs } from '../timing.js';
 import { isBacklogFull } from './backlog.js';
 import { beginFollowing, type FollowingState } from './following-state.js';
-import { LinkWatch } from './link-watch.js';
+import { LinkWatch, PROBE_TAG } from './link-watch.js';
 import { beginReplacement } from './replacement.js';
 
 /** A shorter lag hurts a learner's clients less than the loss of their connections would. */
@@ -300,9 +300,8 @@ export class Following implements Role {
    * history is on its way, the reply waits for UPTODATE.
    */
   #onSync(tag: number): void {
-    const trip = this.#link.onReply();
-    // A sick server has no clients, so only its probes can show that the link has recovered.
-    if (trip?.isProbe === true) return this.#setBadLink(this.#peer.state.hasBadLink && trip.overdue > 0 && this.#othersCanServe);
+    const trip = this.#link.onReply(tag);
+    if (trip !== undefined) return this.#setBadLink(this.#peer.state.hasBadLink && trip.overdue > 0 && this.#othersCanServe);
     this.state.syncs.push({ tag, zxid: this.state.stage === 'BROADCAST' ? this.#peer.state.lastCommitted : undefined });
     this.#answerSyncs();
   }
@@ -464,9 +463,7 @@ export class Following implements Role {
   }
 
   sync(tag: number): void {
-    if (!this.state.serving) return;
-    this.#link.onSyncSent({ isProbe: false });
-    this.#send({ type: 'SYNC', tag });
+    if (this.state.serving) this.#send({ type: 'SYNC', tag });
   }
 
   onTimer(name: TimerName): void {
@@ -504,8 +501,8 @@ export class Following implements Role {
   #probeLink(): void {
     if (this.state.leaderIsApache) return this.#setBadLink(false);
     if (!this.#link.isProbeDue) return;
-    this.#link.onSyncSent({ isProbe: true });
-    this.#send({ type: 'SYNC', tag: 0 });
+    this.#link.onProbeSent();
+    this.#send({ type: 'SYNC', tag: PROBE_TAG });
   }
 
   /** Makes this server sick because of its link, or ends that. It follows the leader either way. */

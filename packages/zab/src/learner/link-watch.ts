@@ -15,15 +15,17 @@ import type { RoleHost } from '../role.js';
 /** The time for which a reply may stay overdue. After a pause, a leader needs a moment for it. */
 const OVERDUE_CHECKS_MAX = 10;
 
-/** The time without a timed SYNC after which a learner that receives txns sends a probe. */
+/** The time between the probes of a learner that receives txns. */
 const PROBE_EVERY_CHECKS = 2 * STALL_CHECKS;
 
-/** The SYNC that is being timed. */
+/**
+ * The tag of the SYNC that is timed. A driver lets it overtake the proposals and requests that wait
+ * in memory, because that wait is not the link's fault. The value fits any codec of 32 bits.
+ */
+export const PROBE_TAG = 0x7fff_ffff;
+
+/** The probe that is under way. */
 interface Trip {
-  /** True if the learner has sent it for itself, and not for its application. */
-  readonly isProbe: boolean;
-  /** The replies that come before its own. A leader answers in order. */
-  repliesAhead: number;
   age: number;
   /** The end of the log when the age reached the stall limit; undefined before. */
   stalledAt: Zxid | undefined;
@@ -32,8 +34,6 @@ interface Trip {
 }
 
 export interface LinkState {
-  /** The number of SYNCs without a reply. */
-  unanswered: number;
   trip: Trip | undefined;
   /** True if a txn has arrived since the last trip. An idle learner makes no probes. */
   hasNewTxns: boolean;
@@ -42,7 +42,7 @@ export interface LinkState {
 }
 
 export function beginLinkState(): LinkState {
-  return { unanswered: 0, trip: undefined, hasNewTxns: false, untimedHalfTicks: 0 };
+  return { trip: undefined, hasNewTxns: false, untimedHalfTicks: 0 };
 }
 
 export class LinkWatch {
@@ -69,18 +69,18 @@ export class LinkWatch {
     if (this.#state.hasNewTxns) this.#state.untimedHalfTicks++;
   }
 
-  onSyncSent({ isProbe }: Pick<Trip, 'isProbe'>): void {
-    const state = this.#state;
-    state.trip ??= { isProbe, repliesAhead: state.unanswered, age: 0, stalledAt: undefined, overdue: 0 };
-    state.unanswered++;
+  onProbeSent(): void {
+    this.#state.trip = { age: 0, stalledAt: undefined, overdue: 0 };
   }
 
-  /** Notes the reply to a SYNC. Returns the trip that it ends, if any. */
-  onReply(): Readonly<Trip> | undefined {
+  /**
+   * Notes the reply to a SYNC. Returns the trip that it ends, if any. An application that uses the
+   * probe's tag gets its own reply or a later one.
+   */
+  onReply(tag: number): Readonly<Trip> | undefined {
     const state = this.#state;
     const { trip } = state;
-    state.unanswered = Math.max(0, state.unanswered - 1);
-    if (trip === undefined || trip.repliesAhead-- > 0) return undefined;
+    if (trip === undefined || tag !== PROBE_TAG) return undefined;
     state.trip = undefined;
     // A link that was nearly too slow is probed again without a pause.
     if (trip.overdue > 0) return trip;

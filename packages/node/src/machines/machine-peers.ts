@@ -34,7 +34,7 @@ export class MachinePeers implements ByteTransport {
     this.addresses = new AddressBook(peers);
     this.#log = log;
     this.#introduction = Buffer.concat([MAGIC, Uint8Array.of(options.sid, listen.length), Buffer.from(listen, 'latin1')]);
-    this.#port = new MemberPort({ ...options, listen }, (channel) => this.#onConnection(channel), log);
+    this.#port = new MemberPort({ ...options, listen }, (channel) => this.#onConnection(channel));
   }
 
   /** @throws ListenError if the port cannot be bound. */

@@ -32,14 +32,13 @@ import { GuardedApplication } from './guarded-application.js';
 import { checkChange, GuardedReconfiguration } from './guarded-reconfiguration.js';
 import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
+import { PeerPayloads } from './peer-payloads.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotWatch } from './snapshot-watch.js';
 import { Snapshotter } from './snapshotter.js';
 import { Timers } from './timers.js';
 import { checkArrival, startTransport } from './transport-checks.js';
-
-type PeerPayload = Effect & { readonly type: 'request' | 'revalidate' };
 
 const NOTHING = new Uint8Array(0);
 
@@ -85,11 +84,8 @@ export class Replica {
   readonly #reconfiguration: GuardedReconfiguration | undefined;
   /** The zxid of the last configuration that was proposed in this leadership; else 0. */
   #lastChange = 0 as Zxid;
-  /** The last error with which `propose` has refused the contents of a payload. */
-  #lastRefusal: unknown;
   #noOpDeadline: Timer | undefined;
-  /** The payloads that have reached this leader during a pause, in order. */
-  readonly #held = new Fifo<PeerPayload>();
+  readonly #payloads: PeerPayloads;
   readonly #drainWaiters = new Fifo<() => void>();
   readonly #syncs = new OpenSyncs();
   readonly #onInput: ReplicaOptions['onInput'];
@@ -130,6 +126,7 @@ export class Replica {
     this.#reconfiguration = options.reconfiguration && new GuardedReconfiguration(options.reconfiguration);
     const failLater = (error: Error): void => this.#clock.defer(() => this.#fail(error));
     this.#guarded = new GuardedApplication(options, this.#reconfiguration, failLater);
+    this.#payloads = new PeerPayloads(options);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshotWatch = new SnapshotWatch(options.clock, checkMs(this.#timing, options.limits), () => {
@@ -323,7 +320,7 @@ export class Replica {
       if (config !== undefined) this.#checkChange(config);
       return config !== undefined;
     } catch (error) {
-      this.#lastRefusal = error;
+      this.#payloads.noteRefusal(error);
       throw error;
     }
   }
@@ -344,7 +341,7 @@ export class Replica {
    * its channel, and not what waits at its leader.
    */
   get isCongested(): boolean {
-    return this.#inbox.isFull || this.#channels.isBlocked || this.#held.length > 0;
+    return this.#inbox.isFull || this.#channels.isBlocked || this.#payloads.isHolding;
   }
 
   /**
@@ -680,7 +677,7 @@ export class Replica {
         return;
       case 'request':
       case 'revalidate':
-        this.#passOrHold(effect);
+        this.#payloads.passOrHold(effect, this.#status);
         return;
       case 'heartbeat':
         this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
@@ -703,32 +700,12 @@ export class Replica {
     }
   }
 
-  /** Holds a payload back while this leader pauses, because the application could not propose. */
-  #passOrHold(effect: PeerPayload): void {
-    const isPaused = this.#status.state === 'LEADING' && !this.#status.serving;
-    if (isPaused || this.#held.length > 0) this.#held.push(effect);
-    else this.#pass(effect);
-  }
-
   /** Passes on the oldest payload that a pause has held back. Returns false if it cannot. */
   #passHeld(): boolean {
-    if (this.#held.length === 0 || this.#leading === undefined) return false;
+    if (!this.#payloads.isHolding || this.#leading === undefined) return false;
     this.#txnsLeft--;
-    this.#pass(this.#held.shift() as PeerPayload);
+    this.#payloads.passOldest();
     return true;
-  }
-
-  /** Hands a peer's payload to the application, or reports why nothing comes of it. */
-  #pass({ type, from, payload }: PeerPayload): void {
-    const callback = type === 'request' ? 'onRequest' : 'onRevalidate';
-    try {
-      if (this.#application[callback] !== undefined) this.#application[callback](from, payload);
-      else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
-    } catch (error) {
-      // A refusal has changed nothing here, and the sender's retries would stop every leader.
-      if (error === undefined || error !== this.#lastRefusal) throw error;
-      this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: ${String(error)}` });
-    }
   }
 
   #heartbeatReply(): Uint8Array {
@@ -751,7 +728,7 @@ export class Replica {
 
   #endLeadership(): void {
     this.#inbox.dropProposals();
-    this.#held.clear();
+    this.#payloads.dropHeld();
     this.#lastChange = 0 as Zxid;
   }
 

@@ -55,7 +55,7 @@ export class NodeHost implements Host {
     this.#settings = settings;
     this.#directory = directory;
     this.#volume = new Volume(settings.dataDir);
-    this.#port = new MemberPort(settings, accept, log);
+    this.#port = new MemberPort(settings, accept);
     const report = (work: Promise<void>, done: Completion): void => void this.#unlessGivenUp(work).then(() => done(), done);
     this.files = {
       saveIdentity: (identity, done) => report(directory.saveIdentity(identity), done),

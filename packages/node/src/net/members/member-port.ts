@@ -2,7 +2,7 @@
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { realClock } from '@quorate/ports';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
-import { type Logger, type LoggerOptions, loggerOf } from '../../logging/logger.js';
+import { type LoggerOptions, loggerOf } from '../../logging/logger.js';
 import { closeServer, listenAt, track } from '../listen-port.js';
 import { ownNameKnown, warnIfLoopback } from '../peers/own-name.js';
 import { PeerSocket, tuned } from '../peers/peer-socket.js';
@@ -20,11 +20,11 @@ export class MemberPort {
   readonly #sockets = new Set<Socket>();
 
   /** @param accept returns the handler of an authenticated connection. */
-  constructor(options: PortOptions & LoggerOptions, accept: (channel: ByteChannel) => SocketHandler, log?: Logger) {
+  constructor(options: PortOptions & LoggerOptions, accept: (channel: ByteChannel) => SocketHandler) {
     this.#options = options;
     this.#factory = memberSockets(options);
     this.#server = this.#factory.createServer((socket) => {
-      const channel = new PeerSocket(undefined, log);
+      const channel = new PeerSocket(undefined, loggerOf(options));
       const handler = accept(channel);
       channel.handle({ onBytes: (bytes) => handler.onBytes(bytes), onClose: () => handler.onClose('it closed the connection') });
       channel.carry(tuned(socket));

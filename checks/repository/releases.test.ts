@@ -101,8 +101,9 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
       const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
       return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
     });
-    // One program pauses a job, which is logged.
-    expect(stderr.replace(/^Quorate: the job "cleanup" is paused.*\n/m, '')).toBe('');
+    // One program pauses a job, which is logged. Another shows a failure that is shrunk.
+    const shrinking = /^.* is being shrunk, .*"written once".*\n.*--trace-warnings.*\n/m;
+    expect(stderr.replace(/^Quorate: the job "cleanup" is paused.*\n/m, '').replace(shrinking, '')).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);
   });
 

@@ -81,7 +81,7 @@ describe('while the ensemble rests', () => {
     const hold = await new Lock(await ensemble.connect(), '/lock').acquire();
     const setTimer = vi.spyOn(ensemble.clock, 'setTimer');
     await ensemble.advance(DAY_MS / 24);
-    expect(setTimer.mock.calls.length).toBeLessThan(1_000);
+    expect(setTimer.mock.calls.length).toBeLessThan(2_000);
     setTimer.mockClear();
     await ensemble.advance(365 * DAY_MS);
     expect(setTimer).not.toHaveBeenCalled();

@@ -10,7 +10,7 @@ import { afterAppend, type ConfigReader } from '../membership/config-history.js'
 import type { Snapshot } from '../storage.js';
 import { checkMethods, checkSynchronous } from './arguments.js';
 
-/** What a serving leader knows when a change is proposed. */
+/** The knowledge of a serving leader when a change is proposed. */
 export interface ChangeFacts {
   readonly current: Config;
   /** True if the history records a committed configuration. */

@@ -1,4 +1,4 @@
-/** What happens to the pieces of a snapshot on their way to a store or a learner. */
+/** The treatment of the pieces of a snapshot on their way to a store or a learner. */
 export interface PieceHandler {
   /** Returns the bytes to pass on. */
   onPiece(piece: Uint8Array): Uint8Array;

@@ -10,7 +10,7 @@ import { RUN_TXNS_MAX } from '../log.js';
 /** The cost of uncommitted proposals at which the next ones wait. */
 export const WINDOW_BYTES = 8 * 1024 * 1024;
 
-/** What a payload costs beyond its bytes. So a window also limits the number of tiny payloads. */
+/** The cost of a payload beyond its bytes. So a window also limits the number of tiny payloads. */
 export const PAYLOAD_OVERHEAD_BYTES = 256;
 
 /**

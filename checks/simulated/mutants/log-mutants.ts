@@ -582,7 +582,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LEADING,
-        find: "if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) this.#giveUp();",
+        find: "if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) return this.#giveUp();",
         replace: 'void established;',
       },
     ],

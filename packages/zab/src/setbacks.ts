@@ -16,6 +16,7 @@ export interface Setbacks {
 }
 
 interface Host {
+  readonly sid: Sid;
   readonly config: Config;
   readonly timing: Timing;
   readonly state: { readonly setbacks: Setbacks };
@@ -34,8 +35,10 @@ export function noteFailure({ failures }: Setbacks, leader: Sid): void {
 }
 
 /** Leaves the next elections to the others, because no quorum has joined this server. */
-export function standBack({ config, state, timing }: Host): void {
+export function standBack({ config, sid, state, timing }: Host): void {
   // Two faulty servers would be elected in turn, unless each outwaits the other's attempt.
   const mayAlternate = config.voters.length >= VOTERS_FOR_TWO_FAULTS;
-  state.setbacks.standsBackFor = suspicionLength(timing, mayAlternate ? timing.syncLimit : 0);
+  // Over slow links, the followers may not even have left this server within the short pause.
+  const hasFailedBefore = state.setbacks.failures.has(sid);
+  state.setbacks.standsBackFor = suspicionLength(timing, mayAlternate || hasFailedBefore ? timing.syncLimit : 0);
 }

@@ -3,14 +3,15 @@ import { makeZxid } from '@quorate/protocol';
 import type { ServerState, Sid } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { TestEnsemble } from './ensemble.js';
+import { joinAs } from './scenes.js';
 import { HANGS, TimedEnsemble } from './support/timed-ensemble.js';
 
 const TICK_MS = 2_000;
 const FIVE = [1, 2, 3, 4, 5];
 
-/** Starts server 1 of five with the history of epoch 2. The test speaks for the others. */
-function lone() {
-  const ensemble = new TestEnsemble(FIVE);
+/** Starts server 1 with the history of epoch 2. The test speaks for the others. */
+function lone(voters = FIVE) {
+  const ensemble = new TestEnsemble(voters);
   ensemble.start(1, { acceptedEpoch: 2, currentEpoch: 2 });
   const peer = ensemble.peer(1);
   const hear = (from: Sid, leader: Sid, state: ServerState = 'LOOKING', peerEpoch = 2): void => {
@@ -21,7 +22,7 @@ function lone() {
     for (let i = 0; i < timeouts; i++) ensemble.fire(1, 'election');
   };
   const failAsLeader = (): void => {
-    for (const from of [2, 3, 4, 5]) hear(from, 1);
+    for (const from of voters.slice(1)) hear(from, 1);
     ensemble.fire(1, 'init');
   };
   return { ensemble, peer, hear, wait, failAsLeader };
@@ -73,6 +74,27 @@ test('Rule 56: a voter stands back if a voter has followed it in vain', () => {
   ensemble.step(1, { type: 'learnerMessage', channel: 7, message: { type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: '' } });
   ensemble.step(1, { type: 'learnerClosed', channel: 7 });
   expect(peer.role.vote.peerEpoch).toBe(0);
+});
+
+test('Rule 56: a leader stands back if its followers leave before their promises', () => {
+  const { ensemble, peer, hear } = lone();
+  for (const from of [2, 3, 4, 5]) hear(from, 1);
+  for (const from of [2, 3]) joinAs(ensemble, 1, { from, channel: 50 + from })({ type: 'FOLLOWERINFO', acceptedEpoch: 2, ensembleId: '' });
+  ensemble.run();
+  expect(peer.role.state).toMatchObject({ stage: 'EPOCH' });
+  ensemble.step(1, { type: 'learnerClosed', channel: 52 });
+  expect([peer.status.state, peer.role.vote.peerEpoch]).toEqual(['LOOKING', 0]);
+});
+
+test('Rule 56: one of three voters stands back longer after its second failure', () => {
+  const { peer, wait, failAsLeader } = lone([1, 2, 3]);
+  for (const timeouts of [4, 9]) {
+    failAsLeader();
+    wait(timeouts - 1);
+    expect(peer.role.vote.peerEpoch).toBe(0);
+    wait(1);
+    expect(peer.role.vote.peerEpoch).toBe(2);
+  }
 });
 
 test('Rule 56: a voter stands back only while it hears no quorum', () => {

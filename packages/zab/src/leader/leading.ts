@@ -145,9 +145,9 @@ export class Leading implements Role {
   #checkQuorum(): void {
     const { established, stage } = this.state;
     if (stage === 'DISCOVERY') return;
+    if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) return this.#giveUp();
     // A voter that has reconnected cannot promise this epoch again. Only a later epoch counts it.
     if (stage === 'EPOCH' && !established && !this.#term.learners.quorumOf(mayPromise)) return this.#peer.becomeLooking();
-    if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) this.#giveUp();
   }
 
   /** Steps down for lack of a quorum. If this leader never had one, its links may be to blame. */

@@ -38,20 +38,25 @@ const UNREAD_GROWTH = 2.2;
 
 /** A sum of bytes, to which each replica gives its part. */
 class Footprints {
-  readonly #byOwner = new Map<object, number>();
+  readonly #byOwner = new Map<object, { readonly bytes: number; readonly lentBytes: number }>();
   readonly #listeners = new Set<() => void>();
   #notedBytes = 0;
   bytes = 0;
+  /** The part of the stand-ins. It limits no other replica, because they step down for it. */
+  lentBytes = 0;
 
   get count(): number {
     return this.#byOwner.size;
   }
 
   /** @param bytes undefined if the replica has stopped. */
-  set(owner: object, bytes: number | undefined): void {
-    this.bytes += (bytes ?? 0) - (this.#byOwner.get(owner) ?? 0);
+  set(owner: object, bytes: number | undefined, isStandIn = false): void {
+    const before = this.#byOwner.get(owner);
+    const lentBytes = isStandIn ? (bytes ?? 0) : 0;
+    this.bytes += (bytes ?? 0) - (before?.bytes ?? 0);
+    this.lentBytes += lentBytes - (before?.lentBytes ?? 0);
     if (bytes === undefined) this.#byOwner.delete(owner);
-    else this.#byOwner.set(owner, bytes);
+    else this.#byOwner.set(owner, { bytes, lentBytes });
     if (Math.abs(this.bytes - this.#notedBytes) < NOTABLE_BYTES) return;
     this.#notedBytes = this.bytes;
     for (const listener of this.#listeners) listener();
@@ -71,6 +76,10 @@ export class HeapUse {
   readonly reserves = new Footprints();
   /** The memory of the calls that are on their way to a state. */
   sendingBytes = 0;
+
+  get lentBytes(): number {
+    return this.footprints.lentBytes + this.reserves.lentBytes;
+  }
 }
 
 export interface ProcessMemory extends MemoryLimits {
@@ -100,9 +109,14 @@ export class MemoryBudget {
 
   /** Returns the footprint up to which a state may grow, if it counts with `ownBytes` now. */
   roomFor(ownBytes: number, stretch = 1): number {
-    const { footprints, reserves } = this.use;
-    const othersBytes = footprints.bytes + reserves.bytes - ownBytes;
+    const { footprints, reserves, lentBytes } = this.use;
+    const othersBytes = footprints.bytes + reserves.bytes - lentBytes - ownBytes;
     return Math.round(Math.max(stretch * this.roomBytes - othersBytes, (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count)));
+  }
+
+  /** Returns the same for a stand-in, for which the other stand-ins count too. */
+  roomForStandIn(ownBytes: number): number {
+    return this.roomFor(ownBytes - this.use.lentBytes);
   }
 
   /** Returns the error for a state that does not fit beside the others. */

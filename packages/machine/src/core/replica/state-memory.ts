@@ -24,6 +24,8 @@ export interface MemoryOptions {
    * So its replica keeps a single copy.
    */
   readonly footprintOf?: ((state: never) => number) | undefined;
+  /** Returns true while the replica only stands in, and gives its memory to any other. */
+  readonly isStandIn?: () => boolean;
 }
 
 /** One copy of a machine that is not trusted, when it was last measured. */
@@ -41,6 +43,9 @@ export class StateMemory {
   readonly #budget: MemoryBudget;
   readonly #isLimiting: boolean;
   readonly #footprintOf: MemoryOptions['footprintOf'];
+  readonly #isStandIn: () => boolean;
+  /** True if the budget counts this replica as a stand-in. */
+  #isLent = false;
   #measured: Measured = { heapBytes: 0, expansion: 1, growth: 0, position: 0 };
   /** The size of all entries that the live copy has applied. */
   #position = 0;
@@ -48,10 +53,11 @@ export class StateMemory {
   /** The footprint of all copies. */
   bytes = 0;
 
-  constructor({ budget, isLimiting = false, footprintOf }: MemoryOptions = { budget: new MemoryBudget() }) {
+  constructor({ budget, isLimiting = false, footprintOf, isStandIn = () => false }: MemoryOptions = { budget: new MemoryBudget() }) {
     this.#budget = budget;
     this.#isLimiting = isLimiting;
     this.#footprintOf = footprintOf;
+    this.#isStandIn = isStandIn;
   }
 
   get copies(): 1 | 2 {
@@ -107,7 +113,8 @@ export class StateMemory {
   }
 
   get #othersBytes(): number {
-    return this.#budget.use.footprints.bytes - this.bytes;
+    const { bytes, lentBytes } = this.#budget.use.footprints;
+    return bytes - this.bytes - (this.#isLent || this.#isStandIn() ? 0 : lentBytes);
   }
 
   #fits(bytes: number): boolean {
@@ -120,8 +127,9 @@ export class StateMemory {
   }
 
   #set(bytes: number): void {
-    if (this.#isReleased || bytes === this.bytes) return;
+    if (this.#isReleased || (bytes === this.bytes && this.#isLent === this.#isStandIn())) return;
     this.bytes = bytes;
-    this.#budget.use.footprints.set(this, bytes);
+    this.#isLent = this.#isStandIn();
+    this.#budget.use.footprints.set(this, bytes, this.#isLent);
   }
 }

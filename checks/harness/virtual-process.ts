@@ -1,9 +1,17 @@
 /** The operating system of one instance: a clock that can be wrong, and a process that can stop. */
 import type { Connection, Connector } from '@quorate/client';
-import { type Clock, oneIn, type Timer } from '@quorate/ports';
+import { type Clock, nextTick, oneIn, Pacer, type Timer, withRuntime } from '@quorate/ports/internal';
 import type { Request } from '@quorate/protocol';
 import type { World } from './leaping-world.ts';
 import { CALL } from './work-meter.ts';
+
+/** The size and the speed of a process. */
+export interface Hardware {
+  /** The limit of its heap. By default there is none. */
+  readonly heapBytes?: number;
+  /** The time that each message from a server takes it. The default is 0. */
+  readonly messageMs?: number;
+}
 
 export class Process implements Clock {
   /** The time by which its wall clock is ahead. */
@@ -12,12 +20,25 @@ export class Process implements Clock {
   onRequest: ((request: Request) => void) | undefined;
   readonly #world: World;
   readonly #connections = new Set<Connection>();
+  readonly #messageMs: number;
   #isDead = false;
   #blockedUntilMs = 0;
   #held: (() => void)[] | undefined;
 
-  constructor(world: World) {
+  /** @param hardware makes it pace its work and count its memory, as a real process does. */
+  constructor(world: World, hardware?: Hardware) {
+    const { heapBytes = Infinity, messageMs = 0 } = hardware ?? {};
     this.#world = world;
+    this.#messageMs = messageMs;
+    if (hardware === undefined) return;
+    const pacer = new Pacer({
+      now: () => this.now(),
+      setTimer: (delayMs, task) => this.setTimer(delayMs, task),
+      inNextTurn: (task) => this.setTimer(0, task),
+      // The world takes one step in each real turn, so real ticks have a fixed order.
+      nextTick: (task) => nextTick(() => this.#isDead || task()),
+    });
+    withRuntime(this, { pacer, memoryLimits: () => ({ heapBytes, containerBytes: Infinity }) });
   }
 
   /** The true time, at which the process has arrived if it has just blocked. */
@@ -70,7 +91,12 @@ export class Process implements Clock {
       let isOpen = true;
       const connection = inner.connect(index, {
         onOpen: () => this.#run(() => isOpen && handler.onOpen()),
-        onMessage: (message) => this.#run(() => isOpen && handler.onMessage(message)),
+        onMessage: (message) =>
+          this.#run(() => {
+            if (!isOpen) return;
+            if (this.#messageMs > 0) this.block(this.#messageMs);
+            handler.onMessage(message);
+          }),
         onClose: (reason) => this.#run(() => isOpen && handler.onClose(reason)),
       });
       this.#connections.add(connection);

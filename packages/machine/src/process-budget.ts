@@ -1,15 +1,29 @@
-/** The budget of the real process. */
-import { type Clock, memoryLimits, realClock } from '@quorate/ports/internal';
+/** The budget of the process in which a clock runs. */
+import { type Clock, type Runtime, runtimeOf } from '@quorate/ports/internal';
 import type { MachineOptions } from './core/machine-options.js';
-import { HeapUse, MemoryBudget } from './core/memory-budget.js';
+import { HeapUse, MemoryBudget, UNLIMITED } from './core/memory-budget.js';
 import { MEMORY, type MemoryOptions } from './core/replica/state-memory.js';
 
 /** All replicas of a thread share its heap, whoever has opened them. */
-const use = new HeapUse();
+const uses = new WeakMap<Runtime, HeapUse>();
 
-/** Returns a budget. Under any other clock it has no limit, so a simulation runs alike anywhere. */
-export function budgetOfProcess(clock: Clock, { hasServer = false } = {}): MemoryBudget {
-  return clock === realClock ? new MemoryBudget({ ...memoryLimits(), hasServer }, use) : new MemoryBudget();
+interface BudgetOptions {
+  readonly hasServer?: boolean;
+  /** The memory that the user has stated. It replaces the limit of the container. */
+  readonly memoryBytes?: number | undefined;
+}
+
+/** Returns a budget. Under a clock without a runtime, its only limit is the stated one. */
+export function budgetOfProcess(clock: Clock, { hasServer = false, memoryBytes }: BudgetOptions = {}): MemoryBudget {
+  const runtime = runtimeOf(clock);
+  const { heapBytes, containerBytes } = runtime?.memoryLimits() ?? UNLIMITED;
+  return new MemoryBudget({ heapBytes, containerBytes: memoryBytes ?? containerBytes, hasServer }, runtime && useOf(runtime));
+}
+
+function useOf(runtime: Runtime): HeapUse {
+  const use = uses.get(runtime) ?? new HeapUse();
+  uses.set(runtime, use);
+  return use;
 }
 
 /** Completes what the options of a replica say about its memory. */

@@ -8,9 +8,11 @@ export { type PlatformFile, type PlatformFiles, platformFiles } from './platform
 export { allowManyListeners } from './platform/many-listeners.js';
 export { nextTick } from './platform/next-tick.js';
 export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
+export { Pacer } from './platform/pacer.js';
 export { platformValues } from './platform/platform-values.js';
 export { platformWarning } from './platform/platform-warning.js';
 export { type MemoryLimits, memoryLimits } from './platform/process-memory.js';
-export { atEndOfTurn, macrotask, pace, paced } from './platform/real-clock.js';
+export { atEndOfTurn, macrotask } from './platform/real-clock.js';
+export { pace, paced, type Runtime, runtimeOf, withRuntime } from './platform/runtime.js';
 export { oneIn, pick, shuffled } from './random.js';
 export { setTick, TickClock } from './tick-clock.js';

@@ -4,7 +4,6 @@ import { hostname } from 'node:os';
 import { type ClientLogger, onAbort } from '@quorate/client/internal';
 import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
-import { atEndOfTurn, macrotask, realClock } from '@quorate/ports/internal';
 import {
   type Acl,
   checkByRules,
@@ -27,6 +26,7 @@ import { FencingTokens, warnIfUnused } from './coordinator/fencing-tokens.js';
 import { LockTable } from './coordinator/locks/lock-table.js';
 import { Sessions } from './coordinator/sessions.js';
 import { Tasks } from './coordinator/tasks.js';
+import { turnsOf } from './coordinator/turns.js';
 import { Schedules } from './cron/schedules.js';
 import { taskScopes } from './scopes.js';
 import type { PromMetrics } from './telemetry/metrics.js';
@@ -35,6 +35,9 @@ import { Tracing } from './telemetry/tracing.js';
 export const ROOT = '/quorate';
 
 const CLOSE_TIMEOUT_MS = 5_000;
+
+/** No process runs in less. A smaller figure was meant in another unit. */
+const MEMORY_BYTES_MIN = 16 * 1024 * 1024;
 
 export interface CoordinatorOptions extends AbortOptions {
   /** The path below which the coordinator has its znodes. The default is `/quorate`. */
@@ -56,6 +59,11 @@ export interface CoordinatorOptions extends AbortOptions {
   readonly exitTimeoutMs?: number | undefined;
   /** The least fencing token from the next start of the server on, for `file:` and `join`. */
   readonly minFencingToken?: number | undefined;
+  /**
+   * The memory that this process may use, at least 16 MiB. The default is the limit of its
+   * container, or else the memory of the computer. The limit of the heap applies besides.
+   */
+  readonly memoryBytes?: number | undefined;
   /** A release that must still be able to open the queues and limiters. Newer calls are refused. */
   readonly compatibleWith?: '0.4' | undefined;
 }
@@ -115,14 +123,12 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       compatibleWith: options.compatibleWith,
       replacesByName: manner.replacesByName,
       logger,
-      memory: budgetOfProcess(clock, { hasServer: place.hasSeparateServers !== true }),
+      memory: budgetOfProcess(clock, { hasServer: place.hasSeparateServers !== true, memoryBytes: options.memoryBytes }),
       telemetry,
       metrics,
       scopes: taskScopes,
       scheduleOf: (expression, timeZone) => schedules.of(expression, timeZone),
-      atEndOfTurn: clock === realClock ? atEndOfTurn : (task) => clock.defer(task),
-      inNextTurn: clock === realClock ? macrotask : (task) => clock.defer(task),
-      untilSent: clock === realClock ? afterFlush : () => undefined,
+      ...turnsOf(clock),
     };
     const locks = new LockTable(context, joinPath(root, 'locks'));
     const coordinator = new Coordinator(context, place, locks);
@@ -139,11 +145,6 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
   }
 }
 
-/** Resolves after the next write to each socket, which `process.nextTick` has scheduled. */
-function afterFlush(): Promise<void> {
-  return new Promise((resolve) => atEndOfTurn(resolve));
-}
-
 const OPTION_RULES = {
   root: (name, path) => checkOption(typeof path === 'string' && pathFault(path) === undefined, name, "a path like '/shop'", path),
   acl: (name, acl) => checkOption(Array.isArray(acl) && acl.length > 0, name, 'a list like CREATOR_ALL_ACL', acl),
@@ -153,6 +154,7 @@ const OPTION_RULES = {
   closeTimeoutMs: checkMs,
   exitTimeoutMs: (name, ms) => checkWhole(name, ms, 0, 2 ** 31 - 1),
   minFencingToken: (_, token) => checkChosenOption('minFencingToken', token),
+  memoryBytes: (name, bytes) => checkWhole(name, bytes, MEMORY_BYTES_MIN),
   compatibleWith: (name, release) => checkOption(release === '0.4', name, "'0.4'", release),
   signal: (_, signal) => checkSignal(signal),
 } satisfies Record<keyof CoordinatorOptions, OptionRule>;

@@ -87,7 +87,7 @@ export interface ProcessMemory extends MemoryLimits {
   readonly hasServer: boolean;
 }
 
-const UNLIMITED: ProcessMemory = { heapBytes: Infinity, containerBytes: Infinity, hasServer: false };
+export const UNLIMITED: ProcessMemory = { heapBytes: Infinity, containerBytes: Infinity, hasServer: false };
 
 export class MemoryBudget {
   readonly use: HeapUse;

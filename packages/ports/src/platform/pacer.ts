@@ -7,8 +7,6 @@
  *
  * The tasks of a slice count as one turn for those who gather the calls of a turn into a batch.
  */
-import { nextTick } from './next-tick.js';
-import { time } from './platform.js';
 
 /** The time after which a slice takes no further task. A shorter one splits batches of calls. */
 const SLICE_MS = 16;
@@ -21,9 +19,18 @@ const RESOLVED = Promise.resolve();
 
 type Task = () => void;
 
-/** Only for platforms that have `process.nextTick`. */
+/** The event loop of Node, or a simulated one. Browsers lack `nextTick`, and cannot pace. */
+export interface EventLoop {
+  now(): number;
+  setTimer(delayMs: number, task: Task): void;
+  /** Runs a task after the sockets have had their turn, as `setImmediate` does. */
+  inNextTurn(task: Task): void;
+  /** Runs a task before any socket or timer, as `process.nextTick` does. */
+  nextTick(task: Task): void;
+}
+
 export class Pacer {
-  readonly #inNextTurn: (task: Task) => void;
+  readonly loop: EventLoop;
   /** The waiting tasks: the older ones in reverse order, and the newer ones. */
   #older: Task[] = [];
   #newer: Task[] = [];
@@ -33,8 +40,8 @@ export class Pacer {
   #deadlineMs: number | undefined;
   #isOverdue = false;
 
-  constructor(inNextTurn: (task: Task) => void) {
-    this.#inNextTurn = inNextTurn;
+  constructor(loop: EventLoop) {
+    this.loop = loop;
   }
 
   /** Runs a task after those that were added before it. */
@@ -49,6 +56,9 @@ export class Pacer {
     else this.#held.push(task);
   };
 
+  /** Runs a task after the paced tasks of this turn, and before any socket or timer. */
+  readonly atEndOfTurn = (task: Task): void => this.loop.nextTick(() => this.afterSlice(task));
+
   get #hasTasks(): boolean {
     return this.#older.length + this.#newer.length > 0;
   }
@@ -60,14 +70,14 @@ export class Pacer {
   }
 
   /** Node runs a tick that a microtask has asked for when no microtask is left. */
-  readonly #stepAfterPromises = (): void => nextTick(this.#step);
+  readonly #stepAfterPromises = (): void => this.loop.nextTick(this.#step);
 
   readonly #step = (): void => {
     if (!this.#hasTasks) return this.#endSlice();
-    const nowMs = time.monotonicNow();
+    const nowMs = this.loop.now();
     if (this.#deadlineMs === undefined) {
       this.#deadlineMs = nowMs + SLICE_MS;
-      this.#inNextTurn(this.#onNextTurn);
+      this.loop.inNextTurn(this.#onNextTurn);
     }
     this.#isOverdue = nowMs > this.#deadlineMs;
     if (this.#isOverdue) return this.#endSlice();
@@ -78,12 +88,12 @@ export class Pacer {
   };
 
   #endSlice(): void {
-    for (const task of this.#held ?? []) nextTick(task);
+    for (const task of this.#held ?? []) this.loop.nextTick(task);
     this.#held = undefined;
   }
 
   readonly #onNextTurn = (): void => {
-    if (time.monotonicNow() > (this.#deadlineMs as number) + LONG_TURN_MS) time.setTimeout(this.#renew, REST_MS);
+    if (this.loop.now() > (this.#deadlineMs as number) + LONG_TURN_MS) this.loop.setTimer(REST_MS, this.#renew);
     else this.#renew();
   };
 

@@ -2,11 +2,18 @@ import type { Clock, Timer } from '../clock.js';
 import { nextTick } from './next-tick.js';
 import { Pacer } from './pacer.js';
 import { time } from './platform.js';
+import { memoryLimits } from './process-memory.js';
+import { withRuntime } from './runtime.js';
 
-const pacer = new Pacer(macrotask);
+const pacer = new Pacer({
+  now: time.monotonicNow,
+  setTimer: (delayMs, task) => time.setTimeout(task, delayMs),
+  inNextTurn: macrotask,
+  nextTick,
+});
 
 /** The time of the platform. */
-export const realClock: Clock = createRealClock();
+export const realClock: Clock = withRuntime(createRealClock(), { pacer, memoryLimits });
 
 /**
  * The longest delay of a platform's timer (2^31 − 1 ms). A longer one would fire at once, so it is
@@ -107,27 +114,7 @@ export function macrotask(task: () => void): void {
 
 /** Runs a task after the paced tasks of this turn, and before any socket or timer. Needs Node. */
 export function atEndOfTurn(task: () => void): void {
-  nextTick(pacer.afterSlice, task);
-}
-
-/**
- * Runs a task that resumes the application's code, when the event loop has time for it. Needs Node.
- * By any clock but the real one, code takes no time, and the task runs at once.
- */
-export function pace(clock: Clock, task: () => void): void {
-  if (clock === realClock) pacer.add(task);
-  else task();
-}
-
-/** Returns a promise for the application, which gets the outcome of a call as a task of `pace`. */
-export function paced<T>(clock: Clock, call: Promise<T>): Promise<T> {
-  if (clock !== realClock) return call;
-  return new Promise((resolve, reject) => {
-    call.then(
-      (value) => pacer.add(() => resolve(value)),
-      (error) => pacer.add(() => reject(error)),
-    );
-  });
+  pacer.atEndOfTurn(task);
 }
 
 class RealTimer implements Timer {

@@ -7,6 +7,7 @@ import type { Schedule } from '../cron/schedule.js';
 import type { FencingTokens } from './fencing-tokens.js';
 import type { Sessions } from './sessions.js';
 import type { Tasks } from './tasks.js';
+import type { Turns } from './turns.js';
 
 export type Activity = 'lock.wait' | 'lock.hold' | 'lock.query' | 'job' | 'value.get' | 'value.set' | 'value.update' | 'queue.add' | 'task';
 
@@ -80,7 +81,7 @@ export interface Scopes {
 
 export type ScheduleOf = (expression: string, timeZone: string) => Schedule;
 
-export interface Context {
+export interface Context extends Turns {
   readonly sessions: Sessions;
   readonly tasks: Tasks;
   readonly tokens: FencingTokens;
@@ -102,10 +103,4 @@ export interface Context {
   readonly scopes: Scopes;
   /** @throws TypeError if the cron expression or the zone is invalid. */
   readonly scheduleOf: ScheduleOf;
-  /** Runs a task after the callbacks of promises that are due, and before `untilSent` ends. */
-  readonly atEndOfTurn: (task: () => void) => void;
-  /** Runs a task after those, and after the sockets have had their turn. */
-  readonly inNextTurn: (task: () => void) => void;
-  /** Waits until the calls so far have left this process. It waits for no server. */
-  readonly untilSent: () => Promise<void> | undefined;
 }

@@ -2,7 +2,7 @@
 import { Client } from 'quorate';
 import { onTestFinished } from 'vitest';
 import { SESSION_MS, World } from '../../../../checks/harness/leaping-world.ts';
-import { Process } from '../../../../checks/harness/virtual-process.ts';
+import { type Hardware, Process } from '../../../../checks/harness/virtual-process.ts';
 import { type Coordinator, type CoordinatorOptions, openCoordinator } from '../../src/index.js';
 
 export { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../checks/harness/cron-oracle.ts';
@@ -17,6 +17,11 @@ export interface Instance {
   readonly client: Client;
 }
 
+interface InstanceOptions extends CoordinatorOptions {
+  readonly skewMs?: number;
+  readonly hardware?: Hardware;
+}
+
 export class SlowWorld extends World {
   /** The lines of all instances, each after its level. */
   readonly log: string[] = [];
@@ -29,8 +34,8 @@ export class SlowWorld extends World {
     return world;
   }
 
-  async join({ skewMs = 0, ...options }: CoordinatorOptions & { readonly skewMs?: number } = {}): Promise<Instance> {
-    const process = Object.assign(new Process(this), { skewMs });
+  async join({ skewMs = 0, hardware, ...options }: InstanceOptions = {}): Promise<Instance> {
+    const process = Object.assign(new Process(this, hardware), { skewMs });
     onTestFinished(() => process.kill());
     const at = (level: string) => (_: object, message: string) => void this.log.push(`${level}: ${message}`);
     let client!: Client;

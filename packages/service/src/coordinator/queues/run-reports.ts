@@ -1,6 +1,6 @@
 /** Tells the machine and the log how a worker's runs have gone, in the version that is in force. */
 import type { AttemptResult } from '../runs/attempt.js';
-import { failureOf, textOf } from '../runs/failure.js';
+import { failureOf, restorableFailureOf, textOf } from '../runs/failure.js';
 import { pauseAfter, postponedBy } from '../runs/retries.js';
 import type { StoredResult } from './machine/state.js';
 import { storedResultOf } from './results.js';
@@ -98,7 +98,7 @@ export class RunReports {
     else if (postpones === undefined) log.failed(run, err, pauseMs);
     else if (isVersion2(member.state)) log.postponed(run, err, pauseMs);
     else log.notYet('PostponeError', 'it delays only its own task, and counts as an attempt that is never the last');
-    const report = { member: this.#name, tokens: [run.token], failure: failureOf(err), pauseMs, postpones };
+    const report = { member: this.#name, tokens: [run.token], failure: restorableFailureOf(err), pauseMs, postpones };
     void member.send('fail', report).then((dropped) => log.dropped(dropped ?? 0));
   }
 

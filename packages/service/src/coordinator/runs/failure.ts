@@ -11,6 +11,12 @@ const STACK_BYTES_MAX = 2_000;
 const CAUSES_MAX = 5;
 const CAUSE_LENGTH_MAX = 300;
 
+/** A name and a message. Node puts a code between them, and an unusual name is a JSON string. */
+const NAMED_TEXT = /^([\w$.-]+|"(?:[^"\\]|\\.)*")(?: \[\w+\])?: (.*)$/s;
+
+/** The text of an error that has a usual name and no message. */
+const BARE_NAME = /^\w*(?:Error|Exception)$/;
+
 export function failureOf(thrown: unknown): Failure {
   const causes = causesOf(thrown).map((cause) => textOf(cause).slice(0, CAUSE_LENGTH_MAX).replace(/\s+/g, ' '));
   const stack = fieldOf(thrown, 'stack');
@@ -23,11 +29,35 @@ export function failureOf(thrown: unknown): Failure {
   };
 }
 
+/** Returns a failure from whose text `errorOf` gets the same name and message. */
+export function restorableFailureOf(thrown: unknown): Failure {
+  const usual = textOf(thrown);
+  const [givenName, givenMessage] = [fieldOf(thrown, 'name'), fieldOf(thrown, 'message')];
+  const name = typeof givenName === 'string' && typeof givenMessage === 'string' ? givenName : 'Error';
+  const message = typeof givenMessage === 'string' ? givenMessage : usual;
+  const isExact = (text: string): boolean => {
+    const parsed = parseError(text);
+    return parsed.name === name && parsed.message === message;
+  };
+  const text = [usual, `${name}: ${message}`].find(isExact) ?? `${JSON.stringify(name)}: ${message}`;
+  return { ...failureOf(thrown), error: clipped(text, ERROR_BYTES_MAX) };
+}
+
 /** Returns an error with the name, message, causes and stack of one that was stored. */
 export function errorOf({ error = '', cause, stack }: Failure): Error {
-  const [, name = 'Error', message = error] = /^(\w*(?:Error|Exception)): (.*)$/s.exec(error) ?? [];
+  const { name, message } = parseError(error);
   const rebuilt = new Error(message, cause === undefined ? undefined : { cause });
   return Object.assign(rebuilt, { name, stack: stack === undefined ? error : `${error}\n${stack}` });
+}
+
+function parseError(text: string): Pick<Error, 'name' | 'message'> {
+  if (BARE_NAME.test(text)) return { name: text, message: '' };
+  try {
+    const [, name = 'Error', message = text] = NAMED_TEXT.exec(text) ?? [];
+    return { name: name.startsWith('"') ? JSON.parse(name) : name, message };
+  } catch {
+    return { name: 'Error', message: text };
+  }
 }
 
 export function textOf(thrown: unknown): string {

@@ -42,6 +42,7 @@ export const LONG = [
   'packages/server/test/{long-lists,sizes,random-faults}.test.ts',
   'packages/service/test/{dashboard,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,permissions}.test.ts',
+  'packages/service/test/queues/holds.test.ts',
   'packages/session/test/session-tracker.test.ts',
   'packages/testkit/test/{*-suite,*under-faults,check-transport,model,silent-server,simulation,sim-byte-transport}.test.ts',
   'packages/tree/test/{page-snapshot,replay,shapes}.test.ts',

@@ -2,13 +2,14 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { atEndOfTurn, inOwnContext } from '@quorate/ports/internal';
 import type { Scopes } from './coordinator/context.js';
+import type { Task } from './coordinator/tasks.js';
 
 class TaskScopes implements Scopes {
-  readonly #storage = new AsyncLocalStorage<object>();
+  readonly #storage = new AsyncLocalStorage<Task>();
   #count = 0;
   #isDisabling = false;
 
-  async run<T>(scope: object, task: () => T): Promise<Awaited<T>> {
+  async run<T>(scope: Task, task: () => T): Promise<Awaited<T>> {
     this.#count++;
     try {
       return await this.#storage.run(scope, () => inOwnContext(task));
@@ -17,8 +18,12 @@ class TaskScopes implements Scopes {
     }
   }
 
-  isWithin(scope: object | undefined): boolean {
-    return scope !== undefined && this.#storage.getStore() === scope;
+  get current(): Task | undefined {
+    return this.#storage.getStore();
+  }
+
+  isWithin(scope: Task | undefined): boolean {
+    return scope !== undefined && this.current === scope;
   }
 
   /**

@@ -6,7 +6,7 @@ import type { InstanceId, TaskCounts } from '@quorate/recipes/internal';
 import type { Schedule } from '../cron/schedule.js';
 import type { FencingTokens } from './fencing-tokens.js';
 import type { Sessions } from './sessions.js';
-import type { Tasks } from './tasks.js';
+import type { Task, Tasks } from './tasks.js';
 import type { Turns } from './turns.js';
 
 export type Activity = 'lock.wait' | 'lock.hold' | 'lock.query' | 'job' | 'value.get' | 'value.set' | 'value.update' | 'queue.add' | 'task';
@@ -75,8 +75,10 @@ export interface Metrics {
 /** The port that knows from which task of the application a call comes. */
 export interface Scopes {
   /** Runs a task. All that it does and awaits is within the scope. */
-  run<T>(scope: object, task: () => T): Promise<Awaited<T>>;
-  isWithin(scope: object | undefined): boolean;
+  run<T>(scope: Task, task: () => T): Promise<Awaited<T>>;
+  /** The task from which the present call comes. The holder of a lock or a permit is no scope. */
+  readonly current: Task | undefined;
+  isWithin(scope: Task | undefined): boolean;
 }
 
 export type ScheduleOf = (expression: string, timeZone: string) => Schedule;

@@ -6,7 +6,7 @@ import { allowManyListeners } from '@quorate/ports/internal';
 import { checkFunction, checkOptions, joinPath } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, timeoutOf } from './arguments.js';
-import { finishOrAbort, LEAVE_MS } from './closing.js';
+import { abortRest, finishOrAbort, LEAVE_MS } from './closing.js';
 import type { Context } from './context.js';
 import type { Job } from './jobs/job.js';
 import { type JobHandle, SharedJob } from './jobs/job-handle.js';
@@ -359,6 +359,7 @@ export class Coordinator implements AsyncDisposable {
       refuse();
       return inTurns(sessions.clock, tasks.running, (task) => task.abort(reason));
     });
+    await abortRest(sessions.clock, tasks.running, reason);
     // A replica needs its session to tell the others that it leaves.
     const groups = [this.#queues, this.#limiters];
     const left = Promise.all([this.#machines.close(reason), ...groups.map((each) => each.leave(reason))]);

@@ -164,7 +164,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
     await new Promise((resolve) => task.follow(resolve));
     stopFollowing();
     const wasClosed = client.state === 'CLOSED';
-    await this.#awaitTask(done);
+    await this.#awaitTask(task, done);
     task.end();
     // The session stays for as long as that of a coordinator that closes.
     if (this.#options.closing.aborted) await untilAborted(this.#stopping.signal, sessions.ended);
@@ -197,11 +197,12 @@ export class RunningLoop<T> implements SessionLoop<T> {
   }
 
   /** Waits for a task whose signal has aborted. A coordinator that closes has its own limit. */
-  async #awaitTask(done: Promise<void>): Promise<void> {
-    const { sessions, closeTimeoutMs } = this.#context;
+  async #awaitTask(task: Task, done: Promise<void>): Promise<void> {
+    const { sessions, tasks, closeTimeoutMs } = this.#context;
     const isOver = unlessAborted(done, { signal: sessions.ended }).catch(() => {});
     if (await endsWithin(sessions.clock, closeTimeoutMs, isOver)) return;
     if (this.#options.closing.aborted) return isOver;
+    tasks.leaveBehind([task]);
     const fact = `still runs ${closeTimeoutMs} ms after its signal has aborted, and is left behind`;
     this.#log('warn', `${fact}: pass the signal to what it awaits`);
   }

@@ -3,24 +3,35 @@ import { type Client, checkedController, onAbort } from '@quorate/client/interna
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes/internal';
+import { mayHaveListeners } from '../signal-listeners.js';
 import { fieldOf } from './runs/failure.js';
 
 const RELEASED = new RecipeError('RELEASED', 'the callback has ended, so it holds nothing any more');
+
+interface Abort {
+  readonly reason: unknown;
+}
 
 /** The time from a grant until everything is given back. */
 export class Task {
   /** The controller of the signal. It is costly, and many tasks never ask for it. */
   #controller: AbortController | undefined;
-  #aborted: { readonly reason: unknown } | undefined;
+  #watchedSignal: AbortSignal | undefined;
+  #aborted: Abort | undefined;
+  #noticed: Abort | undefined;
+  #isLeftBehind = false;
   #follower: ((reason: unknown) => void) | undefined;
   readonly #lease: AbortSignal;
+  /** The task that has asked for this lock or permit. */
+  readonly #parent: Task | undefined;
   readonly #onEnd: () => void;
   readonly #notify = bindContext((reason: unknown) => {
     this.#controller?.abort(reason);
     this.#follower?.(reason);
   });
 
-  constructor(lease: AbortSignal, onEnd: () => void) {
+  constructor(lease: AbortSignal, parent: Task | undefined, onEnd: () => void) {
+    this.#parent = parent;
     this.#lease = lease;
     this.#onEnd = onEnd;
   }
@@ -52,6 +63,36 @@ export class Task {
     return this.#controller.signal;
   }
 
+  /** The same for the application alone. Its uses decide `noticed`. */
+  get watchedSignal(): AbortSignal {
+    if (this.#watchedSignal === undefined) {
+      const controller = checkedController(
+        () => this.check(),
+        () => this.#notice(),
+      );
+      this.#watchedSignal = controller.signal;
+      this.follow((reason) => {
+        if (mayHaveListeners(controller.signal)) this.#notice();
+        controller.abort(reason);
+      });
+    }
+    return this.#watchedSignal;
+  }
+
+  /** The first abort of which the application may know: of this task, or of a hold within it. */
+  get noticed(): Abort | undefined {
+    return this.#noticed;
+  }
+
+  /** True if a `stop` has given up waiting for this task, or for the one within which it runs. */
+  get isLeftBehind(): boolean {
+    return this.#isLeftBehind || this.#parent?.isLeftBehind === true;
+  }
+
+  markLeftBehind(): void {
+    this.#isLeftBehind = true;
+  }
+
   /** Calls one listener at the abort, or at once if that has been. It needs no signal. */
   follow(listener: (reason: unknown) => void): void {
     assert(this.#follower === undefined, 'a task has one follower');
@@ -62,6 +103,12 @@ export class Task {
   end(): void {
     this.abort(RELEASED);
     this.#onEnd();
+  }
+
+  #notice(): void {
+    if (this.#aborted?.reason === RELEASED) return;
+    this.#noticed ??= this.#aborted;
+    if (this.#parent !== undefined) this.#parent.#noticed ??= this.#aborted;
   }
 }
 
@@ -78,10 +125,10 @@ export class Tasks {
   readonly #byLease = new WeakMap<AbortSignal, LeaseTasks>();
 
   /** Begins a task under the current lease of a client. The caller ends it. */
-  begin({ leaseSignal }: Pick<Client, 'leaseSignal'>): Task {
+  begin({ leaseSignal }: Pick<Client, 'leaseSignal'>, parent?: Task): Task {
     const waiters: (() => void)[] = [];
     const ofLease = this.#byLease.get(leaseSignal) ?? this.#follow(leaseSignal);
-    const task: Task = new Task(leaseSignal, () => {
+    const task: Task = new Task(leaseSignal, parent, () => {
       const wasRunning = this.#running.delete(task);
       assert(wasRunning, 'a task ends once');
       assert(task.wasAborted, 'a task is aborted before what it holds is given back');
@@ -99,9 +146,16 @@ export class Tasks {
     return this.#running.size;
   }
 
-  /** Resolves when the tasks that run now have ended. */
+  /** Resolves when the tasks that run now have ended, or are left behind. */
   async ended(): Promise<void> {
-    for (const task of this.running) await new Promise<void>((resolve) => this.#running.get(task)?.push(resolve) ?? resolve());
+    for (const task of this.running)
+      if (!task.isLeftBehind) await new Promise<void>((resolve) => this.#running.get(task)?.push(resolve) ?? resolve());
+  }
+
+  /** Ends all waits for some tasks, and for the holders of locks and permits within them. */
+  leaveBehind(tasks: readonly Task[]): void {
+    for (const task of tasks) task.markLeftBehind();
+    for (const [task, waiters] of this.#running) if (task.isLeftBehind) for (const resolve of waiters.splice(0)) resolve();
   }
 
   get running(): Task[] {

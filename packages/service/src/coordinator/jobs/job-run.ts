@@ -69,6 +69,11 @@ export class Run {
     return this.#cost === 'interruption' ? { ...record, excused: (record.excused ?? 0) + 1 } : record;
   }
 
+  /** True if the present call comes from the task. */
+  get isCalling(): boolean {
+    return this.#context.scopes.isWithin(this.#options.task);
+  }
+
   /** Tells the task that its job is stopped. */
   stop(reason: unknown, cause: StopCause): void {
     this.noteStop(reason, cause);
@@ -89,7 +94,7 @@ export class Run {
     const overdue = nextMs === undefined ? undefined : sessions.clock.setTimer(nextMs + LATE_MS_MAX - record.startedAtMs, warn);
     overdue?.unref?.();
     const result = await this.#attempt.perform((limited) =>
-      telemetry.observe('job', name, () => scopes.run(this, () => limited(() => work(this.#argument())))),
+      telemetry.observe('job', name, () => scopes.run(task, () => limited(() => work(this.#argument())))),
     );
     overdue?.cancel();
     // Thousands of tasks may end at one abort.

@@ -117,7 +117,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   get isCalledByRun(): boolean {
-    return this.#jobs.context.scopes.isWithin(this.#current?.run);
+    return this.#current?.run.isCalling === true;
   }
 
   get #isScheduled(): boolean {

@@ -40,7 +40,7 @@ export interface Limiter {
 }
 
 /** @param permits opens the limiter if it is not open. */
-export function limiterOf({ sessions }: Context, { bounds, total }: LimiterBounds, permits: () => Permits): Limiter {
+export function limiterOf({ sessions, scopes }: Context, { bounds, total }: LimiterBounds, permits: () => Permits): Limiter {
   const run = (work: (permit: Permit) => unknown, options: PermitOptions = {}): Promise<unknown> =>
     new Promise((resolve) => {
       checkFunction('the task of a limiter', work);
@@ -53,7 +53,7 @@ export function limiterOf({ sessions }: Context, { bounds, total }: LimiterBound
         try {
           const value = await work({
             get signal() {
-              return task.signal;
+              return task.watchedSignal;
             },
           });
           return ifAvailable ? { isGranted: true, value } : value;
@@ -67,6 +67,7 @@ export function limiterOf({ sessions }: Context, { bounds, total }: LimiterBound
         total,
         ifAvailable,
         signal,
+        parent: scopes.current,
         onGranted: bindContext((task, release) => resolve(perform(task, release))),
         onRefused: (retryAfterMs) => resolve({ isGranted: false, retryAfterMs }),
         onFailure: (error) => resolve(sessions.paced(Promise.reject(error).catch(sessions.explain))),

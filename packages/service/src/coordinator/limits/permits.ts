@@ -26,6 +26,8 @@ type LimiterMember = Member<AnyState, LimiterCommands>;
 export interface PermitCall extends Demand {
   readonly ifAvailable: boolean;
   readonly signal: AbortSignal | undefined;
+  /** The task that makes the call. */
+  readonly parent: Task | undefined;
   /** Starts the work before it returns, and calls `release` when that has ended. */
   onGranted(task: Task, release: () => void): void;
   onRefused(retryAfterMs: number): void;
@@ -163,7 +165,7 @@ export class Permits implements Registered {
   #start(member: LimiterMember, ticket: number): void {
     const call = this.#take(ticket, 'ok');
     if (call === undefined) return;
-    const task = this.#context.tasks.begin(member.znode.client);
+    const task = this.#context.tasks.begin(member.znode.client, call.parent);
     const own = { member: member.znode.name, ticket };
     this.#running.add(task);
     call.onGranted(task, () => {

@@ -101,7 +101,7 @@ export function lockManager(context: Context, table: LockTable): LockManager {
       mode,
       fencingToken,
       get signal() {
-        return task.signal;
+        return task.watchedSignal;
       },
     };
     return telemetry.observe('lock.hold', name, async () => inOwnContext(callback, lock));

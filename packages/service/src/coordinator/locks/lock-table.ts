@@ -155,7 +155,7 @@ export class LockTable {
   }
 
   #grant(queue: LockQueue, request: QueuedRequest, entry: OwnEntry): Grant {
-    const task = this.#context.tasks.begin(entry.client);
+    const task = this.#context.tasks.begin(entry.client, this.#context.scopes.current);
     const release = (): boolean => {
       assert(this.#held > 0, 'a lock that is released was counted as held');
       this.#held--;

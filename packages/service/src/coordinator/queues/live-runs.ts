@@ -36,7 +36,7 @@ export class LiveRuns {
 
   /** The run from which the present call comes. */
   get calling(): LiveRun | undefined {
-    return [...this.#all].find((live) => this.#context.scopes.isWithin(live));
+    return [...this.#all].find(({ task }) => this.#context.scopes.isWithin(task));
   }
 
   /** Runs work, and reports its end before the session counts as idle. */
@@ -46,7 +46,7 @@ export class LiveRuns {
     const live = { task, attempt: new Attempt({ clock: sessions.clock, task, timeoutMs: this.#timeoutMs }) };
     this.#all.add(live);
     void live.attempt
-      .perform((limited) => scopes.run(live, () => work(live, limited)))
+      .perform((limited) => scopes.run(task, () => work(live, limited)))
       .then((result) => {
         task.end();
         this.#all.delete(live);
@@ -69,6 +69,10 @@ export class LiveRuns {
 
   abortInTurns(reason: unknown): Promise<void> {
     return inTurns(this.#context.sessions.clock, [...this.#all], ({ task }) => task.abort(reason));
+  }
+
+  leaveBehind(): void {
+    if (this.#all.size > 0) this.#context.tasks.leaveBehind(Array.from(this.#all, ({ task }) => task));
   }
 
   /** Resolves when nothing runs. */

@@ -101,10 +101,11 @@ export class WorkerSession {
     return this.#parts.live.idle();
   }
 
-  /** Reports what has ended, and gives back the rest. Never rejects. */
+  /** Reports what has ended, and gives back the rest, for which nothing waits then. Never rejects. */
   async leave(reason: RecipeError): Promise<void> {
-    const { member, queue } = this.#parts;
+    const { member, queue, live } = this.#parts;
     this.abort(reason);
+    live.leaveBehind();
     this.#notifier?.flush();
     await this.#reports.flush();
     queue.log.casualty(await member.leave(reason));

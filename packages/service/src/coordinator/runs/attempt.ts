@@ -3,7 +3,6 @@ import { checkedController, isStall } from '@quorate/client/internal';
 import { bindContext, type Clock, pace, type Timer } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError, RecipeError } from '@quorate/recipes';
-import { mayHaveListeners } from '../../signal-listeners.js';
 import { isCausedBy, type Task } from '../tasks.js';
 import { endOf, type RunEnd, type RunFacts, type StopCause } from './ends.js';
 import { causesOf } from './failure.js';
@@ -17,7 +16,7 @@ export interface AttemptResult extends RunEnd {
   readonly value?: unknown;
   /** Its error, which may be any value. */
   readonly thrown?: { readonly err: unknown } | undefined;
-  /** The reason of its signal or of `stopping`, if one has aborted. */
+  /** The reason of its signal, of that of a hold, or of `stopping`, if one has aborted. */
   readonly reason: unknown;
   /** True if what it has thrown only repeats such a reason. */
   readonly repeatsReason: boolean;
@@ -34,9 +33,7 @@ interface AttemptOptions {
 /** The signals are costly, so they are made on demand. */
 export class Attempt {
   readonly #options: AttemptOptions;
-  #signal: AbortSignal | undefined;
-  /** True if the task may know that its signal has aborted. */
-  #isAware = false;
+  #hasGivenSignal = false;
   #stopping: { readonly signal: AbortSignal; readonly update: () => void } | undefined;
   #stopped: { readonly reason: unknown; readonly cause: StopCause } | undefined;
   /** The reason of the abort, if the time limit has caused it. */
@@ -49,19 +46,10 @@ export class Attempt {
   }
 
   get signal(): AbortSignal {
-    if (this.#signal !== undefined) return this.#signal;
     const { task, onSignal } = this.#options;
-    const controller = checkedController(
-      () => task.check(),
-      () => (this.#isAware = true),
-    );
-    task.follow((reason) => {
-      this.#isAware ||= mayHaveListeners(controller.signal);
-      controller.abort(reason);
-    });
-    if (!task.wasAborted) onSignal?.();
-    this.#signal = controller.signal;
-    return this.#signal;
+    if (!this.#hasGivenSignal && !task.wasAborted) onSignal?.();
+    this.#hasGivenSignal = true;
+    return task.watchedSignal;
   }
 
   get stopping(): AbortSignal {
@@ -140,12 +128,14 @@ export class Attempt {
   #resultOf({ value, thrown }: Pick<AttemptResult, 'value' | 'thrown'>): AttemptResult {
     const { task } = this.#options;
     // A task that has returned is done, unless it may have returned early because of an abort.
-    const signal = task.wasAborted && (thrown !== undefined || this.#isAware) ? task.signal : undefined;
-    const abort = this.#timeout === undefined ? signal && abortOf(signal.reason) : 'timeout';
+    const noticed = thrown === undefined ? task.noticed : undefined;
+    const signal = task.wasAborted && (thrown !== undefined || noticed !== undefined) ? task.signal : undefined;
+    const cause = signal === undefined ? noticed && abortOfHold(noticed.reason) : abortOf(signal.reason);
+    const abort = this.#timeout === undefined ? cause : 'timeout';
     const exit = thrown === undefined ? 'returned' : this.#exitOf(thrown.err);
     const repeatsReason = exit === 'echoed' || (signal !== undefined && thrown !== undefined && isCausedBy(signal, thrown.err));
     const { end, cost } = endOf({ exit, abort, stop: this.stopCause });
-    return { end, cost, value, thrown, reason: (signal ?? this.#stopped)?.reason, repeatsReason };
+    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason };
   }
 
   #exitOf(err: unknown): RunFacts['exit'] {
@@ -159,4 +149,9 @@ function abortOf(reason: unknown): RunFacts['abort'] {
   if (isRecipeError(reason, 'DISPOSED')) return 'order';
   if (isStall(reason)) return 'stall';
   return isZooKeeperError(reason, 'CONNECTION_LOSS') ? 'outage' : 'loss';
+}
+
+/** Judges the loss of a hold alone. It may belong to another coordinator, with a shorter lease. */
+function abortOfHold(reason: unknown): RunFacts['abort'] {
+  return isStall(reason) ? 'stall' : 'hold';
 }

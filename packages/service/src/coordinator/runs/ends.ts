@@ -10,8 +10,11 @@ export interface RunFacts {
    * `NonRetriableError` or a `RetryAfterError`. It is `lost` if its instance has reported nothing.
    */
   readonly exit: 'returned' | 'threw' | 'echoed' | 'decided' | 'postponed' | 'lost';
-  /** The cause of the abort of its signal. One that a task has outlived unawares is left out. */
-  readonly abort?: 'timeout' | 'order' | 'stall' | 'outage' | 'loss' | undefined;
+  /**
+   * The cause of the abort of its signal, or `hold` if it has returned after the loss of only a
+   * lock or a permit. An abort that a task has outlived unawares is left out.
+   */
+  readonly abort?: 'timeout' | 'order' | 'stall' | 'outage' | 'loss' | 'hold' | undefined;
   /** The call that has aborted `stopping`. An `own` one has come from the task. */
   readonly stop?: StopCause | undefined;
 }
@@ -37,7 +40,7 @@ export const ENDS = [
   // A library may hide the abort in any error, and a shutdown closes what tasks use.
   { end: 'shut down', cost: 'interruption', applies: (run) => run.stop === 'shutdown' && (isCutShort(run) || run.exit === 'threw') },
   { end: 'stopped', cost: 'interruption', applies: ({ exit, abort }) => exit === 'echoed' || abort === 'order' },
-  { end: 'cut off', cost: 'interruption', applies: ({ abort }) => abort === 'outage' },
+  { end: 'cut off', cost: 'interruption', applies: ({ abort }) => abort === 'outage' || abort === 'hold' },
   { end: 'blocked', cost: 'death', applies: ({ abort }) => abort === 'stall' },
   { end: 'died', cost: 'death', applies: isCutShort },
   { end: 'postponed', cost: 'postponement', applies: ({ exit }) => exit === 'postponed' },

@@ -24,7 +24,7 @@ const PAUSE_MS = 500;
  *
  * @param connect makes a client: `() => connect('zk1:2181,zk2:2181')`. If the first call rejects
  * with CONNECTION_LOSS, because no server can be reached, that error is thrown. Later calls that
- * fail this way are retried.
+ * fail this way are retried, and so are those that lack a valid ticket or key of Kerberos.
  * @returns the result of `live`, if its session has not expired.
  * @throws the error of `live`, unless the end of the session has caused it.
  * @throws the reason of `signal`, which also closes the client.

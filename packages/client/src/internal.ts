@@ -7,7 +7,7 @@ export { inBatches } from './calls/in-batches.js';
 export { CONNECT_TIMEOUT_MS, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
-export { explainAbort, LoginError, messagesOf } from './connection/failure-reasons.js';
+export { explainAbort, isCurableLogin, LoginError, messagesOf } from './connection/failure-reasons.js';
 export { ServerMessageReader } from './connection/server-message-reader.js';
 export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';
 export { nextChange, readIfExists } from './high-level/follow.js';

@@ -13,7 +13,8 @@ const DONE: SaslStep = { token: null, isComplete: true };
 const outage = (): Error => Object.assign(new Error('no KDC'), { isTemporary: true });
 
 class ScriptedMechanism implements SaslMechanism {
-  readonly name = 'SCRIPT';
+  name = 'SCRIPT';
+  refusals = 0;
   readonly hosts: string[] = [];
   /** The number of exchanges that are not closed. */
   open = 0;
@@ -25,6 +26,7 @@ class ScriptedMechanism implements SaslMechanism {
     this.open++;
     return {
       step: (_: Uint8Array, done: (result: SaslStep | Error) => void) => void (this.done = done),
+      onRefused: () => void this.refusals++,
       close: () => void this.open--,
     };
   }
@@ -109,7 +111,11 @@ describe('a client with a login', () => {
     const connecting = Client.connect(options);
     ensemble.handshake();
     sasl.answer(new Error('no keytab'));
-    await expect(connecting).rejects.toMatchObject({ code: 'AUTH_FAILED', message: 'the login by SCRIPT has failed: no keytab' });
+    await expect(connecting).rejects.toMatchObject({
+      code: 'AUTH_FAILED',
+      message: 'the login by SCRIPT has failed: no keytab',
+      cause: { isCurable: true },
+    });
   });
 
   test('keeps its session if a mechanism that has worked fails for a while', () => {
@@ -125,6 +131,25 @@ describe('a client with a login', () => {
     ensemble.handshake();
     logIn();
     expect(client.state).toBe('CONNECTED');
+  });
+
+  test.each([
+    ['GSSAPI', 1, 'CONNECTING', 1],
+    ['GSSAPI', 2, 'AUTH_FAILED', 0],
+    ['DIGEST-MD5', 1, 'AUTH_FAILED', 0],
+  ])('by %s, whose token %i is refused on a later connection, is %s', (name, round, state, refusals) => {
+    const { ensemble, sasl, options, logIn, reply } = setUp();
+    sasl.name = name;
+    const client = new Client(options);
+    ensemble.handshake();
+    logIn();
+    ensemble.last.cut();
+    ensemble.handshake();
+    for (let sent = 1; sent <= round; sent++) {
+      sasl.answer(MORE);
+      reply(TOKEN, sent === round ? ErrorCode.AUTH_FAILED : ErrorCode.OK);
+    }
+    expect([client.state, sasl.refusals]).toEqual([state, refusals]);
   });
 
   test('names the login if the session expires for want of it', () => {

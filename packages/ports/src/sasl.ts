@@ -22,6 +22,8 @@ export interface SaslExchange {
    * It has the property `isTemporary: true` if the cause may pass, as when a KDC is away.
    */
   step(token: Uint8Array, done: (result: SaslStep | Error) => void): void;
+  /** Called if the other side refuses a ticket, so that the next login can present another. */
+  onRefused?(): void;
   /** Frees what the exchange holds. It must be called in the end, and may be called at any time. */
   close(): void;
 }

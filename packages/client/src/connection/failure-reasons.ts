@@ -4,7 +4,20 @@ import type { ClientState } from './client-state.js';
 import type { Connector } from './connection.js';
 
 /** The reason why a login by SASL has not succeeded. */
-export class LoginError extends Error {}
+export class LoginError extends Error {
+  /** True if a renewed ticket or key, on either side, may let a later login succeed. */
+  readonly isCurable: boolean;
+
+  constructor(message: string, { cause, isCurable }: { readonly cause?: Error | undefined; readonly isCurable: boolean }) {
+    super(message, cause && { cause });
+    this.isCurable = isCurable;
+  }
+}
+
+/** Returns true if a client has ended by a login that a renewal may cure. */
+export function isCurableLogin(error: unknown): boolean {
+  return isZooKeeperError(error, 'AUTH_FAILED') && (error.cause as Partial<LoginError> | undefined)?.isCurable === true;
+}
 
 /**
  * Returns the message of an error. If a host name has several addresses, the error of an attempt

@@ -18,10 +18,11 @@ export const LOGIN_TOKEN_BYTES_MAX = 65_536;
 /**
  * The origin of a failure.
  * - `server`: the server has refused the login, or has no SASL.
- * - `mechanism`: the client's own side has failed, as without a ticket.
+ * - `credentials`: the client's own side has failed, as without a ticket. Or the server has refused
+ *   a ticket, which may be for an older or a newer key than its own.
  * - `outage`: the cause may pass, as when a KDC is away.
  */
-export type LoginFault = 'server' | 'mechanism' | 'outage';
+export type LoginFault = 'server' | 'credentials' | 'outage';
 
 export interface LoginOptions {
   readonly mechanism: SaslMechanism;
@@ -49,7 +50,7 @@ export class Login {
   /** The error for a caller that stops waiting now. */
   get delay(): Error {
     const awaited = this.#xid === undefined ? 'its credentials, which may come from a KDC that does not answer' : "the server's answer";
-    return new LoginError(`the login by ${this.#options.mechanism.name} has waited too long for ${awaited}`);
+    return new LoginError(`the login by ${this.#options.mechanism.name} has waited too long for ${awaited}`, { isCurable: true });
   }
 
   start(): void {
@@ -70,15 +71,22 @@ export class Login {
 
   onReply({ err, response }: ReplyMessage): void {
     this.#xid = undefined;
-    if (err === ErrorCode.AUTH_FAILED || err === ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) return this.#fail(this.#refusal, 'server');
+    if (err === ErrorCode.AUTH_FAILED || err === ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) return this.#onRefusal(this.#refusal);
     if (err !== ErrorCode.OK) return this.#fail(`the server has answered with the error ${err}`, 'outage');
     if (this.#isComplete) return this.#succeed();
     const token = response?.type === OpCode.sasl ? response.token : null;
     // A server with `allowSaslFailedClients` refuses by a null token too.
-    if (token === null) return this.#fail(this.#rounds === 1 ? 'the server has no SASL, or another mechanism' : this.#refusal, 'server');
+    if (token === null) return this.#onRefusal(this.#rounds === 1 ? 'the server has no SASL, or another mechanism' : this.#refusal);
     if (token.length > LOGIN_TOKEN_BYTES_MAX)
       return this.#fail(`the server's token has ${token.length} bytes, but ${LOGIN_TOKEN_BYTES_MAX} are allowed`, 'server');
     this.#step(token);
+  }
+
+  #onRefusal(reason: string): void {
+    // The first token of Kerberos is the ticket. A later refusal is about the principal.
+    const isOfTicket = this.#options.mechanism.name === 'GSSAPI' && this.#rounds === 1;
+    if (isOfTicket) this.#exchange?.onRefused?.();
+    this.#fail(reason, isOfTicket ? 'credentials' : 'server');
   }
 
   #step(token: Uint8Array): void {
@@ -89,7 +97,7 @@ export class Login {
 
   #onStep(result: SaslStep | Error): void {
     if (!('isComplete' in result))
-      return this.#fail(result.message, 'isTemporary' in result && result.isTemporary === true ? 'outage' : 'mechanism', result);
+      return this.#fail(result.message, 'isTemporary' in result && result.isTemporary === true ? 'outage' : 'credentials', result);
     this.#isComplete = result.isComplete;
     if (result.isComplete && result.token === null) return this.#succeed();
     if (this.#rounds === LOGIN_ROUNDS_MAX) return this.#fail(`it has not ended after ${LOGIN_ROUNDS_MAX} tokens`, 'server');
@@ -113,7 +121,7 @@ export class Login {
   #fail(reason: string, fault: LoginFault, cause?: Error): void {
     this.stop();
     this.#options.onFailure(
-      new LoginError(`the login by ${this.#options.mechanism.name} has failed: ${reason}`, cause && { cause }),
+      new LoginError(`the login by ${this.#options.mechanism.name} has failed: ${reason}`, { cause, isCurable: fault !== 'server' }),
       fault,
     );
   }

@@ -289,7 +289,7 @@ export class ServerLink {
    * session lives, as after the renewal of a ticket. One that has never worked is set up wrongly.
    */
   #onLoginFailure(error: Error, fault: LoginFault): void {
-    if (fault === 'outage' || (fault === 'mechanism' && this.#readyAt !== undefined)) return this.#owner.onLost(error);
+    if (fault === 'outage' || (fault === 'credentials' && this.#readyAt !== undefined)) return this.#owner.onLost(error);
     this.disconnectReason = error;
     this.#owner.onEnd('AUTH_FAILED');
   }

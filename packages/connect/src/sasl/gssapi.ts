@@ -3,10 +3,12 @@
  * it. Kerberos itself is the system's library.
  *
  * Credentials are looked up for each login. So a ticket that `kinit` has renewed, or a keytab that
- * was replaced, is used from the next login on.
+ * was replaced, is used from the next login on. Tickets from a keytab are fetched anew after a
+ * refusal, because they may be for a key that the other side no longer has.
  */
 import { randomUUID } from 'node:crypto';
 import { access, constants } from 'node:fs/promises';
+import { realClock } from '@quorate/ports';
 import { type Conversation, exchangeOf, shown, type VerifiableMechanism } from './conversation.js';
 import type { KerberosLogin, KerberosService } from './credentials.js';
 import { type ContextStep, type CredentialStore, GssContext, GssError } from './gss-context.js';
@@ -49,6 +51,9 @@ const KRB5 = {
   RC_TYPE_NOTFOUND: -1765328223,
 } as const;
 
+/** The least time between two attempts to replace refused tickets, in milliseconds. */
+const REPLACE_MS_MIN = 1_000;
+
 const unusedCaches = new FinalizationRegistry<string>((name) => void destroyMemoryCache(name).catch(() => {}));
 
 /** Creates the side that logs in. */
@@ -56,7 +61,10 @@ export function gssapiInitiator(options: GssapiInitiatorOptions): VerifiableMech
   const tickets = new Tickets(options);
   return {
     name: 'GSSAPI',
-    begin: (peerHost) => exchangeOf((_, signal) => initiate(tickets, peerHost, signal)),
+    begin: (peerHost) => ({
+      ...exchangeOf((_, signal) => initiate(tickets, peerHost, signal)),
+      onRefused: () => tickets.onRefused(peerHost),
+    }),
     async verify() {
       await gssLibrary();
       if (options.ticketCache === undefined) await checkKeytab(options.keytab);
@@ -144,21 +152,34 @@ interface Presented {
   readonly token: Uint8Array;
 }
 
+/** A cache for tickets from a keytab. The library renews them after half of their life. */
+class MemoryCache {
+  readonly name = `MEMORY:${randomUUID()}`;
+  /** True if it has tickets, which may have expired. */
+  isFilled = false;
+}
+
 /** The sources of the tickets of one initiator. */
 class Tickets {
   readonly #options: GssapiInitiatorOptions;
-  /** The cache for tickets from the keytab. The library renews them after half of their life. */
-  readonly #memoryCache = `MEMORY:${randomUUID()}`;
-  /** True if that cache has tickets, which may have expired. */
-  #isFilled = false;
+  #cache = new MemoryCache();
+  /** The hosts for which a ticket was refused, and not replaced since. */
+  readonly #refusedHosts = new Set<string>();
+  #replacedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: GssapiInitiatorOptions) {
     this.#options = options;
   }
 
+  onRefused(host: string): void {
+    this.#refusedHosts.add(host);
+  }
+
   /** Returns the first token for a host. */
   async present(context: GssContext, host: string): Promise<Presented> {
     const { principal, keytab, ticketCache } = this.#options;
+    const mayReplace = keytab !== undefined && realClock.now() >= this.#replacedAtMs + REPLACE_MS_MIN;
+    if (mayReplace && this.#refusedHosts.has(host)) return this.#presentAnew(keytab, context, host);
     if (keytab === undefined || ticketCache !== undefined) {
       const ccache = ticketCache === true ? undefined : ticketCache;
       const cache = ccache === undefined ? 'the default ticket cache' : `the ticket cache ${ccache}`;
@@ -169,25 +190,47 @@ class Tickets {
         if (keytab === undefined) throw error;
       }
     }
-    await checkKeytab(keytab);
-    const noTicket = `${principal ?? 'the client'} gets no Kerberos ticket with the keytab ${keytab}`;
-    return this.#presentAs(await explained(noTicket, this.#fetch(context, keytab)), context, host);
+    return this.#presentFrom(keytab, this.#cache, context, host);
   }
 
-  /** Makes sure that the memory cache has valid tickets, and returns their principal. */
-  async #fetch(context: GssContext, keytab: string): Promise<string> {
+  /** Uses new tickets. If there are none, the old ones stay for the next login. */
+  async #presentAnew(keytab: string, context: GssContext, host: string): Promise<Presented> {
+    const cache = new MemoryCache();
     try {
-      const name = await this.#find(context, { ccache: this.#memoryCache, client_keytab: keytab });
-      if (!this.#isFilled) unusedCaches.register(this, this.#memoryCache, this);
-      this.#isFilled = true;
+      const presented = await this.#presentFrom(keytab, cache, context, host);
+      this.#cache = cache;
+      return presented;
+    } finally {
+      this.#refusedHosts.delete(host);
+      this.#replacedAtMs = realClock.now();
+    }
+  }
+
+  async #presentFrom(keytab: string, cache: MemoryCache, context: GssContext, host: string): Promise<Presented> {
+    await checkKeytab(keytab);
+    const noTicket = `${this.#options.principal ?? 'the client'} gets no Kerberos ticket with the keytab ${keytab}`;
+    const ownName = await explained(noTicket, this.#fetch(context, keytab, cache));
+    return this.#presentAs(ownName, context, host).catch((error) => {
+      // The KDC refuses its own tickets after it has got a new key.
+      if (error.isTemporary !== true) this.onRefused(host);
+      throw error;
+    });
+  }
+
+  /** Makes sure that a cache has valid tickets, and returns their principal. */
+  async #fetch(context: GssContext, keytab: string, cache: MemoryCache): Promise<string> {
+    try {
+      const name = await this.#find(context, { ccache: cache.name, client_keytab: keytab });
+      if (!cache.isFilled) unusedCaches.register(cache, cache.name, cache);
+      cache.isFilled = true;
       return name;
     } catch (error) {
-      await destroyMemoryCache(this.#memoryCache);
-      if (!this.#isFilled) throw blamingKeytab(error as Error);
+      await destroyMemoryCache(cache.name);
+      if (!cache.isFilled) throw blamingKeytab(error as Error);
       // With expired tickets in its cache, the library does not say why it cannot renew them.
-      this.#isFilled = false;
-      unusedCaches.unregister(this);
-      return this.#fetch(context, keytab);
+      cache.isFilled = false;
+      unusedCaches.unregister(cache);
+      return this.#fetch(context, keytab, cache);
     }
   }
 

@@ -2,7 +2,7 @@
  * The `join` option of a server. It asks a member for the configuration, follows as a non-member,
  * and then adds itself with an ordinary reconfig request (docs/decisions/joining-servers.md).
  */
-import { type Client, closeWithin, pause, withSignals } from '@quorate/client/internal';
+import { type Client, closeWithin, isCurableLogin, pause, withSignals } from '@quorate/client/internal';
 import { connect } from '@quorate/connect';
 import { realClock } from '@quorate/ports';
 import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol/internal';
@@ -38,6 +38,7 @@ export class ServerJoin {
   readonly #config: ServerConfig;
   readonly #join: JoinConfig;
   readonly #own: ServerAddress;
+  #hasLoggedIn = false;
 
   /** @param config checked options that have `join`. */
   constructor(config: ServerConfig) {
@@ -117,12 +118,13 @@ export class ServerJoin {
       let member: Client | undefined;
       try {
         member = await connect(hosts, { tls, sasl, signal, connectTimeoutMs: CONNECT_MS_MAX });
+        this.#hasLoggedIn = true;
         if (auth !== undefined) await member.addAuth('digest', auth, { signal });
         await member.sync(CONFIG_PATH, { signal });
         return await work(member, await member.config({ signal }));
       } catch (error) {
         if (!isZooKeeperError(error)) throw error;
-        const advice = REFUSALS[error.code];
+        const advice = this.#hasLoggedIn && isCurableLogin(error) ? undefined : REFUSALS[error.code];
         const detail = error.code === 'AUTH_FAILED' && error.cause !== undefined ? ` (${error.message})` : '';
         if (advice !== undefined) throw this.#refusal(advice + detail, { cause: error });
         log.warn({ sid: this.#own.sid, code: error.code, err: error }, 'retrying to join');

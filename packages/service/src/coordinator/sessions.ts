@@ -5,6 +5,7 @@ import {
   explainAbort,
   forEachSession,
   INSTANCE,
+  isCurableLogin,
   isFinal,
   messagesOf,
   onAbort,
@@ -242,12 +243,13 @@ export class Sessions {
       return await connect(place, options);
     } catch (cause) {
       const { code, message = String(cause) } = Object(cause) as { code?: string; message?: string };
-      if (code === 'AUTH_FAILED' || code === 'CLOSED' || this.ended.aborted) throw cause;
+      const isCurable = isCurableLogin(cause);
+      if ((code === 'AUTH_FAILED' && !isCurable) || code === 'CLOSED' || this.ended.aborted) throw cause;
       if (message !== this.#refusal)
         options.logger?.warn({ err: cause }, 'no new session could be opened, and the coordinator keeps trying');
       this.#refusal = message;
-      // `forEachSession` retries only this code.
-      throw new ZooKeeperError('CONNECTION_LOSS', message, { cause });
+      // `forEachSession` retries only these two.
+      throw isCurable ? cause : new ZooKeeperError('CONNECTION_LOSS', message, { cause });
     }
   }
 }

@@ -1,4 +1,5 @@
 /** The failures that a coordinator repeats with pauses, and those at which it stops. */
+import { LoginError } from '@quorate/client/internal';
 import { MachineError, MachineReplica } from '@quorate/machine';
 import { ZooKeeperError } from 'quorate';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -36,6 +37,21 @@ test("a lock's round is repeated only after a pause, if it fails on a sound conn
   });
   await world.settled(waiter.coordinator.locks.request('a', () => {}));
   expect(new Set(times).size).toBe(4);
+});
+
+test('a coordinator waits for a ticket with long pauses, and says why', async () => {
+  const world = await World.start();
+  const connect = vi.fn(() => world.ensemble.connect());
+  const coordinator = await world.settled(openCoordinator({ connect }, { logger: SILENT }));
+  const cause = new LoginError('run kinit', { isCurable: true });
+  connect.mockClear().mockRejectedValue(new ZooKeeperError('AUTH_FAILED', cause.message, { cause }));
+  world.ensemble.expireSession(coordinator);
+  await world.pass(29_000);
+  expect([connect.mock.calls.length, coordinator.health.reason]).toEqual([10, expect.stringContaining('run kinit')]);
+  connect.mockReset();
+  await world.pass(4_000);
+  expect(coordinator.health).toEqual({ isReady: true });
+  await world.settled(coordinator.close());
 });
 
 test.each([

@@ -75,6 +75,10 @@ export class LoginConversation {
     this.#proceed();
   }
 
+  noteRefusal(): void {
+    this.#exchange?.onRefused?.();
+  }
+
   /** Passes a token to the mechanism. The first call begins the exchange. */
   step(mechanism: SaslMechanism, peerHost: string, token: Uint8Array | null): void {
     assert(!this.#isStepping && !this.#hasEnded, 'a mechanism takes one step at a time');

@@ -91,7 +91,7 @@ export class LoginDialler implements ByteChannel, LoginRole {
     const packet = takeLoginPacket(queue);
     if (packet === undefined) return;
     const { status, token } = packet;
-    if (status === LoginStatus.ERROR) return this.onFailure(refusalIn(token));
+    if (status === LoginStatus.ERROR) return this.#onRefusal(token);
     if (this.#stage === 'COMPLETE')
       return status === LoginStatus.SUCCESS ? this.#becomeOpen() : this.onFailure('it asks for more after the last token');
     if (status === LoginStatus.SUCCESS) this.#stage = 'VERIFYING';
@@ -115,6 +115,12 @@ export class LoginDialler implements ByteChannel, LoginRole {
     // Without a word, the acceptor would take this server for a health check and log nothing.
     if (!this.#hasSpoken) this.#sendPacket(LoginStatus.ERROR, NO_BYTES);
     this.#giveUp(reason);
+  }
+
+  #onRefusal(token: Uint8Array | null): void {
+    // A later refusal is about the name that this server has proved.
+    if (this.#stage === 'EXCHANGING') this.#conversation.noteRefusal();
+    this.onFailure(refusalIn(token));
   }
 
   #onConnected(): void {

@@ -4,6 +4,7 @@ import { lintTarball } from '../../../scripts/lint-tarball.ts';
 import { BUNDLERS, tryBundler, tryEngine } from '../bundlers.ts';
 import { once, projectWith, tarball, WORK } from '../installed.ts';
 import { tryWithKoffi } from '../kerberos.ts';
+import { checkOpenHandles } from '../open-handles.ts';
 import { install } from '../project.ts';
 import { tryReadme } from '../readme.ts';
 import { tryRunner } from '../runners.ts';
@@ -37,6 +38,11 @@ test.each(['node22', 'node24'])('the README runs on %s', async (name) => {
 });
 
 test.each(RUNNERS)('the contract suites pass in $name', async (runner) => trySuites(await tools(), runner));
+
+test.each([
+  [29, oldJest],
+  [30, tools],
+])('Jest %i finds no open handle', async (_, project) => checkOpenHandles(await project()));
 
 describe('a test runner passes, and ends after a test that fails', () => {
   test.each(RUNNERS)('$name', async (runner) => tryRunner(await tools(), runner));

@@ -17,23 +17,46 @@ interface AsyncHooks {
 
 const hooks = platform.process?.getBuiltinModule?.('node:async_hooks') as AsyncHooks | undefined;
 
+/** A resource that keeps no process alive. Jest's `--detectOpenHandles` asks `hasRef` for that. */
+const Context =
+  hooks &&
+  class extends hooks.AsyncResource {
+    hasRef(): boolean {
+      return false;
+    }
+  };
+
+/** The names of the symbols under which a resource has its stores: before Node 24, and since. */
+const STORE_KEYS: readonly unknown[] = ['kResourceStore', 'context_frame'];
+
 /**
  * Returns a function that calls `callback` in the context of this call. Each call gets a copy,
  * because before Node 24 `enterWith` changes the resource in which it is called.
  */
 export function bindContext<Args extends readonly unknown[], R>(callback: (...args: Args) => R): (...args: Args) => R {
-  if (hooks === undefined) return callback;
-  const resource = new hooks.AsyncResource('Quorate');
+  if (Context === undefined) return callback;
+  const resource = new Context('Quorate');
   return (...args) => resource.runInAsyncScope(inOwnContext<Args, R>, undefined, callback, ...args);
 }
 
 /** Calls `callback` in a copy of the present context, so that its `enterWith` stays with it. */
 export function inOwnContext<Args extends readonly unknown[], R>(callback: (...args: Args) => R, ...args: Args): R {
-  return hooks === undefined ? callback(...args) : new hooks.AsyncResource('Quorate').runInAsyncScope(callback, undefined, ...args);
+  return Context === undefined ? callback(...args) : new Context('Quorate').runInAsyncScope(callback, undefined, ...args);
+}
+
+const root = Context && withoutStores(new Context('Quorate'));
+
+/** Runs a task in no context. It is for events that many requests share. */
+export function inRootContext(task: () => void): void {
+  if (root === undefined) task();
+  else root.runInAsyncScope(inOwnContext<[], void>, undefined, task);
 }
 
 /**
- * Runs a task in the context in which this module was loaded. It is for events that many requests
- * share, and that belong to none of them.
+ * Empties a resource, because a request may have loaded this module. No documented function leaves
+ * all storages. On a runtime without these symbols, the resource keeps the context of the loading.
  */
-export const inRootContext: (task: () => void) => void = bindContext((task: () => void) => task());
+function withoutStores(resource: AsyncResource): AsyncResource {
+  for (const key of Object.getOwnPropertySymbols(resource)) if (STORE_KEYS.includes(key.description)) Reflect.set(resource, key, undefined);
+  return resource;
+}

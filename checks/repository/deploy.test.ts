@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { type JoinOptions, readZooCfg } from '@quorate/node';
 import { Ajv } from 'ajv';
@@ -12,6 +12,7 @@ import ts from 'typescript';
 import { afterAll, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { settingsOf } from '../../packages/node/src/embedded/join/join-options.ts';
+import { IS_POSIX } from '../harness/system.ts';
 
 const deploy = resolve(import.meta.dirname, '../../examples/deploy');
 const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
@@ -46,7 +47,8 @@ interface KubernetesObject {
  * reject unknown keys.
  */
 function kubernetesFaults(objects: readonly KubernetesObject[]): string[][] {
-  const file = join(import.meta.dirname, 'kubernetes-objects.ts');
+  // The compiler names files with forward slashes on every system.
+  const file = join(import.meta.dirname, 'kubernetes-objects.ts').replaceAll(sep, '/');
   const lines = objects.map(({ apiVersion, kind, ...rest }, index) => {
     const type = `import('kubernetes-models/${apiVersion}/${kind}').I${kind}`;
     return `export const object${index}: ${type} = ${JSON.stringify({ apiVersion, kind, ...rest })};`;
@@ -112,7 +114,7 @@ function configured(environment: Readonly<Record<string, string>>): ReturnType<t
   return readZooCfg(join(place, 'zoo.cfg'));
 }
 
-test('the entrypoint builds a configuration from the environment', () => {
+test.runIf(IS_POSIX)('the entrypoint builds a configuration from the environment', () => {
   const alone = configured({});
   expect(alone.notes).toEqual([]);
   expect(alone.config).toMatchObject({ client: { port: 2181 }, tickTimeMs: 2000 });
@@ -130,7 +132,7 @@ test('the entrypoint builds a configuration from the environment', () => {
   expect(configured({ ZOO_SERVERS: 'server.1=0.0.0.0:2888:3888 server.2=b:2888:3888' }).config.client).toMatchObject({ port: 2181 });
 });
 
-test("the entrypoint names the official image's log directory if it holds a log", () => {
+test.runIf(IS_POSIX)("the entrypoint names the official image's log directory if it holds a log", () => {
   const logDir = join(folder, 'datalog');
   mkdirSync(join(logDir, 'version-2'), { recursive: true });
   expect(configured({ ZOO_DATA_LOG_DIR: logDir }).apacheLogDir).toBe(logDir);

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Mutant } from '../harness/mutant.ts';
 import { checkThatAllFit } from '../harness/patch.ts';
@@ -20,7 +21,9 @@ function filesOfMutants(folder: string): string[] {
 }
 
 test('every mutant belongs to a run', async () => {
-  const modules = await Promise.all(filesOfMutants(join(ROOT, 'checks')).map((file) => import(file) as Promise<object>));
+  const modules = await Promise.all(
+    filesOfMutants(join(ROOT, 'checks')).map((file) => import(pathToFileURL(file).href) as Promise<object>),
+  );
   const written = modules.flatMap((module) => Object.values(module).filter(Array.isArray).flat() as Mutant[]);
   const idsOf = (mutants: readonly Mutant[]): string[] => mutants.map(({ id }) => id).sort();
   expect(idsOf(MUTANTS_OF_ALL_CHECKS)).toEqual(idsOf(written));

@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { CreateMode, Ensemble, formatSessionId, formatZxid, type WatchEvent } from 'quorate';
 import { dashboard } from 'quorate/dashboard';
 import { type Listener, listen } from 'quorate/node';
+import { openCoordinator } from 'quorate/service';
 
 const HOST = '127.0.0.1';
 const USAGE =
@@ -66,13 +67,14 @@ await one.sync('/members');
 say(`members after its end: ${await members()}`);
 
 // Crash the leader during writes.
+await one.create('/load');
 const acknowledged: string[] = [];
 let unknown = 0;
 let writing = true;
 const writers = Array.from({ length: 10 }, async () => {
   while (writing) {
     try {
-      acknowledged.push((await one.create('/entry-', '', { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path);
+      acknowledged.push((await one.create('/load/entry-', '', { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path);
     } catch {
       unknown++;
       await one.connected();
@@ -99,13 +101,29 @@ await writes(1_000);
 writing = false;
 await Promise.all(writers);
 const back = await ensemble.connect({ server: crashed });
-await back.sync('/');
-const present = new Set((await back.getChildren('/')).children.map((name) => `/${name}`));
+await back.sync('/load');
+const present = new Set((await back.getChildren('/load')).children.map((name) => `/load/${name}`));
 const lost = acknowledged.filter((path) => !present.has(path)).length;
 say(
   `server ${crashed} is back and has ${acknowledged.length - lost} of the ${acknowledged.length} acknowledged writes; ${lost} lost, ${unknown} of unknown outcome`,
 );
+await back.deleteSubtree('/load');
 for (const client of [one, two, back]) await client.close();
+
+// A service: its job, its queue and its lock stay for the dashboard.
+const coordinator = await openCoordinator(ensemble);
+coordinator.job('tour-job', '*/10 * * * * *', () => {});
+const queue = await coordinator.queue('tour-queue');
+queue.work(({ data }) => `hello, ${data}`);
+await queue.add('tomorrow', { delayMs: 86_400_000 });
+say(`a worker of a queue answers: ${await queue.run('ann')}`);
+const token = await new Promise<number>((resolve) => {
+  void coordinator.locks.request('tour-lock', ({ fencingToken }) => {
+    resolve(fencingToken);
+    return once(coordinator.closing, 'abort');
+  });
+});
+say(`a lock is held with the fencing token ${token}`);
 
 const web = createServer(dashboard(await ensemble.connect()));
 await once(web.listen(0, HOST), 'listening');
@@ -120,13 +138,15 @@ if (exit) {
   say(`ZooKeeper clients of any language can connect to ${HOST}:${listener.port} now, for example`);
   say(`  zkCli.sh -server ${HOST}:${listener.port}`);
   say(`  /usr/lib/zookeeper/bin/cli_mt -h ${HOST}:${listener.port}`);
-  say(`The dashboard shows the ensemble and its znodes: ${page}`);
+  say(`A service connects by openCoordinator('${HOST}:${listener.port}').`);
+  say(`The dashboard shows the ensemble, its znodes, locks, jobs and queues: ${page}`);
   say('Press Ctrl-C to stop. All data is in memory and will be lost.');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void end());
 }
 
 async function end(): Promise<void> {
   web.close().closeAllConnections();
+  await coordinator.close();
   await listener.close();
   await ensemble.close();
 }

@@ -9,7 +9,7 @@ import { readCoordination } from './coordination/coordination.js';
 import { readJobDetail } from './coordination/jobs.js';
 import { findTask } from './coordination/orders.js';
 import { readTaskQueueDetail } from './coordination/summaries.js';
-import { pathsOf, type Survey, survey } from './coordination/survey.js';
+import { coordinatorRoots, type Survey, survey } from './coordination/survey.js';
 import { readWarnings } from './coordination/warnings.js';
 import { IDLE_MS } from './health/health-monitor.js';
 import { OwnSession, within } from './own-session.js';
@@ -63,7 +63,7 @@ export class Inspector {
       return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
     });
     this.#warnings = new ThrottledCache(clock, WARNING_REQUESTS_PER_SECOND, async () => {
-      const roots = root === undefined ? pathsOf(await this.#survey.get(), 'coordinator') : [root];
+      const roots = root === undefined ? await this.#findRoots() : [root];
       const read = await this.#costed((reader) => readWarnings(reader, roots));
       this.#lastWarnings = read.value;
       return read;
@@ -201,6 +201,11 @@ export class Inspector {
     const inside = (path: string): string[] => (path.startsWith(`${prefix}/`) ? [path.slice(prefix.length)] : []);
     reader.requests += sessions.length / 10;
     return { count, sessions: sessions.map((session) => ({ ...session, ephemerals: session.ephemerals.flatMap(inside) })) };
+  }
+
+  async #findRoots(): Promise<string[]> {
+    const found = await this.#survey.get();
+    return this.read((reader) => coordinatorRoots(reader, found));
   }
 }
 

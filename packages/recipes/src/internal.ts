@@ -1,6 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { type Failure, type Fields, fieldsOf, type InstanceId, isHash, speltName, storedName } from './formats/fields.js';
+export { DEFAULT_ROOT, type Failure, type Fields, fieldsOf, type InstanceId, isHash, speltName, storedName } from './formats/fields.js';
 export {
   type Doubt,
   decodeRecord,

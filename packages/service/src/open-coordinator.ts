@@ -16,7 +16,7 @@ import {
   type OptionRule,
   pathFault,
 } from '@quorate/protocol/internal';
-import { RecipeError } from '@quorate/recipes/internal';
+import { DEFAULT_ROOT, RecipeError } from '@quorate/recipes/internal';
 import { checkChosenOption } from '@quorate/server/internal';
 import type { Registry } from 'prom-client';
 import type { AbortOptions } from './coordinator/arguments.js';
@@ -31,8 +31,6 @@ import { Schedules } from './cron/schedules.js';
 import { taskScopes } from './scopes.js';
 import type { PromMetrics } from './telemetry/metrics.js';
 import { Tracing } from './telemetry/tracing.js';
-
-export const ROOT = '/quorate';
 
 const CLOSE_TIMEOUT_MS = 5_000;
 
@@ -91,7 +89,7 @@ export interface Assembly {
 
 /** Opens a coordinator whose options are checked. */
 export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Context, 'replacesByName'>): Promise<Assembly> {
-  const { root = ROOT, acl, registry, sessionTimeoutMs, exitTimeoutMs, minFencingToken, signal } = options;
+  const { root = DEFAULT_ROOT, acl, registry, sessionTimeoutMs, exitTimeoutMs, minFencingToken, signal } = options;
   const parsed = parseWhere(where);
   const logger = placeLogger(parsed, options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));

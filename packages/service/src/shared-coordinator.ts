@@ -6,8 +6,9 @@ import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { onAbort, unlessAborted } from '@quorate/client/internal';
 import { parseWhere, type Where } from '@quorate/node/internal';
+import { DEFAULT_ROOT } from '@quorate/recipes/internal';
 import type { Coordinator } from './coordinator/coordinator.js';
-import { type Assembly, assemble, type CoordinatorOptions, checkCoordinatorOptions, ROOT } from './open-coordinator.js';
+import { type Assembly, assemble, type CoordinatorOptions, checkCoordinatorOptions } from './open-coordinator.js';
 
 /** The property of `globalThis` that has the shares, by place and then by root. */
 const SHARES = Symbol.for('quorate.sharedCoordinators');
@@ -36,7 +37,7 @@ interface Sharing {
 export async function sharedCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {
   checkCoordinatorOptions('sharedCoordinator', options);
   options.signal?.throwIfAborted();
-  const [place, root] = [identityOf(where), options.root ?? ROOT];
+  const [place, root] = [identityOf(where), options.root ?? DEFAULT_ROOT];
   const global = globalThis as { [SHARES]?: Map<unknown, Map<string, Sharing>> };
   global[SHARES] ??= new Map();
   const byPlace = global[SHARES];

@@ -39,6 +39,20 @@ test('locks and leaders have their names, their instances and their ages', async
   expect(sessions.find(({ id }) => id === locks[0]?.holders[0]?.session)?.owns[0]?.role).toBe('holds the lock customer/7 ä');
 });
 
+test('a coordinator at the default root is found in a crowded tree, and after the search', async () => {
+  const world = await World.start();
+  const { operator } = world;
+  await world.settled(Promise.all(Array.from({ length: 2_100 }, (_, index) => operator.create(`/a${index}`))));
+  const inspector = openDashboard({ blueprint: () => operator.blueprint }, {}).inspectorFor(undefined as never);
+  expect(await world.settled(inspector.coordination())).toMatchObject({ jobs: [] });
+  const { coordinator } = await world.join();
+  coordinator.job('report', new Date(world.nowMs + 500), () => Promise.reject(new Error('no paper')));
+  await world.settled(coordinator.queue('mails').then((queue) => queue.add('to ann')));
+  await world.pass(10_000);
+  expect(await world.settled(inspector.coordination())).toMatchObject({ jobs: [{ name: 'report' }], taskQueues: [{ name: 'mails' }] });
+  expect(await world.settled(inspector.warnings())).toMatchObject([{ text: expect.stringContaining('report') }]);
+});
+
 test('a job has its schedule, its last and next run, and is overdue if nobody schedules it', async () => {
   const world = await World.start();
   const [{ coordinator }, doomed] = [await world.join(), await world.join()];

@@ -12,7 +12,7 @@ import { readMachine } from './machines.js';
 import { parseMember } from './names.js';
 import { sessionsOf } from './sessions.js';
 import { readLimiter, readTaskQueue } from './summaries.js';
-import { BRANCHES_MAX, pathsOf, type Survey, VISITS_MAX } from './survey.js';
+import { BRANCHES_MAX, coordinatorRoots, pathsOf, type Survey, VISITS_MAX } from './survey.js';
 
 /** The number of things of each kind that are read. */
 const READ_MAX = 200;
@@ -64,7 +64,7 @@ export async function readCoordination(reader: Reader, sources: Sources): Promis
 
 async function findPaths(reader: Reader, { survey, root, listed }: Sources, gaps: Gap[]): Promise<PathsByFolder> {
   const paths = Object.fromEntries([...FOLDERS, 'recipeQueues'].map((folder) => [folder, new Map()])) as PathsByFolder;
-  for (const coordinator of new Set([...(root === undefined ? [] : [root]), ...pathsOf(survey, 'coordinator')])) {
+  for (const coordinator of new Set([...(root === undefined ? [] : [root]), ...(await coordinatorRoots(reader, survey))])) {
     for (const folder of FOLDERS) {
       const path = joinPath(coordinator, folder);
       const { names = [], count = 0 } = (await reader.list(path)) ?? {};

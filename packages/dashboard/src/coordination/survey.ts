@@ -1,6 +1,7 @@
 /** Searches a tree for the directories of coordinators, recipes and machines, level by level. */
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, formatSessionId, joinPath, parentOf } from '@quorate/protocol';
+import { DEFAULT_ROOT } from '@quorate/recipes/internal';
 import type { Reader } from '../reader.js';
 import { type DirectoryKind, kindOf } from './names.js';
 
@@ -51,6 +52,14 @@ export async function survey(reader: Reader): Promise<Survey> {
 
 export function pathsOf({ kinds }: Survey, wanted: DirectoryKind): string[] {
   return [...kinds].flatMap(([path, kind]) => (kind === wanted ? [path] : []));
+}
+
+/** Returns the roots of the coordinators. The default one may be beyond the survey, or newer. */
+export async function coordinatorRoots(reader: Reader, found: Survey): Promise<string[]> {
+  const roots = pathsOf(found, 'coordinator');
+  if (roots.includes(DEFAULT_ROOT)) return roots;
+  const { names = [] } = (await reader.list(DEFAULT_ROOT)) ?? {};
+  return kindOf(names) === 'coordinator' ? [DEFAULT_ROOT, ...roots] : roots;
 }
 
 /** Returns true if the reader of a kind of directory looks at this child itself. */

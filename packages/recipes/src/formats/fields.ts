@@ -1,5 +1,8 @@
 /** The parts that several formats of a coordinator have (docs/reference/data-formats.md). */
 
+/** The parent of a coordinator's znodes, unless its option `root` names another. */
+export const DEFAULT_ROOT = '/quorate';
+
 /** A process of the service. */
 export interface InstanceId {
   readonly host: string;

@@ -35,8 +35,6 @@ export class World implements AsyncDisposable {
   cutsOneIn = 2 ** 31;
   /** The requests at which it may end. */
   cutsAt: readonly number[] = [OpCode.multi];
-  /** The work that one turn of the event loop may do. */
-  workMax = WORK_MAX;
   #leapedMs = 0;
   #violated: Violated | undefined;
 
@@ -81,7 +79,7 @@ export class World implements AsyncDisposable {
     for (const limitMs = this.clock.now() + expectedMs + 3_600_000; ; this.clock.step()) {
       await setImmediate();
       const work = Math.round(this.meter.take());
-      if (work > this.workMax) this.fail('NoStall', `one turn of the event loop has done ${work} units of work`);
+      if (work > WORK_MAX) this.fail('NoStall', `one turn of the event loop has done ${work} units of work`);
       if (this.clock.now() > limitMs) this.fail('Progress', 'a call has not ended within an hour');
       if (this.#violated !== undefined) throw this.#violated;
       if (isDone) return promise;

@@ -38,8 +38,6 @@ export interface TasksOutcome {
 export async function liveWithTasks(seed: number): Promise<TasksOutcome> {
   using _ = sweepingStorages();
   await using world = new World(seed);
-  // A new replica asks for a whole window of entries in one turn.
-  world.workMax = Infinity;
   const events: string[] = [];
   const note = (text: string): void => void events.push(`${world.nowMs} ${text}`);
   const book = new Book(world.random, UNIT_MS, { fail: (...args) => world.fail(...args), note });

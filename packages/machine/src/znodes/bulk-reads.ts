@@ -2,7 +2,7 @@
 import { unless } from '@quorate/client/internal';
 import type { Stat } from '@quorate/protocol';
 import type { Access } from './requests.js';
-import { carry } from './window.js';
+import { carry, TURN_READS } from './window.js';
 
 /** The size of a request and its reply, besides the path and the data. */
 const REQUEST_BYTES = 128;
@@ -31,7 +31,7 @@ export async function withSizes(access: Access, paths: readonly string[]): Promi
   const loads = loadsOf(paths.map((path) => ({ path, bytes: 0 })));
   return (
     await Promise.all(
-      loads.map(({ bytes, znodes }) => carry(access, { bytes, isRead: true, send: () => Promise.all(znodes.map(measure)) })),
+      loads.map(({ bytes, znodes }) => carry(access, { bytes, reads: znodes.length, send: () => Promise.all(znodes.map(measure)) })),
     )
   ).flat();
 }
@@ -46,7 +46,7 @@ export async function readFirst(access: Access, wanted: Wanted[], take: (znode: 
   const reads = loadsOf(takeFirst(wanted, AHEAD_BYTES_MAX).znodes).map(({ bytes, znodes }) => {
     const reply = carry(access, {
       bytes,
-      isRead: true,
+      reads: znodes.length,
       send: () => Promise.all(znodes.map(({ path }) => readOne(access, path))),
       carried: sizeOf,
     });
@@ -78,15 +78,15 @@ interface Group {
 /** Empties `wanted` into groups that are sent together. */
 function loadsOf(wanted: Wanted[]): Group[] {
   const loads: Group[] = [];
-  while (wanted.length > 0) loads.push(takeFirst(wanted, LOAD_BYTES));
+  while (wanted.length > 0) loads.push(takeFirst(wanted, LOAD_BYTES, TURN_READS));
   return loads;
 }
 
-function takeFirst(wanted: Wanted[], enoughBytes: number): Group {
+function takeFirst(wanted: Wanted[], enoughBytes: number, countMax = Infinity): Group {
   let count = 0;
   let bytes = 0;
   for (const next of wanted) {
-    if (bytes >= enoughBytes) break;
+    if (bytes >= enoughBytes || count === countMax) break;
     bytes += REQUEST_BYTES + next.path.length + next.bytes;
     count++;
   }

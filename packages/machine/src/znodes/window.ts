@@ -9,10 +9,14 @@ import type { Client } from '@quorate/client';
 import { resizedWindow, WINDOW_BYTES_MIN } from '../core/window-size.js';
 import type { Access } from './requests.js';
 
+/** The number of reads after which the event loop gets a turn. */
+export const TURN_READS = 64;
+
 /** Requests that are sent together. */
 export interface Load<Result> {
   readonly bytes: number;
-  readonly isRead?: boolean;
+  /** The number of its requests, if they are reads. */
+  readonly reads?: number;
   send(): Promise<Result>;
   /** Returns the bytes that were really carried, if they may differ from `bytes`. */
   carried?(result: Result): number;
@@ -51,6 +55,8 @@ class Window {
   #bytesMax = WINDOW_BYTES_MIN;
   #unansweredBytes = 0;
   #carriedBytes = 0;
+  /** The number of reads since the window has last waited for a turn. */
+  #reads = 0;
   /** Sorted by `share`. Each machine limits its own loads. */
   readonly #waiting: Waiting[] = [];
   /** The `share` of the load that has left the queue last, and of each machine's newest ones. */
@@ -63,13 +69,13 @@ class Window {
   }
 
   hasRoom(bytes: number): boolean {
-    return this.#waiting.length === 0 && this.#unansweredBytes + bytes <= this.#bytesMax;
+    return this.#waiting.length === 0 && this.#reads < TURN_READS && this.#unansweredBytes + bytes <= this.#bytesMax;
   }
 
   carry<Result>(sender: Sender, load: Load<Result>): Promise<Result> {
     const { bytes } = load;
     if (this.hasRoom(bytes)) return this.#send(sender, load);
-    const shares = load.isRead ? this.#readShares : this.#writeShares;
+    const shares = load.reads !== undefined ? this.#readShares : this.#writeShares;
     const share = Math.max(this.#share, shares.get(sender) ?? 0) + bytes;
     shares.set(sender, share);
     return new Promise((resolve) => {
@@ -86,6 +92,8 @@ class Window {
     const carriedBefore = this.#carriedBytes;
     const reply = load.send();
     this.#unansweredBytes += load.bytes;
+    this.#reads += load.reads ?? 0;
+    if (this.#reads >= TURN_READS) clock.defer(this.#onTurn);
     try {
       const result = await reply;
       this.#carriedBytes += load.carried?.(result) ?? load.bytes;
@@ -98,8 +106,13 @@ class Window {
     }
   }
 
+  readonly #onTurn = (): void => {
+    this.#reads = 0;
+    this.#startWaiting();
+  };
+
   #startWaiting(): void {
-    for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
+    for (let next = this.#waiting[0]; next !== undefined && this.#reads < TURN_READS; next = this.#waiting[0]) {
       if (this.#unansweredBytes > 0 && this.#unansweredBytes + next.bytes > this.#bytesMax) return;
       this.#waiting.shift();
       this.#share = next.share;

@@ -1,7 +1,7 @@
 /** The size of a connection's window, and the order in which loads pass it. */
 import { expect, test } from 'vitest';
 import { resizedWindow } from '../../src/core/window-size.js';
-import { carry } from '../../src/znodes/window.js';
+import { carry, TURN_READS } from '../../src/znodes/window.js';
 import { atSite } from '../support/znode-site.js';
 
 const MIB = 1024 * 1024;
@@ -26,4 +26,11 @@ test('a small load overtakes those of other machines, but not its own, and a fai
     expect(sent).toEqual(['large']);
     await Promise.allSettled([...own, other]);
     expect(sent).toEqual(['large', 'other', 'second', 'own']);
+  }));
+
+test('the event loop gets a turn between loads of many reads', () =>
+  atSite(async ({ access }) => {
+    let sent = 0;
+    const loads = [1, 2, 3].map(() => carry(access, { bytes: 1, reads: TURN_READS, send: async () => sent++ }));
+    expect([sent, await Promise.all(loads)]).toEqual([1, [0, 1, 2]]);
   }));

@@ -22,7 +22,7 @@
  *
  * For `tasks`:
  *
- *     --rows rate,start   some of rate, start, batch, backlog, two, twenty and script
+ *     --rows rate,start   some of rate, start, batch, backlog, two, twenty, script and busy
  *     --queues file       some of bullmq, graphile, no-flush, file and three
  *     --waiting 1000000   the size of the backlog
  *

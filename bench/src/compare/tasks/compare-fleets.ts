@@ -17,6 +17,18 @@ export async function compareSteadyLoad(contest: Contest<FleetEntrant>, processe
   contest.printRow(`${processes} processes, ${TASKS_PER_SECOND} tasks a second: processor time per task`, ' µs', results, (cpuUs) => cpuUs);
 }
 
+export async function compareBusyWorker(contest: Contest<FleetEntrant>, taskMs: number): Promise<void> {
+  const { timeMs, warmupMs } = contest.options;
+  const prepare = async (fleet: Fleet): Promise<void> => {
+    await fleet.grow({ type: 'compute', taskMs });
+    await fleet.grow({ type: 'count' });
+    await fleet.timeAdds(warmupMs / 2);
+  };
+  const results = await inFleets(contest, prepare, (fleet) => fleet.timeAdds(timeMs));
+  const worker = taskMs === 0 ? 'an idle worker' : `a worker that computes for ${taskMs / 1_000} s`;
+  contest.printRow(`add beside ${worker}`, ' ms', results, (ms) => ms);
+}
+
 export async function compareScript(contest: Contest<FleetEntrant>, waiting: number): Promise<void> {
   const prepare = (fleet: Fleet): Promise<void> => fleet.grow({ type: 'fill', count: waiting }).then(() => sleep(REST_MS));
   const results = await inFleets(contest, prepare, (fleet) => fleet.runScript());

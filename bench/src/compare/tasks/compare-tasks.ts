@@ -1,7 +1,7 @@
 /** Measures how fast tasks pass through a queue (bench/peers/README.md). */
 import { Contest, type ContestOptions } from '../contest.js';
 import { rounded, tableHead, tableRow } from '../table.js';
-import { compareScript, compareSteadyLoad } from './compare-fleets.js';
+import { compareBusyWorker, compareScript, compareSteadyLoad } from './compare-fleets.js';
 import { fleetEntrants, type QueueName, queuesOf, type TaskEntrant, taskPeers } from './entrants.js';
 import { CONCURRENCY, PRODUCERS } from './order.js';
 import { type Figures, Services } from './services.js';
@@ -39,8 +39,11 @@ const SHARED_ROWS = {
   },
 } satisfies Record<string, Rows>;
 
+/** The rows with separate processes. */
+const FLEET_ROWS = ['two', 'twenty', 'script', 'busy'] as const;
+
 /** The names for `--rows`. */
-export const ROWS = ['rate', 'start', 'batch', 'backlog', 'two', 'twenty', 'script'] as const;
+export const ROWS = ['rate', 'start', 'batch', 'backlog', ...FLEET_ROWS] as const;
 
 export interface TaskOptions {
   readonly rows: readonly (typeof ROWS)[number][];
@@ -65,12 +68,13 @@ export async function compareTasks(options: ContestOptions, { rows, queues, wait
   if (rows.includes('backlog'))
     for (const entrant of options.contestants.flatMap((each) => queuesOf(each, ['file'])))
       printed.push(...(await compareBacklog(options, entrant, waiting)));
-  if (rows.some((row) => row === 'two' || row === 'twenty' || row === 'script')) {
+  if (FLEET_ROWS.some((row) => rows.includes(row))) {
     const contest = new Contest({ ...options, contestants: fleetEntrants(options.contestants, queues) });
     contest.printHead('separate processes; less is better');
     if (rows.includes('two')) await compareSteadyLoad(contest, 2);
     if (rows.includes('twenty')) await compareSteadyLoad(contest, 20);
     if (rows.includes('script')) await compareScript(contest, Math.ceil(waiting / 10));
+    if (rows.includes('busy')) for (const taskMs of [0, 200, 1_000, 3_000]) await compareBusyWorker(contest, taskMs);
     printed.push(...contest.rows);
   }
   return printed;

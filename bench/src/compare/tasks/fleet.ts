@@ -7,6 +7,8 @@ import type { TaskEntrant } from './entrants.js';
 import type { FleetOrder } from './order.js';
 
 export const TASKS_PER_SECOND = 200;
+/** The rate of the adds that are timed. It keeps a computing worker busy between the rounds. */
+const TIMED_PER_SECOND = 50;
 
 /** The time after which a task counts as missing. */
 const STALL_MS = 60_000;
@@ -36,7 +38,7 @@ export class Fleet {
   /** Starts a process that stays, and gives it its first order. */
   async grow(order: FleetOrder): Promise<void> {
     const child = this.#spawn();
-    (order.type === 'work' ? this.#workers : this.#producers).push(child);
+    (order.type === 'work' || order.type === 'compute' ? this.#workers : this.#producers).push(child);
     await child.ask(order);
   }
 
@@ -50,6 +52,12 @@ export class Fleet {
     await askAll(this.#producers, { type: 'spread', count, timeMs });
     await this.#untilAllHaveRun();
     return (1_000 * (processorMs(pids) - beforeMs)) / total;
+  }
+
+  /** Returns the median time of an add in milliseconds. It does not wait for the tasks to run. */
+  timeAdds(timeMs: number): Promise<number> {
+    const count = Math.ceil((TIMED_PER_SECOND * timeMs) / 1_000);
+    return (this.#producers[0] as Child).ask<number>({ type: 'time', count, timeMs } satisfies FleetOrder);
   }
 
   /** Runs a process from its start until it has added one task. */

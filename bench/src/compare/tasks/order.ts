@@ -41,10 +41,12 @@ export interface Memory {
   readonly residentBytes: number;
 }
 
-/** An order for one process of a fleet. Its answer is the number of tasks that it has run. */
+/** An order for one process of a fleet. Most answers are the number of tasks that it has run. */
 export type FleetOrder =
   | { readonly type: 'work' | 'count' }
+  /** It runs one task at a time, and each holds its event loop. */
+  | { readonly type: 'compute'; readonly taskMs: number }
   /** Tasks are added in batches. */
   | { readonly type: 'fill'; readonly count: number }
-  /** Each task is added at a random moment within the time. */
-  | { readonly type: 'spread'; readonly count: number; readonly timeMs: number };
+  /** Each task is added at a random moment. The answer to `time` is the median time of an add. */
+  | { readonly type: 'spread' | 'time'; readonly count: number; readonly timeMs: number };

@@ -161,6 +161,17 @@ describe('beside a replica, a caller', () => {
   );
 
   test(
+    'appends nothing to a segment that has ended meanwhile',
+    inWorld(async ({ hold, call, head, sleep }) => {
+      const [replica, caller] = [await hold({ segmentBytes: 2_000 }), await call()];
+      void caller.tap.before(/create \/m\/log/, async () => {
+        for (const { generation } = await head(); (await head()).generation === generation; await sleep(1)) await replica.submit('clear');
+      });
+      expect([await caller.submit('push', 1), await (await hold()).read((items) => items)]).toEqual([1, [1]]);
+    }),
+  );
+
+  test(
     'goes on if its znode is overwritten or deleted, or an entry has a bad request',
     inWorld(async ({ hold, call, admin, children, head }) => {
       await hold();
@@ -199,6 +210,18 @@ describe('if the answering replica', () => {
       await sleep(5_000);
       expect(callers.filter(({ isReplica }) => isReplica)).toHaveLength(1);
       expect(await children('/m')).not.toContain('stand-in');
+    }),
+  );
+
+  test(
+    'answers every call, but late, the caller becomes a replica',
+    inWorld(async ({ hold, call, sleep }) => {
+      const [slow, caller] = [await hold(), await call()];
+      for (const item of upTo(10)) {
+        void slow.tap.before(ANSWER, () => sleep(300));
+        expect(await caller.submit('push', item)).toBe(item);
+      }
+      expect(caller.isReplica).toBe(true);
     }),
   );
 

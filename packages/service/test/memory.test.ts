@@ -54,11 +54,11 @@ test.each([
   expect(await fill(world, await (await join(world, 1)).open('q', options), text)).toBe(count);
 });
 
-test('the smallest replica decides while it is there, and a caller does not', async () => {
+test('the smallest worker decides while it is there, and a caller does not', async () => {
   const world = await World.start();
   const [large, small, caller] = [await join(world, 2), await join(world, 1), await join(world, 0.25)];
   await world.settled((await large.open()).pause());
-  (await small.open()).work(() => {});
+  for (const worker of [large, small]) (await worker.open()).work(() => {});
   await world.pass(1_000);
   const queue = await caller.open();
   expect(await fill(world, queue)).toBe(9);
@@ -79,13 +79,17 @@ test('the machines of a process share its room, and a full one does not stop the
   expect(await fill(world, other)).toBeGreaterThan(10);
 });
 
-test('an instance that is too small says what it needs, and keeps its locks', async () => {
+test('a worker that is too small says what it needs, and keeps its locks', async () => {
   const world = await World.start();
   const large = await join(world, 2);
   await fill(world, await large.open());
   await world.settled(large.coordinator.close());
   const { coordinator } = await join(world, 0.5);
-  const held = coordinator.locks.request('l', async ({ signal }) => [await coordinator.queue('q').catch((error) => error), signal.aborted]);
+  const held = coordinator.locks.request('l', async ({ signal }) => {
+    const queue = await coordinator.queue('q');
+    queue.work(() => {});
+    return [await queue.counts().catch((error) => error), signal.aborted];
+  });
   expect(await world.settled(held)).toMatchObject([{ code: 'FULL', message: expect.stringContaining('needs at least 2 MiB') }, false]);
   expect(coordinator.inspection.memory.use.footprints.bytes).toBe(0);
 });

@@ -66,7 +66,7 @@ export class ZnodeLayout {
   readonly snapshots: string;
   readonly replicas: string;
   readonly callers: string;
-  /** The ephemeral of the caller that is opening a replica. */
+  /** The ephemeral of the caller that is opening or closing its replica. */
   readonly standIn: string;
 
   constructor(root: string) {

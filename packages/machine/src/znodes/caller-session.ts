@@ -16,7 +16,7 @@ import {
 } from '@quorate/client/internal';
 import { type Acl, CreateMode, decodeUtf8, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { persevere, untilGone } from '@quorate/recipes/internal';
-import type { CallerCore } from '../core/callers/caller-core.js';
+import type { CallerCore, CallerEntry } from '../core/callers/caller-core.js';
 import { canAnswer, type Head, type ZnodeLayout } from '../core/znode-layout.js';
 import { LOSS_CAUSES } from './deletion.js';
 import { type Access, inGeneration, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
@@ -35,10 +35,14 @@ export interface CallerHost {
   readonly name: string;
   /** The head as it was last read. */
   head: Head | undefined;
-  /** Reports that another process has a replica, or is opening one. */
+  /** Reports that this caller has done what it can to get answers. */
   onServed(): void;
-  /** Opens a replica for all callers. Resolves when that is open, or has failed. */
-  standIn(): Promise<void>;
+  /** Lets the core know the size of the state, and whether this process could hold it. */
+  weigh(): Promise<void>;
+  /** Stands in or steps down, if that is due. Resolves when the replica is open, or has gone. */
+  changeRole(): Promise<void>;
+  /** Reports that an entry has just been sent. */
+  onSent(reply: Promise<unknown>, generation: number): void;
   onFailure(error: unknown): void;
 }
 
@@ -82,25 +86,31 @@ export class CallerSession {
     ]);
   }
 
-  append(data: Uint8Array, serial: number): void {
-    const { core, layout, acl, head } = this.#host;
+  append({ data, isForOthers, onAppended }: CallerEntry): void {
+    const { layout, acl, head } = this.#host;
     const attempt = this.#attempt as Attempt;
     const { id, generation } = head as Head;
-    if (!attempt.isListening) this.#listen(attempt);
+    if (isForOthers && !attempt.isListening) this.#listen(attempt);
     const create: Operation = { op: 'create', path: layout.nextEntry(id, generation), data, acl, mode: CreateMode.PERSISTENT_SEQUENTIAL };
-    const send = (): Promise<unknown> => this.#client.multi([inGeneration(layout, generation), create], attempt.sender.once);
-    carry(attempt.sender, { bytes: data.length, send }).then(
-      () => core.onAppended(serial),
-      (error) => attempt.end(isZooKeeperError(error, 'NO_NODE') ? damage(`${layout.segment(id, generation)} is missing`) : error),
+    const send = (): Promise<unknown> => {
+      const reply = this.#client.multi([inGeneration(layout, generation), create], attempt.sender.once);
+      this.#host.onSent(reply, generation);
+      return reply;
+    };
+    carry(attempt.sender, { bytes: data.length, send }).then(onAppended, (error) =>
+      attempt.end(isZooKeeperError(error, 'NO_NODE') ? damage(`${layout.segment(id, generation)} is missing`) : error),
     );
   }
 
-  /** Tries to be the one caller that becomes a replica, for as long as that is needed. */
+  /** Tries to be the one caller that changes its role, for as long as a change is due. */
   stand(): void {
     const options = { signal: this.#signal };
     this.#candidacy ??= persevere(this.#client, () => this.#stand(options), options)
       // Only a replica can make room below a quota.
-      .catch((error) => (isZooKeeperError(error, 'QUOTA_EXCEEDED') ? this.#host.standIn() : this.#onError(error)))
+      .catch((error) => (isZooKeeperError(error, 'QUOTA_EXCEEDED') ? this.#host.changeRole() : this.#onError(error)))
+      .then(() => {
+        if (!this.#signal.aborted) this.#host.onServed();
+      })
       .finally(() => (this.#candidacy = undefined));
   }
 
@@ -145,7 +155,7 @@ export class CallerSession {
     ]);
     if (this.#host.head === undefined || once.signal.aborted) return;
     core.onConnected();
-    if (!core.needsReplica) this.#host.onServed();
+    if (this.#candidacy === undefined) this.#host.onServed();
   }
 
   /** Reads a path now, and again after each change, until the attempt ends. */
@@ -174,7 +184,7 @@ export class CallerSession {
     const { core, layout } = this.#host;
     const listed = await unless('NO_NODE', this.#client.getChildren(layout.replicas, options));
     core.onReplicas(listed?.children.filter(canAnswer).sort() ?? []);
-    if (core.needsReplica) this.stand();
+    if (core.roles.due !== undefined) this.stand();
   }
 
   /** Makes the znode for answers. The server works in order, so the first append need not wait. */
@@ -201,17 +211,24 @@ export class CallerSession {
     const client = this.#client;
     const { core, layout, acl, name } = this.#host;
     do {
+      await this.#host.weigh();
+      // An attempt that has failed may have left its claim.
+      if (core.roles.due === undefined && !this.#mayHaveClaim) return;
       if (this.#host.head === undefined) await client.ensurePath(layout.root, { ...options, acl });
       this.#mayHaveClaim = true;
       await unless('NO_NODE', unless('NODE_EXISTS', client.create(layout.standIn, name, { ...options, acl, mode: CreateMode.EPHEMERAL })));
       [this.#mayHaveClaim] = await Promise.all([this.#hasClaim(options), this.#list(options)]);
-      if (this.#mayHaveClaim && core.needsReplica) await this.#host.standIn();
-      else this.#host.onServed();
-      if (this.#mayHaveClaim) await removeOwn(client, layout.standIn, () => this.#hasClaim());
+      if (this.#mayHaveClaim) {
+        await this.#host.changeRole();
+        await removeOwn(client, layout.standIn, () => this.#hasClaim());
+        this.#mayHaveClaim = false;
+      }
+      // A script that exits from now on leaves no claim for which the next one would wait.
+      this.#host.onServed();
       await untilGone(client, layout.standIn, options);
       core.onStandIn();
       await this.#list(options);
-    } while (core.needsReplica);
+    } while (core.roles.due !== undefined);
   }
 
   async #hasClaim(options?: CallOptions): Promise<boolean> {

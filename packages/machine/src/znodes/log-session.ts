@@ -134,13 +134,18 @@ export class LogSession {
     };
     const send = (): Promise<unknown> => {
       const reply = client.multi([inGeneration(layout, generation), create], once);
-      const count = (): void => void this.#sent--;
-      reply.then(count, count);
-      if (this.#reader.position.segment === generation) this.#reader.readAhead(access, this.#sent);
-      this.#sent++;
+      this.readAhead(reply, generation);
       return reply;
     };
     carry(access, { bytes: data.length, send }).then(() => settle(), settle);
+  }
+
+  /** Asks for the entry of an append that this process has just sent. */
+  readAhead(reply: Promise<unknown>, generation: number): void {
+    const count = (): void => void this.#sent--;
+    reply.then(count, count);
+    if (this.#connectedIn !== undefined && this.#reader.position.segment === generation) this.#reader.readAhead(this.#access, this.#sent);
+    this.#sent++;
   }
 
   /** Writes to the znode of a caller. If that is lost, the caller asks again. */

@@ -44,6 +44,8 @@ const PATH_LENGTH_MAX = 1_000;
 
 const LABEL_LENGTH_MAX = 64;
 
+const logs = new WeakMap<object, ZnodeLog>();
+
 /**
  * Opens a replica of the machine at a path, and creates the machine if there is none. Resolves once
  * the replica has applied every command that had completed before.
@@ -84,11 +86,17 @@ export async function openMachine<State, C>(
   try {
     await replica.ready({ signal });
     log.isOpen = true;
+    logs.set(replica, log);
     return replica;
   } catch (error) {
     await replica.close();
     throw error;
   }
+}
+
+/** Returns the log of a replica that `openMachine` has opened. */
+export function logOf<State, C>(replica: MachineReplica<State, C>): ZnodeLog {
+  return logs.get(replica) as ZnodeLog;
 }
 
 export function checkArguments(call: string, path: string, machine: Machine, options: OpenMachineOptions): void {

@@ -1,8 +1,9 @@
-/** The promises around the core of a caller, and its change into a replica. */
+/** The promises around the core of a caller. It opens and closes the replica that each role needs. */
 import { type Client, untilAborted } from '@quorate/client/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from '../call-options.js';
-import { ASK_OWN_REPLICA, CallerCore } from '../core/callers/caller-core.js';
+import { ASK_OWN_REPLICA, CallerCore, type CallerPort } from '../core/callers/caller-core.js';
 import type { Query } from '../core/callers/questions.js';
+import { isLoading, type Role } from '../core/callers/role.js';
 import type { Machine } from '../core/definition.js';
 import { isMachineError, MachineError, messageOf } from '../core/machine-error.js';
 import { type Limits, limitsOf } from '../core/machine-options.js';
@@ -12,7 +13,21 @@ import type { MachineReplica } from '../machine-replica.js';
 import type { SubmitOptions, WaitOptions } from '../replica-options.js';
 import { type CallerHost, CallerSession } from './caller-session.js';
 import { Clients, type CurrentClient } from './clients.js';
-import { nameOf, type OpenMachineOptions } from './open-machine.js';
+import { logOf, nameOf, type OpenMachineOptions } from './open-machine.js';
+
+/** The knowledge of what a process can hold. A caller that has it only stands in for a time. */
+export interface StandInPolicy {
+  /**
+   * Resolves with the size of the state; undefined if this process cannot hold that.
+   *
+   * @param recentBytes the size by a recent answer, or 0.
+   */
+  weigh(recentBytes: number): Promise<number | undefined>;
+  /** Calls a listener if the state outgrows the stand-in that has just been opened. */
+  watch(onOutgrown: () => void): void;
+  /** Notes that the stand-in has stopped by itself, for lack of memory. */
+  onTooLarge(): void;
+}
 
 interface CallerParts<State, C> {
   readonly client: Client;
@@ -21,6 +36,9 @@ interface CallerParts<State, C> {
   readonly path: string;
   readonly machine: Machine<State, C>;
   readonly options: OpenMachineOptions;
+  readonly policy?: StandInPolicy;
+  /** True to open a replica for good, without ever calling another. */
+  readonly beginsAsReplica?: boolean;
   /** Opens a replica of the machine. */
   openReplica(signal: AbortSignal): Promise<MachineReplica<State, C>>;
 }
@@ -38,14 +56,14 @@ export class ZnodeCaller<State, C> {
   readonly #core: CallerCore;
   /** Aborts when the core has stopped: with the failure, unless a replica has taken over. */
   readonly #stopping = new AbortController();
-  /** True if the application itself has asked for a replica. */
-  #needsState = false;
   #session: CallerSession | undefined;
-  #opening: Promise<MachineReplica<State, C>> | undefined;
+  /** The opening of the replica, and the closing of the one before. Neither rejects. */
+  #loading: Promise<void> | undefined;
+  #unloading: Promise<void> | undefined;
   #replica: MachineReplica<State, C> | undefined;
 
   constructor(parts: CallerParts<State, C>) {
-    const { client, next, path, machine, options } = parts;
+    const { client, next, path, machine, options, policy, beginsAsReplica = false } = parts;
     const { signal } = this.#stopping;
     const name = nameOf(options.label ?? 'caller', client);
     const clients = new Clients(client, next);
@@ -53,17 +71,19 @@ export class ZnodeCaller<State, C> {
     this.#name = name;
     this.#clients = clients;
     this.#limits = limitsOf(options);
-    const port = {
+    const port: CallerPort = {
       name,
       entryBytesMax: ENTRY_BYTES_MAX,
       appendsMax: APPENDS_MAX,
       get obstacle() {
         return clients.obstacle;
       },
-      append: (entry: Uint8Array, serial: number) => this.#session?.append(entry, serial),
-      onNeedsReplica: () => this.#session?.stand(),
+      append: (entry) => this.#session?.append(entry),
+      onDue: () => this.#session?.stand(),
+      onRole: () => this.#onRole(),
     };
-    this.#core = new CallerCore({ machine, port, clock: client.clock, random: client.random, limits: this.#limits });
+    const { clock, random } = client;
+    this.#core = new CallerCore({ machine, port, clock, random, limits: this.#limits, stepsDown: policy !== undefined });
     const host: CallerHost = {
       core: this.#core,
       layout: new ZnodeLayout(path),
@@ -71,21 +91,28 @@ export class ZnodeCaller<State, C> {
       name,
       head: undefined,
       onServed() {},
-      standIn: () => this.#standIn(),
+      weigh: () => this.#weigh(),
+      changeRole: () => this.#changeRole(),
+      onSent: (reply, generation) => this.#replica && logOf(this.#replica).readAhead(reply, generation),
       onFailure: this.#fail,
     };
-    this.replaced = untilAborted(signal).then(() => this.#replica ?? Promise.reject(signal.reason));
+    this.replaced = untilAborted(signal).then(() => this.#successor ?? Promise.reject(signal.reason));
     this.served = new Promise((resolve, reject) => {
-      host.onServed = resolve;
+      host.onServed = () => signal.aborted || resolve();
       this.replaced.then(() => resolve(), reject);
     });
     this.served.catch(() => {});
     const serve = (current: Client, ending: AbortSignal): Promise<void> => (this.#session = new CallerSession(current, ending, host)).run();
-    this.ended = this.#end(clients.serveEach(signal, serve).catch(this.#fail));
+    this.ended = this.#end(beginsAsReplica ? undefined : clients.serveEach(signal, serve).catch(this.#fail));
+    if (beginsAsReplica) this.becomeReplica();
+  }
+
+  get role(): Role {
+    return this.#core.roles.role;
   }
 
   get isReplica(): boolean {
-    return this.#replica !== undefined;
+    return this.role === 'REPLICA';
   }
 
   /** The version that is known to have begun; 0 if none is. */
@@ -94,7 +121,7 @@ export class ZnodeCaller<State, C> {
   }
 
   submit(name: string, args?: unknown, options: SubmitOptions = NO_OPTIONS): Promise<unknown> {
-    if (this.#replica !== undefined) return (this.#replica as unknown as Pick<this, 'submit'>).submit(name, args, options);
+    if (this.isReplica) return (this.#replica as unknown as Pick<this, 'submit'>).submit(name, args, options);
     return this.#call(options, (call) => {
       checkOptionNames('submit', options, SUBMIT_OPTIONS);
       const encoded = this.#core.encode({ name, args, id: options.id }, options.shrinks === true);
@@ -114,13 +141,12 @@ export class ZnodeCaller<State, C> {
 
   /** Opens a replica, which takes over the calls in their order. */
   becomeReplica(): void {
-    this.#needsState = true;
-    this.#load().catch(this.#fail);
+    this.#core.roles.take('promote');
   }
 
   async close(): Promise<void> {
     this.#fail(closedError());
-    await this.#replica?.close();
+    await this.#successor?.close();
     await this.ended;
   }
 
@@ -128,31 +154,74 @@ export class ZnodeCaller<State, C> {
     return this.close();
   }
 
-  async #standIn(): Promise<void> {
-    const { hasReplicas } = this.#core;
-    try {
-      await this.#load();
-    } catch (error) {
-      // The replicas are only silent, and may answer later.
-      if (!hasReplicas || this.#needsState || this.#stopping.signal.aborted) return this.#fail(error);
-      this.#opening = undefined;
-      this.#core.forgoReplica();
+  /** The replica, once it has taken over the calls. */
+  get #successor(): MachineReplica<State, C> | undefined {
+    return this.isReplica ? this.#replica : undefined;
+  }
+
+  /** The policy holds only for the newest version, because only a replica can begin that. */
+  get #policy(): StandInPolicy | undefined {
+    return this.version === this.#parts.machine.version ? this.#parts.policy : undefined;
+  }
+
+  async #weigh(): Promise<void> {
+    const core = this.#core;
+    if (core.roles.due !== 'standIn' || this.#policy === undefined) return;
+    const bytes = await this.#policy.weigh(core.recentBytes);
+    if (bytes === undefined) core.roles.onTooSmall();
+    else core.onSize(bytes);
+  }
+
+  async #changeRole(): Promise<void> {
+    const { roles } = this.#core;
+    const { due } = roles;
+    if (due === undefined) return;
+    roles.take(due);
+    await (this.#loading ?? this.#unloading);
+  }
+
+  #onRole(): void {
+    if (isLoading(this.role)) this.#loading ??= this.#load();
+    else if (this.role === 'CALLER') this.#unload();
+    else if (this.role === 'REPLICA') {
+      this.#replica?.takeOver(this.#core.outbox.takeWaiting());
+      this.#stopping.abort();
     }
   }
 
   async #load(): Promise<void> {
     const { signal } = this.#stopping;
-    if (this.#opening !== undefined || signal.aborted) return;
-    this.#core.expectReplica();
-    this.#opening = this.#parts.openReplica(signal);
-    const replica = await this.#opening;
-    signal.throwIfAborted();
-    void replica.ended.then((failure) => this.#fail(failure ?? closedError()));
-    this.#core.drain((waiting) => {
-      this.#replica = replica;
-      replica.takeOver(waiting);
-      this.#stopping.abort();
+    try {
+      await this.#unloading;
+      this.#replica = await this.#parts.openReplica(signal);
+      if (!signal.aborted) this.#onLoaded(this.#replica);
+    } catch (error) {
+      if (!this.#yieldsMemory(error) && !this.#core.roles.onLoadFailed()) this.#fail(error);
+    }
+  }
+
+  #onLoaded(replica: MachineReplica<State, C>): void {
+    const { roles } = this.#core;
+    const log = logOf(replica);
+    log.ownCaller = { name: this.#name, onAnswer: (answer) => this.#core.onAnswer(answer) };
+    void replica.ended.then((failure) => {
+      if (replica === this.#replica && !this.#yieldsMemory(failure)) this.#fail(failure ?? closedError());
     });
+    roles.onLoaded(log.replica);
+    if (this.role === 'STAND_IN') this.#policy?.watch(() => replica === this.#replica && roles.onTooSmall());
+  }
+
+  #unload(): void {
+    this.#unloading = this.#replica?.close() ?? this.#unloading;
+    this.#loading = this.#replica = undefined;
+  }
+
+  /** Steps down if a stand-in has failed for lack of memory. Returns false for any other failure. */
+  #yieldsMemory(failure: unknown): boolean {
+    const policy = this.#policy;
+    if (policy === undefined || !isMachineError(failure, 'STATE_TOO_LARGE')) return false;
+    policy.onTooLarge();
+    return this.#core.roles.onTooSmall();
   }
 
   #call(options: WaitOptions, begin: (call: PendingCall) => void): Promise<unknown> {
@@ -172,11 +241,13 @@ export class ZnodeCaller<State, C> {
   };
 
   /** @param running resolves when the znodes of this caller have been removed. */
-  async #end(running: Promise<void>): Promise<MachineError | undefined> {
+  async #end(running: Promise<void> | undefined): Promise<MachineError | undefined> {
     try {
       return await (await this.replaced).ended;
     } catch (error) {
-      await this.#opening?.then((replica) => replica.close()).catch(() => {});
+      await this.#loading;
+      this.#unload();
+      await this.#unloading;
       return isMachineError(error, 'CLOSED') ? undefined : (error as MachineError);
     } finally {
       await this.#clients.briefly(running);

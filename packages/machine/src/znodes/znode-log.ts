@@ -40,6 +40,8 @@ export class ZnodeLog implements ClosableLog {
   readonly snapshots = new SnapshotMeter();
   /** True once the application has the replica. */
   isOpen = false;
+  /** The caller that has opened this replica. Its answers need no write. */
+  ownCaller: { readonly name: string; onAnswer(answer: Uint8Array): void } | undefined;
   readonly #options: ZnodeLogOptions;
   readonly #closing = new AbortController();
   readonly #clients: Clients;
@@ -90,7 +92,13 @@ export class ZnodeLog implements ClosableLog {
   }
 
   answer(caller: string, answer: Uint8Array): void {
-    this.#session?.answer(caller, answer);
+    if (caller === this.ownCaller?.name) this.ownCaller.onAnswer(answer);
+    else this.#session?.answer(caller, answer);
+  }
+
+  /** Asks for the entry that the own caller has just sent, so that it comes with the reply. */
+  readAhead(reply: Promise<unknown>, generation: number): void {
+    this.#session?.readAhead(reply, generation);
   }
 
   sync(tag: number): void {

@@ -6,6 +6,7 @@ import {
   type MachineOptions,
   type MachineReplica,
   MEMORY,
+  type MemoryOptions,
   type OpenMachineOptions,
   openMachine,
 } from '@quorate/machine/internal';
@@ -96,9 +97,9 @@ export class Machines {
 /** Returns the options that every replica takes from its coordinator. */
 export function replicaOptionsOf(
   { acl, instance, logger, metrics, memory }: Context,
-  footprintOf?: (state: never) => number,
+  own: Omit<MemoryOptions, 'budget'> = {},
 ): OpenMachineOptions {
-  const internal = { [MEMORY]: { budget: memory, footprintOf } };
+  const internal = { [MEMORY]: { budget: memory, ...own } };
   return { ...internal, acl, label: `${instance.host}:${instance.pid}`, logger, registry: metrics?.forMachines };
 }
 

@@ -1,6 +1,6 @@
 /**
- * This instance's way to a machine of the coordinator's own: a replica, or a caller until the state
- * is needed here. If either fails, another takes its place.
+ * This instance's way to a machine of the coordinator's own: a `ZnodeCaller`, which has a replica
+ * whenever the state is needed here. If that fails, another takes its place.
  */
 import { pause, unlessAborted, withSignals } from '@quorate/client/internal';
 import {
@@ -26,6 +26,7 @@ import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from './context.js';
 import { replicaOptionsOf } from './machines.js';
 import { throwWithWholeSize } from './memory/shortage.js';
+import { StandInMemory } from './memory/stand-in-memory.js';
 import { textOf } from './runs/failure.js';
 import { StateWaits } from './state-waits.js';
 import { openCompatible } from './way-back.js';
@@ -56,6 +57,8 @@ export interface OpenReplica<State, C> extends Observation<State> {
   /** A signal that aborts when the replica has stopped. */
   readonly ended: AbortSignal;
   readonly waits: StateWaits;
+  /** Returns true while this instance does not need the state for itself. */
+  isStandIn(): boolean;
 }
 
 export interface MachineSpec<State, C, Q = unknown> {
@@ -63,7 +66,7 @@ export interface MachineSpec<State, C, Q = unknown> {
   readonly queries?: Q & Queries<State>;
   /** Returns the heap that a state of any version takes, with its timers. */
   readonly footprintOf?: (state: State) => number;
-  /** True if this instance holds no state before `opened` is called, unless no other does. */
+  /** True if this instance holds no state before `opened` is called, except as a stand-in. */
   readonly beginsAsCaller?: boolean;
   /** Returns the share of the room that a state claims. Default: its footprint. */
   readonly loadOf?: (state: State) => number;
@@ -72,23 +75,30 @@ export interface MachineSpec<State, C, Q = unknown> {
   readonly subject: string;
 }
 
+interface ReplicaEvents<State, C> {
+  onOpened(opened: OpenReplica<State, C>): void;
+  /** Reports that a stand-in is about to step down, and leaves the machine without a replica. */
+  onLastLeaving(opened: OpenReplica<State, C>): void;
+}
+
 /** One attempt to reach the machine, until that fails. */
 interface Link<State, C> {
-  readonly ready: Promise<Submitter<C>>;
-  readonly opened: Promise<OpenReplica<State, C>>;
-  caller?: ZnodeCaller<State, C> | undefined;
-  /** The replica. It may be there before the caller has handed over. */
-  adopted?: OpenReplica<State, C>;
-  /** The result of `ready`. */
-  target?: Submitter<C>;
+  /** Resolves when the caller takes calls. */
+  readonly ready: Promise<ZnodeCaller<State, C>>;
+  isReady: boolean;
+  /** Undefined during the pause before the attempt. */
+  caller?: ZnodeCaller<State, C>;
 }
 
 export class ReopeningReplica<State, C, Q = unknown> {
   readonly #context: Context;
   readonly #spec: MachineSpec<State, C, Q>;
-  readonly #onOpened: (opened: OpenReplica<State, C>) => void;
+  readonly #events: ReplicaEvents<State, C>;
+  readonly #policy: StandInMemory<State, C>;
+  readonly #adopted = new WeakMap<object, OpenReplica<State, C>>();
   readonly #closing = new AbortController();
   #link: Link<State, C>;
+  /** The wish of the application, which outlasts a link. The role is the caller's own matter. */
   #needsState: boolean;
   /** The outcome of the newest command. Those before it have theirs by then. */
   #newest: Promise<unknown> = Promise.resolve();
@@ -98,10 +108,11 @@ export class ReopeningReplica<State, C, Q = unknown> {
   /** The reason why the last replica has failed, until another has caught up. */
   problem: string | undefined;
 
-  constructor(context: Context, spec: MachineSpec<State, C, Q>, onOpened: (opened: OpenReplica<State, C>) => void) {
+  constructor(context: Context, spec: MachineSpec<State, C, Q>, events: ReplicaEvents<State, C>) {
     this.#context = context;
     this.#spec = spec;
-    this.#onOpened = onOpened;
+    this.#events = events;
+    this.#policy = new StandInMemory(context, spec, { current: () => this.current, onLastLeaving: events.onLastLeaving });
     this.#needsState = spec.beginsAsCaller !== true || context.compatibleWith !== undefined;
     this.#link = this.#open(0);
   }
@@ -150,17 +161,18 @@ export class ReopeningReplica<State, C, Q = unknown> {
    *
    * @throws the reason why the next attempt to open one has failed.
    */
-  opened(): Promise<OpenReplica<State, C>> {
+  async opened(): Promise<OpenReplica<State, C>> {
     this.#needsState = true;
-    this.#link.caller?.becomeReplica();
-    return this.#link.opened;
+    const { caller, ready } = this.#link;
+    caller?.becomeReplica();
+    return this.#replicaOf(await ready).catch(this.#explain);
   }
 
   /** @throws RecipeError LOST or DISPOSED if the outcome is unknown, or as `opened`. */
   submit<Name extends keyof C & string>(name: Name, args: ArgumentsOf<C[Name]>): Promise<ResultOf<C[Name]>> {
     const link = this.#link;
-    const send = (target: Submitter<C>) => target.submit(name, args).catch(this.#explain);
-    const outcome = link.target === undefined ? link.ready.then(send) : send(link.target);
+    const send = (caller: ZnodeCaller<State, C>) => caller.submit(name, args).catch(this.#explain) as Promise<ResultOf<C[Name]>>;
+    const outcome = link.isReady && link.caller !== undefined ? send(link.caller) : link.ready.then(send);
     this.#newest = outcome;
     return outcome;
   }
@@ -178,12 +190,12 @@ export class ReopeningReplica<State, C, Q = unknown> {
   ): Promise<Exclude<ResultOf<Q[Name]>, undefined>> {
     for (;;) {
       const link = this.#link;
-      await unlessAborted(link.ready, { signal });
+      const caller = await unlessAborted(link.ready, { signal });
       try {
         return (await this.#ask(link, { name, args, waits: true }, signal)) as Exclude<ResultOf<Q[Name]>, undefined>;
       } catch (error) {
         for (const each of [signal, this.#closing.signal, this.#context.sessions.ended]) each?.throwIfAborted();
-        if (isMachineError(error, 'FAILED') || isMachineError(error, 'DIVERGED')) await (link.caller ?? (await link.opened).replica).ended;
+        if (isMachineError(error, 'FAILED') || isMachineError(error, 'DIVERGED')) await caller.ended;
         if (link === this.#link) this.#explain(error);
       }
     }
@@ -197,53 +209,51 @@ export class ReopeningReplica<State, C, Q = unknown> {
   /** Never rejects. */
   async close(reason: unknown): Promise<void> {
     this.#closing.abort(reason);
-    const { caller, opened } = this.#link;
-    await (caller?.close() ?? opened.then(({ replica }) => replica.close())).catch(() => {});
+    await this.#link.caller?.close().catch(() => {});
   }
 
   async #ask(link: Link<State, C>, query: Query, signal?: AbortSignal): Promise<unknown> {
-    await link.ready;
-    const answer = link.caller === undefined ? ASK_OWN_REPLICA : await link.caller.ask(query, signal);
+    const caller = await link.ready;
+    const answer = await caller.ask(query, signal);
     if (answer !== ASK_OWN_REPLICA) return answer;
-    const opened = await link.opened;
+    const opened = await this.#replicaOf(caller);
     await opened.replica.ready({ signal });
     const run = (): unknown => this.#spec.queries?.[query.name]?.(opened.state, query.args as never);
     return query.waits ? withSignals([signal, opened.ended], (either) => opened.waits.untilDefined(run, either)) : run();
   }
 
+  /** Resolves with the replica that takes over from a caller. */
+  async #replicaOf(caller: ZnodeCaller<State, C>): Promise<OpenReplica<State, C>> {
+    return this.#adopted.get(await caller.replaced) as OpenReplica<State, C>;
+  }
+
   #open(pauseMs: number): Link<State, C> {
-    const { clock } = this.#context.sessions;
-    const { signal } = this.#closing;
-    const connect = async (): Promise<Submitter<C>> => {
-      await (pauseMs > 0 && pause(clock, pauseMs, { signal }));
-      signal.throwIfAborted();
-      const target = await this.#reach(link);
-      this.problem = undefined;
-      return target as Submitter<C>;
+    const connect = async (): Promise<ZnodeCaller<State, C>> => {
+      await (pauseMs > 0 && pause(this.#context.sessions.clock, pauseMs, { signal: this.closing }));
+      return this.#reach(link);
     };
-    const ready = this.#detached(connect).catch(this.#explain);
-    const opened = ready.then(() => link.caller?.replaced.catch(this.#explain)).then(() => link.adopted as OpenReplica<State, C>);
-    const link: Link<State, C> = { ready, opened };
-    opened.catch(() => {});
+    const link: Link<State, C> = { ready: this.#detached(connect).catch(this.#explain), isReady: false };
+    const onReady = (caller: ZnodeCaller<State, C>): void => {
+      link.isReady = true;
+      this.problem = undefined;
+      this.#lastVersion = caller.version;
+      void caller.ended.then((failure) => failure && this.#replace(link, failure, PAUSE_MS));
+    };
     // If the first one fails, its callers hear of that, and the owner closes this object.
-    ready.then(
-      (target) => (link.target = target),
-      (error) => pauseMs > 0 && this.#replace(link, error, Math.min(2 * pauseMs, PAUSE_MS_MAX)),
-    );
+    link.ready.then(onReady, (error) => pauseMs > 0 && this.#replace(link, error, Math.min(2 * pauseMs, PAUSE_MS_MAX)));
     return link;
   }
 
-  /** Opens a replica or a caller. If the machine is deleted meanwhile, it opens the next one. */
-  async #reach(link: Link<State, C>): Promise<MachineReplica<State, C> | ZnodeCaller<State, C>> {
-    const { signal } = this.#closing;
+  /** Opens a caller. If the machine is deleted meanwhile, it opens one of the next machine. */
+  async #reach(link: Link<State, C>): Promise<ZnodeCaller<State, C>> {
     for (let attempt = 1; ; attempt++) {
+      this.closing.throwIfAborted();
       try {
-        return await (this.#needsState ? this.#openReplica(link, signal) : this.#openCaller(link));
+        return await this.#openCaller(link);
       } catch (error) {
-        if (!hasLostLog(error) || link.adopted !== undefined || attempt === ATTEMPTS_MAX) throw error;
+        if (!hasLostLog(error) || attempt === ATTEMPTS_MAX) throw error;
       }
-      link.caller = undefined;
-      await pause(this.#context.sessions.clock, PAUSE_MS, { signal });
+      await pause(this.#context.sessions.clock, PAUSE_MS, { signal: this.closing });
     }
   }
 
@@ -251,17 +261,16 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const { current } = this.#context.sessions;
     const { machine, path } = this.#spec;
     const openReplica = (signal: AbortSignal) => this.#detached(() => this.#openReplica(link, signal));
-    const caller = new ZnodeCaller({ client: current(), next: current, path, machine, options: this.#options, openReplica });
+    const roles = { policy: this.#policy, beginsAsReplica: this.#needsState, openReplica };
+    const caller = new ZnodeCaller({ client: current(), next: current, path, machine, options: this.#options, ...roles });
     link.caller = caller;
     await caller.served;
-    if (caller.version !== machine.version) await caller.greet(undefined);
+    if (caller.version !== machine.version && caller.role !== 'STAND_IN') await caller.greet(undefined);
     // Only a replica learns at once that the newest version has begun.
     if (caller.version !== machine.version) {
       caller.becomeReplica();
       await caller.replaced;
     }
-    this.#lastVersion = caller.version;
-    void caller.ended.then((failure) => failure && this.#replace(link, failure, PAUSE_MS));
     return caller;
   }
 
@@ -271,15 +280,16 @@ export class ReopeningReplica<State, C, Q = unknown> {
     const options = { ...this.#options, signal, [ON_HALF_DELETED]: this.#onHalfDeleted };
     const open = (version: typeof machine, more?: MachineOptions) => openMachine(sessions.current, path, version, { ...options, ...more });
     const opening = compatibleWith === undefined ? open(machine) : openCompatible(logger, this.#spec, open);
-    link.adopted = this.#adopt(link, await opening.catch((error) => throwWithWholeSize(this.#context, path, error)));
-    return link.adopted.replica;
+    const replica = await opening.catch((error) => throwWithWholeSize(this.#context, path, error));
+    this.#adopt(link, replica);
+    return replica;
   }
 
   get #options(): MachineOptions & { readonly [QUERIES]: Queries | undefined } {
     const { footprintOf, queries } = this.#spec;
     return {
       ...OPTIONS,
-      ...replicaOptionsOf(this.#context, footprintOf),
+      ...replicaOptionsOf(this.#context, { footprintOf, isStandIn: this.#isStandIn }),
       [QUERIES]: queries,
     };
   }
@@ -288,21 +298,23 @@ export class ReopeningReplica<State, C, Q = unknown> {
     return new Promise((resolve) => inRootContext(() => resolve(this.#context.telemetry.detached(work))));
   }
 
-  #adopt(link: Link<State, C>, replica: MachineReplica<State, C>): OpenReplica<State, C> {
+  #adopt(link: Link<State, C>, replica: MachineReplica<State, C>): void {
     const ending = new AbortController();
     allowManyListeners(ending.signal);
     const observation = observe(replica);
     const waits = new StateWaits(this.#context.sessions.clock, observation);
-    const opened = Object.assign(observation, { replica: replica as typeof replica & Submitter<C>, ended: ending.signal, waits });
+    const parts = { replica: replica as typeof replica & Submitter<C>, ended: ending.signal, waits, isStandIn: this.#isStandIn };
+    const opened = Object.assign(observation, parts);
     void replica.ended.then((failure) => {
       this.#lastVersion = replica.status.version;
-      this.current = undefined;
-      if (failure !== undefined) this.#replace(link, failure, PAUSE_MS);
+      if (this.current === opened) this.current = undefined;
+      // A member that hears of the end must find the next link.
+      if (failure !== undefined && link.isReady && this.#needsState) this.#replace(link, failure, PAUSE_MS);
       ending.abort(new RecipeError('LOST', `this instance has lost its copy of ${this.#spec.subject}`, { cause: failure }));
     });
     this.current = opened;
-    this.#onOpened(opened);
-    return opened;
+    this.#adopted.set(replica, opened);
+    this.#events.onOpened(opened);
   }
 
   #replace(link: Link<State, C>, err: unknown, pauseMs: number): void {
@@ -313,6 +325,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
     this.problem = problem;
     this.#link = this.#open(pauseMs);
   }
+
+  readonly #isStandIn = (): boolean => !this.#needsState;
 
   readonly #onHalfDeleted = (lost: string): void => {
     const { path, subject } = this.#spec;

@@ -51,6 +51,7 @@ test('a call that waits for a permit is refused, and so is a later one, before a
 test('a task whose answer has not come is reported as perhaps added', async () => {
   const { world, wire, coordinator } = await start();
   const queue = await world.settled(coordinator.queue('q'));
+  await world.settled(queue.add(0));
   wire.answers.hold();
   const added = queue.add(1).catch((error) => error);
   await world.settled(coordinator.close({ timeoutMs: 0 }));

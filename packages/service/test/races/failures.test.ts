@@ -1,6 +1,6 @@
 /** The failures that a coordinator repeats with pauses, and those at which it stops. */
 import { LoginError } from '@quorate/client/internal';
-import { MachineError, MachineReplica } from '@quorate/machine';
+import { MachineError, MachineReplica, ZnodeCaller } from '@quorate/machine/internal';
 import { ZooKeeperError } from 'quorate';
 import { afterEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
@@ -78,7 +78,7 @@ test.each([
   const world = await World.start();
   const queue = await world.settled((await world.join()).coordinator.queue('q'));
   const error = Object.defineProperty(new MachineError(cause, 'for the test'), 'mayHaveBeenApplied', { value: isInDoubt });
-  vi.spyOn(MachineReplica.prototype, 'submit').mockRejectedValueOnce(error);
+  vi.spyOn(ZnodeCaller.prototype, 'submit').mockRejectedValueOnce(error);
   expect(await world.failure(queue.add(1))).toMatchObject({ code });
 });
 

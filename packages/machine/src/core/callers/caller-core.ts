@@ -4,7 +4,7 @@
  * it what the ledger has for its session.
  */
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { assert, concatBytes } from '@quorate/protocol/internal';
+import { concatBytes } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
@@ -17,11 +17,21 @@ import { SESSION_IDLE_MS } from '../state/ledger.js';
 import { FORMAT, type GoneRecord, type Header, type HelloRecord, Type } from '../state/records.js';
 import { versionOf } from '../state/versions.js';
 import { pack } from '../values/tokens.js';
-import { type Answer, decodeAnswer, EVERYBODY, NOBODY, type Question, type Request } from './messages.js';
+import { type Answer, decodeAnswer, NOBODY, type Question, type Request } from './messages.js';
 import { type Query, Questions } from './questions.js';
-import { Routing, TICK_MS } from './routing.js';
+import { Relief } from './relief.js';
+import { isFinalRole, isLoading } from './role.js';
+import { RoleKeeper } from './role-keeper.js';
+import { BEFORE_STANDING_IN, BEFORE_STAYING, graceOf, Routing } from './routing.js';
 
-/** The room that an entry of a caller needs besides its commands. */
+/** The interval at which waiting calls are looked after. */
+const TICK_MS = 250;
+/** The time between two requests that only test the replica, while calls wait. */
+const QUIET_TICKS_MAX = 20;
+/** The time for which the size of the state in an answer is taken for the present one. */
+const RECENT_MS = 5_000;
+
+/** The space that an entry of a caller needs besides its commands. */
 const HEADER_BYTES_MAX = 2_048;
 
 /** The result of a query that the caller's own replica has to run. */
@@ -35,10 +45,19 @@ export interface CallerPort {
   readonly appendsMax: number;
   /** The reason why the log is out of reach, for the message of a timeout. */
   readonly obstacle: string | undefined;
-  /** Tries to add an entry. `onAppended` follows, or else `onDisconnected`. */
-  append(entry: Uint8Array, serial: number): void;
-  /** Reports that `needsReplica` has become true. */
-  onNeedsReplica(): void;
+  /** Tries to add an entry. Its `onAppended` follows, or else `onDisconnected`. */
+  append(entry: CallerEntry): void;
+  /** Reports that a change of the role is due. */
+  onDue(): void;
+  /** Reports that the role has changed. */
+  onRole(): void;
+}
+
+export interface CallerEntry {
+  readonly data: Uint8Array;
+  /** True if another process is to answer it. */
+  readonly isForOthers: boolean;
+  onAppended(): void;
 }
 
 interface CallerParts {
@@ -47,38 +66,47 @@ interface CallerParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly limits: Limits;
+  /** False if a caller that has opened a replica stays one. */
+  readonly stepsDown: boolean;
+}
+
+/**
+ * The session of a caller in the ledger. A replica confirms it by an answer to the request
+ * `doubtedAt` or a later one. Until then no entry names it, because it may be that of another.
+ */
+interface Session {
+  readonly state: 'NONE' | 'UNCONFIRMED' | 'CONFIRMED';
+  readonly number: number;
+  readonly nonce: number;
+  readonly doubtedAt: number;
+}
+
+interface Contents {
+  /** The number of the first command among the records. */
+  readonly first?: number;
+  readonly records?: readonly Uint8Array[];
+  readonly questions?: readonly Question[];
+  readonly addressee?: string;
 }
 
 export class CallerCore {
   readonly outbox = new Outbox();
+  readonly roles: RoleKeeper;
   /** The newest version that is known to have begun. */
   version = 0;
-  #stateBytes = 0;
-  #snapshotBytes = 0;
-  /** The reason why the state must not grow, as of the last answer. */
-  #refusal: string | undefined;
   readonly #parts: CallerParts;
   readonly #questions = new Questions();
   readonly #routing: Routing;
-  /** A caller that is LOADING a replica goes on calling. While it DRAINS, new commands wait. */
-  #stage: 'CALLING' | 'LOADING' | 'DRAINING' | 'STOPPED' = 'CALLING';
-  #hasFailedToLoad = false;
-  /** True once a call has waited a tick for the own replica. A session is then worth its writes. */
+  readonly #relief: Relief;
+  /** The last answer. Its refusal is the reason why the state must not grow. */
+  #heard: { readonly atMs: number; readonly stateBytes: number; readonly refusal?: string | undefined } = { atMs: 0, stateBytes: 0 };
+  /** True once a call has waited a tick for the own replica. The caller then opens a session. */
   #loadsSlowly = false;
-  #onDrained: ((waiting: readonly Submission[]) => void) | undefined;
   /** The call that waits for the first session. */
   #greeting: PendingCall | undefined;
-  /** The number of the session; 0 while there is none. */
-  #session = 0;
-  #nonce: number;
+  #session: Session;
   #serial = 0;
-  /**
-   * True if a replica has confirmed the session, by an answer to the request `#doubtedAt` or a
-   * later one. Until then no entry names the session, because it may be that of somebody else.
-   */
-  #isConfirmed = false;
-  #doubtedAt = 1;
-  #heardAtMs = 0;
+  #quietTicks = 0;
   #isConnected = false;
   #mustRequest = false;
   #mustRepeat = false;
@@ -86,18 +114,20 @@ export class CallerCore {
   #timer: Timer | undefined;
 
   constructor(parts: CallerParts) {
+    const { port, clock, random, stepsDown } = parts;
+    const patience = stepsDown ? BEFORE_STANDING_IN : BEFORE_STAYING;
+    const routing = new Routing({ clock, random, patience, isWaiting: () => this.#isWaiting, onLate: this.#onLate });
+    const others = (): string[] => routing.replicas?.filter((replica) => this.#isConnected && replica !== routing.own) ?? [];
     this.#parts = parts;
-    this.#nonce = nonceOf(parts.random);
-    this.#routing = new Routing(parts.random);
+    this.#session = this.#noSession();
+    this.#routing = routing;
+    this.#relief = new Relief({ clock, random, others, probe: this.#probe, onRelieved: () => port.onDue() });
+    this.roles = new RoleKeeper({ clock, routing, relief: this.#relief, stepsDown, onRole: this.#onRole });
   }
 
-  get needsReplica(): boolean {
-    if (this.#stage !== 'CALLING' || (this.#hasFailedToLoad && this.hasReplicas)) return false;
-    return this.#routing.needsReplica(Math.max(this.#stateBytes, this.#snapshotBytes));
-  }
-
-  get hasReplicas(): boolean {
-    return this.#routing.hasReplicas;
+  /** The size of the state by a recent answer; 0 if there is none. */
+  get recentBytes(): number {
+    return this.#silenceMs < RECENT_MS ? this.#heard.stateBytes : 0;
   }
 
   /** @throws MachineError if the command is refused. */
@@ -105,10 +135,10 @@ export class CallerCore {
     const { machine, port, limits } = this.#parts;
     checkCalls(limits, this.outbox.count);
     const encoded = encodeCommand(machine, command, Math.min(limits.commandBytesMax, port.entryBytesMax - HEADER_BYTES_MAX));
-    if (this.#refusal !== undefined && !shrinks) {
+    if (this.#heard.refusal !== undefined && !shrinks) {
       // Only an answer can show that the state has shrunk.
-      if (this.#parts.clock.now() - this.#heardAtMs >= TICK_MS) this.greet();
-      throw new MachineError('STATE_TOO_LARGE', this.#refusal);
+      if (this.#silenceMs >= TICK_MS) this.greet();
+      throw new MachineError('STATE_TOO_LARGE', this.#heard.refusal);
     }
     checkCallBytes(limits, this.outbox.bytes, encoded);
     return encoded;
@@ -132,108 +162,99 @@ export class CallerCore {
     this.#request();
   }
 
-  /** Notes that this process is opening a replica. Without a session, calls wait a tick for it. */
-  expectReplica(): void {
-    if (this.#stage === 'CALLING') this.#stage = 'LOADING';
-  }
-
-  /** Notes that no replica could be opened. From now on, this caller waits for silent ones. */
-  forgoReplica(): void {
-    assert(this.#stage === 'LOADING', 'only an expected replica can fail to open');
-    this.#stage = 'CALLING';
-    this.#hasFailedToLoad = true;
-    this.#request();
-  }
-
-  /** Waits for the outcomes of the sent commands, and then stops and passes on the others. */
-  drain(onDrained: (waiting: readonly Submission[]) => void): void {
-    assert(this.#stage === 'LOADING', 'a caller hands over once, to a replica that it has expected');
-    this.#stage = 'DRAINING';
-    this.#onDrained = onDrained;
-    this.#routing.addressee = EVERYBODY;
-    this.#request();
-  }
-
   /** Fails all calls, and gives up the session. */
   stop(error: MachineError): void {
     this.#failOverdue(Infinity, () => error);
     this.#questions.sweep((call) => rejectCall(call, error));
-    this.#leave();
+    this.roles.take('stop');
   }
 
   /** Takes note of the newest snapshot. */
   onSnapshot({ version, bytes }: { readonly version: number; readonly bytes: number }): void {
     this.version = Math.max(this.version, version);
-    this.#snapshotBytes = bytes;
+    this.onSize(bytes);
+  }
+
+  /** Takes note of a size that the state has at least. */
+  onSize(bytes: number): void {
+    this.#routing.stateBytes = Math.max(this.#routing.stateBytes, bytes);
   }
 
   onReplicas(replicas: readonly string[]): void {
     if (this.#routing.onReplicas(replicas)) this.#request();
+    this.#relief.resume();
   }
 
   /** Notes that another caller has opened a replica, which has had no time to answer. */
   onStandIn(): void {
-    this.#routing.restart();
+    this.#routing.forgive();
     this.#request();
   }
 
   /** Notes that entries can be appended. The servers may have gone back since the last ones. */
   onConnected(): void {
     this.#isConnected = true;
-    this.#routing.restart();
+    this.#relief.resume();
     this.#doubt();
   }
 
   onDisconnected(): void {
     this.#isConnected = false;
-  }
-
-  onAppended(serial: number): void {
-    this.#routing.onAppended(serial);
+    this.#routing.stopTiming();
   }
 
   /** @throws MachineError if this caller cannot go on. */
   onAnswer(bytes: Uint8Array): void {
     const { machine, clock } = this.#parts;
     const answer = decodeAnswer(bytes);
-    if (answer === undefined || answer.serial > this.#serial || this.#stage === 'STOPPED') return;
+    if (answer === undefined || answer.serial > this.#serial || isFinalRole(this.roles.role)) return;
+    if (this.#routing.own !== undefined && answer.replica !== this.#routing.own) return this.#relief.onAnswer(answer);
     // A slow replica may have replaced an answer that was still unread.
-    if (answer.serial < Math.max(this.#doubtedAt, this.#routing.heard)) return this.#request();
+    if (answer.serial < Math.max(this.#session.doubtedAt, this.#routing.heard)) return this.#request();
     this.#routing.onAnswer(answer);
-    this.#heardAtMs = clock.now();
     this.version = Math.max(this.version, answer.version);
-    this.#stateBytes = answer.stateBytes;
-    this.#refusal = answer.refusal && `replica ${answer.replica} reports: ${answer.refusal}`;
+    const refusal = answer.refusal && `replica ${answer.replica} reports: ${answer.refusal}`;
+    this.#heard = { atMs: clock.now(), stateBytes: answer.stateBytes, refusal };
+    this.#routing.stateBytes = answer.stateBytes;
     this.#collect(answer);
-    if (answer.machine !== machine.name || (answer.version > machine.version && this.#session === 0))
+    if (answer.machine !== machine.name || (answer.version > machine.version && this.#session.state === 'NONE'))
       versionOf(machine, answer.machine, answer.version);
     this.#questions.onAnswer(answer);
     if (this.#greeting !== undefined) resolveCall(this.#greeting, undefined);
     this.#mustRequest ||= answer.wantsReceipt || answer.replica !== this.#routing.addressee;
-    if (this.#isWaiting || this.#stage === 'DRAINING') this.#schedule();
+    if (this.#isWaiting || this.roles.role === 'DRAINING') this.#schedule();
   }
 
   /** Takes the outcomes of an answer, and begins a new session if the old one is over. */
   #collect(answer: Answer): void {
-    this.#session ||= answer.session;
+    const { state, number } = this.#session;
     // The ledger must have at least what this caller has heard before.
-    const hasGoneBack = !this.#isConfirmed && answer.answered + answer.outcomes.length < this.outbox.answered;
-    const isKnown = answer.session !== 0 && answer.session === this.#session && !hasGoneBack;
+    const hasGoneBack = state !== 'CONFIRMED' && answer.answered + answer.outcomes.length < this.outbox.answered;
+    const isKnown = answer.session !== 0 && (state === 'NONE' || answer.session === number) && !hasGoneBack;
     if (isKnown) this.outbox.settle(answer);
-    this.#isConfirmed = isKnown && !answer.hasEnded;
-    if (this.#isConfirmed) return;
+    if (isKnown && !answer.hasEnded) {
+      this.#session = { ...this.#session, state: 'CONFIRMED', number: answer.session };
+      return;
+    }
     const message = 'the log has forgotten this caller, which was cut off for long, or the servers have lost data';
     this.outbox.renumber(isKnown ? undefined : new MachineError('OUTCOME_LOST', message));
-    this.#session = 0;
-    this.#nonce = nonceOf(this.#parts.random);
-    this.#doubt();
+    this.#session = this.#noSession();
+    this.#request();
+  }
+
+  #noSession(): Session {
+    return { state: 'NONE', number: 0, nonce: nonceOf(this.#parts.random), doubtedAt: this.#serial + 1 };
   }
 
   #doubt(): void {
-    this.#isConfirmed = false;
-    this.#doubtedAt = this.#serial + 1;
+    const state = this.#session.state === 'NONE' ? 'NONE' : 'UNCONFIRMED';
+    this.#session = { ...this.#session, state, doubtedAt: this.#serial + 1 };
     this.#mustRepeat = true;
     this.#request();
+  }
+
+  get #silenceMs(): number {
+    return this.#parts.clock.now() - this.#heard.atMs;
   }
 
   get #isWaiting(): boolean {
@@ -253,36 +274,58 @@ export class CallerCore {
   }
 
   readonly #endTurn = (): void => {
+    const { role } = this.roles;
     this.#isScheduled = false;
-    if (this.#stage === 'DRAINING' && this.outbox.sent.length === 0) return this.#handOver();
-    if (this.#stage === 'STOPPED' || !this.#isWaiting) return;
+    if (role === 'DRAINING' && this.outbox.sent.length === 0) return this.#handOver();
+    if (isFinalRole(role) || !this.#isWaiting) return;
     this.#timer ??= this.#parts.clock.setTimer(TICK_MS, this.#onTick);
-    if (this.#isConnected && this.#routing.hasReplicas && (this.#stage === 'CALLING' || this.#session !== 0 || this.#loadsSlowly))
-      this.#send();
+    const awaitsOwnReplica = isLoading(role) && this.#session.state === 'NONE' && !this.#loadsSlowly;
+    if (this.#isConnected && this.#routing.hasReplicas && !awaitsOwnReplica) this.#send();
   };
 
   readonly #onTick = (): void => {
     const { machine, port, clock } = this.#parts;
+    const { role } = this.roles;
     this.#timer = undefined;
     this.#failOverdue(clock.now(), () => {
-      const obstacle = port.obstacle ?? (this.#stage === 'CALLING' ? 'no replica has answered' : 'it is becoming a replica');
+      const obstacle = port.obstacle ?? (role === 'CALLER' ? 'no replica has answered' : 'it is becoming a replica');
       return new MachineError('TIMEOUT', `caller ${port.name} of ${machine.name} has waited for timeoutMs: ${obstacle}`);
     });
     this.#questions.sweep();
-    this.#loadsSlowly ||= this.#stage === 'LOADING' && this.outbox.count + this.#questions.count > 0;
-    if (this.#isConnected && this.#isWaiting && this.#routing.tick()) this.#mustRequest = true;
-    if (this.needsReplica) port.onNeedsReplica();
+    this.#loadsSlowly ||= isLoading(role) && this.outbox.count + this.#questions.count > 0;
+    this.#mustRequest ||= ++this.#quietTicks === QUIET_TICKS_MAX;
+    if (this.roles.due !== undefined) port.onDue();
     this.#endTurn();
   };
 
+  readonly #onLate = (asksAgain: boolean): void => {
+    if (asksAgain) this.#request();
+    if (this.roles.due !== undefined) this.#parts.port.onDue();
+  };
+
+  readonly #onRole = (): void => {
+    const { role } = this.roles;
+    if (isFinalRole(role)) this.#leave();
+    else if (!isLoading(role)) this.#request();
+    this.#parts.port.onRole();
+  };
+
+  readonly #probe = (replica: string, onAppended: (graceMs: number) => void): number => {
+    this.#append({ addressee: replica }, onAppended);
+    // Only the addressee of the last request runs the queries that wait.
+    this.#request();
+    return this.#serial;
+  };
+
   #send(): void {
-    const { machine, port, clock } = this.#parts;
+    const { machine, port } = this.#parts;
     // A replica that has started after the end of the session could not tell what that has applied.
-    if (this.#isConfirmed && clock.now() - this.#heardAtMs > SESSION_IDLE_MS / 2) this.#doubt();
-    if (this.#isConfirmed) this.#sendCommands();
+    if (this.#session.state === 'CONFIRMED' && this.#silenceMs > SESSION_IDLE_MS / 2) this.#doubt();
+    const { state, nonce } = this.#session;
+    if (state === 'CONFIRMED') this.#sendCommands();
     while (this.#mustRequest || this.#questions.needsRequest) {
-      const hello: HelloRecord = [Type.HELLO, machine.name, machine.version, port.name, this.#nonce];
-      this.#append(0, this.#session === 0 ? [pack(hello)] : [], this.#questions.takeUnasked(this.#serial + 1));
+      const hello: HelloRecord = [Type.HELLO, machine.name, machine.version, port.name, nonce];
+      this.#appendTimed({ records: state === 'NONE' ? [pack(hello)] : [], questions: this.#questions.takeUnasked(this.#serial + 1) });
     }
   }
 
@@ -290,23 +333,35 @@ export class CallerCore {
     const { entryBytesMax, appendsMax } = this.#parts.port;
     if (this.#mustRepeat) for (const batch of this.outbox.sent) this.#appendBatch(batch);
     this.#mustRepeat = false;
-    if (this.#stage === 'DRAINING') return;
+    if (this.roles.role === 'DRAINING') return;
     const next = (): Batch | undefined => this.outbox.takeBatch(entryBytesMax - HEADER_BYTES_MAX, appendsMax);
     for (let batch = next(); batch !== undefined; batch = next()) this.#appendBatch(batch);
   }
 
   #appendBatch({ first, submissions }: Batch): void {
-    const records = submissions.map(({ record }) => record);
-    this.#append(first, records);
+    this.#appendTimed({ first, records: submissions.map(({ record }) => record) });
   }
 
-  #append(first: number, records: readonly Uint8Array[], questions: readonly Question[] = []): void {
-    const { port } = this.#parts;
-    const request: Request = [port.name, this.#nonce, ++this.#serial, this.#routing.addressee, questions, this.#questions.takeDropped()];
+  #appendTimed(contents: Contents): void {
+    const serial = this.#serial + 1;
+    this.#append(contents, (graceMs) => {
+      this.#quietTicks = 0;
+      if (this.#isConnected) this.#routing.onAppended(serial, graceMs);
+    });
+  }
+
+  #append(contents: Contents, onAppended: (graceMs: number) => void): void {
+    const { first = 0, records = [], questions = [], addressee = this.#routing.addressee } = contents;
+    const { port, clock } = this.#parts;
+    const { state, number, nonce } = this.#session;
+    const request: Request = [port.name, nonce, ++this.#serial, addressee, questions, this.#questions.takeDropped()];
     // Replicas answer only from format 2 on.
-    const header: Header = this.#isConfirmed ? [2, this.#session, first, this.outbox.answered] : [FORMAT, 0, 0, this.outbox.answered];
+    const header: Header = state === 'CONFIRMED' ? [2, number, first, this.outbox.answered] : [FORMAT, 0, 0, this.outbox.answered];
+    const data = concatBytes([pack([...header, request]), ...records]);
+    const isForOthers = addressee !== NOBODY && addressee !== this.#routing.own;
+    const sentAtMs = clock.now();
     this.#mustRequest = false;
-    port.append(concatBytes([pack([...header, request]), ...records]), this.#serial);
+    port.append({ data, isForOthers, onAppended: () => onAppended(graceOf(clock.now() - sentAtMs, data.length)) });
   }
 
   #failOverdue(nowMs: number, error: () => MachineError): void {
@@ -315,19 +370,17 @@ export class CallerCore {
   }
 
   #handOver(): void {
-    this.#leave();
-    this.#onDrained?.(this.outbox.takeWaiting());
+    this.roles.take('drained');
     this.#questions.sweep((call) => resolveCall(call, ASK_OWN_REPLICA));
     if (this.#greeting !== undefined) resolveCall(this.#greeting, undefined);
   }
 
-  /** Stops. If the last entry is lost, the session ends by its silence. */
+  /** Gives up the session. If this last entry is lost, the session ends by its silence. */
   #leave(): void {
-    if (this.#stage === 'STOPPED') return;
-    this.#stage = 'STOPPED';
+    const { state, number } = this.#session;
+    const gone: GoneRecord = [Type.GONE, number, null];
+    if (this.#isConnected && state === 'CONFIRMED') this.#append({ records: [pack(gone)], addressee: NOBODY }, () => {});
     this.#timer?.cancel();
-    this.#routing.addressee = NOBODY;
-    const gone: GoneRecord = [Type.GONE, this.#session, null];
-    if (this.#isConnected && this.#isConfirmed) this.#append(0, [pack(gone)]);
+    this.onDisconnected();
   }
 }

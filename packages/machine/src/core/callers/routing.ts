@@ -1,87 +1,166 @@
 /**
- * Decides which replica is to answer a caller, and when the caller needs a replica of its own.
+ * Decides which replica is to answer a caller, and whether the replicas are too slow for it.
  *
- * A caller stays with one replica. If that is silent, it asks all, and stays with the fastest.
- * Silence is counted in ticks, and only for requests that the log has. So neither an outage nor a
- * pause of this process is held against the replicas.
+ * A caller stays with one replica. If that is late, it asks all, and stays with the fastest.
+ * Lateness is counted in steps of a timer, and only for requests that the log has. So neither an
+ * outage nor a pause of this process is held against the replicas.
  */
-import type { Random } from '@quorate/ports';
+import type { Clock, Random, Timer } from '@quorate/ports';
 import { type Answer, EVERYBODY } from './messages.js';
 
-export const TICK_MS = 250;
-/** The silence after which all replicas are asked. */
-const SLOW_TICKS = 2;
-/** The silence after which they are asked again. Each replica earns that much patience. */
-const SILENT_TICKS = 8;
-/** The size of state that earns another tick. It takes time to load, and to write as a snapshot. */
-const BYTES_PER_TICK = 4 * 1024 * 1024;
-/** The time between two requests that only test the replica, while calls wait. */
-const PROBE_TICKS = 20;
+const STEP_MS = 50;
+/** The silence after which all replicas are asked, and the time until they are asked again. */
+const ASK_ALL_MS = 200;
+const ASK_AGAIN_MS = 2_000;
+/** The lateness that is worth one more answer. A request to all costs a write for each replica. */
+const ANSWER_MS = 100;
+/** The share of the time in which answers may be late for ever. */
+const TOLERATED_SHARE = 0.1;
+/** The longest time that one prompt answer speaks for. */
+const PROMPT_MS_MAX = 1_000;
+/** The size of state that earns a millisecond. It takes time to load, and to write as a snapshot. */
+const STATE_BYTES_PER_MS = 16 * 1024;
+
+const GRACE_MS_MIN = 30;
+const GRACE_MS_MAX = 500;
+/** A replica reads the entry and writes the answer, and the caller reads that. One more is spare. */
+const GRACE_ROUND_TRIPS = 4;
+const ENTRY_BYTES_PER_MS = 1024;
+
+/** The waits after which a caller wants a replica of its own, if the state is small. */
+export interface Patience {
+  /** The time without any answer. */
+  readonly silenceMs: number;
+  /**
+   * The sum of the delays, and the part that each replica adds to it. If many are slow at once, the
+   * cause is likely an overload, which one more would add to.
+   */
+  readonly delayMs: number;
+  readonly delayMsPerReplica: number;
+}
+
+export const BEFORE_STANDING_IN: Patience = { silenceMs: 400, delayMs: 1_000, delayMsPerReplica: 500 };
+export const BEFORE_STAYING: Patience = { silenceMs: Infinity, delayMs: 0, delayMsPerReplica: 2_000 };
+
+/** Returns the time after an append in which a replica that has nothing else to do answers. */
+export function graceOf(appendMs: number, entryBytes: number): number {
+  return Math.min(GRACE_MS_MAX, GRACE_MS_MIN + GRACE_ROUND_TRIPS * appendMs + entryBytes / ENTRY_BYTES_PER_MS);
+}
+
+interface RoutingParts {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly patience: Patience;
+  isWaiting(): boolean;
+  /** Reports a step of lateness. @param asksAgain true if it is time for another request. */
+  onLate(asksAgain: boolean): void;
+}
 
 export class Routing {
-  readonly #random: Random;
   /** The replicas that can answer; undefined until they have been listed. */
-  #replicas: readonly string[] | undefined;
-  addressee = EVERYBODY;
-  /** The serials of the newest request that the log has, and of the newest with an answer. */
-  #appended = 0;
+  replicas: readonly string[] | undefined;
+  /** The replica of this process. While there is one, no other is addressed. */
+  own: string | undefined;
+  /** The serial of the newest request with an answer. */
   heard = 0;
+  /** The size of the state, as it was last told. */
+  stateBytes = 0;
+  readonly #parts: RoutingParts;
+  #chosen = EVERYBODY;
+  /** The newest request that the log has. */
+  #appended = { serial: 0, graceMs: 0 };
   /** The request whose answer is being timed. */
-  #timed = 0;
-  #silentTicks = 0;
-  #quietTicks = 0;
+  #timed: { readonly serial: number; timer: Timer } | undefined;
+  /** The lateness of that request, of the recent ones, and of those since all were asked. */
+  #silenceMs = 0;
+  #delayMs = 0;
+  #unaskedMs = Infinity;
+  #answeredAtMs = 0;
 
-  constructor(random: Random) {
-    this.#random = random;
+  constructor(parts: RoutingParts) {
+    this.#parts = parts;
+  }
+
+  get addressee(): string {
+    return this.own ?? this.#chosen;
   }
 
   get hasReplicas(): boolean {
-    return (this.#replicas?.length ?? 0) > 0;
+    return this.own !== undefined || this.#count > 0;
   }
 
-  /** Returns true if there is no replica, or if none answers. */
-  needsReplica(stateBytes: number): boolean {
-    const count = this.#replicas?.length ?? Infinity;
-    // If many are silent at once, the cause is likely an overload, which one more would add to.
-    return count === 0 || this.#silentTicks >= count * SILENT_TICKS + Math.floor(stateBytes / BYTES_PER_TICK);
+  /** True if there is no replica, or if their answers have ceased or stay slow. */
+  get needsReplica(): boolean {
+    if (this.replicas === undefined) return false;
+    const { silenceMs, delayMs, delayMsPerReplica } = this.#parts.patience;
+    const overdueMs = Math.max(this.#silenceMs - silenceMs, this.#delayMs - delayMs - this.#count * delayMsPerReplica);
+    return this.#count === 0 || overdueMs >= Math.floor(this.stateBytes / STATE_BYTES_PER_MS);
   }
 
   /** Returns true if there is a new addressee. */
   onReplicas(replicas: readonly string[]): boolean {
-    const isSilent = this.#silentTicks >= SLOW_TICKS;
-    const hasNewcomer = replicas.some((name) => this.#replicas?.includes(name) !== true);
-    this.#replicas = replicas;
-    if (isSilent && hasNewcomer) this.#silentTicks = SLOW_TICKS;
-    if (isSilent || replicas.includes(this.addressee)) return false;
-    this.addressee = replicas[this.#random.uint32() % replicas.length] ?? EVERYBODY;
-    return true;
+    const isLate = this.#silenceMs > 0 && this.#count > 0;
+    const hasNewcomer = replicas.some((name) => this.replicas?.includes(name) !== true);
+    this.replicas = replicas;
+    if (hasNewcomer) this.forgive();
+    if (replicas.includes(this.#chosen) || (isLate && this.#chosen === EVERYBODY)) return false;
+    this.#chosen = replicas[this.#parts.random.uint32() % replicas.length] ?? EVERYBODY;
+    return this.own === undefined;
   }
 
   /** Gives the replicas their whole time again. */
-  restart(): void {
-    this.#appended = this.#timed = this.#silentTicks = this.#quietTicks = 0;
+  forgive(): void {
+    this.#silenceMs = this.#delayMs = 0;
+    this.#unaskedMs = Infinity;
   }
 
-  onAppended(serial: number): void {
-    this.#appended = serial;
-    this.#quietTicks = 0;
+  /** Stops waiting for the answers to the requests so far. */
+  stopTiming(): void {
+    this.#timed?.timer.cancel();
+    this.#timed = undefined;
+    this.#silenceMs = 0;
+  }
+
+  onAppended(serial: number, graceMs: number): void {
+    this.#appended = { serial, graceMs };
+    this.#timeNewest();
   }
 
   onAnswer({ replica, serial }: Answer): void {
+    const nowMs = this.#parts.clock.now();
     this.heard = Math.max(this.heard, serial);
-    if (serial < this.#timed) return;
-    this.#silentTicks = 0;
-    if (this.addressee === EVERYBODY) this.addressee = replica;
+    if (serial < (this.#timed?.serial ?? 0)) return;
+    const promptMs = this.#silenceMs > 0 ? 0 : Math.min(nowMs - this.#answeredAtMs, PROMPT_MS_MAX);
+    this.#delayMs = Math.max(0, this.#delayMs - TOLERATED_SHARE * promptMs);
+    this.#answeredAtMs = nowMs;
+    if (this.#chosen === EVERYBODY) this.#chosen = replica;
+    this.stopTiming();
+    this.#timeNewest();
   }
 
-  /** Counts a tick in which calls wait. Returns true if it is time for another request. */
-  tick(): boolean {
-    if (this.heard >= this.#timed) {
-      this.#timed = this.#appended;
-      return ++this.#quietTicks % PROBE_TICKS === 0;
-    }
-    if (++this.#silentTicks % SILENT_TICKS !== SLOW_TICKS) return false;
-    this.addressee = EVERYBODY;
-    return true;
+  get #count(): number {
+    return this.replicas?.length ?? 0;
   }
+
+  #timeNewest(): void {
+    const { serial, graceMs } = this.#appended;
+    if (serial > this.heard) this.#timed ??= { serial, timer: this.#parts.clock.setTimer(graceMs, this.#step) };
+  }
+
+  readonly #step = (): void => {
+    const { clock, isWaiting, onLate } = this.#parts;
+    if (this.#timed === undefined || !isWaiting() || !this.hasReplicas) return this.stopTiming();
+    this.#timed.timer = clock.setTimer(STEP_MS, this.#step);
+    // A caller that cannot stand in must not remember a bad hour for ten more.
+    if (!this.needsReplica) this.#delayMs += STEP_MS;
+    this.#silenceMs += STEP_MS;
+    this.#unaskedMs += STEP_MS;
+    const hasChoice = this.own === undefined && this.#chosen !== EVERYBODY && this.#count > 1;
+    const asksAll = this.#silenceMs % ASK_AGAIN_MS === ASK_ALL_MS || (hasChoice && this.#unaskedMs >= this.#count * ANSWER_MS);
+    if (asksAll) {
+      this.#chosen = EVERYBODY;
+      this.#unaskedMs = 0;
+    }
+    onLate(asksAll);
+  };
 }

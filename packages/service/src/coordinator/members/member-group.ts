@@ -35,10 +35,13 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
     this.#onDeath = onDeath;
     this.memory = new RoomKeeper(context, spec);
     this.reporter = new Reporter(context, spec, this.memory);
-    this.replica = new ReopeningReplica(context, spec, (opened) => {
-      this.memory.begin(opened);
-      this.#watchAll(opened);
-      this.reporter.begin(opened);
+    this.replica = new ReopeningReplica(context, spec, {
+      onOpened: (opened) => {
+        this.memory.begin(opened);
+        this.#watchAll(opened);
+        this.reporter.begin(opened);
+      },
+      onLastLeaving: (opened) => this.reporter.writeNow(opened),
     });
   }
 
@@ -50,6 +53,8 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
   async enter(): Promise<Member<State, C>> {
     const { sessions } = this.#context;
     const opened = await this.replica.opened();
+    // The replica may have been a stand-in. Its limit must be in the log before its first task.
+    this.memory.look();
     const suffix = sessions.client.random.uint32().toString(36);
     return new Member(await sessions.run((client, signal) => this.#createZnode(client, suffix, signal), opened.ended), opened);
   }

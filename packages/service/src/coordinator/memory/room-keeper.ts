@@ -1,7 +1,10 @@
 /**
- * Keeps the room in a machine's state at what its smallest replica can hold, and warns before it is
- * full. Any replica lowers the room. Only the replica that has set it raises it again, or the first
- * replica if that one has gone.
+ * Keeps the room in a machine's state at what its smallest member can hold, and warns before it is
+ * full. Any member lowers the room. The one that has set it raises it again, or any other if that
+ * one has gone.
+ *
+ * A stand-in leaves the room of a member alone, also while that is away. Until the first member
+ * comes, the largest stand-in sets a *provisional* room, so that the queue stays within its memory.
  */
 import { onAbort } from '@quorate/client/internal';
 import { mibOf } from '@quorate/machine/internal';
@@ -18,7 +21,20 @@ const CALM_SHARE = 0.5;
 const ROOM_TOLERANCE = 1 / 32;
 const FREE_TOLERANCE = 1 / 4;
 
-export class RoomKeeper<State, C> {
+/** The marks of a provisional room: no replica owns it, and no id is forgotten for it. */
+const PROVISIONAL = { replica: '', fairBytes: Number.MAX_SAFE_INTEGER };
+
+interface KeptRoom extends Room {
+  /** The name of the replica that has set a provisional room. No command reads it. */
+  readonly standIn?: string;
+}
+
+interface StateWithMembers {
+  readonly members: { readonly size: number };
+  readonly joins: number;
+}
+
+export class RoomKeeper<State extends StateWithMembers, C> {
   readonly #context: Context;
   readonly #spec: MachineSpec<State, C>;
   #opened: OpenReplica<State, C> | undefined;
@@ -49,30 +65,46 @@ export class RoomKeeper<State, C> {
   begin(opened: OpenReplica<State, C>): void {
     const { footprints, reserves } = this.#context.memory.use;
     this.#opened = opened;
-    opened.onChange(this.#look);
-    const listenings = [footprints, reserves].map((sum) => sum.onChange(() => this.#context.atEndOfTurn(this.#look)));
+    opened.onChange(this.look);
+    const listenings = [footprints, reserves].map((sum) => sum.onChange(() => this.#context.atEndOfTurn(this.look)));
     onAbort(opened.ended, () => {
       for (const stop of listenings) stop();
       reserves.set(opened, undefined);
       if (this.#opened === opened) this.#opened = undefined;
     });
-    this.#look();
+    this.look();
   }
 
-  readonly #look = (): void => {
+  /** Sets the room, if that is due. */
+  readonly look = (): void => {
     const opened = this.#opened;
     if (opened === undefined) return;
-    const { bytes, own, stored } = this.#read(opened);
+    const reading = this.#read(opened);
     if (this.#isSetting) return;
-    if (!mustSetRoom({ bytes, own, stored }, opened.names)) return this.#warn(bytes, stored?.bytes ?? own);
+    const room = this.#nextRoom(opened, reading);
+    if (room === undefined) return this.#warn(reading.bytes, reading.stored?.bytes ?? reading.own);
     this.#isSetting = true;
     const onSet = (): void => {
       this.#isSetting = false;
-      this.#look();
+      this.look();
     };
     // The command fails only if the replica stops, which is reported elsewhere.
-    opened.replica.submit('setRoom' as never, this.#roomOf(opened, own) as never).then(onSet, () => (this.#isSetting = false));
+    opened.replica.submit('setRoom' as never, room as never).then(onSet, () => (this.#isSetting = false));
   };
+
+  /** Returns the room to set: null to withdraw it, and undefined to leave it. */
+  #nextRoom(opened: OpenReplica<State, C>, reading: Reading): KeptRoom | null | undefined {
+    const { own, stored } = reading;
+    const { names } = opened;
+    if (stored === undefined) return undefined;
+    const isUnlimited = own === Number.POSITIVE_INFINITY;
+    // A member of release 0.5 replaces a room at once only if there is none.
+    if (isUnlimited || (opened.isStandIn() && opened.state.members.size > 0)) return stored?.standIn === undefined ? undefined : null;
+    if (!opened.isStandIn()) return mustMemberSet(reading, names) ? this.#roomOf(opened, own) : undefined;
+    return mustStandInSet(reading, names, opened.state)
+      ? { ...this.#roomOf(opened, own), ...PROVISIONAL, standIn: names.replica }
+      : undefined;
+  }
 
   /** Renews the reserve of a replica, and returns its figures. */
   #read(opened: OpenReplica<State, C>): Reading {
@@ -80,8 +112,12 @@ export class RoomKeeper<State, C> {
     const { memory } = this.#context;
     const footprint = this.#spec.footprintOf?.(state) ?? 0;
     const bytes = this.#spec.loadOf?.(state) ?? footprint;
-    memory.use.reserves.set(opened, BYTES_OF.replica + bytes - footprint);
-    return { bytes, own: memory.roomFor(bytes), stored: (state as Partial<RoomState>).room };
+    memory.use.reserves.set(opened, BYTES_OF.replica + bytes - footprint, opened.isStandIn());
+    return {
+      bytes,
+      own: opened.isStandIn() ? memory.roomForStandIn(bytes) : memory.roomFor(bytes),
+      stored: (state as Partial<RoomState>).room,
+    };
   }
 
   #roomOf({ names }: OpenReplica<State, C>, bytes: number): Room {
@@ -105,14 +141,26 @@ interface Reading {
   /** The room that this process has for it. */
   readonly own: number;
   /** Undefined while version 1 is in force. */
-  readonly stored: Room | null | undefined;
+  readonly stored: KeptRoom | null | undefined;
 }
 
-function mustSetRoom({ bytes, own, stored }: Reading, { replica, replicas }: OpenReplica<unknown, unknown>['names']): boolean {
-  if (stored === undefined || own === Number.POSITIVE_INFINITY) return false;
-  if (stored === null) return true;
-  const tolerance = Math.max(ROOM_TOLERANCE * own, FREE_TOLERANCE * (own - bytes));
-  if (own < stored.bytes - tolerance) return true;
-  if (stored.replica === replica) return own > stored.bytes + tolerance;
-  return replicas[0] === replica && !replicas.includes(stored.replica);
+type Names = OpenReplica<unknown, unknown>['names'];
+
+function mustMemberSet(reading: Reading, { replica, replicas }: Names): boolean {
+  const { own, stored } = reading;
+  if (!stored || !replicas.includes(stored.replica)) return true;
+  return differs(reading, stored) && (own < stored.bytes || stored.replica === replica);
+}
+
+function mustStandInSet(reading: Reading, { replica, replicas }: Names, { joins }: StateWithMembers): boolean {
+  const { own, stored } = reading;
+  if (!stored) return true;
+  // A stand-in of release 0.5 has not marked its room.
+  if (stored.standIn === undefined) return joins === 0 && !replicas.includes(stored.replica);
+  if (!differs(reading, stored)) return false;
+  return own > stored.bytes || stored.standIn === replica || !replicas.includes(stored.standIn);
+}
+
+function differs({ bytes, own }: Reading, stored: Room): boolean {
+  return Math.abs(own - stored.bytes) > Math.max(ROOM_TOLERANCE * own, FREE_TOLERANCE * (own - bytes));
 }

@@ -2,14 +2,13 @@
  * Shows a queue or a limiter to the dashboard (docs/reference/data-formats.md).
  *
  * Of the instances that have the machine open, the owner of the ephemeral `reporter` writes the
- * summary and carries out orders. The summary decides nothing, and an idle machine writes none.
+ * summary and carries out orders. No command depends on the summary, and an idle machine writes none.
  */
 
 import { type CallOptions, type Client, firstOf, pause, unless, type WatchOptions, waitFor, withSignals } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol';
 import { type Fields, untilFound } from '@quorate/recipes/internal';
-import type { Context } from '../context.js';
-import type { RoomKeeper } from '../memory/room-keeper.js';
+import type { Context, MemoryFigures } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import { type ExecuteOrder, serveOrders } from './orders.js';
@@ -27,17 +26,21 @@ export interface ReportedMachine<State, C, Q = unknown> extends MachineSpec<Stat
   readonly execute?: ExecuteOrder<State, C>;
 }
 
+interface MemorySource {
+  readonly figures: MemoryFigures | undefined;
+}
+
 export class Reporter<State, C> {
   readonly #context: Context;
   readonly #spec: ReportedMachine<State, C>;
-  readonly #memory: RoomKeeper<State, C> | undefined;
+  readonly #memory: MemorySource | undefined;
   readonly #znodePath: string;
   readonly #leaving = new AbortController();
   #serving: Promise<void> | undefined;
   /** The last refusal that was logged. */
   #refusal: string | undefined;
 
-  constructor(context: Context, spec: ReportedMachine<State, C>, memory?: RoomKeeper<State, C>) {
+  constructor(context: Context, spec: ReportedMachine<State, C>, memory?: MemorySource) {
     this.#memory = memory;
     this.#context = context;
     this.#spec = spec;
@@ -53,6 +56,12 @@ export class Reporter<State, C> {
   async leave(): Promise<void> {
     this.#leaving.abort();
     if (this.#context.sessions.isConnected) await this.#serving;
+  }
+
+  /** Writes the summary at once. Callers learn from it that the state is too large for them. */
+  writeNow(opened: OpenReplica<State, C>): void {
+    const write = this.#writerOf(this.#context.sessions.client, opened);
+    write({ retry: false }).catch((error) => this.#warn(error));
   }
 
   async #serve(opened: OpenReplica<State, C>): Promise<void> {

@@ -1,0 +1,81 @@
+/** Owns the role of a caller, and decides when it changes (docs/decisions/callers.md). */
+import type { Clock } from '@quorate/ports';
+import { assert } from '@quorate/protocol/internal';
+import type { Relief } from './relief.js';
+import { NEXT_ROLE, type Role, type RoleEvent } from './role.js';
+import type { Routing } from './routing.js';
+
+/** The time after which a caller that is too small for the state looks at its size again. */
+const REST_MS = 2_000;
+
+interface RoleKeeperParts {
+  readonly clock: Clock;
+  readonly routing: Routing;
+  readonly relief: Relief;
+  /** False if a caller that has opened a replica stays one. */
+  readonly stepsDown: boolean;
+  onRole(): void;
+}
+
+export class RoleKeeper {
+  readonly #parts: RoleKeeperParts;
+  #role: Role = 'CALLER';
+  #restsUntilMs = -Infinity;
+  /** True once its replica has failed to open. It then waits for slow replicas. */
+  #isUnfit = false;
+  /** True if there was no replica when this caller began to load. */
+  #wasAlone = false;
+
+  constructor(parts: RoleKeeperParts) {
+    this.#parts = parts;
+  }
+
+  get role(): Role {
+    return this.#role;
+  }
+
+  /** The change that this caller is to make, once it has the claim that all callers share. */
+  get due(): 'standIn' | 'stepDown' | undefined {
+    const { clock, routing, relief } = this.#parts;
+    if (this.#role === 'STAND_IN') return relief.isRelieved ? 'stepDown' : undefined;
+    if (this.#role !== 'CALLER' || clock.now() < this.#restsUntilMs || (this.#isUnfit && routing.hasReplicas)) return undefined;
+    return routing.needsReplica ? 'standIn' : undefined;
+  }
+
+  /** Returns false if the event means nothing in the present role. */
+  take(event: RoleEvent): boolean {
+    const { routing, relief, onRole } = this.#parts;
+    const next = NEXT_ROLE[this.#role][event];
+    if (next === undefined) return false;
+    this.#role = next;
+    if (next === 'LOADING') this.#wasAlone = !routing.hasReplicas;
+    if (next === 'CALLER') {
+      routing.own = undefined;
+      routing.forgive();
+    }
+    if (next === 'STAND_IN') relief.begin();
+    else relief.end();
+    onRole();
+    return true;
+  }
+
+  /** @param replica the name of the replica that this process has opened. */
+  onLoaded(replica: string): void {
+    const { routing, stepsDown } = this.#parts;
+    routing.own = replica;
+    if (!stepsDown) this.take('promote');
+    assert(this.take('loaded'), 'a replica is opened only in a role that loads');
+  }
+
+  /** Notes that the state does not fit. Returns false if this process cannot do without it. */
+  onTooSmall(): boolean {
+    this.#restsUntilMs = this.#parts.clock.now() + REST_MS;
+    return this.#role === 'CALLER' || this.take('stepDown');
+  }
+
+  /** Notes any other failure to open. Returns true if there are slow replicas to wait for. */
+  onLoadFailed(): boolean {
+    this.#isUnfit = true;
+    return !this.#wasAlone && this.take('stepDown');
+  }
+}

@@ -125,3 +125,31 @@ export const folders = {
 export function npmName(folder) {
   return folder === 'quorate' ? 'quorate' : `@quorate/${folder}`;
 }
+
+const MACHINE = ['assert', 'defineMachine', 'append', 'existing', 'unlink'];
+const QUEUE = [...MACHINE, 'prepend', 'take', 'TASK_STATES', 'UNBOUNDED', 'stricterOf'];
+const ROOM = ['roomOf', 'setRoom', 'bytesOfText'];
+const RATES = ['advance', 'newSteadyClock', 'recordStarts', 'timeUntilRoom', 'windowOfRefills'];
+
+/**
+ * The folders with a released version of a machine, and the values that each may import from
+ * outside. What those do is frozen with it, so none is a figure that anybody would tune.
+ * packages/service/test/frozen-versions.test.ts enforces both.
+ *
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+export const frozen = {
+  'service/src/coordinator/limits/v1': MACHINE,
+  'service/src/coordinator/limits/machine': [...MACHINE, ...ROOM, ...RATES, 'prepend', 'UNBOUNDED', 'limiterMachine as previous'],
+  'service/src/coordinator/queues/v1': QUEUE,
+  'service/src/coordinator/queues/machine': [
+    ...QUEUE,
+    ...ROOM,
+    ...RATES,
+    'newWindow',
+    'reserve',
+    'unreserve',
+    'endOf',
+    'queueMachine as previous',
+  ],
+};

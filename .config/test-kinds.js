@@ -40,7 +40,7 @@ export const LONG = [
   'packages/quorate/test/{busy-process,catch-up,leader-seeker,process-end,reconfiguration,subtree-cache}.test.ts',
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',
   'packages/server/test/{long-lists,sizes,random-faults}.test.ts',
-  'packages/service/test/{dashboard,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
+  'packages/service/test/{dashboard,frozen-versions,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,permissions}.test.ts',
   'packages/service/test/queues/holds.test.ts',
   'packages/session/test/session-tracker.test.ts',

@@ -1,11 +1,12 @@
 /** Long rows of any commands on the bare machine of a queue, which begins in version 1. */
-import type { Machine, PendingTimer } from '@quorate/machine';
+import type { Machine } from '@quorate/machine';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TASK_STATES } from '../../../packages/recipes/src/formats/queue-summary.ts';
 import { queueMachine } from '../../../packages/service/src/coordinator/queues/machine/queue-machine.ts';
 import { emptyQueue, type QueueState } from '../../../packages/service/src/coordinator/queues/machine/state.ts';
 import { queries } from '../../../packages/service/src/coordinator/queues/queries.ts';
+import { BareMachine } from '../../harness/bare-machine.ts';
 import { QUEUE_COMMANDS } from './queue-commands.ts';
 import { checkQueue } from './queue-invariant.ts';
 
@@ -14,31 +15,10 @@ const WALKS = process.env.QUORATE_THOROUGH === '1' ? 2_000 : 40;
 /** The parts of a state that only count up, or that a worker brings. */
 const LASTING = /^(joins|last.*|limit|clock|startsInWindow|members)$/;
 
-class Walk {
-  machine = queueMachine.previous as Machine;
-  state = this.machine.initial() as QueueState;
-  now = 0;
-  timers: PendingTimer[] = [];
-
-  apply(name: string, args: unknown): void {
-    const { now } = this;
-    const cancel = (key: unknown): void => {
-      this.timers = this.timers.filter((timer) => key === undefined || timer.key !== key);
-    };
-    const after = (delayMs: number, command: string, later: unknown, { key }: Pick<PendingTimer, 'key'> = {}): void => {
-      cancel(key);
-      this.timers.push({ command, args: later, key, delayMs, dueMs: now + delayMs });
-    };
-    Object(this.machine.commands)[name](this.state, args, { now, after, cancel });
+class Walk extends BareMachine<QueueState> {
+  override apply(name: string, args: unknown): void {
+    super.apply(name, args);
     if (this.machine.version === 2) checkQueue(this.state);
-  }
-
-  pass(ms: number): void {
-    this.now += ms;
-    while (Number(this.timers.sort((one, other) => Number(one.dueMs) - Number(other.dueMs))[0]?.dueMs) <= this.now) {
-      const { command, args } = this.timers.shift() as PendingTimer;
-      this.apply(command, args);
-    }
   }
 
   wander(steps: number, seed: number): void {
@@ -52,13 +32,6 @@ class Walk {
       this.pass(ms);
       for (const args of argumentsOf(() => (typeof given === 'function' ? given(this.state) : given), next)) this.apply(name, args);
     }
-  }
-
-  upgrade(): void {
-    const pending = { now: this.now, timers: this.timers, effects: [] };
-    this.state = queueMachine.migrate?.(this.state, pending) as QueueState;
-    this.timers = pending.timers;
-    this.machine = queueMachine;
   }
 
   /** Lets one sound worker do all that is left, and then lets all timers fire. */
@@ -93,10 +66,10 @@ test('a queue shows the same tasks after its migration, keeps its rules, and in 
   const tasksOf = (queue: QueueState) => TASK_STATES.map((state) => queries.list(queue, { state, limit: 99 }).page);
   const restOf = (queue: QueueState) => Object.entries(queue).filter(([name]) => !LASTING.test(name));
   const property = fc.property(fc.nat(), (seed) => {
-    const walk = new Walk();
+    const walk = new Walk(queueMachine.previous as Machine);
     walk.wander(60, seed);
     const before = tasksOf(walk.state);
-    walk.upgrade();
+    walk.upgrade(queueMachine);
     expect(tasksOf(walk.state)).toEqual(before);
     walk.wander(300, seed + 1);
     walk.drain();

@@ -9,7 +9,7 @@ import { SMALL_BYTES_MAX, sizeOfPieces } from './dormant-copy.js';
 export const MEMORY = Symbol('memory');
 
 /** The memory of a timer or an effect with a small argument. */
-export const TIMER_BYTES = 640;
+const TIMER_BYTES = 640;
 
 /** The most heap that a byte of a snapshot stands for. */
 const EXPANSION_MAX = 64;

@@ -12,11 +12,6 @@ const ENTRY_BYTES = 40;
 /** The size of an empty `Map`, or of a typed array, whose bytes are not on the heap. */
 const COLLECTION_BYTES = 184;
 
-/** Returns the memory of the characters of a text. */
-export function bytesOfText(text: string | null | undefined): number {
-  return typeof text === 'string' ? text.length * (WIDE.test(text) ? 2 : 1) : 0;
-}
-
 export function heapBytesOf(tokens: readonly Token[]): number {
   let bytes = 0;
   for (let at = 0; at < tokens.length; at++) bytes += bytesOfToken(tokens[at] as Token);
@@ -24,7 +19,7 @@ export function heapBytesOf(tokens: readonly Token[]): number {
 }
 
 function bytesOfToken(token: Token): number {
-  if (typeof token === 'string') return 20 + bytesOfText(token);
+  if (typeof token === 'string') return 20 + token.length * (WIDE.test(token) ? 2 : 1);
   if (typeof token === 'number') return (token | 0) === token ? 0 : 16;
   if (typeof token !== 'object' || token === null) return 0;
   if (!isMarker(token)) return COLLECTION_BYTES;

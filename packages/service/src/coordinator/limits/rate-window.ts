@@ -4,9 +4,6 @@
  */
 import { assert } from '@quorate/protocol/internal';
 
-/** The heap of a start: one and a half places in its array, and a number that V8 may box. */
-export const START_BYTES = 28;
-
 /** At most `count` starts within any `perMs`. A `count` of Infinity always has room. */
 export interface Rate {
   readonly count: number;

@@ -1,21 +1,21 @@
-/** The memory that the parts of a limiter's state take, with what a snapshot needs to walk them. */
-import { bytesOfText, TIMER_BYTES } from '@quorate/machine/internal';
-import { START_BYTES } from '../rate-window.js';
-import { type AnyState, type Demand, type History, isVersion1, type Scope, scopeOf } from './state.js';
+/**
+ * The memory that the parts of a limiter's state take, with what a snapshot needs to walk them.
+ *
+ * Frozen: the state has the sum of these figures, and commands decide by it. So they are part of
+ * the stored format of version 2.
+ */
+import { bytesOfText } from '../../memory/text-size.js';
+import { type Demand, type History, type Scope, scopeOf } from './state.js';
 
+const TIMER_BYTES = 640;
 const REQUEST_BYTES = 440;
 const BOUNDS_BYTES = 150;
 const LINE_BYTES = 270;
 const HISTORY_BYTES = 220;
 /** An array has room for 16 more items. */
 const ARRAY_BYTES = 220;
-
-/** A key of version 1 with one start. That state does not say how many starts it has. */
-const BUCKET_BYTES = 520 + TIMER_BYTES;
-
-export function footprintOf(state: AnyState): number {
-  return isVersion1(state) ? state.buckets.size * BUCKET_BYTES + state.requests.size * REQUEST_BYTES : state.bytes;
-}
+/** One and a half places in that array, and a number that V8 may box. */
+const START_BYTES = 28;
 
 export function bytesOfRequest(demand: Demand): number {
   return REQUEST_BYTES + (demand.total === undefined ? 0 : BOUNDS_BYTES) + bytesOfScope(scopeOf(demand));

@@ -1,13 +1,15 @@
 /**
  * The sizes of what a queue holds. `bytesOf…` is the heap that a thing takes after a restore, when
  * it shares no string, together with what a snapshot needs to walk it.
+ *
+ * Frozen: commands decide by these figures, so they are part of the stored format of version 2.
+ * With another figure, a replay would refuse tasks that were acknowledged. To fit a process better,
+ * change the room that it offers (`MemoryBudget`).
  */
 
-import { bytesOfText, STRETCH, TIMER_BYTES } from '@quorate/machine/internal';
 import type { Failure, TaskState } from '@quorate/recipes/internal';
-import { START_BYTES } from '../../limits/rate-window.js';
 import { roomOf } from '../../memory/room.js';
-import type * as V1 from '../v1/state.js';
+import { bytesOfText } from '../../memory/text-size.js';
 import type { FailureNotice, QueueState, StoredResult, TaskOptions } from './state.js';
 
 /** The size of a task in a snapshot, besides its texts. */
@@ -18,6 +20,9 @@ const ENTRY_BYTES = 50;
 const STRING_BYTES = 24;
 const TASK_BYTES = 210;
 const LINE_BYTES = 210;
+const TIMER_BYTES = 640;
+/** A start that counts for the rate. */
+const START_BYTES = 28;
 /** A call of `run`: its name twice, and a `Set`. */
 const WAITER_BYTES = 520;
 
@@ -27,33 +32,37 @@ const BRIEF_FAILURE_BYTES = 2 * OBJECT_BYTES + STRING_BYTES + BRIEF_ERROR_BYTES;
 /** The share of the room up to which errors are kept whole. So a full queue still keeps some. */
 const WHOLE_ERRORS_SHARE = 1.05;
 
-/** Guesses for version 1, which does not count these. */
-const V1_ID_BYTES = 130;
-const V1_FAILURE_BYTES = 1_000;
+/** The multiple of its room to which a queue may grow by what it has accepted. */
+const STRETCH = 1.5;
+
+type Sizes<Name extends string> = Readonly<Record<Name, { readonly size: number }>>;
 
 /** Returns the size of a task, as `bytesMax` counts it. */
 export function sizeOf(data: string, options: TaskOptions | null): number {
   return STORED_TASK_BYTES + data.length + (options?.id?.length ?? 0) + (options?.key?.length ?? 0) + (options?.trace?.length ?? 0);
 }
 
-export function countOf(state: Readonly<Record<TaskState, { readonly size: number }>>): number {
+export function countOf(state: Sizes<TaskState>): number {
   return state.waiting.size + state.deferred.size + state.running.size + state.failed.size + state.rejected.size;
 }
 
-export function footprintOf(state: QueueState | V1.QueueState): number {
-  const common = countOf(state) * TASK_BYTES + state.deferred.size * TIMER_BYTES + state.lines.size * LINE_BYTES;
-  if ('heapBytes' in state)
-    return (
-      common + state.heapBytes + state.usedIdBytes + state.waiters.size * WAITER_BYTES + state.startsInWindow.startsMs.length * START_BYTES
-    );
-  const { bytes, ids, usedIds, failed, rejected } = state;
-  return common + bytes + (ids.size + usedIds.size) * V1_ID_BYTES + (failed.size + rejected.size) * V1_FAILURE_BYTES;
+export function footprintOf(state: QueueState): number {
+  const { heapBytes, usedIdBytes, waiters, startsInWindow } = state;
+  return bytesOfStructure(state) + heapBytes + usedIdBytes + waiters.size * WAITER_BYTES + startsInWindow.startsMs.length * START_BYTES;
 }
 
-/** Returns the share of the room that a queue claims. It must fit even if every task fails. */
-export function loadOf(state: QueueState | V1.QueueState): number {
-  // Version 1 cannot forget ids to make room, so they would keep even an empty queue full.
-  const footprint = footprintOf(state) - ('heapBytes' in state ? 0 : state.usedIds.size * V1_ID_BYTES);
+/** Counts the tasks without their contents, their timers and their lines. */
+export function bytesOfStructure(state: Sizes<TaskState | 'lines'>): number {
+  return countOf(state) * TASK_BYTES + state.deferred.size * TIMER_BYTES + state.lines.size * LINE_BYTES;
+}
+
+/** Returns the share of the room that a queue claims. */
+export function loadOf(state: QueueState): number {
+  return withReserve(state, footprintOf(state));
+}
+
+/** Raises a footprint so far that the queue fits even if every task fails. */
+export function withReserve(state: Sizes<TaskState>, footprint: number): number {
   const growth = countOf(state) * (TIMER_BYTES + BRIEF_FAILURE_BYTES) - state.deferred.size * TIMER_BYTES;
   return Math.max(footprint, Math.ceil((footprint + growth) / STRETCH));
 }

@@ -1,0 +1,10 @@
+/** The memory of a limiter of any version. No command decides by this, so it may be tuned. */
+import { type AnyState, isVersion1 } from './machine/state.js';
+
+/** A key of version 1 with one start and its timer. That state does not count its starts. */
+const V1_KEY_BYTES = 1_160;
+const V1_REQUEST_BYTES = 440;
+
+export function footprintOf(state: AnyState): number {
+  return isVersion1(state) ? state.buckets.size * V1_KEY_BYTES + state.requests.size * V1_REQUEST_BYTES : state.bytes;
+}

@@ -1,0 +1,19 @@
+/** The memory of a queue of any version. No command decides by the guesses for version 1. */
+import * as v2 from './machine/footprint.js';
+import { type AnyQueue, isVersion2 } from './view.js';
+
+const V1_ID_BYTES = 130;
+const V1_FAILURE_BYTES = 1_000;
+
+export function footprintOf(state: AnyQueue): number {
+  if (isVersion2(state)) return v2.footprintOf(state);
+  const { bytes, ids, usedIds, failed, rejected } = state;
+  return v2.bytesOfStructure(state) + bytes + (ids.size + usedIds.size) * V1_ID_BYTES + (failed.size + rejected.size) * V1_FAILURE_BYTES;
+}
+
+/** Returns the share of the room that a queue claims. */
+export function loadOf(state: AnyQueue): number {
+  if (isVersion2(state)) return v2.loadOf(state);
+  // Version 1 cannot forget ids to make room, so they would keep even an empty queue full.
+  return v2.withReserve(state, footprintOf(state) - state.usedIds.size * V1_ID_BYTES);
+}

@@ -1,0 +1,32 @@
+/**
+ * A released version of a queue or a limiter is a stored format: its log is replayed, and replicas
+ * of several releases compare their states. If a test here fails, undo the change, or make it in a
+ * new version. checks/repository/frozen/record.ts shows the first command that differs.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { frozen } from '../../../.config/architecture.js';
+import { PINS } from '../../../checks/repository/frozen/pins.ts';
+import { limiterMachine } from '../src/coordinator/limits/machine/limiter-machine.js';
+import { queueMachine } from '../src/coordinator/queues/machine/queue-machine.js';
+
+const DIGESTS = JSON.parse(readFileSync(new URL('../../../checks/repository/frozen/digests.json', import.meta.url), 'utf8'));
+
+test('each recorded digest has its script', () => {
+  expect(PINS.map(({ name }) => name)).toEqual(Object.keys(DIGESTS));
+});
+
+test.each(PINS.map((pin) => [pin.name, pin] as const))('%s', (name, pin) => {
+  expect(pin.play(pin.kind === 'queue' ? queueMachine : limiterMachine)).toBe(DIGESTS[name]);
+});
+
+test.each(Object.entries(frozen))('%s imports only the values that its table lists', (path, allowed) => {
+  const folder = new URL(`../../${path}/`, import.meta.url);
+  const imported = readdirSync(folder)
+    .flatMap((file) => [
+      ...readFileSync(new URL(file, folder), 'utf8').matchAll(/^(?:import|export) (?!type )([\w\s{},*]+) from '(?!\.\/)/gm),
+    ])
+    .flatMap(([, names = '']) => names.split(/[{},]/).map((name) => name.trim()))
+    .filter((name) => name !== '' && !name.startsWith('type '));
+  expect(new Set(imported)).toEqual(new Set(allowed));
+});

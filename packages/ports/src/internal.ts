@@ -11,7 +11,7 @@ export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
 export { Pacer } from './platform/pacer.js';
 export { platformValues } from './platform/platform-values.js';
 export { platformWarning } from './platform/platform-warning.js';
-export { type MemoryLimits, memoryLimits } from './platform/process-memory.js';
+export { type MemoryLimits, type MemoryUsage, memoryLimits } from './platform/process-memory.js';
 export { atEndOfTurn, macrotask } from './platform/real-clock.js';
 export { pace, paced, type Runtime, runtimeOf, withRuntime } from './platform/runtime.js';
 export { oneIn, pick, shuffled } from './random.js';

@@ -1,10 +1,14 @@
-/** The memory that this process may use. */
+/** The memory that this process may use, and that it uses. */
 import { platform } from './platform.js';
 
 const MIB = 1024 * 1024;
 /** The largest young generation that Node chooses by itself. Lasting data cannot use it. */
 const YOUNG_BYTES_MAX = 192 * MIB;
+/** The same as a share of the container. */
+const YOUNG_SHARE_MAX = 3 / 64;
+const SEMI_SPACES = 3;
 const OLD_SPACE_FLAG = /--max[-_]old[-_]space[-_]size=(\d+)/g;
+const SEMI_SPACE_FLAG = /--max[-_]semi[-_]space[-_]size=(\d+)/g;
 
 /** A limit that the runtime does not show is `Infinity`. */
 export interface MemoryLimits {
@@ -14,33 +18,64 @@ export interface MemoryLimits {
   readonly containerBytes: number;
 }
 
+/** Both figures include garbage. One that the runtime does not show is `Infinity`. */
+export interface MemoryUsage {
+  readonly heapBytes: number;
+  readonly residentBytes: number;
+}
+
 interface Modules {
   'node:os': { totalmem(): number };
   'node:v8': { getHeapStatistics(): { heap_size_limit: number } };
-  'node:worker_threads': { resourceLimits: { maxOldGenerationSizeMb?: number } };
-  'node:process': { execArgv: string[]; env: { NODE_OPTIONS?: string }; constrainedMemory(): number | undefined };
-}
-
-export function memoryLimits(): MemoryLimits {
-  const wholeHeap = ask('node:v8', (v8) => v8.getHeapStatistics().heap_size_limit);
-  const flag = ask('node:process', ({ env, execArgv }) =>
-    Number([...[env.NODE_OPTIONS, ...execArgv].join(' ').matchAll(OLD_SPACE_FLAG)].at(-1)?.[1]),
-  );
-  // The flag overrides the limit of a worker.
-  const chosenMib = Number.isFinite(flag) ? flag : ask('node:worker_threads', (it) => it.resourceLimits.maxOldGenerationSizeMb);
-  const constrained = ask('node:process', (it) => it.constrainedMemory());
-  const total = ask('node:os', (os) => os.totalmem());
-  return {
-    heapBytes: chosenMib * MIB < wholeHeap ? chosenMib * MIB : wholeHeap - Math.min(YOUNG_BYTES_MAX, wholeHeap / 8),
-    containerBytes: Math.min(constrained, total),
+  'node:worker_threads': { resourceLimits: { maxOldGenerationSizeMb?: number; maxYoungGenerationSizeMb?: number } };
+  'node:process': {
+    execArgv: string[];
+    env: { NODE_OPTIONS?: string };
+    versions: { bun?: string };
+    constrainedMemory(): number | undefined;
+    memoryUsage(): { heapUsed: number; rss: number };
   };
 }
 
-function ask<Name extends keyof Modules>(name: Name, read: (module: Modules[Name]) => number | undefined): number {
+export function memoryLimits(): MemoryLimits {
+  // A cgroup without a limit shows as 0, or as a number beyond any computer.
+  const constrained = ask('node:process', (it) => it.constrainedMemory()) || Infinity;
+  const containerBytes = Math.min(constrained, ask('node:os', (os) => os.totalmem()) || Infinity);
+  return { heapBytes: heapLimit(containerBytes), containerBytes };
+}
+
+export function memoryUsage(): MemoryUsage {
+  const { heapUsed = Infinity, rss = Infinity } = ask('node:process', (it) => it.memoryUsage()) ?? {};
+  return { heapBytes: heapUsed, residentBytes: rss };
+}
+
+/** Returns the size of V8's old generation. V8 shows only the sum of both generations. */
+function heapLimit(containerBytes: number): number {
+  // The heap of Bun has no limit. The figure that it shows grows with the memory in use.
+  if (ask('node:process', (it) => it.versions.bun) !== undefined) return Infinity;
+  const whole = ask('node:v8', (v8) => v8.getHeapStatistics().heap_size_limit) || Infinity;
+  const { maxOldGenerationSizeMb = 0, maxYoungGenerationSizeMb = 0 } = ask('node:worker_threads', (it) => it.resourceLimits) ?? {};
+  const young = SEMI_SPACES * flagBytes(SEMI_SPACE_FLAG) || MIB * maxYoungGenerationSizeMb;
+  const guess = whole - (young > 0 && young < whole ? young : Math.min(YOUNG_BYTES_MAX, YOUNG_SHARE_MAX * containerBytes, whole / 2));
+  // A setting counts only if V8 has obeyed it. NODE_OPTIONS may be meant for child processes.
+  // V8 rounds the young generation up, to less than twice its setting.
+  const least = Math.max(1, whole - Math.max(YOUNG_BYTES_MAX, 2 * young));
+  const chosen = [flagBytes(OLD_SPACE_FLAG), MIB * maxOldGenerationSizeMb].find((bytes) => bytes >= least && bytes < whole);
+  // By default, Node gives the old generation half of a small container.
+  return chosen ?? (containerBytes / 2 < whole ? Math.max(guess, containerBytes / 2) : guess);
+}
+
+/** Returns the size that the last flag of a kind gives; 0 if there is none. */
+function flagBytes(flag: RegExp): number {
+  const flags = ask('node:process', ({ env, execArgv }) => [env.NODE_OPTIONS, ...execArgv].join(' ')) ?? '';
+  return MIB * Number([...flags.matchAll(flag)].at(-1)?.[1] ?? 0);
+}
+
+function ask<Name extends keyof Modules, T>(name: Name, read: (module: Modules[Name]) => T): T | undefined {
   try {
-    return read(platform.process?.getBuiltinModule?.(name) as Modules[Name]) || Number.POSITIVE_INFINITY;
+    return read(platform.process?.getBuiltinModule?.(name) as Modules[Name]);
   } catch {
     // Browsers lack the module, and other runtimes may lack the function or the permission.
-    return Number.POSITIVE_INFINITY;
+    return undefined;
   }
 }

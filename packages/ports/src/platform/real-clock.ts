@@ -2,7 +2,7 @@ import type { Clock, Timer } from '../clock.js';
 import { nextTick } from './next-tick.js';
 import { Pacer } from './pacer.js';
 import { time } from './platform.js';
-import { memoryLimits } from './process-memory.js';
+import { memoryLimits, memoryUsage } from './process-memory.js';
 import { withRuntime } from './runtime.js';
 
 const pacer = new Pacer({
@@ -13,7 +13,7 @@ const pacer = new Pacer({
 });
 
 /** The time of the platform. */
-export const realClock: Clock = withRuntime(createRealClock(), { pacer, memoryLimits });
+export const realClock: Clock = withRuntime(createRealClock(), { pacer, memoryLimits, memoryUsage });
 
 /**
  * The longest delay of a platform's timer (2^31 − 1 ms). A longer one would fire at once, so it is

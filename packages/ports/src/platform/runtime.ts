@@ -8,11 +8,13 @@
  */
 import type { Clock } from '../clock.js';
 import type { Pacer } from './pacer.js';
-import type { MemoryLimits } from './process-memory.js';
+import type { MemoryLimits, MemoryUsage } from './process-memory.js';
 
 export interface Runtime {
   readonly pacer: Pacer;
   memoryLimits(): MemoryLimits;
+  /** Absent if only estimates are known. */
+  readonly memoryUsage?: () => MemoryUsage;
 }
 
 const RUNTIME = Symbol('runtime');

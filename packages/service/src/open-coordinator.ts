@@ -89,7 +89,7 @@ export interface Assembly {
 
 /** Opens a coordinator whose options are checked. */
 export async function assemble(where: Where, options: CoordinatorOptions, manner: Pick<Context, 'replacesByName'>): Promise<Assembly> {
-  const { root = DEFAULT_ROOT, acl, registry, sessionTimeoutMs, exitTimeoutMs, minFencingToken, signal } = options;
+  const { root = DEFAULT_ROOT, acl, registry, sessionTimeoutMs, exitTimeoutMs, minFencingToken, memoryBytes, signal } = options;
   const parsed = parseWhere(where);
   const logger = placeLogger(parsed, options.logger);
   const metricsModule = registry && (await import('./telemetry/metrics.js'));
@@ -97,7 +97,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
   const tasks = new Tasks();
   const abortUser = (): void => tasks.abort(new RecipeError('DISPOSED', 'the process exits'));
   const closeUser = async (): Promise<void> => opened?.close();
-  const place = await openPlace(parsed, { logger, signal, exitTimeoutMs, minFencingToken, closeUser, abortUser });
+  const place = await openPlace(parsed, { logger, signal, exitTimeoutMs, minFencingToken, memoryBytes, closeUser, abortUser });
   let sessions: Sessions | undefined;
   try {
     sessions = await Sessions.open(place, { sessionTimeoutMs, logger, signal });
@@ -121,7 +121,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       compatibleWith: options.compatibleWith,
       replacesByName: manner.replacesByName,
       logger,
-      memory: budgetOfProcess(clock, { hasServer: place.hasSeparateServers !== true, memoryBytes: options.memoryBytes }),
+      memory: budgetOfProcess(clock, { hasServer: place.hasSeparateServers !== true, memoryBytes }),
       telemetry,
       metrics,
       scopes: taskScopes,

@@ -1,4 +1,4 @@
-/** Limits that only tests change, so that they can reach them quickly. */
+/** Limits that seldom change. Tests lower them, so that they can reach them quickly. */
 export interface Limits {
   /**
    * The number of committed txns kept in memory although a snapshot covers them (ZooKeeper's
@@ -11,6 +11,8 @@ export interface Limits {
    * (ZOOKEEPER-1277).
    */
   readonly epochTxnsMax: number;
+  /** @internal The memory that the txns since the last snapshot should take at most. */
+  readonly logMemoryBytes?: number;
   /** The least number of changes for which an idle or stopping server saves a snapshot. */
   readonly earlySnapshotChangesMin?: number;
   /** The number of steps of `QuickRestart.restoreInSteps` in one turn. */

@@ -59,7 +59,12 @@ export interface EarlyParts {
   readonly hasVolatileTxns?: boolean;
   /** True if the server has no peers and a thread of its own, which may then wait for the disk. */
   readonly ownsLoop?: boolean;
+  /** The memory of the process, if the server shares it with a service. */
+  readonly memoryBytes?: number | undefined;
 }
+
+/** The share of that memory for the txns since the last snapshot. A start needs twice as much. */
+const LOG_MEMORY_SHARE = 1 / 32;
 
 /** A running server. */
 export class RunningServer {
@@ -300,7 +305,7 @@ export class RunningServer {
     if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'no server took over the leadership');
   }
 
-  #coreOptions(transport: Transport, { watch, tokens, hasVolatileTxns }: EarlyParts): ServerOptions {
+  #coreOptions(transport: Transport, { watch, tokens, hasVolatileTxns, memoryBytes = Infinity }: EarlyParts): ServerOptions {
     const configured = coreOptionsOf(this.#config, this.#log);
     return {
       ...configured,
@@ -310,6 +315,7 @@ export class RunningServer {
       founding: this.#founding,
       tokens,
       hasVolatileTxns,
+      limits: { logMemoryBytes: LOG_MEMORY_SHARE * memoryBytes },
       onStatus: () => {
         watch?.(this.#server);
         this.#onStatus();

@@ -36,7 +36,7 @@ export function startServer(config: ServerConfig | OwnTransportConfig): Promise<
 /** Starts a server like `startServer`, and shows its core to `watcher`. */
 export async function startWatchedServer(
   given: ServerConfig | OwnTransportConfig,
-  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'hasVolatileTxns' | 'ownsLoop'>,
+  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'hasVolatileTxns' | 'ownsLoop' | 'memoryBytes'>,
   libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));

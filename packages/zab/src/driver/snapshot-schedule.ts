@@ -16,6 +16,9 @@ const SNAPSHOT_BYTES_PER_CHANGE = 1024;
 /** The total size of txns that triggers a snapshot, unless the last snapshot was larger. */
 const LOG_BYTES = 256 * 1024 * 1024;
 
+/** The bytes of snapshots that a server with little memory writes for a byte of txns, at most. */
+const AMPLIFICATION_MAX = 4;
+
 /** The part of a full interval that is worth an early snapshot. */
 const EARLY_SHARE = 1 / 10;
 
@@ -31,6 +34,7 @@ export interface SnapshotScheduleOptions {
   /** A fixed limit on the number of txns, which replaces the default limit on changes. */
   readonly snapshotEvery?: number | undefined;
   readonly earlyChangesMin?: number | undefined;
+  readonly logMemoryBytes?: number | undefined;
   /** Returns `QuickRestart.extraChanges`. */
   readonly extraChanges: () => number;
 }
@@ -55,7 +59,7 @@ export class SnapshotSchedule {
   get isDue(): boolean {
     const { snapshotEvery } = this.#options;
     const isLong = snapshotEvery === undefined ? this.#changes >= this.#changesMax : this.#txns >= snapshotEvery;
-    return isLong || this.#txnBytes >= this.#txnBytesMax;
+    return isLong || this.#txnBytes >= Math.min(this.#txnBytesMax, this.#memoryBytesMax);
   }
 
   get isDueBeforeStop(): boolean {
@@ -104,6 +108,10 @@ export class SnapshotSchedule {
 
   get #txnBytesMax(): number {
     return Math.max(LOG_BYTES, this.#snapshotBytes);
+  }
+
+  get #memoryBytesMax(): number {
+    return Math.max(this.#options.logMemoryBytes ?? Infinity, this.#snapshotBytes / AMPLIFICATION_MAX);
   }
 
   *#measure(pieces: Iterable<Uint8Array>, onPiece?: () => void): Generator<Uint8Array> {

@@ -40,7 +40,8 @@ export class Snapshotter {
     this.#options = options;
     this.#host = host;
     const extraChanges = (): number => quickRestart?.extraChanges ?? 0;
-    this.#schedule = new SnapshotSchedule({ snapshotEvery, earlyChangesMin: limits?.earlySnapshotChangesMin, extraChanges });
+    const { earlySnapshotChangesMin: earlyChangesMin, logMemoryBytes } = limits ?? {};
+    this.#schedule = new SnapshotSchedule({ snapshotEvery, earlyChangesMin, logMemoryBytes, extraChanges });
   }
 
   // Saving

@@ -1,7 +1,7 @@
 /** The server of `file:` as its host runs it: with the reaper between it and its clients. */
 import type { Server } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
-import { startFileServer } from './file-server.js';
+import { type FileServerOptions, startFileServer } from './file-server.js';
 import { type HostedServer, screening } from './hosted-server.js';
 import { SessionReaper } from './session-reaper.js';
 
@@ -11,11 +11,16 @@ import { SessionReaper } from './session-reaper.js';
  *
  * @throws any error of `startFileServer`, or of the file system.
  */
-export async function hostFile(directory: string, log: Logger, signal: AbortSignal, minFencingToken?: number): Promise<HostedServer> {
+export async function hostFile(
+  directory: string,
+  log: Logger,
+  signal: AbortSignal,
+  options: Pick<FileServerOptions, 'minFencingToken' | 'memoryBytes'> = {},
+): Promise<HostedServer> {
   let core!: Server;
   let hasPlainUsers = false;
   const server = await startFileServer(directory, log, signal, {
-    minFencingToken,
+    ...options,
     hasPlainUsers: () => hasPlainUsers,
     watch: (it) => (core = it),
   });

@@ -17,7 +17,9 @@ const TICK_TIME_MS = 50;
 const SESSION_TIMEOUT_MAX_MS = 3_600_000;
 
 /** By default, no client is of an earlier release. */
-type FileServerOptions = Pick<ChosenOptions, 'minFencingToken'> & Partial<Pick<TokenPolicy, 'hasPlainUsers'>> & Pick<EarlyParts, 'watch'>;
+export type FileServerOptions = Pick<ChosenOptions, 'minFencingToken'> &
+  Partial<Pick<TokenPolicy, 'hasPlainUsers'>> &
+  Pick<EarlyParts, 'watch' | 'memoryBytes'>;
 
 /**
  * @throws TypeError if the directory is a member's, whose history a write would fork.
@@ -27,7 +29,7 @@ export async function startFileServer(
   directory: string,
   log: Logger,
   signal: AbortSignal,
-  { minFencingToken, hasPlainUsers = () => false, watch }: FileServerOptions = {},
+  { minFencingToken, hasPlainUsers = () => false, watch, memoryBytes }: FileServerOptions = {},
 ): Promise<RunningServer> {
   if (existsSync(join(directory, IDENTITY_FILE)))
     throw new TypeError(`${directory} belongs to a member of an ensemble: open it with { join }, or choose another directory for file:`);
@@ -57,6 +59,7 @@ export async function startFileServer(
     tokens: { beginsAtClock: true, hasPlainUsers },
     hasVolatileTxns: true,
     ownsLoop: true,
+    memoryBytes,
     watch,
   });
   try {

@@ -114,6 +114,8 @@ export interface JoinOptions {
   readonly signal?: AbortSignal | undefined;
   /** @internal True if the server's clients are coordinators, which read the spans of tokens. */
   readonly servesCoordinators?: boolean | undefined;
+  /** @internal The memory of the process, of which the server takes a share. */
+  readonly memoryBytes?: number | undefined;
   /** @internal The libraries of a server whose thread may be unable to load them. */
   readonly libraries?: ServerLibraries | undefined;
 }
@@ -149,6 +151,7 @@ const RULES: Readonly<Record<keyof JoinOptions, OptionRule>> = {
   handleSigterm: checkBoolean,
   servesCoordinators: checkBoolean,
   libraries: checkObject,
+  memoryBytes: (name, bytes) => checkOption(Number(bytes) > 0, name, 'a size', bytes),
   resolve: checkFunction,
   server: checkServer,
   client: checkObject,

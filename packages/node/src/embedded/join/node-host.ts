@@ -117,7 +117,7 @@ export class NodeHost implements Host {
   }
 
   async #startServer({ sid, config, autocreate, tokens, transport, onStatus, onEnd }: LocalServerOptions): Promise<LocalServer> {
-    const { server: chosen = {}, tickTimeMs, libraries } = this.#settings;
+    const { server: chosen = {}, tickTimeMs, libraries, memoryBytes } = this.#settings;
     await this.#unlessGivenUp(this.#directory.check());
     const servers = membersOf(config).map((member) => ({
       ...(config.addresses?.get(member) as MemberAddress),
@@ -143,7 +143,7 @@ export class NodeHost implements Host {
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,
       },
-      { watch, tokens, surroundings: this.#surroundings, adviceIfLost: RESTORE },
+      { watch, memoryBytes, tokens, surroundings: this.#surroundings, adviceIfLost: RESTORE },
       libraries,
     );
     this.running = running;

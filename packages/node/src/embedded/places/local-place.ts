@@ -1,4 +1,5 @@
 /** `file:` and `join`: a server that the processes of one computer share. */
+
 import { resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import {
@@ -11,6 +12,7 @@ import {
   unlessAborted,
   withSignals,
 } from '@quorate/client/internal';
+import { memoryLimits } from '@quorate/ports/internal';
 import { ZooKeeperError } from '@quorate/protocol';
 import { safeLogger } from '../../logging/safe-logger.js';
 import { Volume } from '../../store/volume.js';
@@ -61,7 +63,7 @@ class LocalPlace implements Place {
 
   constructor(
     directory: string,
-    { logger, exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS, abortUser, minFencingToken }: PlaceOptions,
+    { logger, exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS, abortUser, minFencingToken, memoryBytes }: PlaceOptions,
     join: (SplitJoin & { readonly options: JoinOptions }) | undefined,
   ) {
     const [stage, log] = [newStage(), safeLogger(logger)];
@@ -73,6 +75,7 @@ class LocalPlace implements Place {
       directory,
       join: join && { ...join.portable, options: { ...join.portable.options, dataDir: directory } },
       minFencingToken,
+      memoryBytes: memoryBytes ?? memoryLimits().containerBytes,
       stage,
       log,
       resolve: async () => (await this.#join?.resolve?.(String(this.#join.members))) ?? [],

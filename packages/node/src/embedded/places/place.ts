@@ -13,6 +13,8 @@ export interface PlaceOptions extends TcpConnectorOptions {
   readonly signal?: AbortSignal | undefined;
   readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
   readonly minFencingToken?: number | undefined;
+  /** The memory of the process, if the user has stated it. */
+  readonly memoryBytes?: number | undefined;
   /** The longest time for which the server's thread delays an exit. 0 lets the thread just die. */
   readonly exitTimeoutMs?: number | undefined;
   /** Closes the user of the place. It is called first if SIGTERM or SIGINT closes the place. */

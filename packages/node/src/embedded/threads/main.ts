@@ -21,7 +21,7 @@ const REPORT_POST_MS = 500;
 const RESOLVER_WAIT_MS = 200;
 
 const port = parentPort as MessagePort;
-const { directory, join, minFencingToken, installedAt, unreadLines } = workerData as ThreadData;
+const { directory, join, minFencingToken, memoryBytes, installedAt, unreadLines } = workerData as ThreadData;
 const post = (message: FromThread): void => port.postMessage(message);
 const listen = (listener: (message: ToThread) => void): void => void port.on('message', listener);
 
@@ -36,8 +36,8 @@ const candidate = new HostCandidate({
   log,
   start: (signal, follow) =>
     options === undefined
-      ? hostFile(directory, log, signal, minFencingToken)
-      : hostMember({ ...options, libraries, log, signal, server: { minFencingToken, ...options.server } }, follow),
+      ? hostFile(directory, log, signal, { minFencingToken, memoryBytes })
+      : hostMember({ ...options, libraries, memoryBytes, log, signal, server: { minFencingToken, ...options.server } }, follow),
   onStatus: statusPoster(),
   onFailure: (error) => post({ type: 'failed', error, properties: { name: error.name, code: Reflect.get(error, 'code') } }),
 });

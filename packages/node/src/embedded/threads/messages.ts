@@ -12,6 +12,8 @@ export interface ThreadData {
   /** Undefined for `file:`. */
   readonly join: PortableJoin | undefined;
   readonly minFencingToken: number | undefined;
+  /** The memory of the whole process. */
+  readonly memoryBytes?: number | undefined;
   /** The path from which the thread's program loads libraries; undefined in a bundle. */
   readonly installedAt: string | undefined;
   /** One shared counter: the log lines that the service's thread has not read yet. */

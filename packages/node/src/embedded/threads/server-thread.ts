@@ -135,12 +135,13 @@ export class ServerThread {
   }
 
   #start(code: string): void {
-    const { directory, join, minFencingToken, stage } = this.#options;
+    const { directory, join, minFencingToken, memoryBytes, stage } = this.#options;
     checkPermissions(directory, scopesOf(this.#options));
     const workerData: ThreadData = {
       directory,
       join,
       minFencingToken,
+      memoryBytes,
       stage,
       installedAt: librariesPath(),
       unreadLines: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),

@@ -6,6 +6,7 @@ export { QUERIES, type Queries } from './core/callers/messages.js';
 export type { Query } from './core/callers/questions.js';
 export { QUERY_PAUSE_MS, WaitingQueries } from './core/callers/waiting-queries.js';
 export { checkMachine, takesPending } from './core/definition.js';
+export { ON_CONVERTED } from './core/machine-core.js';
 export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
 export { type MemoryBudget, mibOf, STRETCH } from './core/memory-budget.js';
 export { LOG_BYTES } from './core/replica/state-copies.js';

@@ -17,7 +17,8 @@ interface BudgetOptions {
 export function budgetOfProcess(clock: Clock, { hasServer = false, memoryBytes }: BudgetOptions = {}): MemoryBudget {
   const runtime = runtimeOf(clock);
   const { heapBytes, containerBytes } = runtime?.memoryLimits() ?? UNLIMITED;
-  return new MemoryBudget({ heapBytes, containerBytes: memoryBytes ?? containerBytes, hasServer }, runtime && useOf(runtime));
+  const memory = { heapBytes, containerBytes: memoryBytes ?? containerBytes, hasServer, measure: runtime?.memoryUsage };
+  return new MemoryBudget(memory, runtime && useOf(runtime));
 }
 
 function useOf(runtime: Runtime): HeapUse {

@@ -1,5 +1,6 @@
 /** Tests of replicas in a process with little memory. */
-import { expect, test } from 'vitest';
+import type { MemoryUsage } from '@quorate/ports/internal';
+import { describe, expect, test } from 'vitest';
 import { MemoryBudget } from '../src/core/memory-budget.js';
 import { defineMachine, type MachineOptions, MEMORY, observe } from '../src/internal.js';
 import { MemoryLog, three } from './support/memory-log.js';
@@ -18,14 +19,55 @@ function budgetOf(heapMib: number, containerMib = Infinity, hasServer = false): 
   return new MemoryBudget({ heapBytes: heapMib * MIB, containerBytes: containerMib * MIB, hasServer });
 }
 
-function within(budget: MemoryBudget, footprintOf?: () => number): MachineOptions {
+function within(budget: MemoryBudget, footprintOf?: (state: { all: string[] }) => number): MachineOptions {
   return { [MEMORY]: { budget, footprintOf } } as MachineOptions;
 }
 
 test('the room is what the manual says', () => {
   const budgets = [budgetOf(256), budgetOf(4_096, 1_024), budgetOf(4_096, 1_024, true)];
-  expect(budgets.map(({ roomBytes }) => roomBytes / MIB)).toEqual([100, 256, 96]);
+  expect(budgets.map(({ roomBytes }) => Math.round(roomBytes / MIB))).toEqual([110, 256, 83]);
 });
+
+test.each([256, 512, 1_024, 4_096])('overhead gets more of %d MiB, but what a full room grows to still opens', (containerMib) => {
+  const budget = budgetOf(4_096, containerMib, true);
+  const roomAt = (share: number, isStandIn = false): number => {
+    budget.use.footprints.set(budget, budget.roomBytes, isStandIn);
+    budget.use.overheads.set(budget, share * budget.roomBytes, isStandIn);
+    return budget.roomFor(isStandIn ? 0 : budget.roomBytes);
+  };
+  expect([roomAt(0), roomAt(1, true)]).toEqual([budget.roomBytes, budget.roomBytes]);
+  expect(roomAt(0.9)).toBeGreaterThan(3 * budget.roomBytes);
+  expect(1.65 * roomAt(1)).toBeLessThan(budget.bytesMax);
+});
+
+describe.each([
+  ['opens if the process has the memory', { heapBytes: MIB, residentBytes: MIB }, undefined],
+  ['stops if the heap is nearly full', { heapBytes: 7 * MIB, residentBytes: MIB }, 'STATE_TOO_LARGE'],
+  ['stops if the container is nearly full', { heapBytes: MIB, residentBytes: 500 * MIB }, 'STATE_TOO_LARGE'],
+  ['stops if the process cannot be measured', undefined, 'STATE_TOO_LARGE'],
+])('a stored state that is too large by its estimate %s', (_, usage, code) => {
+  test('from a snapshot', async () => expect(await openLarge(usage, 'snapshot')).toBe(code));
+  test('from the log', async () => expect(await openLarge(usage, 'log')).toBe(code));
+});
+
+test('a snapshot is not restored if that would fill the heap', async () => {
+  expect(await openLarge({ heapBytes: 6 * MIB, residentBytes: MIB }, 'snapshot')).toBe('STATE_TOO_LARGE');
+});
+
+/** Gives a state of 2 MB to a process with a heap of 8 MiB. Returns the code of its error. */
+async function openLarge(usage: MemoryUsage | undefined, from: 'snapshot' | 'log'): Promise<unknown> {
+  const log = new MemoryLog();
+  const budget = new MemoryBudget({ heapBytes: 8 * MIB, containerBytes: 512 * MIB, hasServer: false, measure: usage && (() => usage) });
+  const large = log.open(notes, 'large');
+  for (let count = 0; count < 40; count++) await settled(log.clock, large.submit('add', TEXT));
+  const small = log.open(
+    notes,
+    'small',
+    within(budget, ({ all }) => all.length * TEXT.length),
+  );
+  if (from === 'snapshot') log.handlerOf('small').restore([...log.handlerOf('large').snapshot()]);
+  return settled(log.clock, small.ready()).catch(({ code }) => code);
+}
 
 test('a state is refused while it still opens with the same memory, and a smaller process learns what it needs', async () => {
   const log = new MemoryLog();
@@ -71,3 +113,17 @@ test('a trusted machine has one copy, also of a large state, and migrates that v
   expect(observe(b).state).toBe(before);
   expect([seen.runs, seen.migrated.length, log.warnings]).toEqual([3, 3, []]);
 });
+
+test.each([
+  { footprintMib: 20, overheadMib: 18, logMib: 20 },
+  { footprintMib: 100, overheadMib: 90, logMib: 32 },
+  { footprintMib: 100, overheadMib: 10, logMib: 90 },
+])(
+  'in a room of 32 MiB, $footprintMib with $overheadMib of overhead tolerate a log of $logMib',
+  async ({ footprintMib, overheadMib, logMib }) => {
+    const log = new MemoryLog();
+    const memory = { budget: budgetOf(256, 512, true), footprintOf: () => footprintMib * MIB, overheadOf: () => overheadMib * MIB };
+    await settled(log.clock, log.open(notes, 'a', { [MEMORY]: memory } as MachineOptions).ready());
+    expect(log.handlerOf('a').toleratedLogBytes).toBe(logMib * MIB);
+  },
+);

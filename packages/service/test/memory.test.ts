@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { UNBOUNDED } from '../src/coordinator/limits/limit.js';
 import { footprintOf } from '../src/coordinator/queues/machine/footprint.js';
 import { queueMachine } from '../src/coordinator/queues/machine/queue-machine.js';
-import type { Queue, QueueOptions } from '../src/index.js';
+import type { Coordinator, Queue, QueueOptions } from '../src/index.js';
 import { type MemberOptions, World } from './support/world.js';
 
 const MIB = 2 ** 20;
@@ -48,7 +48,8 @@ test.each([undefined, '0.4' as const])('a queue warns, refuses, and opens again 
 
 test.each([
   ['wide characters count twice', {}, `${TEXT}語`, 5],
-  ['a chosen limit stretches the room', { bytesMax: 9 * MIB }, TEXT, 14],
+  ['bytesMax keeps the room as it is', { bytesMax: 9 * MIB }, TEXT, 9],
+  ['so does tasksMax', { tasksMax: 1_000 }, TEXT, 9],
 ])('%s', async (_, options, text, count) => {
   const world = await World.start();
   expect(await fill(world, await (await join(world, 1)).open('q', options), text)).toBe(count);
@@ -65,6 +66,26 @@ test('the smallest worker decides while it is there, and a caller does not', asy
   await world.settled(small.coordinator.close());
   await world.pass(1_000);
   expect(await fill(world, queue)).toBe(11);
+});
+
+test.each([undefined, '0.4' as const])('beside a server, small things get more room (compatibleWith %s)', async (compatibleWith) => {
+  const world = await World.start();
+  const roomsFilledBy = async (root: string, call: (coordinator: Coordinator, name: string) => Promise<unknown>): Promise<number> => {
+    const { coordinator } = await world.join({ root, compatibleWith, memoryBytes: 16 * MIB });
+    const calls = (round: number) => Promise.all(Array.from({ length: 50 }, (_, at) => call(coordinator, `${round}.${at}`)));
+    let outcome: unknown = 'no failure';
+    for (let round = 0; outcome === 'no failure'; round++) outcome = await world.failure(calls(round));
+    expect(outcome).toMatchObject(FULL);
+    const { use, roomBytes } = coordinator.inspection.memory;
+    return use.footprints.bytes / roomBytes;
+  };
+  const remind = (text: string) => async (coordinator: Coordinator, id: string) =>
+    (await coordinator.queue('q')).add(text, { id, delayMs: 1e6 });
+  const visit = (coordinator: Coordinator, key: string) =>
+    coordinator.limiter('l', { rate: { count: 1, perMs: 1e6 } }).run(() => {}, { key });
+  expect(await roomsFilledBy('/large', remind('x'.repeat(3_000)))).toBeLessThan(1.5);
+  expect(await roomsFilledBy('/small', remind('x'))).toBeGreaterThan(2);
+  expect(await roomsFilledBy('/keys', visit)).toBeGreaterThan(2);
 });
 
 test('the machines of a process share its room, and a full one does not stop the others', async () => {

@@ -39,12 +39,16 @@ const AHEAD_MS_MAX = 60_000;
 /** The same with `onClockAhead: 'follow'`. */
 const FOLLOWING_MS_MAX = 1_000;
 
+/** The key of a function that hears when a version begins. A replay does not call it. */
+export const ON_CONVERTED = Symbol('onConverted');
+
 export interface CoreOptions extends MachineOptions {
   readonly [QUERIES]?: Queries | undefined;
   readonly clock: Clock;
   /** The source of session nonces. It must differ between two runs of a replica. */
   readonly random: Random;
   readonly [MEMORY]?: MemoryOptions;
+  readonly [ON_CONVERTED]?: () => void;
 }
 
 export interface CoreEvents {
@@ -109,7 +113,7 @@ export class MachineCore implements LogHandler {
     this.#alarm = alarm;
     this.#warnings = warnings;
     this.lag = new Lag(clock, () => this.#onLagging());
-    const copies = new StateCopies(machine, queue, this.#copyEvents(), new StateMemory(options[MEMORY]));
+    const copies = new StateCopies(machine, queue, this.#copyEvents(options), new StateMemory(options[MEMORY]));
     this.#copies = copies;
     const comparison = new Comparison(log, clock, correctionOf(machine), {
       afterBacklog: (task) => this.afterBacklog(task),
@@ -254,6 +258,10 @@ export class MachineCore implements LogHandler {
     return this.#copies.backlogBytes;
   }
 
+  get toleratedLogBytes(): number | undefined {
+    return this.#copies.isSingle ? this.#copies.memory.toleratedLogBytes : undefined;
+  }
+
   get isSizeCurrent(): boolean {
     return this.#copies.isSingle;
   }
@@ -302,7 +310,7 @@ export class MachineCore implements LogHandler {
     return `replica ${this.#log.replica} of ${this.#machine.name}`;
   }
 
-  #copyEvents(): CopyEvents {
+  #copyEvents({ [ON_CONVERTED]: onConverted }: CoreOptions): CopyEvents {
     const warnings = this.#warnings;
     // What a replay finds was reported when it happened.
     const isNews = (): boolean => this.#sender.session !== 0;
@@ -315,7 +323,10 @@ export class MachineCore implements LogHandler {
         if (timeMs !== undefined && isNews()) this.#checkClock(timeMs);
       },
       onGap: (session, missing) => this.#sender.onGap(session, missing),
-      onUpgraded: () => this.#log.onUpgraded?.(),
+      onUpgraded: () => {
+        this.#log.onUpgraded?.();
+        if (isNews()) onConverted?.();
+      },
       onTimerFailed: (command, failure) => void (isNews() && warnOfTimer(warnings, command, failure)),
       onSilent: (session) => void (session === this.#sender.session && warnOfSilence(warnings)),
       onMismatch: (place, wasQueried) => {

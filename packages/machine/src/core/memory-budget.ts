@@ -2,13 +2,14 @@
  * The memory for the states of all replicas of a process (docs/service/memory.md). A *footprint*
  * is the heap that a state takes. Three levels apply to the sum of the footprints:
  *
- * - Up to `roomBytes`, queues and limiters take new things.
+ * - Up to `roomBytes`, queues and limiters take new things. Small ones may get more room.
  * - What they have taken may grow to `STRETCH` times that. Other machines take commands up to here.
- * - Above `bytesMax` a replica stops, so that the process lives.
+ * - Up to `bytesMax`, a state is taken to fit. Above that the process is measured, and a replica
+ *   stops if the memory is nearly full. So the process lives, and no estimate locks data away.
  *
  * So a process with the same memory can open all that was accepted.
  */
-import type { MemoryLimits } from '@quorate/ports/internal';
+import type { MemoryLimits, MemoryUsage } from '@quorate/ports/internal';
 import { MachineError } from './machine-error.js';
 
 const MIB = 1024 * 1024;
@@ -23,11 +24,17 @@ interface Cost {
 }
 
 /** V8 gives up before the heap is full, and the application needs some of it. */
-const HEAP: Cost = { baseBytes: 32 * MIB, roomBytes: 2.24, bytesMax: 1.28 };
+const HEAP: Cost = { baseBytes: 24 * MIB, roomBytes: 2.1, bytesMax: 1.25 };
 /** Garbage and an encoded snapshot come on top. */
 const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
-/** A server holds up to two snapshots and two segments of the log. */
-const CONTAINER_WITH_SERVER: Cost = { baseBytes: 256 * MIB, roomBytes: 8, bytesMax: 3 };
+/** A server holds up to two snapshots and two segments of the log, and at its start all twice. */
+const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 10, bytesMax: 1.7 };
+/** The memory of a container for a byte of overhead, of which no server or snapshot has a copy. */
+const OVERHEAD_COST = 1.6;
+
+/** The shares of the heap and of the container from which on a measured process counts as full. */
+const FULL_HEAP_SHARE = 0.85;
+const FULL_CONTAINER_SHARE = 0.95;
 
 /** The part of the room that is divided equally, so that one full machine does not stop all. */
 const RESERVED_SHARE = 1 / 8;
@@ -72,51 +79,65 @@ class Footprints {
 /** The things that share a heap. */
 export class HeapUse {
   readonly footprints = new Footprints();
+  /** The parts of the footprints that are only V8's objects, and no data. */
+  readonly overheads = new Footprints();
   /** The room that is kept free for the growth of what was accepted. It stops no replica. */
   readonly reserves = new Footprints();
   /** The memory of the calls that are on their way to a state. */
   sendingBytes = 0;
-
-  get lentBytes(): number {
-    return this.footprints.lentBytes + this.reserves.lentBytes;
-  }
 }
 
 export interface ProcessMemory extends MemoryLimits {
   /** True if a server runs in this process, or may come to. */
   readonly hasServer: boolean;
+  /** Returns what the process uses now. Without it, `bytesMax` is final. */
+  readonly measure?: (() => MemoryUsage) | undefined;
 }
 
 export const UNLIMITED: ProcessMemory = { heapBytes: Infinity, containerBytes: Infinity, hasServer: false };
 
 export class MemoryBudget {
   readonly use: HeapUse;
+  /** The room that the states have, whatever they hold. */
   readonly roomBytes: number;
   readonly bytesMax: number;
   /** The size of a snapshot that would end the process while it is only being fetched. */
   readonly snapshotBytesMax: number;
+  readonly #memory: ProcessMemory;
   readonly #container: Cost;
+  /** The greatest factor by which overhead enlarges the room. */
+  readonly #gainMax: number;
 
-  constructor({ heapBytes, containerBytes, hasServer } = UNLIMITED, use = new HeapUse()) {
+  constructor(memory = UNLIMITED, use = new HeapUse()) {
+    const { heapBytes, containerBytes, hasServer } = memory;
     const container = hasServer ? CONTAINER_WITH_SERVER : CONTAINER;
     const [heap, whole] = [spareOf(heapBytes, HEAP), spareOf(containerBytes, container)];
     this.use = use;
     this.snapshotBytesMax = whole;
     this.roomBytes = Math.round(Math.min(heap / HEAP.roomBytes, whole / container.roomBytes));
     this.bytesMax = Math.round(Math.min(heap / HEAP.bytesMax, whole / container.bytesMax));
+    this.#memory = memory;
     this.#container = container;
+    // Any room leaves as much below `bytesMax` as that of the heap does.
+    this.#gainMax = whole === Infinity ? 1 : (this.bytesMax * HEAP.bytesMax) / HEAP.roomBytes / this.roomBytes;
   }
 
   /** Returns the footprint up to which a state may grow, if it counts with `ownBytes` now. */
   roomFor(ownBytes: number, stretch = 1): number {
-    const { footprints, reserves, lentBytes } = this.use;
-    const othersBytes = footprints.bytes + reserves.bytes - lentBytes - ownBytes;
-    return Math.round(Math.max(stretch * this.roomBytes - othersBytes, (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count)));
+    return this.#roomFor(ownBytes, stretch, (sum) => sum.bytes - sum.lentBytes);
   }
 
   /** Returns the same for a stand-in, for which the other stand-ins count too. */
   roomForStandIn(ownBytes: number): number {
-    return this.roomFor(ownBytes - this.use.lentBytes);
+    return this.#roomFor(ownBytes, 1, (sum) => sum.bytes);
+  }
+
+  /** Returns true if a measurement shows that the process can take so many more bytes of heap. */
+  hasFree(bytes: number): boolean {
+    const { heapBytes, containerBytes, measure } = this.#memory;
+    if (measure === undefined) return false;
+    const used = measure();
+    return used.heapBytes + bytes <= FULL_HEAP_SHARE * heapBytes && used.residentBytes + bytes <= FULL_CONTAINER_SHARE * containerBytes;
   }
 
   /** Returns the error for a state that does not fit beside the others. */
@@ -126,6 +147,21 @@ export class MemoryBudget {
     const fact = `its state needs at least ${mibOf(bytes)} MiB of memory, and this process has ${left} MiB for it`;
     const step = `start the process with --max-old-space-size=${needed(HEAP)}, and give its container ${needed(this.#container)} MiB`;
     return new MachineError('STATE_TOO_LARGE', `${fact}. Nothing is lost: ${step}`);
+  }
+
+  #roomFor(ownBytes: number, stretch: number, counted: (sum: Footprints) => number): number {
+    const { footprints, overheads, reserves } = this.use;
+    // A small state says little about what will come, and must not make the room swing.
+    const gain = this.#gainAt(counted(overheads) / Math.max(counted(footprints), this.roomBytes / 2));
+    const othersBytes = counted(footprints) + counted(reserves) - ownBytes;
+    const leastBytes = (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count);
+    return Math.round(Math.max(stretch * gain * this.roomBytes - othersBytes, leastBytes));
+  }
+
+  /** Returns the factor by which the room is larger for states with this share of overhead. */
+  #gainAt(share: number): number {
+    const dataCost = this.#container.roomBytes;
+    return Math.min(this.#gainMax, dataCost / (share * OVERHEAD_COST + (1 - share) * dataCost));
   }
 }
 

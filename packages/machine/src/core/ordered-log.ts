@@ -79,6 +79,8 @@ export interface LogHandler {
   afterBacklog(task: () => void): void;
   /** @internal True if `stateBytes` follows each command. */
   readonly isSizeCurrent?: boolean;
+  /** @internal The size of a log that needs no snapshot yet; undefined unless `isSizeCurrent`. */
+  readonly toleratedLogBytes?: number | undefined;
   /** @internal Throws a MachineError if the process cannot hold a snapshot of this size. */
   beforeFetch?(bytes: number): void;
   /** @internal */

@@ -160,8 +160,9 @@ export class Compactor {
   get #progress(): SegmentProgress {
     const { reader, handler } = this.#lasting;
     const { weight, storedBytes } = reader;
+    const { toleratedLogBytes, backlogBytes } = handler;
     // Entries that are not applied yet may add to the state. A full log cannot wait to see that.
-    const stateBytes = handler.isSizeCurrent === true && !this.isFull ? handler.stateBytes + handler.backlogBytes : 0;
+    const stateBytes = toleratedLogBytes === undefined || this.isFull ? 0 : toleratedLogBytes + backlogBytes;
     return { weight, storedBytes, stateBytes, segmentBytes: this.#segmentBytes, rank: this.#rank, version: handler.version };
   }
 

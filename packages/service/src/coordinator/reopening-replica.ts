@@ -12,6 +12,7 @@ import {
   type MachineOptions,
   type MachineReplica,
   type Observation,
+  ON_CONVERTED,
   ON_HALF_DELETED,
   observe,
   openMachine,
@@ -29,7 +30,7 @@ import { throwWithWholeSize } from './memory/shortage.js';
 import { StandInMemory } from './memory/stand-in-memory.js';
 import { textOf } from './runs/failure.js';
 import { StateWaits } from './state-waits.js';
-import { openCompatible } from './way-back.js';
+import { openCompatible, warnOfConversion } from './way-back.js';
 
 /** The pause before a replica is opened again. It doubles with each failure. */
 const PAUSE_MS = 250;
@@ -66,6 +67,8 @@ export interface MachineSpec<State, C, Q = unknown> {
   readonly queries?: Q & Queries<State>;
   /** Returns the heap that a state of any version takes, with its timers. */
   readonly footprintOf?: (state: State) => number;
+  /** Returns the part of that which is no data. */
+  readonly overheadOf?: (state: State) => number;
   /** True if this instance holds no state before `opened` is called, except as a stand-in. */
   readonly beginsAsCaller?: boolean;
   /** Returns the share of the room that a state claims. Default: its footprint. */
@@ -277,7 +280,12 @@ export class ReopeningReplica<State, C, Q = unknown> {
   async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<MachineReplica<State, C>> {
     const { sessions, compatibleWith, logger } = this.#context;
     const { machine, path } = this.#spec;
-    const options = { ...this.#options, signal, [ON_HALF_DELETED]: this.#onHalfDeleted };
+    const options = {
+      ...this.#options,
+      signal,
+      [ON_HALF_DELETED]: this.#onHalfDeleted,
+      [ON_CONVERTED]: () => warnOfConversion(logger, this.#spec),
+    };
     const open = (version: typeof machine, more?: MachineOptions) => openMachine(sessions.current, path, version, { ...options, ...more });
     const opening = compatibleWith === undefined ? open(machine) : openCompatible(logger, this.#spec, open);
     const replica = await opening.catch((error) => throwWithWholeSize(this.#context, path, error));
@@ -286,10 +294,10 @@ export class ReopeningReplica<State, C, Q = unknown> {
   }
 
   get #options(): MachineOptions & { readonly [QUERIES]: Queries | undefined } {
-    const { footprintOf, queries } = this.#spec;
+    const { footprintOf, overheadOf, queries } = this.#spec;
     return {
       ...OPTIONS,
-      ...replicaOptionsOf(this.#context, { footprintOf, isStandIn: this.#isStandIn }),
+      ...replicaOptionsOf(this.#context, { footprintOf, overheadOf, isStandIn: this.#isStandIn }),
       [QUERIES]: queries,
     };
   }

@@ -24,3 +24,9 @@ export async function openCompatible<State, C, Replica>(
     return open(machine);
   }
 }
+
+/** Reports that a queue or a limiter has just left the form of release 0.4. */
+export function warnOfConversion(logger: Context['logger'], { path, subject }: { readonly path: string; readonly subject: string }): void {
+  const step = "do not roll back to that release. To keep other queues and limiters in its form, set compatibleWith: '0.4'";
+  logger.warn({ path }, `${subject} has been converted with all its data, and Quorate 0.4 can no longer open it: ${step}`);
+}

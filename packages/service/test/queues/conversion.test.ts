@@ -1,8 +1,15 @@
 // Tests that a queue in the form of release 0.4 is converted with all its runs and timers.
+import type { Machine } from '@quorate/machine';
 import { expect, test } from 'vitest';
+import { BareMachine } from '../../../../checks/harness/bare-machine.ts';
+import { UNBOUNDED } from '../../src/coordinator/limits/limit.js';
+import { limiterMachine } from '../../src/coordinator/limits/machine/limiter-machine.js';
+import type { LimiterState as LimiterV1 } from '../../src/coordinator/limits/v1/limiter-machine.js';
+import { queueMachine } from '../../src/coordinator/queues/machine/queue-machine.js';
+import type { QueueState as QueueV1 } from '../../src/coordinator/queues/v1/state.js';
 import { NonRetriableError, type QueueOptions, RetryAfterError, type TaskRun } from '../../src/index.js';
 import { NOTHING, openQueue } from '../support/queues.js';
-import { type Member, World } from '../support/world.js';
+import { type Member, type MemberOptions, World } from '../support/world.js';
 
 /** Opens a queue, which keeps its old form until `convert` is called. */
 async function start(options: QueueOptions = {}) {
@@ -101,4 +108,42 @@ test('an instance with compatibleWith uses what is converted already, and warns'
   late.queue.work(() => limited(late.member));
   expect(await world.settled(queue.run('a'))).toBe('granted');
   expect(late.member.log).toEqual(['queue', 'limiter'].map((kind) => expect.stringContaining(`0.4 can no longer open the ${kind}`)));
+});
+
+test('the instance that converts a queue or a limiter warns once, and nobody warns of a new one', async () => {
+  const world = await World.start();
+  const logOf = async (name: string, options?: MemberOptions): Promise<string[]> => {
+    const { coordinator, log } = await world.join(options);
+    await world.settled(coordinator.limiter(name, { atOnce: 1 }).run(async () => (await coordinator.queue(name)).add('a')));
+    await world.settled(coordinator.close());
+    return log;
+  };
+  expect(await logOf('old', { compatibleWith: '0.4' })).toEqual([]);
+  const warnings = ['limiter', 'queue'].map((kind) => expect.stringMatching(`the ${kind} "old" has been converted.*0.4 can no longer`));
+  expect(await logOf('old')).toEqual(warnings);
+  expect([await logOf('old'), await logOf('new')]).toEqual([[], []]);
+});
+
+test('a conversion frees each old task and key as it goes, so that it needs no second copy', () => {
+  const queue = new BareMachine<QueueV1>(queueMachine.previous as Machine);
+  const limiter = new BareMachine<LimiterV1>(limiterMachine.previous as Machine);
+  queue.apply('add', { tasks: ['0'], tasksMax: 1, bytesMax: 100 });
+  limiter.apply('join', { member: 'm' });
+  limiter.apply('ask', { member: 'm', ticket: 1, key: 'k', bounds: UNBOUNDED });
+  const [{ waiting }, { buckets }] = [queue.state, limiter.state];
+  expect([waiting.size, buckets.size]).toEqual([1, 1]);
+  queue.upgrade(queueMachine);
+  limiter.upgrade(limiterMachine);
+  expect([waiting.size, buckets.size]).toEqual([0, 0]);
+});
+
+test('before the conversion, cancel aborts a run', async () => {
+  const { world, queue } = await start();
+  const signals: AbortSignal[] = [];
+  queue.work(({ signal }) => signals.push(signal) && world.sleep(Infinity, signal));
+  await world.settled(queue.add('a', { id: 'a' }));
+  await world.pass(100);
+  await world.settled(queue.cancel('a'));
+  await world.pass(100);
+  expect(signals).toMatchObject([{ aborted: true }]);
 });

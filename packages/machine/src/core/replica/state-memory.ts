@@ -24,6 +24,8 @@ export interface MemoryOptions {
    * So its replica keeps a single copy.
    */
   readonly footprintOf?: ((state: never) => number) | undefined;
+  /** Returns the part of that which is only V8's objects, and no data. The default is none. */
+  readonly overheadOf?: ((state: never) => number) | undefined;
   /** Returns true while the replica only stands in, and gives its memory to any other. */
   readonly isStandIn?: () => boolean;
 }
@@ -43,6 +45,7 @@ export class StateMemory {
   readonly #budget: MemoryBudget;
   readonly #isLimiting: boolean;
   readonly #footprintOf: MemoryOptions['footprintOf'];
+  readonly #overheadOf: MemoryOptions['overheadOf'];
   readonly #isStandIn: () => boolean;
   /** True if the budget counts this replica as a stand-in. */
   #isLent = false;
@@ -50,13 +53,16 @@ export class StateMemory {
   /** The size of all entries that the live copy has applied. */
   #position = 0;
   #isReleased = false;
+  #overheadBytes = 0;
   /** The footprint of all copies. */
   bytes = 0;
 
-  constructor({ budget, isLimiting = false, footprintOf, isStandIn = () => false }: MemoryOptions = { budget: new MemoryBudget() }) {
+  constructor(options: MemoryOptions = { budget: new MemoryBudget() }) {
+    const { budget, isLimiting = false, footprintOf, overheadOf, isStandIn = () => false } = options;
     this.#budget = budget;
     this.#isLimiting = isLimiting;
     this.#footprintOf = footprintOf;
+    this.#overheadOf = overheadOf;
     this.#isStandIn = isStandIn;
   }
 
@@ -70,6 +76,14 @@ export class StateMemory {
     return Math.floor((this.#budget.roomFor(this.bytes, STRETCH) - this.bytes) / (this.copies * this.#measured.expansion));
   }
 
+  /**
+   * The size of a log that needs no snapshot: that of the state. Overhead beyond the room does not
+   * count, because the budget has left the server no memory for it.
+   */
+  get toleratedLogBytes(): number {
+    return Math.max(this.bytes - this.#overheadBytes, Math.min(this.bytes, this.#budget.roomBytes));
+  }
+
   /** @param lagBytes the size of the entries by which the measured copy trails. */
   onMeasured({ bytes, heapBytes }: Measure, lagBytes: number): void {
     const before = this.#measured;
@@ -81,7 +95,11 @@ export class StateMemory {
 
   /** @throws MachineError STATE_TOO_LARGE if a trusted machine has outgrown the process. */
   onChanged({ state, ledger }: Contents, entryBytes = 0): void {
-    if (this.#footprintOf !== undefined) return this.#claim(Math.ceil(this.#footprintOf(state as never)));
+    if (this.#footprintOf !== undefined) {
+      const bytes = Math.ceil(this.#footprintOf(state as never));
+      this.#checkFit(bytes, { unbuiltBytes: 0 });
+      return this.#set(bytes, this.#overheadOf?.(state as never));
+    }
     this.#position += entryBytes;
     if (ledger === undefined) return;
     const { timers, effects } = ledger;
@@ -104,11 +122,14 @@ export class StateMemory {
     if (this.#fits(formerBytes + this.copies * bytes * EXPANSION_MAX)) return;
     const { ledgerBytes, stateBytes } = yield* measureSnapshot(pieces);
     this.#measured = { ...this.#measured, heapBytes: stateBytes, position: this.#position };
-    this.#claim(formerBytes + this.copies * (ledgerBytes + stateBytes));
+    const unbuiltBytes = this.copies * (ledgerBytes + stateBytes);
+    this.#checkFit(formerBytes + unbuiltBytes, { unbuiltBytes });
+    this.#set(formerBytes + unbuiltBytes);
   }
 
   release(): void {
     this.#isReleased = true;
+    this.#budget.use.overheads.set(this, undefined);
     this.#budget.use.footprints.set(this, undefined);
   }
 
@@ -121,15 +142,17 @@ export class StateMemory {
     return bytes <= Math.max(this.bytes, SMALL_BYTES_MAX, this.#budget.bytesMax - this.#othersBytes);
   }
 
-  #claim(bytes: number): void {
-    if (!this.#fits(bytes)) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
-    this.#set(bytes);
+  /** @param unbuiltBytes the part of the footprint that is not on the heap yet. */
+  #checkFit(bytes: number, { unbuiltBytes }: { readonly unbuiltBytes: number }): void {
+    if (!this.#fits(bytes) && !this.#budget.hasFree(unbuiltBytes)) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
   }
 
-  #set(bytes: number): void {
+  #set(bytes: number, overheadBytes = 0): void {
     if (this.#isReleased || (bytes === this.bytes && this.#isLent === this.#isStandIn())) return;
     this.bytes = bytes;
+    this.#overheadBytes = overheadBytes;
     this.#isLent = this.#isStandIn();
+    this.#budget.use.overheads.set(this, overheadBytes, this.#isLent);
     this.#budget.use.footprints.set(this, bytes, this.#isLent);
   }
 }

@@ -10,7 +10,7 @@ import { noRoomText } from '../memory/room.js';
 import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { startInTurn } from '../turns.js';
-import { footprintOf } from './limiter-memory.js';
+import { footprintOf, overheadOf } from './limiter-memory.js';
 import { summarizeLimiter } from './limiter-summary.js';
 import { localRefusal, type TimeSample } from './local-refusal.js';
 import { type LimiterCommands, limiterMachine } from './machine/limiter-machine.js';
@@ -62,7 +62,7 @@ export class Permits implements Registered {
     this.#name = name;
     context.metrics?.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
     const summarize = (state: AnyState) => summarizeLimiter(name, this.#lastBounds, state);
-    const spec = { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize, footprintOf };
+    const spec = { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize, footprintOf, overheadOf };
     this.group = new MemberGroup<AnyState, LimiterCommands>(context, spec);
   }
 

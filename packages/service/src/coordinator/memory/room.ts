@@ -5,7 +5,7 @@
 import { mibOf } from '@quorate/machine/internal';
 import type { InstanceId } from '@quorate/recipes/internal';
 
-export const MORE_MEMORY = 'give the instances more memory (--max-old-space-size, and the limit of the container)';
+export const MORE_MEMORY = 'give the instances more memory (--max-old-space-size, and the limit of the container or memoryBytes)';
 
 export interface Room extends InstanceId {
   /** The footprint up to which the machine takes new things. */

@@ -10,7 +10,7 @@ import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import { queries } from './queries.js';
 import { figuresReader } from './queue-figures.js';
 import { QueueLog } from './queue-log.js';
-import { footprintOf, loadOf } from './queue-memory.js';
+import { footprintOf, loadOf, overheadOf } from './queue-memory.js';
 import { executeQueueOrder, summarizeQueue } from './queue-summary.js';
 import { Results } from './results.js';
 import { TaskSubmitter } from './task-submitter.js';
@@ -51,7 +51,16 @@ export class OpenQueue implements Registered {
     const reporting = { summarize: (state: AnyQueue) => summarizeQueue(name, viewOf(state)), queries, execute: executeQueueOrder };
     this.group = new MemberGroup<AnyQueue, QueueCommands, typeof queries>(
       context,
-      { machine: queueMachine, beginsAsCaller: true, footprintOf, loadOf, path, subject: `the queue ${quoted(name)}`, ...reporting },
+      {
+        machine: queueMachine,
+        beginsAsCaller: true,
+        footprintOf,
+        loadOf,
+        overheadOf,
+        path,
+        subject: `the queue ${quoted(name)}`,
+        ...reporting,
+      },
       (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);

@@ -97,7 +97,6 @@ export function queueSettingsOf(schema: StandardSchema, options: QueueOptions): 
     result,
     tasksMax,
     bytesMax,
-    isChosen: (options.tasksMax ?? options.bytesMax) !== undefined,
     failedMax,
     idLifetimeMs,
     bounds: limit === undefined ? UNBOUNDED : boundsOf('limit', limit),

@@ -76,11 +76,11 @@ export class TaskSubmitter {
     }
   }
 
-  async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax, isChosen }: Capacity, bytes: number): Promise<void> {
+  async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
     try {
-      // Version 1 knows no room. Without room for any task, it still answers those that it knows.
-      const refusal = isChosen === true ? undefined : this.#group.memory.refusal;
-      const capacity = { tasksMax: refusal === undefined ? tasksMax : 0, bytesMax, ...(isChosen && { isChosen }) };
+      // Version 1 has no memory limit. `tasksMax: 0` refuses new tasks, and still reports known ids.
+      const { refusal } = this.#group.memory;
+      const capacity = { tasksMax: refusal === undefined ? tasksMax : 0, bytesMax };
       const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
       await new Promise<void>(this.#inNextTurn);

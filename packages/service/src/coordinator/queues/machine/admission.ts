@@ -23,7 +23,7 @@ export interface TaskWithOptions extends TaskOptions {
 export interface Capacity {
   readonly tasksMax: number;
   readonly bytesMax: number;
-  /** True if the user has chosen a limit. Then no memory is kept free for errors. */
+  /** Only release 0.5 sets this, if its user has chosen a limit. It keeps no memory for errors. */
   readonly isChosen?: boolean | undefined;
 }
 

@@ -22,6 +22,7 @@ const registry = new Registry();
 const warnings: string[] = [];
 let coordinator: Coordinator;
 let emptyHeapMib = 0;
+let hasOutgrown = false;
 
 /** The calls that were accepted, the sum of their numbers, and the first error. */
 export interface Filled {
@@ -65,7 +66,10 @@ const orders = {
   /** @param containerMib the limit that the process is told. Nothing enforces it. */
   async open(where: unknown, containerMib: number) {
     process.constrainedMemory = () => containerMib * MIB;
-    const note = (_: object, message: string): void => void (warnings.length < 100 && warnings.push(message));
+    const note = (_: object, message: string): void => {
+      hasOutgrown ||= message.includes('its state needs');
+      if (warnings.length < 100) warnings.push(message);
+    };
     coordinator = await openCoordinator(where as string, {
       registry,
       sessionTimeoutMs: 10_000,
@@ -86,7 +90,8 @@ const orders = {
     const footprintMib = Math.round(
       values.reduce((sum, { labels, value }) => (labels.machine === notes.name ? sum : sum + value), 0) / MIB,
     );
-    return { footprintMib, heapMib: heapMib(), peakMib: Math.round(process.resourceUsage().maxRSS / 1024) };
+    const peakMib = Math.round(process.resourceUsage().maxRSS / 1024);
+    return { footprintMib, heapMib: heapMib(), peakMib, containerMib: process.constrainedMemory() / MIB };
   },
 
   /** @param batchMib the size of the tasks that are added in one turn. */
@@ -112,6 +117,19 @@ const orders = {
       await worker.stop();
     }
     return { count: numbers.size, sum: [...numbers].reduce((sum, number) => sum + number, 0) };
+  },
+
+  /** Sends tasks that a full queue refuses. They pass through its log and its server anyway. */
+  async press(mib: number) {
+    const queue = await coordinator.queue('q');
+    for (let sent = 0; sent < mib; sent++) await Promise.allSettled(Array.from({ length: 16 }, () => queue.add('x'.repeat(MIB / 16))));
+  },
+
+  /** Lets tasks fail until the replica has outgrown the process. */
+  async failUntilStopped() {
+    const queue = await coordinator.queue('q');
+    queue.work(() => Promise.reject(new Error('down')), { concurrency: 200, backoff: { firstMs: 86_400_000, maxMs: 86_400_000 } });
+    while (!hasOutgrown) await pause(200);
   },
 
   clearDeferred: async (name: string) => (await coordinator.queue(name)).clear('deferred'),

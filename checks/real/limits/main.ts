@@ -2,12 +2,14 @@
  * Goes past the limits of a coordinator with a heap of 256 MB. Each must end in a clear refusal,
  * after which a restarted process finds all that was accepted.
  *
- *     --only NAME   a part, and may be repeated. A queue: tiny, usual, longest, several, flood,
- *                   tasksMax, bytesMax, deferred, errors, failedMax, concurrency, ids, caller,
- *                   too-small, join, and upgrade, which builds 0.4.0. Other states: keys, rate,
- *                   value, own-machine. Numbers of things: jobs, values, sessions, queues,
- *                   limiters, machines, locks, permits
- *     --heap N      another heap in MB. A smaller one is full sooner
+ *     --only NAME     a part, and may be repeated. A queue: tiny, usual, longest, several, flood,
+ *                     tasksMax, bytesMax, deferred, errors, failedMax, concurrency, ids, caller,
+ *                     too-small, join. A full queue in a container: busy-small, busy-large,
+ *                     busy-separate. Data of a release, which is built: upgrade, reminders,
+ *                     overfilled. Other states: keys, rate, value, own-machine. Numbers of things:
+ *                     jobs, values, sessions, queues, limiters, machines, locks, permits
+ *     --heap N        another heap in MB. A smaller one is full sooner
+ *     --container N   the container of the busy parts in MiB; 512 by default
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
@@ -16,18 +18,23 @@ import { PARTS, PROGRAM } from './parts.ts';
 import { Site } from './site.ts';
 
 await command(async () => {
-  const { only, heap } = parseArgs({
-    options: { only: { type: 'string', multiple: true }, heap: { type: 'string', default: '256' } },
+  const { only, heap, container } = parseArgs({
+    options: {
+      only: { type: 'string', multiple: true },
+      heap: { type: 'string', default: '256' },
+      container: { type: 'string', default: '512' },
+    },
   }).values;
   const names = chosen('only', only, Object.keys(PARTS));
   const heapMib = whole('heap', heap, 96);
+  const containerMib = whole('container', container, 256);
   const failed: string[] = [];
   await inTemporaryFolder(async (folder) => {
     const program = await bundle(PROGRAM, { folder });
     for (const name of names) {
       console.log(name);
       const beganMs = performance.now();
-      await using site = new Site({ program, folder, heapMib });
+      await using site = new Site({ program, folder, heapMib, containerMib });
       await PARTS[name]?.(site).catch((error) => {
         failed.push(name);
         console.log(`  FAILED: ${error.message}`);

@@ -1,13 +1,14 @@
 /** The parts of the check. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { startServer } from '@quorate/node';
 import type { QueueOptions } from '@quorate/service';
 import { freePorts } from '../../harness/free-ports.ts';
 import { releasedProgram } from '../../harness/released.ts';
 import { COUNTS, type CountName } from './counts.ts';
 import type { Filled } from './instance.ts';
 import type { ShapeName } from './shapes.ts';
-import { checkCost, type Instance, type Site } from './site.ts';
+import { checkCost, type Instance, inContainer, type Site } from './site.ts';
 
 export const PROGRAM = new URL('./instance.ts', import.meta.url);
 
@@ -22,7 +23,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   several: (site) => tryBacklog(site, 'large', { names: ['a', 'b', 'c', 'd', 'e'] }),
   flood: (site) => tryBacklog(site, 'large', { batchMib: site.heapMib - 32, refusal: /^FULL: .*on their way/ }),
   tasksMax: (site) => tryBacklog(site, 'tiny', { tasksMax: 5_000, refusal: /^FULL: .*tasksMax of 5000/ }),
-  bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: (site.heapMib / 3) << 20, refusal: /^FULL: .*bytesMax/ }),
+  bytesMax: (site) => tryBacklog(site, 'large', { bytesMax: (site.heapMib / 5) << 20, refusal: /^FULL: .*bytesMax/ }),
   deferred: (site) => tryDeferred(site, 'deferred'),
   errors: (site) => tryDeferred(site, 'usual'),
   failedMax: tryFailedMax,
@@ -30,7 +31,12 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   ids: tryIds,
   caller: tryLargerCaller,
   'too-small': tryTooSmall,
+  'busy-small': (site) => tryBusy(site, 'reminder'),
+  'busy-large': (site) => tryBusy(site, 'large'),
+  'busy-separate': tryBusyAtSeparateServer,
   upgrade: tryUpgrade,
+  reminders: tryReminders,
+  overfilled: tryOverfilled,
   join: tryJoin,
   keys: tryKeys,
   rate: tryRate,
@@ -53,10 +59,10 @@ async function tryBacklog(site: Site, shape: ShapeName, { names = ONE, refusal, 
   await drain(await site.restart(first), added, names);
 }
 
-/** Each task has a timer: from its `add`, or after a long error. */
+/** Each task has a timer: from its `add`, or after a long error. A `tasksMax` is set. */
 async function tryDeferred(site: Site, shape: ShapeName): Promise<void> {
   const first = await site.start();
-  const { count } = refused(await first.call('fill', ONE, shape));
+  const { count } = refused(await first.call('fill', ONE, shape, { tasksMax: 1_000_000 }));
   await first.call('drain', ONE, { fails: true });
   await checkCost('full', first);
   const second = await site.restart(first);
@@ -131,6 +137,56 @@ async function tryUpgrade(site: Site): Promise<void> {
   const added = refused(await old.call('fill', ONE, 'usual', { tasksMax: 440 * (site.heapMib - 32) }), /tasksMax/);
   await old.call('close');
   await drain(await site.restart(old), added);
+}
+
+/** Release 0.4.0 runs with this queue in the same container. */
+async function tryReminders(site: Site): Promise<void> {
+  const start = inContainer(512);
+  const old = await site.start({ ...start, program: await releasedProgram('0.4.0', PROGRAM, join(site.folder, 'release')) });
+  refused(await old.call('fill', ONE, 'reminder', { tasksMax: 90_000 }), /tasksMax/);
+  await old.call('close');
+  const next = await site.restart(old, start);
+  assert.equal((await next.call('counts', 'q')).deferred, 90_000);
+  assert.equal(await next.call('isNewId', 0), true);
+  await checkCost('opened', next);
+}
+
+/** With a `tasksMax`, release 0.5.0 keeps no memory for errors, and cannot open its queue again. */
+async function tryOverfilled(site: Site): Promise<void> {
+  const start = { heapMib: 96 };
+  const old = await site.start({ ...start, program: await releasedProgram('0.5.0', PROGRAM, join(site.folder, 'release')) });
+  const { count } = refused(await old.call('fill', ONE, 'usual', { tasksMax: 1_000_000 }));
+  await old.call('failUntilStopped');
+  const next = await site.restart(old, start);
+  assert.equal((await next.call('drain', ONE)).count + (await next.call('clearDeferred', 'q')), count);
+  await checkCost('drained', next);
+}
+
+/** A full queue goes through several snapshots and a kill, which is when it needs most memory. */
+async function tryBusy(site: Site, shape: ShapeName, where?: string): Promise<void> {
+  const start = { ...inContainer(site.containerMib), where };
+  const first = await site.start(start);
+  const { count } = refused(await first.call('fill', ONE, shape, { bytesMax: 2 ** 32 }));
+  await checkCost('full', first);
+  await first.call('press', site.containerMib / (where === undefined ? 5 : 2));
+  await checkCost('busy', first);
+  assert.ok(
+    (await first.call('cost')).peakMib > site.containerMib / 2,
+    'the queue refuses tasks although half of the memory is never used',
+  );
+  const second = await site.restart(first, start);
+  const { waiting, deferred } = await second.call('counts', 'q');
+  assert.ok(waiting + deferred >= count, 'tasks were lost');
+  await checkCost('restarted', second);
+}
+
+async function tryBusyAtSeparateServer(site: Site): Promise<void> {
+  await using server = await startServer({
+    memory: true,
+    client: { host: '127.0.0.1', port: 0 },
+    log: { info() {}, warn() {}, error() {} },
+  });
+  await tryBusy(site, 'large', server.clientAddress);
 }
 
 /** The heap is the one that Node chooses in the manifest's container. */

@@ -17,6 +17,7 @@ export const SHAPES = {
     text: '語'.repeat(131_000),
     optionsOf: (number) => ({ id: String(number).padEnd(1_000, '語'), key: String(number).padEnd(1_000, '語') }),
   },
+  reminder: { text: 'x'.repeat(52), optionsOf: (number) => ({ id: idOf(number), delayMs: 86_400_000 }) },
   deferred: { text: '', optionsOf: (number) => ({ id: idOf(number), key: idOf(number), priority: 1, delayMs: 86_400_000 }) },
 } satisfies Record<string, Shape>;
 

@@ -15,16 +15,33 @@ export interface Start {
   readonly where?: unknown;
   readonly heapMib?: number;
   readonly containerMib?: number;
+  readonly semiSpaceMib?: number;
   readonly program?: string;
+}
+
+/** Returns the sizes that Node 20 chooses by itself in a container. */
+export function inContainer(containerMib: number): Start {
+  const heapMib = Math.max(256, containerMib / 2);
+  return { containerMib, heapMib, semiSpaceMib: heapMib > 256 ? Math.ceil(heapMib / 128) : 1 };
+}
+
+interface SiteOptions {
+  readonly program: string;
+  readonly folder: string;
+  readonly heapMib: number;
+  readonly containerMib: number;
 }
 
 export class Site {
   readonly folder: string;
   readonly heapMib: number;
+  /** The container of the parts that try one. The others have that of the manifest. */
+  readonly containerMib: number;
   readonly #program: string;
   readonly #instances: Instance[] = [];
 
-  constructor({ program, folder, heapMib }: { readonly program: string; readonly folder: string; readonly heapMib: number }) {
+  constructor({ program, folder, heapMib, containerMib }: SiteOptions) {
+    this.containerMib = containerMib;
     this.heapMib = heapMib;
     this.#program = program;
     this.folder = mkdtempSync(join(folder, 'site-'));
@@ -32,7 +49,8 @@ export class Site {
 
   async start(start: Start = {}): Promise<Instance> {
     const { where = `file:${join(this.folder, 'data')}`, heapMib = this.heapMib, containerMib = CONTAINER_MIB } = start;
-    const instance = new Remote<Orders>(start.program ?? this.#program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}` });
+    const young = start.semiSpaceMib === undefined ? '' : ` --max-semi-space-size=${start.semiSpaceMib}`;
+    const instance = new Remote<Orders>(start.program ?? this.#program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
     this.#instances.push(instance);
     await instance.call('open', where, containerMib);
     return instance;
@@ -49,10 +67,10 @@ export class Site {
   }
 }
 
-/** Prints the memory of an instance, and checks it against the manifest and the footprint. */
+/** Prints the memory of an instance, and checks it against its container and the footprint. */
 export async function checkCost(stage: string, instance: Instance): Promise<void> {
-  const { footprintMib, heapMib, peakMib } = await instance.call('cost');
+  const { footprintMib, heapMib, peakMib, containerMib } = await instance.call('cost');
   console.log(`  ${stage}: footprint ${footprintMib} MiB, heap ${heapMib} MiB, at most ${peakMib} MiB resident`);
-  assert.ok(peakMib < CONTAINER_MIB, 'the process has outgrown the container of the manifest');
+  assert.ok(peakMib < containerMib, 'the process has outgrown its container');
   assert.ok(footprintMib === 0 || heapMib < 1.1 * footprintMib + 16, 'the footprint is below the real heap');
 }

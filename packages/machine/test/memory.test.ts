@@ -25,18 +25,19 @@ function within(budget: MemoryBudget, footprintOf?: (state: { all: string[] }) =
 
 test('the room is what the manual says', () => {
   const budgets = [budgetOf(256), budgetOf(4_096, 1_024), budgetOf(4_096, 1_024, true)];
-  expect(budgets.map(({ roomBytes }) => Math.round(roomBytes / MIB))).toEqual([110, 256, 83]);
+  expect(budgets.map(({ roomBytes }) => Math.round(roomBytes / MIB))).toEqual([110, 256, 69]);
 });
 
 test.each([256, 512, 1_024, 4_096])('overhead gets more of %d MiB, but what a full room grows to still opens', (containerMib) => {
   const budget = budgetOf(4_096, containerMib, true);
-  const roomAt = (share: number, isStandIn = false): number => {
-    budget.use.footprints.set(budget, budget.roomBytes, isStandIn);
-    budget.use.overheads.set(budget, share * budget.roomBytes, isStandIn);
-    return budget.roomFor(isStandIn ? 0 : budget.roomBytes);
+  const roomAt = (share: number, { isStandIn = false, bytes = 4 * budget.roomBytes } = {}): number => {
+    budget.use.footprints.set(budget, bytes, isStandIn);
+    budget.use.overheads.set(budget, share * bytes, isStandIn);
+    return budget.roomFor(isStandIn ? 0 : bytes);
   };
-  expect([roomAt(0), roomAt(1, true)]).toEqual([budget.roomBytes, budget.roomBytes]);
+  expect([roomAt(0), roomAt(1, { isStandIn: true })]).toEqual([budget.roomBytes, budget.roomBytes]);
   expect(roomAt(0.9)).toBeGreaterThan(3 * budget.roomBytes);
+  expect(roomAt(1, { bytes: budget.roomBytes })).toBe(2 * budget.roomBytes);
   expect(1.65 * roomAt(1)).toBeLessThan(budget.bytesMax);
 });
 
@@ -122,7 +123,7 @@ test.each([
   'in a room of 32 MiB, $footprintMib with $overheadMib of overhead tolerate a log of $logMib',
   async ({ footprintMib, overheadMib, logMib }) => {
     const log = new MemoryLog();
-    const memory = { budget: budgetOf(256, 512, true), footprintOf: () => footprintMib * MIB, overheadOf: () => overheadMib * MIB };
+    const memory = { budget: budgetOf(256, 576, true), footprintOf: () => footprintMib * MIB, overheadOf: () => overheadMib * MIB };
     await settled(log.clock, log.open(notes, 'a', { [MEMORY]: memory } as MachineOptions).ready());
     expect(log.handlerOf('a').toleratedLogBytes).toBe(logMib * MIB);
   },

@@ -28,9 +28,9 @@ const HEAP: Cost = { baseBytes: 24 * MIB, roomBytes: 2.1, bytesMax: 1.25 };
 /** Garbage and an encoded snapshot come on top. */
 const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 /** A server holds up to two snapshots and two segments of the log, and at its start all twice. */
-const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 10, bytesMax: 1.7 };
+const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
 /** The memory of a container for a byte of overhead, of which no server or snapshot has a copy. */
-const OVERHEAD_COST = 1.6;
+const OVERHEAD_COST = 1.5;
 
 /** The shares of the heap and of the container from which on a measured process counts as full. */
 const FULL_HEAP_SHARE = 0.85;
@@ -153,9 +153,11 @@ export class MemoryBudget {
     const { footprints, overheads, reserves } = this.use;
     // A small state says little about what will come, and must not make the room swing.
     const gain = this.#gainAt(counted(overheads) / Math.max(counted(footprints), this.roomBytes / 2));
+    // Large tasks may come next, before the room can be lowered.
+    const roomBytes = Math.min(gain * this.roomBytes, this.roomBytes + counted(overheads) + counted(reserves));
     const othersBytes = counted(footprints) + counted(reserves) - ownBytes;
     const leastBytes = (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count);
-    return Math.round(Math.max(stretch * gain * this.roomBytes - othersBytes, leastBytes));
+    return Math.round(Math.max(stretch * roomBytes - othersBytes, leastBytes));
   }
 
   /** Returns the factor by which the room is larger for states with this share of overhead. */

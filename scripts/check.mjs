@@ -116,7 +116,7 @@ const GROUPS = {
       file: 'checks/repository/releases/rolling-restart.ts',
     },
     'upgrade-queues': {
-      shows: 'queues and limiters work beside release 0.4.0, and can go back to it',
+      shows: 'queues and limiters work beside release 0.4.0 and the newest one, and can go back to them',
       needs: 'the git history, the npm registry',
       file: 'checks/repository/releases/rolling-queues.ts',
     },

@@ -1,4 +1,4 @@
-/** An instance with a queue and a limiter, which is built with release 0.4.0 and with this code. */
+/** An instance with a queue and a limiter, which is built with a release and with this code. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AddOptions, Coordinator, CoordinatorOptions, Queue, TaskRun } from '@quorate/service';
 import { serve } from '../../harness/remote.ts';
@@ -23,7 +23,7 @@ let queue: Queue<Nature>;
 
 function log(_: object, message: string): void {
   diary.logged.push(message);
-  if (!/^the task|is not ready|cannot be used yet/.test(message)) console.log(`  ${isNew ? 'new' : 'old'} ${process.pid}: ${message}`);
+  if (!/^the task|is not ready|cannot be used yet/.test(message)) console.log(`  ${isNew ? '0.5 or later' : '0.4'}, ${process.pid}: ${message}`);
 }
 
 async function work({ id, key, data, attempt, fencingToken }: TaskRun<Nature>): Promise<string> {
@@ -91,6 +91,12 @@ const functions = {
   async deleteAll() {
     const client = await coordinator.forEachSession((session) => session.client).current();
     for (const path of ['/quorate/queues', '/quorate/limiters']) await client.deleteSubtree(path);
+  },
+  /** Returns the memory limit of the queue, as its summary has it. */
+  async memoryLimit() {
+    const client = await coordinator.forEachSession((session) => session.client).current();
+    const summary = await client.getData('/quorate/queues/mails/summary').catch(() => undefined);
+    return Number(summary && JSON.parse(String(summary.data)).memory.bytesMax);
   },
   diary: () => diary,
   close: () => coordinator.close(),

@@ -1,12 +1,18 @@
 /**
  * Takes a service with a queue and limiters from release 0.4.0 to this code, under load, as
  * docs/operating/upgrading.md describes it: with `compatibleWith`, back again, and then for good.
+ * Another service goes from the newest release through a canary and a rollback, with no option.
+ *
+ *     --short   only that one
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import type { CoordinatorOptions } from '@quorate/service';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command } from '../../harness/command-line.ts';
+import { NEWEST_RELEASE } from '../../harness/release-table.ts';
 import { releasedProgram } from '../../harness/released.ts';
 import { Remote } from '../../harness/remote.ts';
 import { until, WAIT_MS } from '../../harness/until.ts';
@@ -14,6 +20,8 @@ import type { Diary, InstanceFunctions } from './queue-instance.ts';
 
 const PROGRAM = new URL('./queue-instance.ts', import.meta.url);
 const HOUR_MS = 3_600_000;
+/** The memory of a small web process. */
+const SMALL_BYTES = 64 * 2 ** 20;
 
 /** The lines of a replica that differs from the others, or has stopped. */
 const ALARMING = /diverge|differ|opened again|cannot work|is dropped/i;
@@ -40,10 +48,10 @@ class Service {
     return this.workers.at(-1) as Instance;
   }
 
-  async start(build: Build): Promise<Instance> {
+  async start(build: Build, options?: CoordinatorOptions): Promise<Instance> {
     const instance = new Remote<InstanceFunctions>(this.#programs[build]);
     // The session is long, because the expiry of the last old one would convert the queue.
-    await instance.call('open', this.#where, { sessionTimeoutMs: WAIT_MS, ...(build === 'compatible' && { compatibleWith: '0.4' }) });
+    await instance.call('open', this.#where, { ...options, sessionTimeoutMs: WAIT_MS, ...(build === 'compatible' && { compatibleWith: '0.4' }) });
     return instance;
   }
 
@@ -147,6 +155,32 @@ async function beginAnew(service: Service): Promise<void> {
   for (const instance of [service.newest, operator]) await service.stop(instance);
 }
 
+/** Workers and web processes of both releases answer each other, and stand in for each other. */
+async function canaryAndRollback(service: Service): Promise<void> {
+  const web = await service.start('new', { memoryBytes: SMALL_BYTES });
+  await web.call('openQueue');
+  await web.call('add', 'sound', { id: 'next hour', delayMs: HOUR_MS });
+  await until('the small stand-in has set a limit', async () => (await web.call('memoryLimit')) < SMALL_BYTES);
+  await service.addWorker('old');
+  await until('the old worker has replaced that limit', async () => (await web.call('memoryLimit')) > SMALL_BYTES);
+  await fail(web, 'failed long ago');
+  const oldWeb = await service.start('old');
+  await oldWeb.call('openQueue');
+  await service.addWorker('new');
+  await service.replace('new', oldWeb);
+  await tryOldCalls(oldWeb);
+  await service.replace('old', web);
+  await service.replace('old', oldWeb);
+  for (const each of [web, oldWeb]) await expectNewCalls(each, / works$/);
+  await service.drain();
+  for (const worker of service.workers.splice(0)) await service.stop(worker);
+  for (const each of [web, oldWeb]) {
+    assert.equal((await each.call('add', 'sound', { id: 'next hour' })).isNew, false);
+    await service.stop(each);
+  }
+  console.log(`With no option, the service has gone from ${NEWEST_RELEASE} through a canary to this version, and back.`);
+}
+
 async function tryOldCalls(instance: Instance): Promise<void> {
   assert.equal(await instance.call('pause', true), true);
   assert.equal((await instance.call('add', 'sound', { id: 'next hour' })).isNew, false);
@@ -202,11 +236,16 @@ function judge({ added, diaries }: Service): void {
 
 await command(() =>
   inTemporaryFolder(async (folder) => {
-    const old = await releasedProgram('0.4.0', PROGRAM, join(folder, 'release'));
+    const { short } = parseArgs({ options: { short: { type: 'boolean' } } }).values;
     const current = await bundle(PROGRAM, { folder });
-    const service = new Service({ old, compatible: current, new: current }, `file:${join(folder, 'data')}`);
-    for (const step of [goAndReturn, upgrade, returnTooLate, beginAnew]) await step(service);
-    judge(service);
+    const play = async (release: string, steps: readonly ((service: Service) => Promise<void>)[]): Promise<void> => {
+      const old = await releasedProgram(release, PROGRAM, join(folder, release));
+      const service = new Service({ old, compatible: current, new: current }, `file:${join(folder, `data-${release}`)}`);
+      for (const step of steps) await step(service);
+      judge(service);
+    };
+    await play(NEWEST_RELEASE, [canaryAndRollback]);
+    if (!short) await play('0.4.0', [goAndReturn, upgrade, returnTooLate, beginAnew]);
     return true;
   }),
 );

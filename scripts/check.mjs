@@ -107,7 +107,10 @@ const GROUPS = {
   },
   'What is shipped': {
     packages: { shows: 'the packed packages install and work', needs: 'the npm registry' },
-    release: { shows: 'a release of the last commit to a registry on loopback installs and works', needs: 'the npm registry, to read' },
+    release: {
+      shows: 'a release of the last commit to a registry on loopback installs and works',
+      needs: 'Linux, and the npm registry to read',
+    },
     frameworks: { shows: 'a coordinator works in Next.js, Vite, Jest, Vitest, Bun and Deno', needs: 'Linux, the npm registry' },
     windows: { shows: 'the tarball works with Node for Windows, under Wine', needs: 'Linux on x64, the npm registry, wine wine64' },
     upgrade: {

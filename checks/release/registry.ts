@@ -6,6 +6,7 @@ import { run } from '../../scripts/run.ts';
 import { freePorts } from '../harness/free-ports.ts';
 import { until } from '../harness/until.ts';
 import { install } from '../packages/project.ts';
+import { demandSecondFactor } from './second-factor.ts';
 
 /** The last version that runs on Node 20. */
 const VERDACCIO = '6.8.0';
@@ -19,11 +20,13 @@ export interface Registry {
 
 export async function startRegistry(folder: string): Promise<Registry> {
   await install(folder, { verdaccio: VERDACCIO });
-  const address = `127.0.0.1:${(await freePorts(1))[0]}`;
+  const [own = 0, registry = 0] = await freePorts(2);
+  await demandSecondFactor({ own, registry });
+  const address = `127.0.0.1:${own}`;
   const url = `http://${address}/`;
   const ours = { access: '$all', publish: '$all' };
   const config = {
-    listen: address,
+    listen: `127.0.0.1:${registry}`,
     storage: 'storage',
     web: { enable: false },
     max_body_size: '100mb',

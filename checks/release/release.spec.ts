@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { connect } from '@quorate/connect';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { npmName } from '../../.config/architecture.js';
-import { run, runToEnd } from '../../scripts/run.ts';
+import { type Ended, run, runToEnd } from '../../scripts/run.ts';
 import { versionOf } from '../../scripts/version.ts';
 import { folders, manifestIn, ROOT } from '../../scripts/workspace.mjs';
 import { freePorts } from '../harness/free-ports.ts';
@@ -15,8 +15,10 @@ import { WAIT_MS } from '../harness/until.ts';
 import { checkVersion, createProject, packagesIn } from '../packages/project.ts';
 import { deadLinks, readmeOf, tryReadme } from '../packages/readme.ts';
 import { type Registry, startRegistry } from './registry.ts';
+import { PASSWORDS } from './second-factor.ts';
 
 const ADDRESS = 'https://example.com/quorate';
+const CTRL_C = '\x03';
 const work = mkdtempSync(join(tmpdir(), 'quorate-registry-'));
 const clone = join(work, 'clone');
 let registry: Registry;
@@ -28,6 +30,25 @@ async function projectAfter(line: string): Promise<string> {
   const project = createProject(mkdtempSync(join(work, 'project-')));
   await type(project, line);
   return project;
+}
+
+/** Goes on with the release at a terminal, and types a line at each demand for a password. */
+async function releaseAtTerminal(lines: readonly string[]): Promise<Ended> {
+  const [shell, ...args] = registry.shell;
+  const terminal = spawn(shell, [...args, "script -qec 'npm run release' /dev/null"], { cwd: clone });
+  let [text, typed] = ['', 0];
+  terminal.stdout.on('data', (chunk) => {
+    text += chunk;
+    if (text.split('Enter OTP:').length - 1 > typed) terminal.stdin.write(`${lines[typed++] ?? CTRL_C}\r`);
+  });
+  const [status] = await once(terminal, 'close');
+  return { status, text };
+}
+
+function expectStop({ status, text }: Ended, cause: string): void {
+  expect(text).toContain(cause);
+  expect(text).toContain('To go on with it: npm run release');
+  expect(status).not.toBe(0);
 }
 
 beforeAll(async () => {
@@ -46,7 +67,22 @@ beforeAll(async () => {
   // Only these settings could send a package elsewhere.
   expect((await runToEnd(clone, ['git', 'grep', 'registry', '--', '*package.json', '*.npmrc'])).text).toBe('');
   expect(await type(clone, 'npm config get registry @quorate:registry')).toBe(`registry=${registry.url}\n@quorate:registry=undefined\n`);
-  await type(clone, `npm run release -- --repository ${ADDRESS}`);
+  await run(clone, 'git', 'tag', '--force', `v${version}`);
+  expectStop(await runToEnd(clone, [...registry.shell, `npm run release -- --repository ${ADDRESS}`]), 'already exists');
+  await run(clone, 'git', 'tag', '--delete', `v${version}`);
+});
+
+// The release stops in further ways, and goes on each time.
+beforeAll(async () => {
+  const { good, unanswered } = PASSWORDS;
+  await run(clone, 'git', 'switch', '--detach', 'HEAD~');
+  expectStop(await releaseAtTerminal([]), 'this branch lacks');
+  await run(clone, 'git', 'checkout', '-');
+  expectStop(await runToEnd(clone, [...registry.shell, 'npm run release']), 'EOTP');
+  expectStop(await releaseAtTerminal([good, CTRL_C]), 'Enter OTP');
+  expectStop(await releaseAtTerminal([good, unanswered]), 'E400');
+  const { status, text } = await releaseAtTerminal(folders.slice(3).map(() => good));
+  expect(status, text).toBe(0);
 });
 
 afterAll(() => {

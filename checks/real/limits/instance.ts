@@ -1,6 +1,7 @@
 /** The service under test. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { defineMachine } from '@quorate/machine';
 import { type Coordinator, openCoordinator, type QueueOptions, type TaskCounts } from '@quorate/service';
@@ -56,6 +57,12 @@ function heapMib(): number {
   return Math.round(process.memoryUsage().heapUsed / MIB) - emptyHeapMib;
 }
 
+/** Leaves out the pages of Node's executable. Linux drops those before it ends a container. */
+function peakMib(): number {
+  const status = process.platform === 'linux' ? readFileSync('/proc/self/status', 'latin1') : '';
+  return Math.round((process.resourceUsage().maxRSS - Number(/^RssFile:\s*(\d+)/m.exec(status)?.[1] ?? 0)) / 1024);
+}
+
 function visit(key: string) {
   return coordinator
     .limiter('visits', { rate: { count: 2, perMs: 3_600_000 } })
@@ -90,8 +97,7 @@ const orders = {
     const footprintMib = Math.round(
       values.reduce((sum, { labels, value }) => (labels.machine === notes.name ? sum : sum + value), 0) / MIB,
     );
-    const peakMib = Math.round(process.resourceUsage().maxRSS / 1024);
-    return { footprintMib, heapMib: heapMib(), peakMib, containerMib: process.constrainedMemory() / MIB };
+    return { footprintMib, heapMib: heapMib(), peakMib: peakMib(), containerMib: process.constrainedMemory() / MIB };
   },
 
   /** @param batchMib the size of the tasks that are added in one turn. */
@@ -123,6 +129,13 @@ const orders = {
   async press(mib: number) {
     const queue = await coordinator.queue('q');
     for (let sent = 0; sent < mib; sent++) await Promise.allSettled(Array.from({ length: 16 }, () => queue.add('x'.repeat(MIB / 16))));
+  },
+
+  /** Asks as an instance with a worker does, which has to hold the queue. */
+  async countAsWorker() {
+    const queue = await coordinator.queue('q');
+    queue.work(({ signal }) => once(signal, 'abort'));
+    return queue.counts();
   },
 
   /** Lets tasks fail until the replica has outgrown the process. */

@@ -124,7 +124,7 @@ async function tryTooSmall(site: Site): Promise<void> {
   const first = await site.start();
   const added = refused(await first.call('fill', ONE, 'large'));
   const small = await site.restart(first, { heapMib: 48 });
-  const error = await small.call('counts', 'q').then(JSON.stringify, ({ code, message }) => `${code}: ${message}`);
+  const error = await small.call('countAsWorker').then(JSON.stringify, ({ code, message }) => `${code}: ${message}`);
   console.log(`  ${error}`);
   const [, heapMib, containerMib] = /^FULL: .*--max-old-space-size=(\d+).* (\d+) MiB/.exec(error) ?? assert.fail('no size is named');
   assert.equal(await small.call('lock'), true);

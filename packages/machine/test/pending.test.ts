@@ -55,9 +55,13 @@ async function started(log = new MemoryLog()) {
 }
 
 describe('a version that lacks the command of a timer or a monitor', () => {
-  const WAYS_OUT = { release: repaired, expire: migrating(rename, renamed) };
+  const WAYS_OUT: [string, Machine][] = [
+    ['release', repaired],
+    ['release', { ...repaired, version: 3, previous: renamed }],
+    ['expire', migrating(rename, renamed)],
+  ];
 
-  test.each(Object.entries(WAYS_OUT))('keeps them on a faulty log, until they run as %s', async (name, wayOut) => {
+  test.each(WAYS_OUT)('keeps them on a faulty log, until they run as %s (%#)', async (name, wayOut) => {
     const { log, at, deploy, ask, ran } = await started(new MemoryLog({ isFaulty: true }));
     await deploy(renamed, ['a'], { goneAfterMs: HOUR_MS });
     await ask(['after', 400_000, 'release', 2], ['after', 300_000, 'release', 1], ['after', 500_000, 'tick', 0]);

@@ -9,7 +9,7 @@ import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
 import type { SnapshotEntry } from './manifest.js';
 import { SnapshotPace } from './snapshot-pace.js';
-import { begin, isNoSpace, isUnreadable, type Steps, wait, withFile } from './steps.js';
+import { isNoSpace, isUnreadable, LaterAnswer, type Steps, wait, withFile } from './steps.js';
 
 const MAGIC = 0x5153_4e50;
 const VERSION = 1;
@@ -124,7 +124,9 @@ function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, reading: Reading):
 function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace }: Reading): Steps<boolean> {
   const readAt = (offset: number): Steps<Uint8Array> => {
     const wanted = pace === undefined ? LOAD_BYTES : Math.max(READ_BYTES, pace.takeChunks() * CHUNK_BYTES_MAX);
-    return begin<Uint8Array>((done) => file.read(offset, wanted, done));
+    const answer = new LaterAnswer<Uint8Array>();
+    file.read(offset, wanted, answer.done);
+    return answer.wait();
   };
   const first = yield* readAt(0);
   if (!hasSameItems(first.subarray(0, HEADER_BYTES), header(id, zxid))) return false;

@@ -22,18 +22,28 @@ export function* wait<T>(call: (done: (result: T | DiskError) => void) => void):
   return result as T;
 }
 
-/** Makes one call of the disk now, and returns the steps that wait for its answer. */
-export function begin<T>(call: (done: (result: T | DiskError) => void) => void): Steps<T> {
-  let answer: { readonly result: T | DiskError } | undefined;
-  let resume: ((result: T | DiskError) => void) | undefined;
-  call((result) => {
-    answer = { result };
-    resume?.(result);
-  });
-  return wait<T>((done) => {
-    if (answer === undefined) resume = done;
-    else done(answer.result);
-  });
+/**
+ * The answer to a call that is made now, and waited for later.
+ *
+ * A function that takes the call would be shorter. But the minifier of webpack 5.114 moves the
+ * argument into such a function, and mixes up their variables.
+ */
+export class LaterAnswer<T> {
+  #answer: { readonly result: T | DiskError } | undefined;
+  #resume: ((result: T | DiskError) => void) | undefined;
+
+  /** The callback for the call. */
+  readonly done = (result: T | DiskError): void => {
+    this.#answer = { result };
+    this.#resume?.(result);
+  };
+
+  wait(): Steps<T> {
+    return wait<T>((resume) => {
+      if (this.#answer === undefined) this.#resume = resume;
+      else resume(this.#answer.result);
+    });
+  }
 }
 
 /** Opens a file for the steps that use it, and closes it after them. */

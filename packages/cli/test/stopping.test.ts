@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/node';
 import { afterAll, test } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
@@ -11,6 +12,7 @@ import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { HangingCalls } from '../../../checks/harness/hanging-calls.ts';
 import { IS_LINUX, IS_POSIX } from '../../../checks/harness/system.ts';
+import { until } from '../../../checks/harness/until.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-stopping-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -59,9 +61,35 @@ test.runIf(IS_POSIX).concurrent.for(['fdatasync', 'write', 'read'] as const)(
     expect(await ask(server.address, 'srvr')).toMatch(/zookeeper/i);
     server.child.kill('SIGTERM');
     await server.says(/has not answered .* check the disk/);
+    await server.says(/kills itself, because its disk does not answer/);
     expect(await server.ended).toBe('SIGKILL');
   },
 );
+
+test.runIf(IS_POSIX).concurrent('a server that is frozen during its stop does not blame its disk', async ({ expect }) => {
+  await using disk = new HangingCalls();
+  const server = await serve(disk);
+  const givenUp = new AbortController();
+  disk.hang('fdatasync');
+  connect(server.address, { signal: givenUp.signal }).catch(() => {});
+  await disk.hit('fdatasync');
+  givenUp.abort();
+  server.child.kill('SIGTERM');
+  await until('the port is closed', () =>
+    ask(server.address, 'srvr').then(
+      (answer) => answer === '',
+      () => true,
+    ),
+  );
+  server.child.kill('SIGSTOP');
+  // This is longer than every limit of a stop.
+  await sleep(26_000);
+  server.child.kill('SIGCONT');
+  await sleep(200);
+  disk.heal('fdatasync');
+  expect(await server.ended).toBe(0);
+  await expect(server.says(/has not (answered|stopped)/)).rejects.toThrow();
+});
 
 test.runIf(IS_POSIX).concurrent('a server serves and exits with 0 while nobody reads its pipe', async ({ expect }) => {
   await using disk = new HangingCalls();

@@ -2,12 +2,20 @@
  * Stops without a disk that does not answer. A call of the file system cannot be cancelled, and
  * Node joins every thread before it exits. So only a signal ends a process with a call that hangs.
  */
+import { write } from 'node:fs';
 import { endsWithin } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import type { Logger } from '../logging/logger.js';
 
 /** The time for which a close waits for the calls that are under way. */
 export const DISK_WAIT_MS = 2_000;
+
+/** A wait is counted in steps of this length, so that a freeze of the process uses up only one. */
+const STEP_MS = 100;
+
+/** The time that the last line gets before a kill. */
+const LAST_LINE_MS = 200;
+const STDERR = 2;
 
 /** The work that a close has left behind. Like the exit that it delays, it is the process's. */
 const unfinished = new Set<Promise<unknown>>();
@@ -20,7 +28,7 @@ interface DiskWait {
 
 /** Waits until a directory is released, or warns and gives up. The release then comes later. */
 export async function awaitRelease(released: Promise<unknown>, { dataDir, log, ms = DISK_WAIT_MS }: DiskWait): Promise<void> {
-  if (await endsWithin(realClock, ms, released)) return;
+  for (let waitedMs = 0; waitedMs < ms; waitedMs += STEP_MS) if (await endsWithin(realClock, STEP_MS, released)) return;
   const forget = (): void => void unfinished.delete(released);
   unfinished.add(released);
   released.then(forget, forget);
@@ -35,8 +43,11 @@ export function hasHungDisk(): boolean {
   return unfinished.size > 0;
 }
 
-/** Ends this process without waiting for its threads. */
-export function killProcess(): never {
+/** Says why, and ends this process without waiting for its threads. */
+export function killProcess(hanging: 'disk' | 'log file or terminal'): never {
+  // Node's pool writes the line, because that write may hang too.
+  write(STDERR, `quorate: this process kills itself, because its ${hanging} does not answer: check it\n`, () => {});
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)), 0, 0, LAST_LINE_MS);
   process.kill(process.pid, 'SIGKILL');
   // The first process of a container ignores even that signal from itself (pid_namespaces(7)).
   return process.abort();

@@ -78,6 +78,6 @@ function listenFor(signal: Signal, member: Stoppable): () => void {
 /** Exits as a shell reports a signal. PID 1 of a container would ignore a raised one. */
 function exit(signal: Signal): void {
   // The service's own listeners run first.
-  if (hasHungDisk()) process.on('exit', killProcess);
+  if (hasHungDisk()) process.on('exit', () => killProcess('disk'));
   process.exit(128 + constants.signals[signal]);
 }

@@ -18,9 +18,9 @@ export const PROSE = [
 /** Tests that reload or mock a module, or measure the heap. Each file has its own process. */
 export const ISOLATED = [
   'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,local-place,other-side,slow-addresses,start-memory,volume}.test.ts',
+  'packages/node/test/{blocking-flush,local-place,other-side,own-view,slow-addresses,start-memory,volume}.test.ts',
   'packages/service/test/places/development.test.ts',
-  'packages/node/test/{local-socket,windows-files}.test.ts',
+  'packages/node/test/{disk-failures,local-socket,take-over,windows-files}.test.ts',
   'packages/tree/test/memory.test.ts',
 ];
 

@@ -78,7 +78,10 @@ const GROUPS = {
       shows: 'a service with a small heap refuses at each limit, restarts and loses nothing',
       needs: 'Linux, the git history, the npm registry',
     },
-    mounts: { shows: 'two sides of a mount never write one directory', needs: 'Linux, bindfs, mergerfs, fuse3, the right to mount' },
+    mounts: {
+      shows: 'two sides of a mount never write one directory',
+      needs: 'Linux, bindfs, mergerfs, fuse3, the right to mount; apt for NFS and 9p',
+    },
     'server-guide': { shows: 'the guide to three servers works line by line', needs: 'Linux, iproute2, root or user namespaces' },
   },
   "Beside Apache ZooKeeper and other makers' clients": {

@@ -1,8 +1,9 @@
 /**
  * Uses one directory of `file:` from both sides of a FUSE mount, which sockets do not cross. No
- * accepted task may be lost, whether the host runs, is frozen or is killed.
+ * accepted task may be lost, whether the host runs, is frozen or is killed. NFS and 9p are tried
+ * with a bare store.
  *
- *     --mount NAME  bindfs, mergerfs, or cached, which is bindfs with long caches; each if absent
+ *     --mount NAME  bindfs, mergerfs, cached (bindfs with long caches), nfs or 9p; each if absent
  *     --short       only cached, with one host that the other side cannot see
  */
 import assert from 'node:assert/strict';
@@ -20,6 +21,7 @@ import { until, WAIT_MS } from '../../harness/until.ts';
 import { Fleet, type Instance, type Launch, type Setting } from '../coordinator-processes/fleet.ts';
 import type { Orders } from './adder.ts';
 import { MOUNTS, type MountKind, mount } from './fuse.ts';
+import { NETWORK_MOUNTS, type NetworkKind, tryNetworkMount } from './network.ts';
 
 const REASON = /from the other side of a mount/;
 
@@ -39,12 +41,14 @@ interface Programs extends Setting {
 
 await command(async () => {
   const { values } = parseArgs({ options: { mount: { type: 'string', multiple: true }, short: { type: 'boolean', default: false } } });
-  const kinds = chosen('mount', values.mount ?? (values.short ? ['cached'] : undefined), Object.keys(MOUNTS) as MountKind[]);
+  const kinds = chosen('mount', values.mount ?? (values.short ? ['cached'] : undefined), Object.keys({ ...MOUNTS, ...NETWORK_MOUNTS }));
   await inTemporaryFolder(async (folder) => {
     const [program, cli] = [await bundle(new URL('./adder.ts', import.meta.url), { folder }), await bundle(PROGRAM, { folder })];
     const quorate = async (...args: string[]): Promise<string> =>
       (await promisify(execFile)(process.execPath, [cli, ...args], { timeout: WAIT_MS })).stdout;
-    for (const kind of kinds) await tryMount(kind, { folder, program, isShort: values.short, quorate });
+    for (const kind of kinds)
+      if (kind in NETWORK_MOUNTS) await tryNetworkMount(kind as NetworkKind, folder);
+      else await tryMount(kind as MountKind, { folder, program, isShort: values.short, quorate });
   });
   return true;
 });

@@ -3,7 +3,7 @@
  * The rules of Windows follow libuv's `src/win/fs.c` and `src/win/pipe.c`. Those for open files
  * stand with `onceClosed` in the package `ports`, because the backups of machines need them too.
  */
-import { existsSync, fstatSync, linkSync, realpathSync, statSync, unlinkSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, linkSync, openSync, realpathSync, statSync, unlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ignoringErrors } from './ignoring-errors.js';
 
@@ -98,13 +98,16 @@ export function looksLikePath(text: string): boolean {
   return /^(?:[./~\\]|[a-z]:[/\\])/i.test(text);
 }
 
-/**
- * Makes Linux ask the other side of a mount about a name, however long it may cache the answer. It
- * does so before it creates a link (LOOKUP_EXCL in `fuse_dentry_revalidate`). The call changes
- * nothing, because Linux never links a directory.
- */
+/** Makes Linux ask the other side of a mount about a name, however long it may cache the answer. */
 export function lookUpAgain(path: string): void {
-  if (system().isLinux) ignoringErrors(() => linkSync(realpathSync.native(dirname(path)), path));
+  const directory = system().isLinux ? ignoringErrors(() => realpathSync.native(dirname(path))) : undefined;
+  if (directory === undefined) return;
+  // NFS forgets that a name is missing only if it finds the directory changed. It looks for that
+  // when the directory is opened: "Close-to-open cache consistency" in nfs(5).
+  ignoringErrors(() => closeSync(openSync(directory, 'r')));
+  // FUSE asks before it creates a link (LOOKUP_EXCL in `fuse_dentry_revalidate`). The call changes
+  // nothing, because Linux never links a directory.
+  ignoringErrors(() => linkSync(directory, path));
 }
 
 /** Returns false if no process has this pid. Windows too takes the signal 0 as a mere question. */

@@ -19,6 +19,9 @@ const DIRECT_TYPES = {
   overlay: 0x794c_7630,
 };
 
+/** Their names in the table of mounts. */
+const DIRECT_NAMES = [...Object.keys(DIRECT_TYPES), 'rootfs', 'devtmpfs'];
+
 const DIGEST_LENGTH = 12;
 
 /** @throws any error of the file system. */
@@ -33,7 +36,7 @@ export function viewOf(directory: string): OwnView {
     mount: digestOf(`${kernel} ${dev}`),
     folder: digestOf(String(ino)),
     pids: digestOf(`${kernel} ${container}`),
-    isDirect: ignoringErrors(() => isDirect(directory)) ?? false,
+    isDirect: ignoringErrors(() => isDirect(directory, dev)) ?? false,
     refusesWhenBusy,
   };
 }
@@ -52,13 +55,26 @@ export function existsNow(path: string, view: OwnView): boolean {
   return fs.existsSync(path);
 }
 
-function isDirect(directory: string): boolean {
+function isDirect(directory: string, device: bigint): boolean {
   const { isLinux, hasSocketFiles } = system();
   // On Windows, the real path of a share or of a folder of WSL is a UNC path.
   if (!hasSocketFiles) return !fs.realpathSync.native(directory).startsWith('\\\\');
   const found = fs.statfsSync(directory).type;
   // The numbers of macOS are not fixed, but its root is on a local disk.
-  return isLinux ? Object.values(DIRECT_TYPES).includes(found) : found === fs.statfsSync('/').type;
+  if (!isLinux) return found === fs.statfsSync('/').type;
+  return Object.values(DIRECT_TYPES).includes(found) && !hasBorrowedType(device);
+}
+
+/** Returns true for a mount like 9p, which reports the `f_type` of its server (`v9fs_statfs`). */
+function hasBorrowedType(device: bigint): boolean {
+  // These are the bits of makedev(3). Only a mount without a disk has the major number 0.
+  const major = (device >> 8n) & 0xfffn;
+  const minor = (device & 0xffn) | ((device >> 20n) << 8n);
+  if (major !== 0n) return false;
+  const mounts = ignoringErrors(() => fs.readFileSync('/proc/self/mountinfo', 'utf8')) ?? '';
+  // A subvolume of Btrfs has a device that no line names.
+  const name = new RegExp(`^\\d+ \\d+ 0:${minor} .*? - (\\S+)`, 'm').exec(mounts)?.[1];
+  return name !== undefined && !DIRECT_NAMES.includes(name);
 }
 
 function digestOf(text: string): string {

@@ -1,6 +1,6 @@
-/** `npm run generate` rewrites the committed bundles of the dashboard's page and of the viewer. */
+/** `npm run generate` rewrites the committed bundles. */
 import { writeFileSync } from 'node:fs';
-import { generatedModules } from './browser-bundles.ts';
+import { generatedModules } from './generated-modules.ts';
 
 for (const { path, text } of await generatedModules()) {
   writeFileSync(path, text);

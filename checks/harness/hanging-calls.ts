@@ -1,6 +1,6 @@
 /**
- * Runs programs whose calls of the file system can be made to hang. Such a call opens a named pipe
- * first, so it hangs in the kernel, where Node cannot interrupt it.
+ * Runs programs whose calls of the file system can be made to hang or to fail. A call hangs by
+ * opening a named pipe, and so in the kernel, where Node cannot interrupt it.
  */
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -26,6 +26,7 @@ for (const name of ['read', 'write', 'fdatasync', 'fsync']) {
   fs[name + 'Sync'] = (...args) => {
     const pipe = __dirname + '/' + (name === 'fdatasync' && isSnapshot(args[0]) ? 'snapshot' : name);
     if (fs.existsSync(pipe)) for (const [path, flags] of [[pipe + '.hit', 'w'], [pipe, 'r']]) fs.closeSync(fs.openSync(path, flags));
+    if (fs.existsSync(pipe + '.fails')) throw Object.assign(new Error('EIO: i/o error, ' + name), { code: 'EIO', syscall: name });
     return real(...args);
   };
 }
@@ -75,6 +76,10 @@ export class HangingCalls implements AsyncDisposable {
 
   hang(call: HangingCall): void {
     execFileSync('mkfifo', [join(this.#folder, call)]);
+  }
+
+  fail(call: HangingCall): void {
+    writeFileSync(join(this.#folder, `${call}.fails`), '');
   }
 
   /** Waits until a call hangs. */

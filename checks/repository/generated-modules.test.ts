@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { generatedModules } from '../../scripts/browser-bundles.ts';
+import { generatedModules } from '../../scripts/generated-modules.ts';
 
 test('the committed bundles match their sources', async () => {
   const stale = (await generatedModules()).filter(({ path, text }) => readFileSync(path, 'utf8') !== text).map(({ path }) => path);

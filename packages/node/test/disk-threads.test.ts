@@ -1,5 +1,6 @@
-/** Servers in a service whose thread pool is full, or whose disk hangs. */
+/** Servers in a service whose thread pool is full, or whose disk hangs or fails. */
 
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -43,9 +44,23 @@ test.runIf(IS_POSIX).each(KINDS)('%s starts, writes and closes while the thread 
   expect([hasSnapshot(storeOf(disk, kind)), await isLocked(storeOf(disk, kind))]).toEqual([true, false]);
 });
 
-test('within a worker, a file stays open when the thread that has opened it is idle', async () => {
-  const worker = new Worker(await bundle(new URL('support/idle-disk-thread.ts', import.meta.url), { folder }), { execArgv: [] });
+test.runIf(IS_POSIX)('within a worker, a disk thread ends only when it has closed its files, and closes no other', async () => {
+  const pipe = join(folder, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  const worker = new Worker(await bundle(new URL('support/idle-disk-thread.ts', import.meta.url), { folder }), {
+    execArgv: [],
+    workerData: pipe,
+  });
   expect(await once(worker, 'message')).toEqual([true]);
+});
+
+test.each(KINDS)('%s acknowledges no write whose flush has failed', async (kind) => {
+  await using disk = new HangingCalls();
+  const patient = await service(disk, kind, 'start', 'write');
+  disk.fail('fdatasync');
+  await obey(patient, 'tryWrite');
+  expect((await patient.says(/the write is (\w+)/))[1]).toBe('refused');
+  await patient.says(/EIO/);
 });
 
 test.runIf(IS_POSIX)('a guest takes over while its thread pool is full', async () => {
@@ -93,6 +108,7 @@ test.runIf(IS_POSIX).concurrent.for(['join', 'joinEnsemble'])(
     await obey(patient, 'beginWrite');
     await disk.hit('fdatasync');
     patient.child.kill('SIGTERM');
+    await patient.says(/kills itself, because its disk/);
     expect(await patient.ended).toBe('SIGKILL');
   },
 );

@@ -3,8 +3,13 @@
  * shared by the whole process, so a service that fills it would stop its server.
  *
  * A thread costs about 10 MB. So another starts only if a call has to wait, and idle ones end.
+ *
+ * A worker may *track* its files: at its end, Node closes each descriptor that it has opened and
+ * has not closed itself, even if that number belongs to another file by then. A disk thread within
+ * such a worker inherits that: https://nodejs.org/api/worker_threads.html#new-workerfilename-options
  */
-import { realClock, type Timer } from '@quorate/ports';
+import { isMainThread } from 'node:worker_threads';
+import { nextTick, realClock, type Timer } from '@quorate/ports/internal';
 import { DiskThread, type Job } from './disk-thread.js';
 import { type Callback, type CallName, callInPool, type FileCall, type FileResults } from './file-call.js';
 
@@ -21,6 +26,9 @@ export class DiskThreads {
   /** The oldest first. Calls go to the first free one, so that the others become idle. */
   #threads: readonly DiskThread[] = [];
   readonly #waiting: Job[] = [];
+  /** The thread that must close each descriptor, and must not end before that. */
+  readonly #openers = new Map<unknown, DiskThread>();
+  #mayTrackFiles = !isMainThread;
   #timer: Timer | undefined;
   #keepers = 0;
   /** True if the runtime's pool makes all calls. The threads rely on how Node shares open files. */
@@ -31,8 +39,14 @@ export class DiskThreads {
     return this.#threads.some((thread) => thread.isInCall);
   }
 
+  /** Lets any thread close any file. This worker must not track its files. */
+  shareFiles(): void {
+    this.#mayTrackFiles = false;
+  }
+
   /** Makes a call. Calls back before it returns only if the call has ended within `waitMs`. */
   run<Name extends CallName>(call: FileCall<Name>, done: Callback<FileResults[Name]>, waitMs = 0): void {
+    if (call.name === 'close' && this.#openers.has(call.args[0])) return this.#closeInOpener({ call, done });
     if (this.#usesPool) return callInPool(call, done);
     for (const thread of this.#threads) if (thread.isFree) return thread.run({ call, done }, waitMs);
     this.#waiting.push({ call, done });
@@ -45,6 +59,15 @@ export class DiskThreads {
     this.#keepers++;
     if (this.#threads.length === 0) this.#grow();
     return () => void this.#keepers--;
+  }
+
+  #closeInOpener(job: Job): void {
+    const [descriptor] = job.call.args;
+    const opener = this.#threads.find((thread) => thread === this.#openers.get(descriptor));
+    this.#openers.delete(descriptor);
+    // A thread that has died has closed its files.
+    if (opener === undefined) nextTick(job.done, null);
+    else opener.enqueue(job);
   }
 
   #watchWaiting(ms: number): void {
@@ -63,6 +86,9 @@ export class DiskThreads {
     try {
       const started = new DiskThread({
         onFree: () => this.#dispatch(),
+        onOpened: (thread, descriptor) => {
+          if (this.#mayTrackFiles) this.#openers.set(descriptor, thread);
+        },
         onIdle: (thread) => this.#onIdle(thread),
         onFailure: (thread, error) => this.#onFailure(thread, error),
       });
@@ -78,7 +104,8 @@ export class DiskThreads {
   }
 
   #onIdle(thread: DiskThread): void {
-    if (!thread.mayEnd || (this.#keepers > 0 && thread === this.#threads[0])) return;
+    if (!thread.isFree || [...this.#openers.values()].includes(thread)) return;
+    if (this.#keepers > 0 && thread === this.#threads[0]) return;
     this.#threads = this.#threads.filter((other) => other !== thread);
     thread.end();
   }

@@ -1,6 +1,5 @@
 /** A call of the file system as a value, so that any thread can make it. */
 import * as fs from 'node:fs';
-import { assert } from '@quorate/protocol';
 
 /** The functions of `node:fs` that may be called, and their results. */
 export interface FileResults {
@@ -45,9 +44,10 @@ export type Callback<T> = (error: CallError | null, result?: T) => void;
 
 /** Makes a call in this thread, and returns its result. @throws CallError */
 export function callHere<Name extends CallName>(call: FileCall<Name>): FileResults[Name] {
-  assert(call.flushes !== true, 'only another thread flushes ahead');
   checkSamples(call);
-  return Reflect.apply(fs[`${call.name}Sync`], undefined, argumentsOf(call));
+  const result = Reflect.apply(fs[`${call.name}Sync`], undefined, argumentsOf(call));
+  if (call.flushes === true) fs.fdatasyncSync(call.args[0] as number);
+  return result;
 }
 
 /** Makes a call in the thread pool of the runtime. */

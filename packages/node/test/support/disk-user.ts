@@ -16,7 +16,7 @@ interface User {
 
 const [kind = '', dataDir = '', port] = process.argv.slice(2);
 const listen = `127.0.0.1:${port}`;
-const print = (_: object, message: string): void => console.log(message);
+const print = ({ err }: { err?: Error }, message: string): void => console.log(message, err?.message ?? '');
 const logger = { info() {}, warn: print, error: print };
 const join = { name: 'shop', dataDir, listen, members: [listen], founders: 1, leaveTimeoutMs: 500, logger };
 
@@ -54,6 +54,12 @@ const commands: Readonly<Record<string, () => unknown>> = {
   async writeMuch() {
     for (let n = 0; n < 120; n++) await user.write('x'.repeat(n % 2 === 0 ? 10 : 400_000));
   },
+  write: () => user.write('x'),
+  tryWrite: () =>
+    user.write('x').then(
+      () => console.log('the write is acknowledged'),
+      () => console.log('the write is refused'),
+    ),
   beginWrite: () => void user.write('x').catch(() => {}),
   close: () => user.close(),
 };

@@ -1,14 +1,34 @@
-/** A worker whose disk thread opens a file, and becomes idle. It posts whether the file is open. */
+/**
+ * A worker that closes a file while the disk thread that has opened it waits for a named pipe.
+ * Then it ends that thread. It fails if a file is closed behind its back.
+ */
 import { once } from 'node:events';
-import { fstatSync } from 'node:fs';
-import { parentPort, type Worker } from 'node:worker_threads';
+import { closeSync, fstatSync, openSync, writeFileSync } from 'node:fs';
+import { parentPort, type Worker, workerData } from 'node:worker_threads';
 import { DiskThreads } from '../../src/store/disk-threads.js';
+import type { CallName } from '../../src/store/file-call.js';
+
+const pipe: string = workerData;
+const threads = new DiskThreads();
+const call = (name: CallName, ...args: unknown[]): Promise<unknown> =>
+  new Promise((resolve, reject) => threads.run({ name, args }, (error, result) => (error ? reject(error) : resolve(result))));
 
 const started = once(process, 'worker');
-const descriptor = await new Promise((resolve) =>
-  new DiskThreads().run({ name: 'open', args: [process.execPath, 'r'] }, (_, opened) => resolve(opened)),
-);
-const [thread] = (await started) as [Worker];
-thread.emit('message', 'idle');
-// An ending thread keeps this worker alive until it has closed its files.
-process.once('beforeExit', () => parentPort?.postMessage(fstatSync(descriptor as number).isFile()));
+const descriptor = await call('open', process.execPath, 'r');
+const [opener] = (await started) as [Worker];
+const ended = once(opener, 'exit');
+opener.emit('message', 'idle');
+
+const reading = call('readFile', pipe, 'utf8');
+// A second thread starts for this call, and is then free for the close.
+await call('fstat', descriptor);
+const closing = call('close', descriptor);
+writeFileSync(pipe, '');
+await Promise.all([reading, closing]);
+
+// One of these files gets the number of the closed one.
+const others = Array.from({ length: 20 }, () => openSync(process.execPath, 'r'));
+opener.emit('message', 'idle');
+await ended;
+parentPort?.postMessage(others.every((other) => fstatSync(other).isFile()));
+for (const other of others) closeSync(other);

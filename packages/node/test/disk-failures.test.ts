@@ -1,0 +1,144 @@
+/** Calls that fail in the real disk threads, or in Node's pool. */
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import type { Worker } from 'node:worker_threads';
+import type { DiskFile } from '@quorate/ports';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { IS_LINUX } from '../../../checks/harness/system.ts';
+import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
+import { type Callback, type CallName, callInPool, type FileCall } from '../src/store/file-call.js';
+import { FileDisk } from '../src/store/file-disk.js';
+
+const threads = new DiskThreads();
+let directory: string;
+
+beforeEach(() => {
+  directory = fs.mkdtempSync(join(tmpdir(), 'quorate-failures-'));
+  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+});
+afterEach(() => void vi.restoreAllMocks());
+
+const answer = (begin: (done: (result?: unknown) => void) => void): Promise<unknown> => new Promise(begin);
+
+function open(path = join(directory, 'file')): number {
+  const descriptor = fs.openSync(path, 'w+');
+  onTestFinished(() => fs.closeSync(descriptor));
+  return descriptor;
+}
+
+describe.each<[string, (call: FileCall, done: Callback<unknown>) => void]>([
+  ['a thread', (call, done) => threads.run(call, done)],
+  ['a thread for which the caller blocks', (call, done) => threads.run(call, done, 10_000)],
+  ['the pool', callInPool],
+])('%s', (_, run) => {
+  const outcome = (call: FileCall): Promise<unknown> => answer((done) => run(call, (error, result) => done(error ?? result)));
+
+  // Linux takes writes to /dev/null, and refuses to flush it.
+  test.runIf(IS_LINUX)('reports the error of each kind of flush', async () => {
+    const descriptor = open('/dev/null');
+    const write = { name: 'write', args: [descriptor, 0], bytes: Uint8Array.of(1) } as const;
+    expect(await outcome(write)).toBe(1);
+    expect(await outcome({ ...write, flushes: true })).toMatchObject({ code: 'EINVAL', syscall: 'fdatasync' });
+    for (const name of ['fdatasync', 'fsync'] as const)
+      expect(await outcome({ name, args: [descriptor] })).toMatchObject({ code: 'EINVAL' });
+  });
+
+  test.runIf(IS_LINUX)('reports the error of a write that was to be flushed', async () => {
+    const call = { name: 'write', args: [open('/dev/full'), 0], bytes: Uint8Array.of(1), flushes: true } as const;
+    expect(await outcome(call)).toMatchObject({ code: 'ENOSPC', syscall: 'write' });
+  });
+
+  test('writes nothing if a file lacks its sample', async () => {
+    const descriptor = open();
+    const call = { name: 'write', args: [descriptor, 0], bytes: Uint8Array.of(1), samples: [[descriptor, 0, '00']] } as const;
+    expect([await outcome(call), fs.fstatSync(descriptor).size]).toMatchObject([{ missing: 0 }, 0]);
+  });
+});
+
+test('the call of a thread that dies fails', async () => {
+  vi.spyOn(process, 'emitWarning').mockReturnValue();
+  const [own, call] = [new DiskThreads(), { name: 'fsync', args: [open()] } as const];
+  const [worker] = await Promise.all([new Promise<Worker>((done) => process.once('worker', done)), answer((done) => own.run(call, done))]);
+  const [onError] = worker.listeners('error');
+  await worker.terminate();
+  const [done, cause] = [vi.fn(), new Error('out of memory')];
+  own.run(call, done);
+  onError?.(cause);
+  expect(done.mock.calls).toEqual([[cause]]);
+});
+
+describe('a FileDisk', () => {
+  function newDisk(): FileDisk {
+    const disk = FileDisk.open(directory);
+    onTestFinished(() => {
+      disk.close();
+      return disk.released;
+    });
+    return disk;
+  }
+
+  /** Returns a file whose next write, at the offset 1, is flushed ahead. */
+  async function newLog(): Promise<{ disk: FileDisk; file: DiskFile }> {
+    const disk = newDisk();
+    await answer((done) => disk.lock(done));
+    const file = (await answer((done) => disk.create('log', done))) as DiskFile;
+    await answer((done) => file.write(0, Uint8Array.of(1), () => file.flush(done)));
+    return { disk, file };
+  }
+
+  /** Gives the calls with a name a descriptor that is not open. */
+  function breakCalls(name: CallName): void {
+    vi.spyOn(diskThreads, 'run').mockImplementation((call, done) =>
+      threads.run(call.name === name ? { ...call, args: [2 ** 30] } : call, done),
+    );
+  }
+
+  test('flushes its parents before it gets data, and fails if they do', async () => {
+    breakCalls('fsync');
+    expect(await answer((done) => newDisk().lock(done))).toMatchObject({ code: 'IO' });
+    expect(vi.mocked(diskThreads.run).mock.calls[0]?.[0].args).toContain(dirname(directory));
+  });
+
+  test('reports a failed flush of a file or of the directory', async () => {
+    const { disk, file } = await newLog();
+    breakCalls('fdatasync');
+    expect(await answer((done) => file.flush(done))).toMatchObject({ code: 'IO' });
+    breakCalls('fsync');
+    expect(await answer((done) => disk.flushDirectory(done))).toMatchObject({ code: 'IO' });
+  });
+
+  test('writes and flushes every part of an append that takes several trips', async () => {
+    const { file } = await newLog();
+    const [run, bytes] = [vi.spyOn(diskThreads, 'run'), Buffer.alloc(2_500_000, 'pattern')];
+    await answer((done) => file.write(1, bytes, () => file.flush(done)));
+    expect(run.mock.calls.map(([{ flushes }]) => flushes)).toEqual([true, true, true]);
+    expect(bytes.equals((await answer((done) => file.read(1, bytes.length, done))) as Uint8Array)).toBe(true);
+  });
+
+  test.each(['a flush ahead', 'a flush', 'a flush of the directory'])('fails %s that ends after the loss of its lock', async (kind) => {
+    const { disk, file } = await newLog();
+    // No look at the lock grows old, so only the flush's own look can find the loss.
+    for (const clock of [performance, Date]) vi.spyOn(clock, 'now').mockReturnValue(0);
+    const result = await answer((done) =>
+      file.write(kind === 'a flush ahead' ? 1 : 5, Uint8Array.of(1), () => {
+        fs.unlinkSync(join(directory, 'lock-1'));
+        if (kind.endsWith('directory')) disk.flushDirectory(done);
+        else file.flush(done);
+      }),
+    );
+    expect(String(result)).toContain('was deleted');
+  });
+
+  test('keeps its lock until a call has ended, and does not report that call after the close', async () => {
+    const { disk, file } = await newLog();
+    const [run, done] = [vi.spyOn(diskThreads, 'run'), vi.fn()];
+    run.mockImplementationOnce(() => {});
+    file.write(1, Uint8Array.of(1), done);
+    disk.close();
+    const isHeld = fs.existsSync(join(directory, 'lock-1'));
+    run.mock.calls[0]?.[1](null, 1);
+    await disk.released;
+    expect([isHeld, done.mock.calls]).toEqual([true, []]);
+  });
+});

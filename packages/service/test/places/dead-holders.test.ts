@@ -71,7 +71,7 @@ test('the lock of a killed host passes on, and the lock of its guest stays', asy
     expect((await guest.locks.query({ name: 'b' })).held).toHaveLength(1);
   });
   // The next host must not take the guest for silent.
-  expect(JSON.parse(readFileSync(join(directory, 'local/silent.json'), 'utf8')).silences).toHaveLength(1);
+  expect(JSON.parse(readFileSync(join(directory, 'local/silent.json.new'), 'utf8')).silences).toHaveLength(1);
 });
 
 test('the first script after a kill finds the lock free, and leaves no sign behind', async () => {
@@ -125,10 +125,10 @@ test.runIf(IS_POSIX).each<[string, (path: string) => void]>([
 
 test('a record that cannot be replaced keeps clients out, until it is removed', async () => {
   const [directory, log] = [newDirectory(), [] as string[]];
-  const record = join(directory, 'local/silent.json');
+  const record = join(directory, 'local/silent.json.new');
   mkdirSync(record, { recursive: true });
   const opening = open(directory, log);
-  await until('the log names the file', () => log.some((line) => line.includes('until you remove silent.json')));
+  await until('the log names the file', () => log.some((line) => line.includes('until you remove silent.json.new')));
   rmSync(record, { recursive: true });
   expect(await isFree(await opening)).toBe(true);
 });

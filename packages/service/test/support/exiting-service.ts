@@ -52,7 +52,7 @@ function hold(coordinator: Coordinator, name: string): Promise<void> {
 
 /** Keeps the host from learning of this process's end, so that only the exit can free a lock. */
 function removeNotes(folder: string): void {
-  for (const name of readdirSync(folder)) if (name.endsWith('.json')) rmSync(join(folder, name), { force: true });
+  for (const name of readdirSync(folder)) if (name.endsWith('.json.new')) rmSync(join(folder, name), { force: true });
 }
 
 async function run({ wheres, ending, options, showsLife }: Plan): Promise<void> {

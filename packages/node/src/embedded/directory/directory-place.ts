@@ -5,7 +5,8 @@ import { isApacheDirectory } from '../../apache/directory.js';
 import { hasOnlyOwnFiles } from '../../store/git-ignore.js';
 import { isStoreFile } from '../../store/pinned-disk.js';
 import { system } from '../../system.js';
-import { IDENTITY_FILE, OUTDATED_STORE, STORE } from '../join/instance-files.js';
+import { OUTDATED_STORE, STORE } from '../join/instance-files.js';
+import { IDENTITY_FILE } from '../join/stored-identity.js';
 import { SOCKETS } from './socket-directory.js';
 
 /** The beginning of the name under which `quorate recover` keeps the original. */

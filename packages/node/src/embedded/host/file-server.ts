@@ -10,7 +10,8 @@ import { readStore } from '../../store/read-store.js';
 import { interruptedCommand } from '../directory/directory-place.js';
 import { damageAdvice, interruptionAdvice } from '../directory/file-advice.js';
 import { readablePart } from '../directory/readable-part.js';
-import { IDENTITY_FILE, STORE } from '../join/instance-files.js';
+import { STORE } from '../join/instance-files.js';
+import { IDENTITY_FILE } from '../join/stored-identity.js';
 
 /** Sessions expire at a tick, so a short one frees the locks of a frozen process on time. */
 const TICK_TIME_MS = 50;

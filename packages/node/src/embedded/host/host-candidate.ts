@@ -128,7 +128,8 @@ export class HostCandidate {
     const report = (): void => {
       const isServing = end !== undefined;
       const outlook = this.#member?.outlook;
-      const status = { isServing, problem: outlook?.problem ?? (isServing ? undefined : STARTING), report: outlook?.report };
+      const problem = outlook?.problem ?? (isServing ? undefined : STARTING);
+      const status = { isServing, problem, report: outlook?.report, readsNewNotes: true };
       // Without news, the host reports when a resting server wakes. A guest of 0.3.0 waits 2 s.
       const calmMs = REST_MS - ((performance.now() + PROBLEM_INTERVAL_MS) % REST_MS) + PROBLEM_INTERVAL_MS;
       clearTimeout(timer);

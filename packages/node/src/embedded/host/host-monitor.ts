@@ -16,6 +16,8 @@ export interface HostStatus {
   readonly problem: string | undefined;
   /** The view of a member that has a problem. Its server may take no client. */
   readonly report?: ServerReport | undefined;
+  /** True if the host knows both names of the note of a liveness socket. */
+  readonly readsNewNotes?: boolean | undefined;
 }
 
 export const STARTING = 'the server is starting';

@@ -12,8 +12,8 @@ const ASK_EVERY_MS = 1_000;
 /** The time after which a host counts as stopped. It reports to each new connection at once. */
 const SILENT_MS = 2_000;
 
-/** The fields of a host's report that matter here. */
-const STATUS = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})) };
+/** The fields of a host's report that make its status. */
+const STATUS = { isServing: isBoolean, problem: optional(isString), report: optional(recordOf({})), readsNewNotes: optional(isBoolean) };
 
 export interface FollowedOutlook extends Disposable {
   current(): Outlook;

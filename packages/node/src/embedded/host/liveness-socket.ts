@@ -5,21 +5,28 @@
  * A note beside it says which file it is, because a copy of a socket looks like a dead one. So does
  * a socket on the other side of a mount.
  */
-import { readdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
+import { constants, copyFileSync, readdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import type { ProbeEnd } from '@quorate/server/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
 import { connectLocal, listenLocal } from '../../net/local/local-socket.js';
 import { viewOf } from '../../store/lock/own-view.js';
 import { fileIdOf, isSameFile, processExists, system } from '../../system.js';
-import { SocketDirectory } from '../directory/socket-directory.js';
+import { SOCKETS, SocketDirectory } from '../directory/socket-directory.js';
 import { isCount, isString, optional, parsed } from '../join/core/shape.js';
 
 const FORMAT = 1;
 
+/**
+ * The endings of a note's name. Releases up to 0.5.0 read only the old one, at which nodemon
+ * restarts a service. Any ending but these two would make them withdraw their `.gitignore`.
+ */
+const ENDING = { new: '.json.new', old: '.json' };
+
 /** The name of a socket or of its note. The first group is the name of the socket. */
-const NAME = /^(s[0-9a-z]{11})(?:\.json)?$/;
+const NAME = /^(s[0-9a-z]{11})(?:\.json(?:\.new)?)?$/;
 
 interface SocketNote {
   readonly format: typeof FORMAT;
@@ -51,19 +58,25 @@ export async function openLivenessSocket(directory: string, session: bigint): Pr
     throw error;
   });
   const withdraw = (): void => {
-    removeQuietly(`${path}.json`);
+    for (const ending of Object.values(ENDING)) removeQuietly(path + ending);
     void own.close();
     for (const socket of probes) socket.destroy();
     sockets.close();
   };
   try {
     const note: SocketNote = { format: FORMAT, pid: process.pid, file: fileIdOf(path), mount: mountOf(sockets) };
-    writeFileSync(`${path}.json`, JSON.stringify(note));
+    writeFileSync(path + ENDING.new, JSON.stringify(note));
   } catch (error) {
     withdraw();
     throw error;
   }
   return withdraw;
+}
+
+/** Gives the note of a session its old name too, if there is a note. */
+export function copyNoteForOldHosts(directory: string, session: bigint): void {
+  const path = join(directory, SOCKETS, nameOf(session));
+  ignoringErrors(() => copyFileSync(path + ENDING.new, path + ENDING.old, constants.COPYFILE_EXCL));
 }
 
 /** One connection to the socket of a session. It lasts as long as the holder lets it. */
@@ -74,10 +87,12 @@ export class LivenessProbe {
   /** Resolves when the connection stands, or after `ended`. */
   readonly answered: Promise<unknown>;
   readonly #socket: Duplex | undefined;
+  #holder: 'old' | 'new' | undefined;
 
   constructor(sockets: SocketDirectory, session: bigint) {
     const path = sockets.pathOf(nameOf(session));
-    const note = ignoringErrors(() => parsed<SocketNote>(readFileSync(`${path}.json`, 'utf8'), NOTE));
+    const newNote = readNote(path + ENDING.new);
+    const note = newNote ?? readNote(path + ENDING.old);
     if (note === undefined) {
       this.answered = this.ended = Promise.resolve({ wasRefused: false, isOriginal: false, mayBeBusy: false });
       return;
@@ -87,6 +102,9 @@ export class LivenessProbe {
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
       wasRefused = code === 'ECONNREFUSED';
     });
+    socket.on('connect', () => {
+      this.#holder = newNote === undefined ? 'old' : 'new';
+    });
     this.pid = note.pid;
     this.#socket = socket;
     this.ended = new Promise((resolve) => socket.on('close', resolve)).then(() => ({
@@ -95,6 +113,11 @@ export class LivenessProbe {
       mayBeBusy: system().refusesWhenBusy && processExists(note.pid),
     }));
     this.answered = Promise.race([this.ended, new Promise((resolve) => socket.on('connect', resolve))]);
+  }
+
+  /** The ending that the holder has given its note; undefined until it has proved to be alive. */
+  get holder(): 'old' | 'new' | undefined {
+    return this.#holder;
   }
 
   cancel(): void {
@@ -109,6 +132,10 @@ export function removeLivenessSockets(sockets: SocketDirectory, open: Iterable<b
     const socket = NAME.exec(name)?.[1];
     if (socket !== undefined && !kept.has(socket)) removeQuietly(sockets.pathOf(name));
   }
+}
+
+function readNote(path: string): SocketNote | undefined {
+  return ignoringErrors(() => parsed<SocketNote>(readFileSync(path, 'utf8'), NOTE));
 }
 
 /** A socket's name may have 12 bytes. The first byte of an id is the same for all sessions. */

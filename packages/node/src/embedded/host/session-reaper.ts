@@ -5,7 +5,7 @@ import type { Server } from '@quorate/server';
 import { type MachineTime, RollCall, type SilenceRecord } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
 import { SocketDirectory } from '../directory/socket-directory.js';
-import { LivenessProbe, removeLivenessSockets } from './liveness-socket.js';
+import { copyNoteForOldHosts, LivenessProbe, removeLivenessSockets } from './liveness-socket.js';
 import { readSilences, storeSilences } from './silent-sessions.js';
 
 /** The time between two looks at the sessions, until they are settled. */
@@ -14,10 +14,12 @@ const LOOK_MS = 50;
 /** The time between two removals of the files of ended sessions. Each comes with a look. */
 const TIDY_MS = 5_000;
 
-const SILENCE_FILE = 'silent.json';
+/** The name ends like that of the note of a liveness socket, for the same reasons. */
+const SILENCE_FILE = 'silent.json.new';
 
 export class SessionReaper implements Disposable {
   readonly #server: Server;
+  readonly #directory: string;
   readonly #log: Logger;
   readonly #sockets: SocketDirectory;
   readonly #rollCall: RollCall;
@@ -34,6 +36,7 @@ export class SessionReaper implements Disposable {
   /** @param server a server that is ready, and has answered nobody. */
   constructor(server: Server, directory: string, log: Logger) {
     this.#server = server;
+    this.#directory = directory;
     this.#log = log;
     this.#sockets = new SocketDirectory(directory);
     const inherited = readSilences(this.#sockets.pathOf(SILENCE_FILE));
@@ -99,12 +102,19 @@ export class SessionReaper implements Disposable {
   #probe(session: bigint): void {
     const probe = new LivenessProbe(this.#sockets, session);
     this.#probes.set(session, probe);
+    void probe.answered.then(() => probe.holder !== undefined && this.#prepareForOldHost());
     void probe.ended.then((end) => {
       if (this.#isDisposed) return;
       this.#rollCall.probeEnded(session, end);
       this.#perform();
       if (this.#probes.get(session) === probe) this.#probes.delete(session);
     });
+  }
+
+  /** Lets a process of 0.4.0 or 0.5.0 read every note, because it may be the next host. */
+  #prepareForOldHost(): void {
+    if (![...this.#probes.values()].some(({ holder }) => holder === 'old')) return;
+    for (const [session, { holder }] of this.#probes) if (holder === 'new') copyNoteForOldHosts(this.#directory, session);
   }
 
   #expire(session: bigint, reason: 'gone' | 'silent'): void {

@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseIdentity } from './core/identity.js';
-import { IDENTITY_FILE, OUTDATED_STORE } from './instance-files.js';
+import { OUTDATED_STORE } from './instance-files.js';
+import { IDENTITY_FILE } from './stored-identity.js';
 
 /** An instance of `joinEnsemble`, as its directory describes it. */
 export interface ExaminedInstance {

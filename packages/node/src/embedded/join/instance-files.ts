@@ -12,9 +12,9 @@ import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory, sync } from '../../store/locked-directory.js';
 import { completed, fillStore, recovered, withStore } from '../../store/store-calls.js';
 import { system } from '../../system.js';
-import { type Identity, parseIdentity, randomId } from './core/identity.js';
+import { type Identity, randomId } from './core/identity.js';
+import { changeFor, IDENTITY_FILE, identityIn, TERMS_FILE } from './stored-identity.js';
 
-export const IDENTITY_FILE = 'instance.json';
 export const STORE = 'store';
 export const OUTDATED_STORE = 'outdated-store-';
 const BACKUP = 'backup';
@@ -27,8 +27,8 @@ export class InstanceFiles {
   readonly #directory: LockedDirectory;
   readonly #calls = new DiskCalls('never');
   #identity: Identity;
-  /** The text of the identity's file, as this process has read or written it. */
-  #stored: string | undefined;
+  /** The texts of the identity's files, as this process has read or written them. */
+  readonly #stored = new Map<string, string>();
 
   private constructor(directory: LockedDirectory, name: string) {
     this.#directory = directory;
@@ -59,14 +59,18 @@ export class InstanceFiles {
   }
 
   async saveIdentity(identity: Identity): Promise<void> {
-    const text = `${JSON.stringify(identity, undefined, 2)}\n`;
+    const { name, text } = changeFor(identity, this.#stored);
     await this.#change(async (directory) => {
-      const path = join(directory, IDENTITY_FILE);
+      const path = join(directory, name);
       await this.#writeFile(`${path}.new`, [Buffer.from(text)], 0o666);
       await this.#move(`${path}.new`, path);
     });
-    this.#stored = text;
+    this.#stored.set(name, text);
     this.#identity = identity;
+    if (name === TERMS_FILE || !this.#stored.has(TERMS_FILE)) return;
+    // These terms would count again if the identity returned to its former text.
+    await this.#change((directory) => this.#remove(join(directory, TERMS_FILE)));
+    this.#stored.delete(TERMS_FILE);
   }
 
   deleteStore(): Promise<void> {
@@ -106,12 +110,12 @@ export class InstanceFiles {
 
   /** @throws DiskError if somebody has replaced the directory or its identity. */
   async check(): Promise<void> {
-    const path = join(this.#directory.path, IDENTITY_FILE);
-    const found = await this.#calls
-      .promise('readFile', [path, 'utf8'])
-      .catch((error) => (error.code === 'ENOENT' ? undefined : this.#stored));
-    const loss = this.#directory.loss() ?? (found === this.#stored ? undefined : tampered(`${path} was removed or overwritten`));
-    if (loss !== undefined) throw loss;
+    for (const name of [IDENTITY_FILE, TERMS_FILE]) {
+      const [path, stored] = [join(this.#directory.path, name), this.#stored.get(name)];
+      const found = await this.#calls.promise('readFile', [path, 'utf8']).catch((error) => (error.code === 'ENOENT' ? undefined : stored));
+      const loss = this.#directory.loss() ?? (found === stored ? undefined : tampered(`${path} was removed or overwritten`));
+      if (loss !== undefined) throw loss;
+    }
   }
 
   close(): Promise<void> {
@@ -153,13 +157,14 @@ export class InstanceFiles {
     const { path } = this.#directory;
     const refusal = (fault: string): TypeError => new TypeError(`dataDir ${path} ${fault}: give this instance an empty directory`);
     const names = await this.#calls.promise('readdir', [path]);
+    for (const name of [IDENTITY_FILE, TERMS_FILE])
+      if (names.includes(name)) this.#stored.set(name, await this.#calls.promise('readFile', [join(path, name), 'utf8']));
     if (!names.includes(IDENTITY_FILE)) {
       if (names.some((name) => DATA.test(name))) throw refusal(`has a server's data, but no ${IDENTITY_FILE}`);
       await this.#directory.syncParents();
       return this.saveIdentity(this.#identity);
     }
-    this.#stored = await this.#calls.promise('readFile', [join(path, IDENTITY_FILE), 'utf8']);
-    const stored = parseIdentity(this.#stored);
+    const stored = identityIn(this.#stored);
     if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
     if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);
     this.#identity = stored;

@@ -2,6 +2,7 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
 import type { Logger } from '../../logging/logger.js';
+import { diskThreads } from '../../store/disk-threads.js';
 import { hostFile } from '../host/file-host.js';
 import { HostCandidate, type HostCandidateOptions } from '../host/host-candidate.js';
 import { FILE_PURPOSE } from '../host/host-monitor.js';
@@ -21,10 +22,11 @@ const REPORT_POST_MS = 500;
 const RESOLVER_WAIT_MS = 200;
 
 const port = parentPort as MessagePort;
-const { directory, join, minFencingToken, memoryBytes, installedAt, unreadLines } = workerData as ThreadData;
+const { directory, join, minFencingToken, memoryBytes, installedAt, isChildOfMain, unreadLines } = workerData as ThreadData;
 const post = (message: FromThread): void => port.postMessage(message);
 const listen = (listener: (message: ToThread) => void): void => void port.on('message', listener);
 
+if (isChildOfMain) diskThreads.shareFiles();
 const log = forwardingLogger();
 const options = join && restored(join);
 const libraries = threadLibraries(installedAt, (lender) =>
@@ -47,11 +49,11 @@ void runUntilExit(candidate, workerData, listen).then(() => post({ type: 'closed
 function statusPoster(): HostCandidateOptions['onStatus'] {
   let last: ThreadStatus | undefined;
   let postedAtMs = 0;
-  return ({ isServing, problem, report, rank }) => {
+  return ({ isServing, problem, report, rank, readsNewNotes }) => {
     const isSpare = rank !== undefined;
     const hasNewReport = report !== undefined && performance.now() - postedAtMs >= REPORT_POST_MS;
     if (isServing === last?.isServing && problem === last.problem && isSpare === last.isSpare && !hasNewReport) return;
-    last = { isServing, problem, report, isSpare };
+    last = { isServing, problem, report, isSpare, readsNewNotes };
     postedAtMs = performance.now();
     post({ type: 'status', ...last });
   };

@@ -16,6 +16,8 @@ export interface ThreadData {
   readonly memoryBytes?: number | undefined;
   /** The path from which the thread's program loads libraries; undefined in a bundle. */
   readonly installedAt: string | undefined;
+  /** True if the main thread has started this one, which then inherits no tracking of files. */
+  readonly isChildOfMain: boolean;
   /** One shared counter: the log lines that the service's thread has not read yet. */
   readonly unreadLines: Int32Array;
   /** One shared number: the `Stage` of the thread. */

@@ -2,7 +2,7 @@
  * The service's end of the thread that runs the server, or stands by to run it. A guest of `file:`
  * has that thread only while it needs it.
  */
-import { Worker } from 'node:worker_threads';
+import { isMainThread, Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
@@ -32,10 +32,12 @@ const NAME = 'quorate';
 /** Without this option, Node parses the code twice, to find out whether it is an ES module. */
 const EXEC_ARGV = 'bun' in process.versions || 'deno' in process.versions ? [] : ['--input-type=commonjs'];
 
-export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'installedAt'> {
+export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'installedAt' | 'isChildOfMain'> {
   readonly log: ClientLogger;
   /** Asks the service's resolver for the members. */
   resolve(): Promise<readonly string[]>;
+  /** Called when `hasOldHost` becomes true. */
+  onOldHost(): void;
 }
 
 export class ServerThread {
@@ -67,6 +69,11 @@ export class ServerThread {
 
   get problem(): string | undefined {
     return this.#status.problem;
+  }
+
+  /** True while a host of 0.5.0 or earlier serves. */
+  get hasOldHost(): boolean {
+    return this.#status.isServing && this.#status.readsNewNotes !== true;
   }
 
   get outlook(): Outlook {
@@ -144,11 +151,12 @@ export class ServerThread {
       memoryBytes,
       stage,
       installedAt: librariesPath(),
+      isChildOfMain: isMainThread,
       unreadLines: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
     };
     // The service's loaders and preloaded modules must not run again in this thread.
     const env = { ...process.env, NODE_OPTIONS: '' };
-    // The threads of the disk would inherit the tracking, and close descriptors that are in use.
+    // The threads of the disk would inherit the tracking, and a close would wait for one of them.
     const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: EXEC_ARGV, trackUnmanagedFds: false });
     let cause: Error | undefined;
     worker.on('message', (message: FromThread) => this.#onMessage(message, worker, workerData));
@@ -191,7 +199,9 @@ export class ServerThread {
   }
 
   #onStatus(status: HostStatus): void {
+    const hadOldHost = this.hasOldHost;
     this.#status = status;
+    if (this.hasOldHost && !hadOldHost) this.#options.onOldHost();
     if (!status.isServing) return;
     this.#opening?.resolve();
     this.#opening = undefined;

@@ -1,4 +1,4 @@
-/** Bundles programs with the default settings of esbuild and webpack, and runs them elsewhere. */
+/** Bundles and minifies programs with esbuild and webpack, and runs them elsewhere. */
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -19,15 +19,21 @@ const esbuild =
   (format: 'cjs' | 'esm'): Bundler =>
   async (entry, out) => {
     const name = format === 'cjs' ? 'main.cjs' : 'main.mjs';
-    const { warnings } = await build({ entryPoints: [entry], bundle: true, platform: 'node', format, outfile: join(out, name) });
+    const { warnings } = await build({
+      entryPoints: [entry],
+      bundle: true,
+      minify: true,
+      platform: 'node',
+      format,
+      outfile: join(out, name),
+    });
     if (warnings.length > 0) throw new Error(`esbuild warns: ${warnings[0]?.text}`);
     return name;
   };
 
 const webpack: Bundler = async (entry, out) => {
   const compile = promisify(createRequire(entry)('webpack'));
-  // The minifier would take most of the time of this check.
-  const stats = await compile({ mode: 'production', target: 'node', entry, output: { path: out }, optimization: { minimize: false } });
+  const stats = await compile({ mode: 'production', target: 'node', entry, output: { path: out } });
   if (stats.hasErrors()) throw new Error(stats.toString('errors-only'));
   return 'main.js';
 };
@@ -61,11 +67,27 @@ export async function tryBundler(folder: string, elsewhere: string, bundlerName:
   writeFileSync(program, [...load[format], `import('./use-entries.mjs').then(({ useEntries }) => useEntries({ ${entries} }));`].join('\n'));
   const out = mkdtempSync(join(elsewhere, 'bundle-'));
   cpSync(join(root, 'packages/node/test/java-key-stores'), join(out, 'stores'), { recursive: true });
-  assert.match(await run(out, ...NODE, await bundler(program, out)), /all parts work\n$/);
+  const unbundled = "import { traceHashes } from './use-entries.mjs'; console.log(traceHashes(await import('quorate/testkit')));";
+  const hashes = await run(source, process.execPath, '--input-type=module', '--eval', unbundled);
+  assert.match(await run(out, ...NODE, await bundler(program, out)), new RegExp(`${hashes}all parts work\n$`));
+}
+
+/** Tries only the stores, because webpack takes a minute to minify every entry point. */
+export async function tryStoresInWebpack(folder: string, elsewhere: string): Promise<void> {
+  const [source, out] = [mkdtempSync(join(folder, 'program-')), mkdtempSync(join(elsewhere, 'bundle-'))];
+  cpSync(join(import.meta.dirname, 'use-entries.mjs'), join(source, 'use-entries.mjs'));
+  const lines = [
+    "import { defineMachine } from 'quorate/machine';",
+    "import { connect, startMachine, startServer } from 'quorate/node';",
+    "import { useStores } from './use-entries.mjs';",
+    "useStores({ connect, startMachine, startServer }, { defineMachine }).then(() => console.log('the stores work'));",
+  ];
+  writeFileSync(join(source, 'program.mjs'), lines.join('\n'));
+  assert.match(await run(out, process.execPath, await webpack(join(source, 'program.mjs'), out)), /the stores work/);
 }
 
 /**
- * Tries the server's thread on another engine: from the installed package, and in a bundle of Bun.
+ * Tries the server's thread and stores on another engine: installed, and in a bundle of Bun.
  *
  * @param folder a project in which `quorate` and `bun` are installed.
  * @param engine the command that runs a program.
@@ -73,8 +95,9 @@ export async function tryBundler(folder: string, elsewhere: string, bundlerName:
 export async function tryEngine(folder: string, elsewhere: string, name: string, engine: readonly string[]): Promise<void> {
   const [program, bundled] = [join(folder, name, 'main.mjs'), join(elsewhere, 'main.mjs')];
   cpSync(join(import.meta.dirname, 'use-entries.mjs'), join(folder, name, 'use-entries.mjs'));
-  const imports = ['service', 'client'].map((entry) => `import * as ${entry} from 'quorate/${entry}';`);
-  writeFileSync(program, [...imports, "import { useThread } from './use-entries.mjs';", 'await useThread(service, client);'].join('\n'));
-  await run(folder, 'npx', 'bun', 'build', '--target=node', `--outfile=${bundled}`, program);
+  const imports = ['service', 'client', 'node', 'machine'].map((entry) => `import * as ${entry} from 'quorate/${entry}';`);
+  const uses = ['await useThread(service, client);', 'await useStores(node, machine);'];
+  writeFileSync(program, [...imports, "import { useStores, useThread } from './use-entries.mjs';", ...uses].join('\n'));
+  await run(folder, 'npx', 'bun', 'build', '--target=node', '--minify', `--outfile=${bundled}`, program);
   for (const file of [program, bundled]) await run(mkdtempSync(join(elsewhere, 'run-')), ...engine, file);
 }

@@ -1,7 +1,7 @@
 /** The program in the bundles. It uses every part of Quorate that is loaded on demand. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 
 /** @param {Record<string, any>} entries the modules, by the names under which they are imported. */
@@ -10,8 +10,18 @@ export async function useEntries(entries) {
   await usePorts(entries['quorate/node']);
   useKeyStores(entries['quorate/node']);
   await useThread(entries['quorate/service'], entries['quorate/client']);
+  await useStores(entries['quorate/node'], entries['quorate/machine']);
   assert(!('require' in globalThis), 'a global require is left behind');
+  console.log(traceHashes(entries['quorate/testkit']));
   console.log('all parts work');
+}
+
+/**
+ * Sums up all that some simulated ensembles do under faults. A minifier must not change it.
+ * @param {any} testkit
+ */
+export function traceHashes({ simulate }) {
+  return [1, 2, 3].map((seed) => simulate({ seed }).traceHash).join();
 }
 
 /** @param {any} node */
@@ -44,6 +54,9 @@ export async function useThread({ openCoordinator }, { Client, websocketConnecto
     const coordinator = await openCoordinator(where);
     assert.equal(await coordinator.locks.request('a', () => 'held'), 'held');
     await new Promise((resolve) => coordinator.job('tick', '* * * * * *', resolve));
+    const sums = await coordinator.queue('sums');
+    sums.work((/** @type {{ data: number }} */ { data }) => data + 1);
+    assert.equal(await sums.run(1), 2);
     if (typeof where === 'object') {
       const text = await (await fetch(`http://127.0.0.1:${metrics.port}/metrics`)).text();
       for (const name of ['znode_count', 'fsynctime_count', 'process_cpu_seconds_total'])
@@ -54,6 +67,35 @@ export async function useThread({ openCoordinator }, { Client, websocketConnecto
       await visitor.close();
     }
     await coordinator.close();
+  }
+}
+
+/**
+ * Takes a server and a machine through snapshots and a restart. Unlike the server's thread, which
+ * is a string, their stores pass through the minifier.
+ * @param {any} node @param {any} machine
+ */
+export async function useStores({ connect, startMachine, startServer }, { defineMachine }) {
+  const add = (/** @type {string[]} */ texts, /** @type {string} */ text) => texts.push(text);
+  const list = defineMachine({ name: 'list', initial: () => [], commands: { add } });
+  // A snapshot of these texts takes several reads.
+  const [text, count] = ['x'.repeat(50_000), 60];
+  for (const before of [0, count]) {
+    const server = await startServer({ dataDir: 'server', autocreate: true, snapshotEvery: 20, client: { port: 0 } });
+    const replica = await startMachine(list, {
+      sid: 1,
+      dataDir: 'machine',
+      snapshotEvery: 20,
+      peers: { 1: `127.0.0.1:${await freePort()}` },
+    });
+    const client = await connect(server.clientAddress);
+    for (let n = before + 1; n <= before + count; n++) {
+      await client.create(`/${n}`, text);
+      assert.equal(await replica.submit('add', text), n);
+    }
+    assert.equal(String((await client.getData('/1')).data), text);
+    for (const part of [client, server, replica]) await part.close();
+    for (const store of ['server', 'machine']) assert.match(readdirSync(store).join(), /snapshot/, `the ${store} has no snapshot`);
   }
 }
 

@@ -7,15 +7,13 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { until } from '../../harness/until.ts';
 import { install } from '../../packages/project.ts';
+import { OFFLINE } from '../../packages/watchers.ts';
 import { Fleet, PATIENT_SESSIONS, type Setting } from './fleet.ts';
 import { countRuns, nextRun } from './job-runs.ts';
 import { type Journal, nowMs } from './journal.ts';
 
 const WORKERS = 4;
 const PM2_VERSION = '7.0.4';
-
-/** The settings that keep pm2 from calling its maker's servers. */
-const PM2_OFFLINE = { PM2_DISCRETE_MODE: 'true', PM2_DISABLE_VERSION_CHECK: 'true', PM2_NO_INTERACTION: 'true' };
 
 const PRIMARY = `
 const cluster = require('node:cluster');
@@ -28,7 +26,7 @@ export async function tryPm2(setting: Setting): Promise<void> {
   using fleet = new Fleet(setting);
   const { journal } = fleet;
   const folder = await install(join(fleet.folder, 'tools'), { pm2: PM2_VERSION });
-  const env = { ...fleet.environment(fleet.file), ...PATIENT_SESSIONS, ...PM2_OFFLINE, PM2_HOME: join(fleet.folder, 'pm2') };
+  const env = { ...fleet.environment(fleet.file), ...PATIENT_SESSIONS, ...OFFLINE, PM2_HOME: join(fleet.folder, 'pm2') };
   const command = join(folder, 'node_modules/.bin/pm2');
   const pm2 = (...args: string[]) => promisify(execFile)(command, args, { env });
   // The daemon is nobody's child, so it would outlive a check that is interrupted.

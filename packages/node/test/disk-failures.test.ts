@@ -1,4 +1,5 @@
 /** Calls that fail in the real disk threads, or in Node's pool. */
+import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -6,9 +7,11 @@ import type { Worker } from 'node:worker_threads';
 import type { DiskFile } from '@quorate/ports';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
+import { BlockingBudget } from '../src/store/blocking-budget.js';
+import { DiskCalls } from '../src/store/disk-calls.js';
 import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
 import { type Callback, type CallName, callInPool, type FileCall } from '../src/store/file-call.js';
-import { FileDisk } from '../src/store/file-disk.js';
+import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
 
 const threads = new DiskThreads();
 let directory: string;
@@ -68,9 +71,34 @@ test('the call of a thread that dies fails', async () => {
   expect(done.mock.calls).toEqual([[cause]]);
 });
 
+test('a thread is not ended during a call, and its end closes no file', async () => {
+  const [own, started] = [new DiskThreads(), once(process, 'worker')];
+  const opened = await answer((done) => own.run({ name: 'open', args: [process.execPath, 'r'] }, (_, descriptor) => done(descriptor)));
+  const [worker] = (await started) as [Worker];
+  const measured = answer((done) => own.run({ name: 'fstat', args: [opened] }, done));
+  worker.emit('message', 'idle');
+  expect(await measured).toBeNull();
+  worker.emit('message', 'idle');
+  await once(worker, 'exit');
+  expect(() => fs.closeSync(opened as number)).not.toThrow();
+});
+
+test('a call for which the event loop waits reports its error', async () => {
+  const call = { name: 'fdatasync', args: [2 ** 30] } as const;
+  expect(await answer((done) => new DiskCalls('briefly').call(call, done, 1))).toMatchObject({ code: 'EBADF' });
+});
+
+test('an event loop that opens its own files closes them too, however slow the disk is', async () => {
+  vi.spyOn(BlockingBudget.prototype, 'allows', 'get').mockReturnValue(false);
+  const run = vi.spyOn(diskThreads, 'run');
+  open();
+  await new DiskCalls('fully').flush(join(directory, 'file'), 'r+');
+  expect(run.mock.calls.map(([{ name }]) => name)).toEqual(['fsync']);
+});
+
 describe('a FileDisk', () => {
-  function newDisk(): FileDisk {
-    const disk = FileDisk.open(directory);
+  function newDisk(options?: FileDiskOptions): FileDisk {
+    const disk = FileDisk.open(directory, options);
     onTestFinished(() => {
       disk.close();
       return disk.released;
@@ -79,8 +107,8 @@ describe('a FileDisk', () => {
   }
 
   /** Returns a file whose next write, at the offset 1, is flushed ahead. */
-  async function newLog(): Promise<{ disk: FileDisk; file: DiskFile }> {
-    const disk = newDisk();
+  async function newLog(options?: FileDiskOptions): Promise<{ disk: FileDisk; file: DiskFile }> {
+    const disk = newDisk(options);
     await answer((done) => disk.lock(done));
     const file = (await answer((done) => disk.create('log', done))) as DiskFile;
     await answer((done) => file.write(0, Uint8Array.of(1), () => file.flush(done)));
@@ -128,6 +156,31 @@ describe('a FileDisk', () => {
       }),
     );
     expect(String(result)).toContain('was deleted');
+  });
+
+  test('looks at its lock again if only the write has blocked, and not its flush', async () => {
+    const { file } = await newLog({ ownsLoop: true });
+    for (const clock of [performance, Date]) vi.spyOn(clock, 'now').mockReturnValue(0);
+    vi.spyOn(BlockingBudget.prototype, 'allows', 'get').mockReturnValueOnce(true).mockReturnValue(false);
+    const result = await answer((done) =>
+      file.write(1, Uint8Array.of(1), () => {
+        file.flush(done);
+        fs.unlinkSync(join(directory, 'lock-1'));
+      }),
+    );
+    expect(String(result)).toContain('was deleted');
+  });
+
+  test('closes a file only after its calls, and lets go of its lock only after its files', async () => {
+    const { disk, file } = await newLog();
+    const run = vi.spyOn(diskThreads, 'run');
+    const flushed = answer((done) => file.flush(done));
+    file.close();
+    expect(run.mock.calls.map(([{ name }]) => name)).toEqual(['fdatasync']);
+    await flushed;
+    await answer((done) => disk.open('log', done));
+    disk.close();
+    expect(fs.existsSync(join(directory, 'lock-1'))).toBe(true);
   });
 
   test('keeps its lock until a call has ended, and does not report that call after the close', async () => {

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { realClock } from '@quorate/ports';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
+import { until } from '../../../checks/harness/until.ts';
 import { listenLocal } from '../src/net/local/local-socket.js';
 import { DirectoryGuard } from '../src/store/directory-guard.js';
 import { type DirectoryLock, lockDirectory } from '../src/store/directory-lock.js';
 import { DiskCalls } from '../src/store/disk-calls.js';
 import { diskThreads } from '../src/store/disk-threads.js';
-import { holderState, probe, SILENCE_MS } from '../src/store/lock/holder-state.js';
+import { answerQuestions, holderState, probe, SILENCE_MS } from '../src/store/lock/holder-state.js';
 import { LockFiles } from '../src/store/lock/lock-files.js';
 import { askedName, newName, noteName, TAKEN } from '../src/store/lock/lock-names.js';
 import { refresh, viewOf } from '../src/store/lock/own-view.js';
@@ -82,6 +83,13 @@ describe('a process that has begun to listen', () => {
     await expect(lock()).rejects.toMatchObject(LOCKED);
   });
 
+  test('leaves the lock of a later process, which may be about to listen', async () => {
+    vi.mocked(viewOf).mockReturnValue({ ...HERE, isDirect: true });
+    vi.mocked(listenLocal).mockImplementationOnce((...args) => listenLocal(...args).finally(() => create('lock-2')));
+    await lock();
+    expect(has('lock-2')).toBe(true);
+  });
+
   test('reads no file by a name that the mount has cached', async () => {
     const refreshList = vi.spyOn(LockFiles.prototype, 'refreshList');
     await lock();
@@ -101,6 +109,30 @@ describe('a holder', () => {
     expect(refresh).toHaveBeenCalledWith(`${directory}/lock-1`, HERE);
     await held.release();
     expect(has(question)).toBe(true);
+  });
+
+  test('answers no question after it has lost its socket', async () => {
+    const [question, isAt] = [newName('lock-1', 'question'), vi.fn(() => false)];
+    create(question, askedName('lock-1'));
+    onTestFinished(answerQuestions(new LockFiles(directory), 'lock-1', { isAt, close: async () => {} }));
+    await until('the holder has looked', () => isAt.mock.calls.length > 0 || !has(question));
+    expect(has(question)).toBe(true);
+  });
+
+  test('is not dead if its socket may only be busy', async () => {
+    vi.mocked(viewOf).mockReturnValue({ ...HERE, refusesWhenBusy: true });
+    create(noteName('lock-1', { ...HERE, pid: process.ppid, descriptor: 1 }));
+    expect(await holderState(new LockFiles(directory), 'lock-1')).toBe('silent');
+  });
+
+  test('does not trust a time of its directory that a further change could leave as it is', async () => {
+    const locked = await LockedDirectory.open(directory);
+    onTestFinished(() => locked.release());
+    const guard = new DirectoryGuard(locked, new WrittenFiles());
+    for (const clock of [performance, Date]) vi.spyOn(clock, 'now').mockReturnValue(0);
+    guard.checkEntries();
+    vi.spyOn(locked, 'loss').mockReturnValueOnce(new Error('lost') as never);
+    expect(guard.checkEntries()?.message).toBe('lost');
   });
 
   test.each([performance, Date])('looks past the cache of its mount once either clock has moved on (%#)', async (moving) => {
@@ -126,6 +158,7 @@ describe('a holder on another side', () => {
 
   test('gets the whole time to answer, even if somebody removes the sign of the question', async () => {
     create(noteName('lock-1', THERE));
+    fs.utimesSync(pathOf(noteName('lock-1', THERE)), 0, 0);
     vi.mocked(realClock.now).mockImplementationOnce(() => {
       remove(/asked/);
       return nowMs;

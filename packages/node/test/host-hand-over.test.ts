@@ -1,0 +1,84 @@
+/** The order in which a host lets go, so that no two processes ever run the server. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { hasHost } from '../src/embedded/directory/host-lock.js';
+import { HostCandidate } from '../src/embedded/host/host-candidate.js';
+import { FILE_PURPOSE } from '../src/embedded/host/host-monitor.js';
+import type { HostedServer } from '../src/embedded/host/hosted-server.js';
+import { leaveOnExit } from '../src/embedded/threads/exit-listener.js';
+import { newStage } from '../src/embedded/threads/exit-stage.js';
+import { silent } from '../src/logging/logger.js';
+
+const PATIENCE = { timeout: 20_000 };
+
+/** Hosts a server that notes, at the end of each close, whether the lock is still held. */
+async function host() {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-hand-over-'));
+  const [heldAtClose, failures] = [[] as boolean[], [] as string[]];
+  let [fail, isServing] = [(_: Error): void => {}, false];
+  const server: Partial<HostedServer> = {
+    ended: new Promise((resolve) => (fail = resolve)),
+    async close() {
+      await new Promise(setImmediate);
+      heldAtClose.push(await hasHost(directory));
+    },
+  };
+  const candidate = new HostCandidate({
+    directory,
+    purpose: FILE_PURPOSE,
+    log: silent,
+    start: async () => server as HostedServer,
+    onStatus: (status) => (isServing ||= status.isServing),
+    onFailure({ message }) {
+      failures.push(message);
+      candidate.close();
+    },
+  });
+  const ended = candidate.run();
+  onTestFinished(() => {
+    candidate.close();
+    return ended.then(() => rmSync(directory, { recursive: true }));
+  });
+  await expect.poll(() => isServing, PATIENCE).toBe(true);
+  return { directory, candidate, ended, fail, failures, heldAtClose };
+}
+
+test.each(['closes', 'fails'])('a host that %s keeps its lock until its server has closed', async (how) => {
+  const { directory, candidate, ended, fail, heldAtClose } = await host();
+  if (how === 'closes') candidate.close();
+  else fail(new Error('EIO'));
+  await ended;
+  expect([new Set(heldAtClose), await hasHost(directory)]).toEqual([new Set([true]), false]);
+});
+
+test.each(['lock-1', 'reports'])('a host closes its server if the socket %s is deleted', async (name) => {
+  const { directory, failures, heldAtClose } = await host();
+  rmSync(join(directory, 'local', name));
+  await expect.poll(() => failures.join(), PATIENCE).toContain('deleted');
+  expect(heldAtClose).toHaveLength(1);
+});
+
+test.each([
+  [false, ['exiting', 'abort', 'exit with 1 sessions']],
+  [true, ['exiting', 'exit with 0 sessions']],
+])('an exit frees holds only after their abort, and not before a later listener (%s)', (hasLater, expected) => {
+  const steps: string[] = [];
+  const session = { id: 1n, password: new Uint8Array(16) } as never;
+  onTestFinished(
+    leaveOnExit({
+      timeoutMs: 1,
+      stage: newStage(),
+      log: silent,
+      sessions: () => [session],
+      abortUser: () => steps.push('abort'),
+      thread: { tell: (message) => steps.push(message.type === 'exit' ? `exit with ${message.sessions.length} sessions` : message.type) },
+    }),
+  );
+  const [onExit, later] = [process.listeners('exit').at(-1), vi.fn()];
+  if (hasLater) process.on('exit', later);
+  onExit?.(0);
+  process.off('exit', later);
+  expect(steps).toEqual(expected);
+});

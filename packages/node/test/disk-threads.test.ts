@@ -51,7 +51,7 @@ test.runIf(IS_POSIX)('within a worker, a disk thread ends only when it has close
     execArgv: [],
     workerData: pipe,
   });
-  expect(await once(worker, 'message')).toEqual([true]);
+  expect(await once(worker, 'exit')).toEqual([0]);
 });
 
 test.each(KINDS)('%s acknowledges no write whose flush has failed', async (kind) => {

@@ -13,6 +13,7 @@ import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { HostMonitor, SILENT_MS } from '../src/embedded/host/host-monitor.js';
 import { openLivenessSocket } from '../src/embedded/host/liveness-socket.js';
+import { localConnector } from '../src/embedded/host/local-connector.js';
 import { takeoverDelayMs } from '../src/embedded/host/standby.js';
 import { openEnsemble, openPlace, parseWhere, SocketDirectory, type Where } from '../src/internal.js';
 
@@ -251,7 +252,7 @@ test('no name ends in .json, until a process of 0.5.0 has a session and may beco
 
   // This socket gets the old note before the host can see it.
   const elsewhere = newDirectory();
-  await using old = await Client.connect({ ...SESSION, connector: guest.place.connector });
+  await using old = await Client.connect({ ...SESSION, connector: localConnector(directory) });
   onTestFinished(await openLivenessSocket(elsewhere, old.sessionId));
   for (const name of readdirSync(join(elsewhere, 'local')).sort())
     renameSync(join(elsewhere, 'local', name), join(directory, 'local', name.replace('.new', '')));

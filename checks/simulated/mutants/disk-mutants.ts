@@ -20,7 +20,7 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     title: 'a sick server of an idle ensemble never serves again',
     origin: 'this code',
     rule: 46,
-    edits: [{ file: 'packages/zab/src/disk/disk-watch.ts', find: 'mayProbe && lane.length === 0', replace: 'mayProbe && lane.length < 0' }],
+    edits: [{ file: 'packages/zab/src/disk/disk-watch.ts', find: 'if (lane.length === 0)', replace: 'if (lane.length < 0)' }],
   },
   {
     id: 'short-lags-ignored',

@@ -70,6 +70,18 @@ describe('Rule 46: a learner that trails the quorum is sick', () => {
     expect(secondsToRecover()).toBe(1);
   });
 
+  test('for 13 s at most after its relapses, also without writes', () => {
+    const ensemble = new TimedEnsemble();
+    for (let stalls = 0; stalls < 6; stalls++) {
+      ensemble.stall(1);
+      ensemble.write(2_000);
+      expect(ensemble.serving).toEqual([2, 3]);
+      ensemble.stall(1, 0);
+      ensemble.clock.advance(13_000);
+      expect(ensemble.serving).toEqual([1, 2, 3]);
+    }
+  });
+
   test('also as an observer', () => {
     const ensemble = new TimedEnsemble({ config: { version: 0, voters: [1, 2, 3], observers: [4] } });
     ensemble.stall(4);

@@ -268,9 +268,13 @@ export class DiskWatch {
     const ageMax = state.relapses === 0 ? tolerated : 2 + this.commits.excusedWait / 2;
     if (lag > 0 || this.age > ageMax) state.calmChecks = 0;
     else if (state.hasCompleted) state.calmChecks++;
-    // An idle disk proves nothing, so probe it by a write that changes nothing.
-    else if (mayProbe && lane.length === 0) this.#peer.saveCurrentEpoch(currentEpoch);
-    if (state.calmChecks < CALM_CHECKS * 2 ** state.relapses) return;
+    else if (mayProbe) {
+      // An idle disk proves nothing, so probe it by a write that changes nothing.
+      if (lane.length === 0) this.#peer.saveCurrentEpoch(currentEpoch);
+      // The wait after a relapse is a time, which the gaps between the probes must not stretch.
+      if (state.relapses > 0) state.calmChecks++;
+    }
+    if (!state.hasCompleted || state.calmChecks < CALM_CHECKS * 2 ** state.relapses) return;
     state.isSick = false;
     state.probationEnd = state.checks + PROBATION_CHECKS;
     state.lagSum = 0;

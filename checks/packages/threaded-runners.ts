@@ -13,6 +13,7 @@ import { connect, startServer } from 'quorate/node';
 
 async function useServer() {
   const server = await startServer({ dataDir: mkdtempSync(import.meta.dirname + '/data-'), autocreate: true, client: { port: 0 } });
+  await server.ready();
   const client = await connect(server.clientAddress);
   for (let n = 0; n < 20; n++) await client.create('/' + n, 'blue');
   assert.equal(String((await client.getData('/19')).data), 'blue');

@@ -88,6 +88,7 @@ export async function useStores({ connect, startMachine, startServer }, { define
       snapshotEvery: 20,
       peers: { 1: `127.0.0.1:${await freePort()}` },
     });
+    await Promise.all([server.ready(), replica.ready()]);
     const client = await connect(server.clientAddress);
     for (let n = before + 1; n <= before + count; n++) {
       await client.create(`/${n}`, text);

@@ -19,7 +19,7 @@ export const OFFLINE = {
 const CALM_MS = 7_000;
 
 export interface Watcher {
-  /** The command that runs `service.mjs`. */
+  /** The command that runs the service. */
   readonly command: readonly string[];
   /** The folder in the project that has the data. */
   readonly data?: string;

@@ -34,7 +34,7 @@ function replyTo(call: FileCall): Reply {
   }
 }
 
-/** Answers through the cells if the caller still blocks and the reply fits, or else by a message. */
+/** Answers through the cells if the caller still blocks and the reply fits, or by a message. */
 function send(reply: Reply): void {
   const { error, result = NO_RESULT } = reply;
   const fits = error === undefined && typeof result === 'number';

@@ -6,7 +6,8 @@
  *
  * A worker may *track* its files: at its end, Node closes each descriptor that it has opened and
  * has not closed itself, even if that number belongs to another file by then. A disk thread within
- * such a worker inherits that: https://nodejs.org/api/worker_threads.html#new-workerfilename-options
+ * such a worker inherits that:
+ * https://nodejs.org/api/worker_threads.html#new-workerfilename-options
  */
 import { isMainThread } from 'node:worker_threads';
 import { nextTick, realClock, type Timer } from '@quorate/ports/internal';

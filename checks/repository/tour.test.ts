@@ -1,4 +1,4 @@
-/** What a newcomer sees after `npm start`. */
+/** The things that a newcomer sees after `npm start`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';

@@ -121,6 +121,17 @@ describe('a reader', () => {
     }),
   );
 
+  test('does not go back to the snapshot if the open segment is marked', () =>
+    atSite(async (site) => {
+      const { read } = readerAt(site);
+      await fill(site, 2);
+      await site.publish();
+      await read();
+      await site.other.setData(layout.segment((await site.head()).id, 1), '');
+      void site.tap.before(/snapshots/, site.stop);
+      expect(await read()).toEqual([]);
+    }));
+
   test('takes the snapshot if entries go while it reads them, within one generation', () =>
     atSite(async (site) => {
       const { read } = readerAt(site);

@@ -101,7 +101,7 @@ export class WorkerSession {
     return this.#parts.live.idle();
   }
 
-  /** Reports what has ended, and gives back the rest, for which nothing waits then. Never rejects. */
+  /** Reports what has ended, and gives back the rest, which is left behind. Never rejects. */
   async leave(reason: RecipeError): Promise<void> {
     const { member, queue, live } = this.#parts;
     this.abort(reason);

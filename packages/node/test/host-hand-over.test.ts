@@ -1,12 +1,14 @@
 /** The order in which a host lets go, so that no two processes ever run the server. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Server } from '@quorate/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hasHost } from '../src/embedded/directory/host-lock.js';
 import { HostCandidate } from '../src/embedded/host/host-candidate.js';
 import { FILE_PURPOSE } from '../src/embedded/host/host-monitor.js';
 import type { HostedServer } from '../src/embedded/host/hosted-server.js';
+import { SessionReaper } from '../src/embedded/host/session-reaper.js';
 import { leaveOnExit } from '../src/embedded/threads/exit-listener.js';
 import { newStage } from '../src/embedded/threads/exit-stage.js';
 import { silent } from '../src/logging/logger.js';
@@ -58,6 +60,18 @@ test.each(['lock-1', 'reports'])('a host closes its server if the socket %s is d
   rmSync(join(directory, 'local', name));
   await expect.poll(() => failures.join(), PATIENCE).toContain('deleted');
   expect(heldAtClose).toHaveLength(1);
+});
+
+test('a host answers no session while its record would tell the next host that this session is silent', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-hand-over-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const record = join(directory, 'local/silent.json.new');
+  mkdirSync(record, { recursive: true });
+  const server = { status: { epoch: 1 }, sessions: [[1n, 5_000]] } as unknown as Server;
+  using reaper = new SessionReaper(server, directory, silent);
+  expect(reaper.admit(1n)).toBe(false);
+  rmSync(record, { recursive: true });
+  expect(reaper.admit(1n)).toBe(true);
 });
 
 test.each([

@@ -2,6 +2,7 @@
  * A worker that closes a file while the disk thread that has opened it waits for a named pipe.
  * Then it ends that thread. It fails if a file is closed behind its back.
  */
+import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { type Worker, workerData } from 'node:worker_threads';
@@ -25,6 +26,7 @@ await call('fstat', descriptor);
 const closing = call('close', descriptor);
 writeFileSync(pipe, '');
 await Promise.all([reading, closing]);
+assert.notEqual(opener.threadId, -1, 'the thread has ended while its file was open');
 
 // One of these files gets the number of the closed one.
 const others = Array.from({ length: 20 }, () => openSync(process.execPath, 'r'));

@@ -19,8 +19,8 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   }),
   mutant('flush-ahead-left-out', 'a thread leaves out the flush after its write', {
     file: THREAD,
-    find: `if (flushes) fs.fdatasyncSync(args[0]);`,
-    replace: ``,
+    find: `samples, flushes] satisfies PackedCall`,
+    replace: `samples, flushes && false] satisfies PackedCall`,
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,

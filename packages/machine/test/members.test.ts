@@ -81,6 +81,13 @@ describe('commands', () => {
   });
 });
 
+test('a leader has a successor when it has closed', async () => {
+  const world = new Members();
+  const [leader, ...others] = await world.found(bank);
+  const leaders = await world.run(leader.close().then(() => others.filter(({ status }) => status.leader === status.sid)));
+  expect(leaders).toHaveLength(1);
+});
+
 test('a leader that was cut off answers no read with old data', async () => {
   const world = new Members();
   const [leader, ...others] = await world.found(bank);

@@ -41,7 +41,7 @@ export const LONG = [
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',
   'packages/server/test/{long-lists,sizes,random-faults}.test.ts',
   'packages/service/test/{dashboard,frozen-versions,job-history,jobs,many-jobs,outages,telemetry}.test.ts',
-  'packages/service/test/places/{dead-holders,exit,fencing,libraries,permissions}.test.ts',
+  'packages/service/test/places/{dead-holders,exit,fencing,libraries,log-memory,permissions}.test.ts',
   'packages/service/test/queues/holds.test.ts',
   'packages/session/test/session-tracker.test.ts',
   'packages/testkit/test/{*-suite,*under-faults,check-transport,model,silent-server,simulation,sim-byte-transport}.test.ts',

@@ -90,6 +90,11 @@ test('a state is refused while it still opens with the same memory, and a smalle
   expect(await run(a.submit('clear', undefined, { shrinks: true }))).toBe(count);
 });
 
+test('the container that an error advises has room for the state beside a server', () => {
+  const { message } = budgetOf(64, 256, true).shortage({ bytes: 70 * MIB, othersBytes: 0 });
+  expect(budgetOf(4_096, Number(/container (\d+)/.exec(message)?.[1]), true).roomBytes).toBe(70 * MIB);
+});
+
 test('a snapshot that is larger than the container is not fetched', () => {
   const log = new MemoryLog();
   log.open(notes, 'a', within(budgetOf(4_096, 256)));

@@ -142,7 +142,9 @@ export class MemoryBudget {
 
   /** Returns the error for a state that does not fit beside the others. */
   shortage({ bytes, othersBytes }: { readonly bytes: number; readonly othersBytes: number }): MachineError {
-    const needed = (cost: Cost): number => mibOf(cost.baseBytes + cost.bytesMax * (othersBytes + UNREAD_GROWTH * bytes));
+    // The advice is enough to open the state, and also to work with it.
+    const needed = (cost: Cost): number =>
+      mibOf(cost.baseBytes + Math.max(cost.bytesMax * (othersBytes + UNREAD_GROWTH * bytes), cost.roomBytes * (othersBytes + bytes)));
     const left = Math.floor(Math.max(0, this.bytesMax - othersBytes) / MIB);
     const fact = `its state needs at least ${mibOf(bytes)} MiB of memory, and this process has ${left} MiB for it`;
     const step = `start the process with --max-old-space-size=${needed(HEAP)}, and give its container ${needed(this.#container)} MiB`;

@@ -59,8 +59,11 @@ function heapMib(): number {
 
 /** Leaves out the pages of Node's executable. Linux drops those before it ends a container. */
 function peakMib(): number {
-  const status = process.platform === 'linux' ? readFileSync('/proc/self/status', 'latin1') : '';
-  return Math.round((process.resourceUsage().maxRSS - Number(/^RssFile:\s*(\d+)/m.exec(status)?.[1] ?? 0)) / 1024);
+  if (process.platform !== 'linux') return Math.round(process.resourceUsage().maxRSS / 1024);
+  // On Linux, `maxRSS` begins at the size of the parent process.
+  const status = readFileSync('/proc/self/status', 'latin1');
+  const kibOf = (name: string): number => Number(new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(status)?.[1]);
+  return Math.round((kibOf('VmHWM') - kibOf('RssFile')) / 1024);
 }
 
 function visit(key: string) {

@@ -179,7 +179,7 @@ export const QUEUE_SCRIPTS: Readonly<Record<string, (queue: Queue) => void>> = {
       // Commands would take too long for this, and so would a digest of all these ids.
       const { usedIds } = queue.state;
       for (const id of range(1_000_998)) usedIds.set(`${id}`, queue.now + 1);
-      for (const _ of range(3)) report(queue, 'succeed');
+      for (let round = 0; round < 3; round++) report(queue, 'succeed');
       add(
         queue,
         ['999', '1000'].map((id) => ({ data: '0', id })),
@@ -214,7 +214,7 @@ export const QUEUE_2_SCRIPTS: typeof QUEUE_SCRIPTS = {
 
   'an onFailed that kills its workers'(queue) {
     add(queue, ['0', '1']);
-    for (const _ of range(9)) {
+    for (let round = 0; round < 9; round++) {
       queue.apply('join', { ...WORKER, slots: 2, onFailedSinceMs: 0 });
       report(queue, 'fail', { failure: {} });
       queue.apply('takeNotices', { member: 'w', done: [] });
@@ -258,7 +258,7 @@ export const QUEUE_2_SCRIPTS: typeof QUEUE_SCRIPTS = {
 
   'a sweep in two steps'(queue) {
     add(queue, range(MANY).map(String));
-    for (const _ of range(2)) queue.apply('sweep', { action: 'remove', of: 'waiting' });
+    for (let round = 0; round < 2; round++) queue.apply('sweep', { action: 'remove', of: 'waiting' });
   },
 };
 

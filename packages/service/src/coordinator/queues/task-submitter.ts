@@ -78,7 +78,7 @@ export class TaskSubmitter {
 
   async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
     try {
-      // Version 1 has no memory limit. `tasksMax: 0` refuses new tasks, and still reports known ids.
+      // Version 1 has no memory limit. `tasksMax: 0` refuses new tasks, but reports known ids.
       const { refusal } = this.#group.memory;
       const capacity = { tasksMax: refusal === undefined ? tasksMax : 0, bytesMax };
       const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });

@@ -160,7 +160,8 @@ async function tryOverfilled(site: Site): Promise<void> {
   const { count } = refused(await old.call('fill', ONE, 'usual', { tasksMax: 1_000_000 }));
   await old.call('failUntilStopped');
   const next = await site.restart(old, start);
-  assert.equal((await next.call('drain', ONE)).count + (await next.call('clearDeferred', 'q')), count);
+  const failed = await next.call('clearDeferred', 'q');
+  assert.equal(failed + (await next.call('drain', ONE)).count, count);
   await checkCost('drained', next);
 }
 

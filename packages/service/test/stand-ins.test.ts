@@ -170,6 +170,14 @@ describe('a stand-in', () => {
     expect(caller.coordinator.inspection.memory.use.footprints.count).toBe(1);
   });
 
+  test('that dies while it loads the queue holds up the others for a second, and not for its session', async () => {
+    const { world, operator, web, worker } = await open();
+    const [first, caller] = [await worker(), await web()];
+    await world.settle(operator.create('/quorate/queues/q/stand-in', 'a dead caller'));
+    await first.close();
+    expect(await caller.serve({ taskMs: 0, forMs: 1 })).toBeCloseTo(1_000, -2);
+  });
+
   test('is the only one to step down, if another has stood in for it', async () => {
     const { world, web } = await open();
     const [first, second] = [await web(), await web()];

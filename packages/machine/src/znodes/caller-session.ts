@@ -5,6 +5,7 @@
 import {
   type CallOptions,
   type Client,
+  endsWithin,
   forwardAbort,
   type Operation,
   onAbort,
@@ -210,6 +211,7 @@ export class CallerSession {
   async #stand(options: CallOptions): Promise<void> {
     const client = this.#client;
     const { core, layout, acl, name } = this.#host;
+    let round = 0;
     do {
       await this.#host.weigh();
       // An attempt that has failed may have left its claim.
@@ -225,10 +227,20 @@ export class CallerSession {
       }
       // A script that exits from now on leaves no claim for which the next one would wait.
       this.#host.onServed();
-      await untilGone(client, layout.standIn, options);
+      await this.#untilUnclaimed(core.roles.claimMsMax(round++), options);
       core.onStandIn();
       await this.#list(options);
     } while (core.roles.due !== undefined);
+  }
+
+  /** Waits until nobody has the claim. It ends one that keeps calls waiting for too long. */
+  async #untilUnclaimed(msMax: number | undefined, options: CallOptions): Promise<void> {
+    const client = this.#client;
+    const { core, layout } = this.#host;
+    const gone = untilGone(client, layout.standIn, options);
+    while (msMax !== undefined && !(await endsWithin(client.clock, msMax, gone)))
+      if (core.roles.due === 'standIn') await unless('NO_NODE', client.delete(layout.standIn, options));
+    await gone;
   }
 
   async #hasClaim(options?: CallOptions): Promise<boolean> {

@@ -8,6 +8,10 @@ import type { Routing } from './routing.js';
 /** The time after which a caller that is too small for the state looks at its size again. */
 const REST_MS = 2_000;
 
+/** The time that a caller may take to load a small state, and the size that adds a millisecond. */
+const CLAIM_MS = 1_000;
+const LOADED_BYTES_PER_MS = 4 * 1024;
+
 interface RoleKeeperParts {
   readonly clock: Clock;
   readonly routing: Routing;
@@ -40,6 +44,17 @@ export class RoleKeeper {
     if (this.#role === 'STAND_IN') return relief.isRelieved ? 'stepDown' : undefined;
     if (this.#role !== 'CALLER' || clock.now() < this.#restsUntilMs || (this.#isUnfit && routing.hasReplicas)) return undefined;
     return routing.needsReplica ? 'standIn' : undefined;
+  }
+
+  /**
+   * Returns the time after which the claim of another caller counts as abandoned; undefined if it
+   * lasts as long as its session. A wrong guess costs a second stand-in, which steps down again.
+   *
+   * @param round the number of claims for which this caller has just waited in vain.
+   */
+  claimMsMax(round: number): number | undefined {
+    const { routing, stepsDown } = this.#parts;
+    return stepsDown ? 2 ** round * (CLAIM_MS + routing.stateBytes / LOADED_BYTES_PER_MS) : undefined;
   }
 
   /** Returns false if the event means nothing in the present role. */

@@ -23,7 +23,8 @@ let queue: Queue<Nature>;
 
 function log(_: object, message: string): void {
   diary.logged.push(message);
-  if (!/^the task|is not ready|cannot be used yet/.test(message)) console.log(`  ${isNew ? '0.5 or later' : '0.4'}, ${process.pid}: ${message}`);
+  if (!/^the task|is not ready|cannot be used yet/.test(message))
+    console.log(`  ${isNew ? '0.5 or later' : '0.4'}, ${process.pid}: ${message}`);
 }
 
 async function work({ id, key, data, attempt, fencingToken }: TaskRun<Nature>): Promise<string> {

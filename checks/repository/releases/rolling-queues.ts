@@ -51,7 +51,11 @@ class Service {
   async start(build: Build, options?: CoordinatorOptions): Promise<Instance> {
     const instance = new Remote<InstanceFunctions>(this.#programs[build]);
     // The session is long, because the expiry of the last old one would convert the queue.
-    await instance.call('open', this.#where, { ...options, sessionTimeoutMs: WAIT_MS, ...(build === 'compatible' && { compatibleWith: '0.4' }) });
+    await instance.call('open', this.#where, {
+      ...options,
+      sessionTimeoutMs: WAIT_MS,
+      ...(build === 'compatible' && { compatibleWith: '0.4' }),
+    });
     return instance;
   }
 

@@ -121,7 +121,7 @@ class Life {
     const gapMs = Math.min(500, this.#taskMs / 1.2 / this.#workers.length);
     await this.#serve(SETTLING_MS, gapMs, able);
     if (oneIn(world.random, 3) && !isJudged) await this.#pileUp();
-    const times = await this.#serve(8 * gapMs, gapMs, able);
+    const { times } = await this.#serve(8 * gapMs, gapMs, able);
     this.#taskMs = 0;
     if (!isJudged) return;
     const slow = (await world.settle(Promise.all(times))).filter((ms) => ms > PROMPT_MS);
@@ -139,7 +139,7 @@ class Life {
     if (oneIn(random, 4)) await this.#killWeb();
     const awayMs = 2 ** (7 + randomBelow(random, 11));
     await this.#serve(awayMs, awayMs / 5);
-    for (const _ of gone) await this.#startWorker();
+    while (this.#workers.length < gone.length) await this.#startWorker();
     await this.#serve(randomBelow(random, 20_000), 3_000);
   }
 
@@ -151,7 +151,7 @@ class Life {
   }
 
   /** Adds small tasks for a time, and returns the time that each add takes. */
-  async #serve(ms: number, gapMs: number, only?: Instance): Promise<Promise<number>[]> {
+  async #serve(ms: number, gapMs: number, only?: Instance): Promise<{ times: Promise<number>[] }> {
     const world = this.#world;
     const times: Promise<number>[] = [];
     for (const endMs = world.nowMs + ms; world.nowMs < endMs; ) {
@@ -161,7 +161,7 @@ class Life {
       times.push(this.#add(web, { size: 10 }));
       await world.pass(1 + randomBelow(world.random, Math.ceil(2 * gapMs)));
     }
-    return times;
+    return { times };
   }
 
   async #add({ name, queue, adds }: Instance, { size, delayMs }: { size: number; delayMs?: number }): Promise<number> {
@@ -180,7 +180,7 @@ class Life {
     return world.nowMs - beganAtMs;
   }
 
-  /** An episode has one reason to stand in. The queue may shrink after it has outgrown a process. */
+  /** An episode has one reason to stand in. A queue that has outgrown a process may shrink. */
   #judgeLoads(): void {
     for (const { name, loads } of this.#webs) {
       if (loads.size > 2) this.#world.fail('FewLoads', `${name} has loaded the queue ${loads.size} times in one episode`);

@@ -215,6 +215,19 @@ describe('a caller that is too small for the queue', () => {
     expect([small.loads(), large.loads()]).toEqual([1, 1]);
   });
 
+  test('does not try again at each new summary, if only the log is too large', async () => {
+    const { world, operator, web, worker } = await open();
+    const first = await worker();
+    await first.remind(30);
+    await first.close();
+    const report = () => world.settle(operator.setData('/quorate/queues/q/summary', '{"memory":{"footprintBytes":1}}'));
+    const caller = await report().then(() => web());
+    const adding = caller.queue.add(0);
+    for (let seconds = 0; seconds < 60; seconds++) await report().then(() => world.pass(1_000));
+    expect(caller.loads()).toBe(2);
+    await worker().then(() => world.settle(adding));
+  });
+
   test('tries only once if nothing tells it the size, and can be closed while calls wait', async () => {
     const { world, operator, web, worker } = await open();
     const first = await worker();

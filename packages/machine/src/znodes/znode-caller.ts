@@ -1,4 +1,4 @@
-/** The promises around the core of a caller. It opens and closes the replica that each role needs. */
+/** The promises around the core of a caller. It opens and closes the replica for each role. */
 import { type Client, untilAborted } from '@quorate/client/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from '../call-options.js';
 import { ASK_OWN_REPLICA, CallerCore, type CallerPort } from '../core/callers/caller-core.js';
@@ -20,9 +20,9 @@ export interface StandInPolicy {
   /**
    * Resolves with the size of the state; undefined if this process cannot hold that.
    *
-   * @param recentBytes the size by a recent answer, or 0.
+   * @param knownBytes the size by the snapshot and by a recent answer, or 0.
    */
-  weigh(recentBytes: number): Promise<number | undefined>;
+  weigh(knownBytes: number): Promise<number | undefined>;
   /** Calls a listener if the state outgrows the stand-in that has just been opened. */
   watch(onOutgrown: () => void): void;
   /** Notes that the stand-in has stopped by itself, for lack of memory. */
@@ -167,7 +167,7 @@ export class ZnodeCaller<State, C> {
   async #weigh(): Promise<void> {
     const core = this.#core;
     if (core.roles.due !== 'standIn' || this.#policy === undefined) return;
-    const bytes = await this.#policy.weigh(core.recentBytes);
+    const bytes = await this.#policy.weigh(core.knownBytes);
     if (bytes === undefined) core.roles.onTooSmall();
     else core.onSize(bytes);
   }
@@ -216,7 +216,7 @@ export class ZnodeCaller<State, C> {
     this.#loading = this.#replica = undefined;
   }
 
-  /** Steps down if a stand-in has failed for lack of memory. Returns false for any other failure. */
+  /** Steps down if a stand-in has failed for lack of memory. Returns false for other failures. */
   #yieldsMemory(failure: unknown): boolean {
     const policy = this.#policy;
     if (policy === undefined || !isMachineError(failure, 'STATE_TOO_LARGE')) return false;

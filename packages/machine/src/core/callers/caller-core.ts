@@ -105,6 +105,7 @@ export class CallerCore {
   /** The call that waits for the first session. */
   #greeting: PendingCall | undefined;
   #session: Session;
+  #snapshotBytes = 0;
   #serial = 0;
   #quietTicks = 0;
   #isConnected = false;
@@ -125,9 +126,9 @@ export class CallerCore {
     this.roles = new RoleKeeper({ clock, routing, relief: this.#relief, stepsDown, onRole: this.#onRole });
   }
 
-  /** The size of the state by a recent answer; 0 if there is none. */
-  get recentBytes(): number {
-    return this.#silenceMs < RECENT_MS ? this.#heard.stateBytes : 0;
+  /** The size that a new replica must hold at least: by the snapshot, and by a recent answer. */
+  get knownBytes(): number {
+    return Math.max(this.#snapshotBytes, this.#silenceMs < RECENT_MS ? this.#heard.stateBytes : 0);
   }
 
   /** @throws MachineError if the command is refused. */
@@ -172,6 +173,7 @@ export class CallerCore {
   /** Takes note of the newest snapshot. */
   onSnapshot({ version, bytes }: { readonly version: number; readonly bytes: number }): void {
     this.version = Math.max(this.version, version);
+    this.#snapshotBytes = bytes;
     this.onSize(bytes);
   }
 

@@ -18,12 +18,12 @@ const ANSWER_MS = 100;
 const TOLERATED_SHARE = 0.1;
 /** The longest time that one prompt answer speaks for. */
 const PROMPT_MS_MAX = 1_000;
-/** The size of state that earns a millisecond. It takes time to load, and to write as a snapshot. */
+/** The size of state that earns a millisecond. Loading it and its snapshots take time. */
 const STATE_BYTES_PER_MS = 16 * 1024;
 
 const GRACE_MS_MIN = 30;
 const GRACE_MS_MAX = 500;
-/** A replica reads the entry and writes the answer, and the caller reads that. One more is spare. */
+/** A replica reads the entry and writes the answer, and the caller reads that. One is spare. */
 const GRACE_ROUND_TRIPS = 4;
 const ENTRY_BYTES_PER_MS = 1024;
 

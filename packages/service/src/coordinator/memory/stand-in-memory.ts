@@ -10,6 +10,9 @@ import { reportedSize } from './shortage.js';
 const LOADING_SHARE = 0.8;
 /** The share of the memory that the other states of a process may take, and still count as none. */
 const NEGLIGIBLE_SHARE = 1 / 8;
+/** The time for which a failure to load counts more than any summary. It doubles with each. */
+const DISTRUST_MS = 30_000;
+const DISTRUST_MS_MAX = 600_000;
 /** The least time between two warnings. */
 const REPEAT_MS = 60_000;
 
@@ -30,6 +33,8 @@ export class StandInMemory<State, C> implements StandInPolicy {
   #outgrownBytes = 0;
   /** True if it has done so although the trusted summary says otherwise. */
   #wasMisled = false;
+  #failures = 0;
+  #distrustsUntilMs = -Infinity;
   #warnedAtMs = -Infinity;
 
   constructor(context: Context, spec: MachineSpec<State, C>, host: StandInHost<State, C>) {
@@ -38,10 +43,12 @@ export class StandInMemory<State, C> implements StandInPolicy {
     this.#host = host;
   }
 
-  async weigh(recentBytes: number): Promise<number | undefined> {
+  async weigh(knownBytes: number): Promise<number | undefined> {
     const { footprintBytes, bytesMax, mzxid } = await reportedSize(this.#context, this.#spec.path);
     this.#wasMisled &&= mzxid === this.#trustedZxid;
-    const bytes = Math.max(footprintBytes, recentBytes, this.#wasMisled ? this.#outgrownBytes : 0);
+    // A state that is small now may have been large within the log that a new replica reads.
+    const distrusts = this.#wasMisled || this.#context.sessions.clock.now() < this.#distrustsUntilMs;
+    const bytes = Math.max(footprintBytes, knownBytes, distrusts ? this.#outgrownBytes : 0);
     const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
     const freeBytes = (mayOutgrow ? LOADING_SHARE : 1) * this.#freeBytes(bytesMax);
     if (bytes <= freeBytes) {
@@ -74,8 +81,9 @@ export class StandInMemory<State, C> implements StandInPolicy {
   }
 
   onTooLarge(): void {
-    const { bytesMax, use } = this.#context.memory;
-    this.#noteOutgrown(bytesMax - use.footprints.bytes);
+    const { memory, sessions } = this.#context;
+    this.#distrustsUntilMs = sessions.clock.now() + Math.min(DISTRUST_MS * 2 ** this.#failures++, DISTRUST_MS_MAX);
+    this.#noteOutgrown(memory.bytesMax - memory.use.footprints.bytes);
   }
 
   #noteOutgrown(bytes: number): void {

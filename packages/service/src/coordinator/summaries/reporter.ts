@@ -2,7 +2,7 @@
  * Shows a queue or a limiter to the dashboard (docs/reference/data-formats.md).
  *
  * Of the instances that have the machine open, the owner of the ephemeral `reporter` writes the
- * summary and carries out orders. No command depends on the summary, and an idle machine writes none.
+ * summary and carries out orders. No command reads the summary, and an idle machine writes none.
  */
 
 import { type CallOptions, type Client, firstOf, pause, unless, type WatchOptions, waitFor, withSignals } from '@quorate/client/internal';

@@ -134,7 +134,7 @@ const RATES = ['advance', 'newSteadyClock', 'recordStarts', 'timeUntilRoom', 'wi
 /**
  * The folders with a released version of a machine, and the values that each may import from
  * outside. What those do is frozen with it, so none is a figure that anybody would tune.
- * packages/service/test/frozen-versions.test.ts enforces both.
+ * checks/repository/frozen-versions.test.ts enforces both.
  *
  * @type {Readonly<Record<string, readonly string[]>>}
  */

@@ -5,12 +5,12 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { frozen } from '../../../.config/architecture.js';
-import { PINS } from '../../../checks/repository/frozen/pins.ts';
-import { limiterMachine } from '../src/coordinator/limits/machine/limiter-machine.js';
-import { queueMachine } from '../src/coordinator/queues/machine/queue-machine.js';
+import { frozen } from '../../.config/architecture.js';
+import { limiterMachine } from '../../packages/service/src/coordinator/limits/machine/limiter-machine.ts';
+import { queueMachine } from '../../packages/service/src/coordinator/queues/machine/queue-machine.ts';
+import { PINS } from './frozen/pins.ts';
 
-const DIGESTS = JSON.parse(readFileSync(new URL('../../../checks/repository/frozen/digests.json', import.meta.url), 'utf8'));
+const DIGESTS = JSON.parse(readFileSync(new URL('./frozen/digests.json', import.meta.url), 'utf8'));
 
 test('each recorded digest has its script', () => {
   expect(PINS.map(({ name }) => name)).toEqual(Object.keys(DIGESTS));
@@ -21,7 +21,7 @@ test.each(PINS.map((pin) => [pin.name, pin] as const))('%s', (name, pin) => {
 });
 
 test.each(Object.entries(frozen))('%s imports only the values that its table lists', (path, allowed) => {
-  const folder = new URL(`../../${path}/`, import.meta.url);
+  const folder = new URL(`../../packages/${path}/`, import.meta.url);
   const imported = readdirSync(folder)
     .flatMap((file) => [
       ...readFileSync(new URL(file, folder), 'utf8').matchAll(/^(?:import|export) (?!type )([\w\s{},*]+) from '(?!\.\/)/gm),

@@ -1,5 +1,5 @@
 /** An instance without a worker holds a queue while that helps, and never limits it. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { EXPIRY_MS, MINUTE_MS, SlowWorld } from './support/slow-world.js';
 
 const MIB = 2 ** 20;
@@ -88,6 +88,20 @@ describe('beside a worker that computes', () => {
       await world.settle(adding);
     }
     expect(caller.loads()).toBe(0);
+  });
+
+  test('a caller holds the queue only while its application leaves the memory for that', async () => {
+    const { world, web, worker } = await open();
+    await (await worker()).remind(30);
+    const caller = await web(LARGE);
+    const measureFree = vi.spyOn(caller.coordinator.inspection.memory, 'measureFree');
+    const holds: boolean[] = [];
+    for (const freeMib of [3, 30, -1, 30]) {
+      measureFree.mockReturnValue(freeMib * MIB);
+      await caller.serve({ taskMs: 1_000, forMs: 6_000, gapMs: 500 });
+      holds.push(caller.holds());
+    }
+    expect([holds, caller.loads(), world.linesWith(TOO_SMALL).length]).toEqual([[false, true, false, false], 1, 1]);
   });
 
   test('a call of run gets its result while its instance stands in, and after that has stepped down', async () => {

@@ -134,10 +134,23 @@ export class MemoryBudget {
 
   /** Returns true if a measurement shows that the process can take so many more bytes of heap. */
   hasFree(bytes: number): boolean {
+    return bytes <= (this.measureFree() ?? -1);
+  }
+
+  /**
+   * Returns the heap that the process can still take; undefined if it cannot be measured. Garbage
+   * counts as used.
+   *
+   * @param residentCost the memory of the container that a byte of heap is taken to need.
+   */
+  measureFree(residentCost = 1): number | undefined {
     const { heapBytes, containerBytes, measure } = this.#memory;
-    if (measure === undefined) return false;
+    if (measure === undefined) return undefined;
     const used = measure();
-    return used.heapBytes + bytes <= FULL_HEAP_SHARE * heapBytes && used.residentBytes + bytes <= FULL_CONTAINER_SHARE * containerBytes;
+    return Math.min(
+      FULL_HEAP_SHARE * heapBytes - used.heapBytes,
+      (FULL_CONTAINER_SHARE * containerBytes - used.residentBytes) / residentCost,
+    );
   }
 
   /** Returns the error for a state that does not fit beside the others. */

@@ -17,12 +17,8 @@ import { logOf, nameOf, type OpenMachineOptions } from './open-machine.js';
 
 /** The knowledge of what a process can hold. A caller that has it only stands in for a time. */
 export interface StandInPolicy {
-  /**
-   * Resolves with the size of the state; undefined if this process cannot hold that.
-   *
-   * @param knownBytes the size by the snapshot and by a recent answer, or 0.
-   */
-  weigh(knownBytes: number): Promise<number | undefined>;
+  /** Resolves with the size of the state; undefined if this process cannot hold that. */
+  weigh(facts: Pick<CallerCore, 'knownBytes' | 'hasReplicas'>): Promise<number | undefined>;
   /** Calls a listener if the state outgrows the stand-in that has just been opened. */
   watch(onOutgrown: () => void): void;
   /** Notes that the stand-in has stopped by itself, for lack of memory. */
@@ -167,7 +163,7 @@ export class ZnodeCaller<State, C> {
   async #weigh(): Promise<void> {
     const core = this.#core;
     if (core.roles.due !== 'standIn' || this.#policy === undefined) return;
-    const bytes = await this.#policy.weigh(core.knownBytes);
+    const bytes = await this.#policy.weigh(core);
     if (bytes === undefined) core.roles.onTooSmall();
     else core.onSize(bytes);
   }

@@ -131,6 +131,10 @@ export class CallerCore {
     return Math.max(this.#snapshotBytes, this.#silenceMs < RECENT_MS ? this.#heard.stateBytes : 0);
   }
 
+  get hasReplicas(): boolean {
+    return this.#routing.hasReplicas;
+  }
+
   /** @throws MachineError if the command is refused. */
   encode(command: Command, shrinks: boolean): Encoded {
     const { machine, port, limits } = this.#parts;

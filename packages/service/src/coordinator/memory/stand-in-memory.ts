@@ -10,6 +10,12 @@ import { reportedSize } from './shortage.js';
 const LOADING_SHARE = 0.8;
 /** The share of the memory that the other states of a process may take, and still count as none. */
 const NEGLIGIBLE_SHARE = 1 / 8;
+/** The size of a state that ends no process, however full that is. */
+const HARMLESS_BYTES = 2 * 1024 * 1024;
+/** The memory of a container for a byte of state, with its garbage and its snapshot. */
+const RESIDENT_COST = 2;
+/** The least time between two measurements while the state does not grow. */
+const MEASURE_MS = 250;
 /** The time for which a failure to load counts more than any summary. It doubles with each. */
 const DISTRUST_MS = 30_000;
 const DISTRUST_MS_MAX = 600_000;
@@ -43,14 +49,15 @@ export class StandInMemory<State, C> implements StandInPolicy {
     this.#host = host;
   }
 
-  async weigh(knownBytes: number): Promise<number | undefined> {
+  async weigh({ knownBytes, hasReplicas }: { readonly knownBytes: number; readonly hasReplicas: boolean }): Promise<number | undefined> {
     const { footprintBytes, bytesMax, mzxid } = await reportedSize(this.#context, this.#spec.path);
     this.#wasMisled &&= mzxid === this.#trustedZxid;
     // A state that is small now may have been large within the log that a new replica reads.
     const distrusts = this.#wasMisled || this.#context.sessions.clock.now() < this.#distrustsUntilMs;
     const bytes = Math.max(footprintBytes, knownBytes, distrusts ? this.#outgrownBytes : 0);
     const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
-    const freeBytes = (mayOutgrow ? LOADING_SHARE : 1) * this.#freeBytes(bytesMax);
+    const measuredBytes = Math.max(HARMLESS_BYTES, LOADING_SHARE * this.#measuredBytes(bytesMax, hasReplicas));
+    const freeBytes = Math.min((mayOutgrow ? LOADING_SHARE : 1) * this.#freeBytes(bytesMax), measuredBytes);
     if (bytes <= freeBytes) {
       this.#trustedZxid = mzxid;
       return bytes;
@@ -62,28 +69,39 @@ export class StandInMemory<State, C> implements StandInPolicy {
   watch(onOutgrown: () => void): void {
     const opened = this.#host.current();
     if (opened === undefined) return;
-    const { memory, atEndOfTurn } = this.#context;
+    const { memory, atEndOfTurn, sessions } = this.#context;
     let isWatching = true;
+    let lookedAtMs = 0;
     const look = (): void => {
+      lookedAtMs = sessions.clock.now();
       if (!isWatching || opened.ended.aborted || !opened.isStandIn()) return;
-      const freeBytes = this.#freeBytes((opened.state as Partial<RoomState>).room?.bytes ?? 0);
-      if (freeBytes >= 0) return;
+      const bytesMax = (opened.state as Partial<RoomState>).room?.bytes ?? 0;
       const { stateBytes } = opened.replica.status;
+      const isLast = opened.names.replicas.length === 1;
+      const measuredBytes = stateBytes > HARMLESS_BYTES ? this.#measuredBytes(bytesMax, !isLast) : Infinity;
+      const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
+      if (freeBytes >= 0) return;
+      // The measurement may be garbage, which must not lead to one load after the other.
+      if (measuredBytes < 0) this.onTooLarge();
+      else this.#noteOutgrown(stateBytes);
       isWatching = false;
-      this.#noteOutgrown(stateBytes);
       this.#warn(stateBytes, stateBytes + freeBytes);
-      if (opened.names.replicas.length === 1) this.#host.onLastLeaving(opened);
+      if (isLast) this.#host.onLastLeaving(opened);
       onOutgrown();
     };
     const stopListening = memory.use.footprints.onChange(() => atEndOfTurn(look));
     onAbort(opened.ended, stopListening);
+    // The application may grow too.
+    opened.onChange(() => {
+      if (sessions.clock.now() >= lookedAtMs + MEASURE_MS) atEndOfTurn(look);
+    });
     look();
   }
 
   onTooLarge(): void {
     const { memory, sessions } = this.#context;
     this.#distrustsUntilMs = sessions.clock.now() + Math.min(DISTRUST_MS * 2 ** this.#failures++, DISTRUST_MS_MAX);
-    this.#noteOutgrown(memory.bytesMax - memory.use.footprints.bytes);
+    this.#noteOutgrown(memory.bytesMax - memory.use.footprints.bytes + (this.#host.current()?.replica.status.stateBytes ?? 0));
   }
 
   #noteOutgrown(bytes: number): void {
@@ -103,9 +121,14 @@ export class StandInMemory<State, C> implements StandInPolicy {
   #freeBytes(bytesMax: number): number {
     const { memory } = this.#context;
     const { bytes, lentBytes } = memory.use.footprints;
-    if (this.#isForLarger(bytesMax)) return STRETCH * memory.roomBytes - bytes;
+    if (this.#isForLarger(bytesMax)) return Math.max(STRETCH * memory.roomBytes, memory.bytesMax / 2) - bytes;
     const mayTry = this.#outgrownBytes === 0 && bytes - lentBytes < NEGLIGIBLE_SHARE * memory.bytesMax;
     return mayTry ? Infinity : memory.bytesMax - bytes;
+  }
+
+  /** Returns the memory that the application leaves. It counts if the calls can wait for others. */
+  #measuredBytes(bytesMax: number, hasOthers: boolean): number {
+    return hasOthers || this.#isForLarger(bytesMax) ? (this.#context.memory.measureFree(RESIDENT_COST) ?? Infinity) : Infinity;
   }
 
   #warn(bytes: number, freeBytes: number): void {

@@ -15,8 +15,8 @@ export const PROGRAM = new URL('./instance.ts', import.meta.url);
 const ONE = ['q'];
 const NO_MEMORY = /^FULL: .* MiB of memory .*--max-old-space-size/;
 const LARGE = { heapMib: 1_024, containerMib: 4_096 };
-/** A known gap: see "What is not counted" in docs/service/memory.md. */
-const SMALL_RESTART_FACTOR = 1.25;
+/** A known gap and its way out: see "What is not counted" in docs/service/memory.md. */
+const SMALL_TASKS = { peakShare: 1.25, statedShare: 0.75 };
 
 export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   tiny: (site) => tryBacklog(site, 'tiny'),
@@ -33,7 +33,8 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   ids: tryIds,
   caller: tryLargerCaller,
   'too-small': tryTooSmall,
-  'busy-small': (site) => tryBusy(site, 'reminder', { restartFactor: SMALL_RESTART_FACTOR }),
+  'busy-small': (site) => tryBusy(site, 'reminder', { peakShare: SMALL_TASKS.peakShare }),
+  'busy-stated': (site) => tryBusy(site, 'reminder', { statedShare: SMALL_TASKS.statedShare }),
   'busy-large': (site) => tryBusy(site, 'large'),
   'busy-separate': tryBusyAtSeparateServer,
   upgrade: tryUpgrade,
@@ -167,26 +168,28 @@ async function tryOverfilled(site: Site): Promise<void> {
 
 interface Busy {
   readonly where?: string | undefined;
-  /** The multiple of the container that the start after the kill may take. */
-  readonly restartFactor?: number;
+  /** The share of the container that the process may take, and the one that it is told of. */
+  readonly peakShare?: number;
+  readonly statedShare?: number;
 }
 
 /** A full queue goes through several snapshots and a kill, which is when it needs most memory. */
-async function tryBusy(site: Site, shape: ShapeName, { where, restartFactor = 1 }: Busy = {}): Promise<void> {
-  const start = { ...inContainer(site.containerMib), where };
+async function tryBusy(site: Site, shape: ShapeName, { where, peakShare = 1, statedShare = 1 }: Busy = {}): Promise<void> {
+  const start = { ...inContainer(site.containerMib), containerMib: statedShare * site.containerMib, where };
+  const peakMibMax = peakShare * site.containerMib;
   const first = await site.start(start);
   const { count } = refused(await first.call('fill', ONE, shape, { bytesMax: 2 ** 32 }));
   await checkCost('full', first);
   await first.call('press', site.containerMib / (where === undefined ? 5 : 2));
-  await checkCost('busy', first);
+  await checkCost('busy', first, peakMibMax);
   assert.ok(
     (await first.call('cost')).peakMib > site.containerMib / 2,
     'the queue refuses tasks although half of the memory is never used',
   );
-  const second = await site.restart(first, { ...start, containerMib: restartFactor * site.containerMib });
+  const second = await site.restart(first, start);
   const { waiting, deferred } = await second.call('counts', 'q');
   assert.ok(waiting + deferred >= count, 'tasks were lost');
-  await checkCost('restarted', second);
+  await checkCost('restarted', second, peakMibMax);
 }
 
 async function tryBusyAtSeparateServer(site: Site): Promise<void> {

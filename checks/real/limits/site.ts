@@ -67,10 +67,10 @@ export class Site {
   }
 }
 
-/** Prints the memory of an instance, and checks it against its container and the footprint. */
-export async function checkCost(stage: string, instance: Instance): Promise<void> {
+/** Prints the memory of an instance, and checks it against its limit and the footprint. */
+export async function checkCost(stage: string, instance: Instance, peakMibMax?: number): Promise<void> {
   const { footprintMib, heapMib, peakMib, containerMib } = await instance.call('cost');
   console.log(`  ${stage}: footprint ${footprintMib} MiB, heap ${heapMib} MiB, at most ${peakMib} MiB resident`);
-  assert.ok(peakMib < containerMib, 'the process has outgrown its container');
+  assert.ok(peakMib < (peakMibMax ?? containerMib), 'the process has outgrown its container');
   assert.ok(footprintMib === 0 || heapMib < 1.1 * footprintMib + 16, 'the footprint is below the real heap');
 }

@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { lstatSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { commitOf } from '../../../../checks/harness/release-table.ts';
 import { built, temporaryFolder } from '../builds.js';
 
 const ROOT = built('../..');
@@ -58,7 +59,8 @@ export function install(commit?: string): Installation {
   const tarball = join(folder, 'quorate.tgz');
   if (commit === undefined) run(process.execPath, join(ROOT, 'scripts/tarball.mjs'), tarball);
   writeFileSync(join(folder, 'package.json'), '{}');
-  run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', commit === undefined ? tarball : `git+file://${ROOT}#${commit}`);
+  const source = commit === undefined ? tarball : `git+file://${ROOT}#${commitOf(commit)}`;
+  run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', source);
   const program = join(folder, 'service.mjs');
   writeFileSync(program, SERVICE + USAGE);
   writeFileSync(join(folder, 'library.mjs'), "export * from 'quorate/service';");

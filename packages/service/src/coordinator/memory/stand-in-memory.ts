@@ -16,9 +16,9 @@ const HARMLESS_BYTES = 2 * 1024 * 1024;
 const RESIDENT_COST = 2;
 /** The least time between two measurements while the state does not grow. */
 const MEASURE_MS = 250;
-/** The time for which a failure to load counts more than any summary. It doubles with each. */
-const DISTRUST_MS = 30_000;
-const DISTRUST_MS_MAX = 600_000;
+/** The pause after the memory has run out, whatever the summary says. It doubles each time. */
+const BACKOFF_MS = 30_000;
+const BACKOFF_MS_MAX = 600_000;
 /** The least time between two warnings. */
 const REPEAT_MS = 60_000;
 
@@ -40,7 +40,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
   /** True if it has done so although the trusted summary says otherwise. */
   #wasMisled = false;
   #failures = 0;
-  #distrustsUntilMs = -Infinity;
+  #backsOffUntilMs = -Infinity;
   #warnedAtMs = -Infinity;
 
   constructor(context: Context, spec: MachineSpec<State, C>, host: StandInHost<State, C>) {
@@ -50,11 +50,13 @@ export class StandInMemory<State, C> implements StandInPolicy {
   }
 
   async weigh({ knownBytes, hasReplicas }: { readonly knownBytes: number; readonly hasReplicas: boolean }): Promise<number | undefined> {
+    if (this.#context.sessions.clock.now() < this.#backsOffUntilMs) {
+      this.#warn('the memory of this process has just run out for it');
+      return undefined;
+    }
     const { footprintBytes, bytesMax, mzxid } = await reportedSize(this.#context, this.#spec.path);
     this.#wasMisled &&= mzxid === this.#trustedZxid;
-    // A state that is small now may have been large within the log that a new replica reads.
-    const distrusts = this.#wasMisled || this.#context.sessions.clock.now() < this.#distrustsUntilMs;
-    const bytes = Math.max(footprintBytes, knownBytes, distrusts ? this.#outgrownBytes : 0);
+    const bytes = Math.max(footprintBytes, knownBytes, this.#wasMisled ? this.#outgrownBytes : 0);
     const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
     const measuredBytes = Math.max(HARMLESS_BYTES, LOADING_SHARE * this.#measuredBytes(bytesMax, hasReplicas));
     const freeBytes = Math.min((mayOutgrow ? LOADING_SHARE : 1) * this.#freeBytes(bytesMax), measuredBytes);
@@ -62,7 +64,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
       this.#trustedZxid = mzxid;
       return bytes;
     }
-    this.#warn(bytes, freeBytes);
+    this.#warn(sizesText(bytes, freeBytes));
     return undefined;
   }
 
@@ -82,10 +84,10 @@ export class StandInMemory<State, C> implements StandInPolicy {
       const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
       if (freeBytes >= 0) return;
       // The measurement may be garbage, which must not lead to one load after the other.
-      if (measuredBytes < 0) this.onTooLarge();
+      if (measuredBytes < 0) this.#backOff();
       else this.#noteOutgrown(stateBytes);
       isWatching = false;
-      this.#warn(stateBytes, stateBytes + freeBytes);
+      this.#warn(sizesText(stateBytes, stateBytes + freeBytes));
       if (isLast) this.#host.onLastLeaving(opened);
       onOutgrown();
     };
@@ -99,9 +101,14 @@ export class StandInMemory<State, C> implements StandInPolicy {
   }
 
   onTooLarge(): void {
-    const { memory, sessions } = this.#context;
-    this.#distrustsUntilMs = sessions.clock.now() + Math.min(DISTRUST_MS * 2 ** this.#failures++, DISTRUST_MS_MAX);
-    this.#noteOutgrown(memory.bytesMax - memory.use.footprints.bytes + (this.#host.current()?.replica.status.stateBytes ?? 0));
+    const { bytesMax, use } = this.#context.memory;
+    this.#noteOutgrown(bytesMax - use.footprints.bytes);
+    // A state that is small now may have been large within the log that a new replica reads.
+    this.#backOff();
+  }
+
+  #backOff(): void {
+    this.#backsOffUntilMs = this.#context.sessions.clock.now() + Math.min(BACKOFF_MS * 2 ** this.#failures++, BACKOFF_MS_MAX);
   }
 
   #noteOutgrown(bytes: number): void {
@@ -131,13 +138,16 @@ export class StandInMemory<State, C> implements StandInPolicy {
     return hasOthers || this.#isForLarger(bytesMax) ? (this.#context.memory.measureFree(RESIDENT_COST) ?? Infinity) : Infinity;
   }
 
-  #warn(bytes: number, freeBytes: number): void {
+  #warn(cause: string): void {
     const { sessions, logger } = this.#context;
     const { path, subject } = this.#spec;
     if (sessions.clock.now() < this.#warnedAtMs + REPEAT_MS) return;
     this.#warnedAtMs = sessions.clock.now();
-    const sizes = `it needs ${mibOf(bytes)} MiB of memory, and this process can spare less than ${Math.max(1, mibOf(freeBytes))} MiB`;
     const step = 'Nothing is lost: keep a worker running whose event loop is free, or give this process more memory';
-    logger.warn({ path, bytes }, `calls of ${subject} wait for a worker, because this instance cannot hold it: ${sizes}. ${step}`);
+    logger.warn({ path }, `calls of ${subject} wait for a worker, because this instance cannot hold it: ${cause}. ${step}`);
   }
+}
+
+function sizesText(bytes: number, freeBytes: number): string {
+  return `it needs ${mibOf(bytes)} MiB of memory, and this process can spare less than ${Math.max(1, mibOf(freeBytes))} MiB`;
 }

@@ -5,8 +5,8 @@ import { Fleet, type Setting } from './fleet.ts';
 import { countRuns } from './job-runs.ts';
 
 const BLOCK_MS = 30_000;
-/** Longer than the session timeout of `file:`. */
-const SHORT_BLOCK_MS = 9_000;
+/** Three session timeouts of `file:`. On a busy computer, a stall of the server restarts one. */
+const SHORT_BLOCK_MS = 15_000;
 
 /** The number of equal parts of the block. Both other instances must get the lock in each. */
 const PARTS = 3;

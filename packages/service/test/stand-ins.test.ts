@@ -155,6 +155,29 @@ describe('a stand-in', () => {
     expect((await addAll()).filter(({ isNew }) => isNew)).toEqual([]);
   });
 
+  test('without a memory limit leaves that of another alone, until the other has gone', async () => {
+    const { world, web } = await open();
+    const [limited, unlimited] = [await web(), await web(Infinity)];
+    let entries = 0;
+    // A dispute takes no virtual time, so only a death would end it.
+    limited.process.onRequest = (request) => void ('ops' in request && ++entries === 50 && limited.process.kill());
+    limited.process.block(1_000);
+    await world.settle(unlimited.queue.add(0));
+    await world.pass(2_000);
+    expect(entries).toBeLessThan(10);
+    expect([limited.holds(), unlimited.holds()]).toEqual([true, true]);
+    await limited.close();
+    await unlimited.remind(20);
+  });
+
+  test('gives up its limit for a worker that has none', async () => {
+    const { world, web, worker } = await open();
+    const caller = await web();
+    await caller.remind(1);
+    await (await worker(Infinity)).remind(20);
+    expect(await world.settle(caller.queue.counts())).toMatchObject({ deferred: 21 });
+  });
+
   test('that is outgrown loses no call, and the other callers do not try', async () => {
     const { world, web, worker } = await open();
     const [first, ...callers] = [await worker(), await web(), await web(), await web()];

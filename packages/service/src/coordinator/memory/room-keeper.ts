@@ -97,9 +97,13 @@ export class RoomKeeper<State extends StateWithMembers, C> {
     const { own, stored } = reading;
     const { names } = opened;
     if (stored === undefined) return undefined;
-    const isUnlimited = own === Number.POSITIVE_INFINITY;
-    // A member of release 0.5 replaces a room at once only if there is none.
-    if (isUnlimited || (opened.isStandIn() && opened.state.members.size > 0)) return stored?.standIn === undefined ? undefined : null;
+    const hasMembers = opened.state.members.size > 0;
+    if (own === Number.POSITIVE_INFINITY || (opened.isStandIn() && hasMembers)) {
+      // A member of release 0.5 replaces a room at once only if there is none. Without members, a
+      // stand-in that still runs would set its room again.
+      const isObsolete = stored?.standIn !== undefined && (hasMembers || !names.replicas.includes(stored.standIn));
+      return isObsolete ? null : undefined;
+    }
     if (!opened.isStandIn()) return mustMemberSet(reading, names) ? this.#roomOf(opened, own) : undefined;
     return mustStandInSet(reading, names, opened.state)
       ? { ...this.#roomOf(opened, own), ...PROVISIONAL, standIn: names.replica }

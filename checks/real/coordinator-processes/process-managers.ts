@@ -39,6 +39,10 @@ export async function tryPm2(setting: Setting): Promise<void> {
     await pm2('reload', 'shop');
     await opened(journal, 2 * WORKERS);
     await judge(journal, 'pm2, with a reload', await killEach(journal));
+  } catch (error) {
+    // pm2 keeps a process alive whose start has rejected, and only its log has the reason.
+    console.error((await pm2('logs', 'shop', '--err', '--nostream')).stdout);
+    throw error;
   } finally {
     process.off('exit', killDaemon);
     await pm2('kill');

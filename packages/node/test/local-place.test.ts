@@ -4,6 +4,7 @@ import { createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
+import { CONNECT_TIMEOUT_MS } from '@quorate/client/internal';
 import { tlsFiles } from '@quorate/connect';
 import { VirtualClock } from '@quorate/ports';
 import { Client, CreateMode } from 'quorate';
@@ -219,6 +220,32 @@ test('a later guest takes over if those before it do not', async () => {
   expect(thread).toBeUndefined();
   end();
   expect(await (await place.connect(SESSION)).exists('/')).toBeDefined();
+});
+
+/** A rank whose guest takes over only after an attempt to connect has timed out. */
+const LATE_RANK = 2 ** 9 - 1;
+
+test('the first session waits for a slow take-over, if the host ends just after the opening', async () => {
+  expect(takeoverDelayMs(LATE_RANK)).toBeGreaterThan(CONNECT_TIMEOUT_MS);
+  const directory = newDirectory();
+  const end = await reportingHost(directory, { rank: LATE_RANK });
+  const { place } = await open(`file:${directory}`);
+  const connecting = place.connect({ sessionTimeoutMs: SESSION.sessionTimeoutMs });
+  end();
+  expect(await (await connecting).exists('/')).toBeDefined();
+});
+
+test.each(['signal', 'close'])('a %s ends the wait of the first session for a take-over', async (way) => {
+  const directory = newDirectory();
+  const end = await reportingHost(directory, { rank: Number.MAX_SAFE_INTEGER });
+  const { place } = await open(`file:${directory}`);
+  end();
+  await expect.poll(() => place.problem, PATIENCE).toBeDefined();
+  const stop = new AbortController();
+  const connecting = place.connect({ signal: stop.signal });
+  if (way === 'signal') stop.abort(new Error('the caller is stopping'));
+  else void place.close();
+  await expect(connecting).rejects.toThrow(/is stopping/);
 });
 
 test('each wave of guests is twice as large as the last', () => {

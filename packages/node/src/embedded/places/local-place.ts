@@ -13,7 +13,7 @@ import {
   withSignals,
 } from '@quorate/client/internal';
 import { memoryLimits } from '@quorate/ports/internal';
-import { ZooKeeperError } from '@quorate/protocol';
+import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { safeLogger } from '../../logging/safe-logger.js';
 import { Volume } from '../../store/volume.js';
 import { system } from '../../system.js';
@@ -24,7 +24,7 @@ import { onSignals } from '../join/signals.js';
 import { EXIT_TIMEOUT_MS, leaveOnExit } from '../threads/exit-listener.js';
 import { newStage } from '../threads/exit-stage.js';
 import type { SplitJoin } from '../threads/portable-join.js';
-import { ServerThread } from '../threads/server-thread.js';
+import { ServerThread, STOPPING } from '../threads/server-thread.js';
 import { diskWatch } from './disk-watch.js';
 import type { Place, PlaceOptions, SessionOptions } from './place.js';
 
@@ -59,6 +59,7 @@ class LocalPlace implements Place {
   readonly #clients = new Set<Client>();
   readonly #cleanUps: (() => void)[] = [];
   readonly #ignoreExit: (() => void) | undefined;
+  #hasTriedToConnect = false;
   #isClosing = false;
 
   constructor(
@@ -101,7 +102,7 @@ class LocalPlace implements Place {
 
   async open(signals: readonly (AbortSignal | undefined)[]): Promise<Place> {
     try {
-      await withSignals(signals, (signal) => unlessAborted(this.#thread.opened, { signal }));
+      await withSignals(signals, (signal) => unlessAborted(this.#thread.serving(), { signal }));
       return this;
     } catch (error) {
       await this.close();
@@ -119,19 +120,22 @@ class LocalPlace implements Place {
 
   async connect(options: SessionOptions): Promise<Client> {
     const defaults = this.#join === undefined ? { sessionTimeoutMs: FILE_SESSION_TIMEOUT_MS } : this.#join.client;
-    const client = await Client.connect({
-      connectTimeoutMs: CONNECT_TIMEOUT_MS,
+    const chosen = {
       ...defaults,
       ...options,
       sessionTimeoutMs: options.sessionTimeoutMs ?? defaults?.sessionTimeoutMs,
       logger: this.#join?.client?.logger ?? options.logger,
       connector: this.connector,
-    });
+    };
+    const attempt = (): Promise<Client> => Client.connect({ connectTimeoutMs: CONNECT_TIMEOUT_MS, ...chosen });
+    const endsOpening = !this.#hasTriedToConnect && !('connectTimeoutMs' in chosen);
+    this.#hasTriedToConnect = true;
+    const client = await (endsOpening ? this.#acrossTakeovers(attempt, options.signal) : attempt());
     if (this.#join === undefined) await this.#showLiveness(client, options.logger);
     // After a signal, the process would exit with this session open, and with all that it holds.
     if (this.#isClosing) {
       await closeWithin(client, SESSION_CLOSE_MS_MAX);
-      throw new ZooKeeperError('CONNECTION_LOSS', 'this instance is stopping');
+      throw new ZooKeeperError('CONNECTION_LOSS', STOPPING);
     }
     this.#clients.add(client);
     if (this.#thread.hasOldHost) copyNoteForOldHosts(this.#directory, client.sessionId);
@@ -145,6 +149,19 @@ class LocalPlace implements Place {
     await this.#thread.close();
     this.#ignoreExit?.();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
+  }
+
+  /** The host that `open` has found may end at once, as in a rolling restart. */
+  async #acrossTakeovers(attempt: () => Promise<Client>, signal: AbortSignal | undefined): Promise<Client> {
+    for (;;) {
+      await unlessAborted(this.#thread.serving(), { signal });
+      const { outages } = this.#thread;
+      try {
+        return await attempt();
+      } catch (error) {
+        if (!isZooKeeperError(error, 'CONNECTION_LOSS') || this.#thread.outages === outages) throw error;
+      }
+    }
   }
 
   /** Lets the host end a session as soon as this thread is gone. */

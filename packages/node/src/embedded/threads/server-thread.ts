@@ -26,6 +26,8 @@ const FILE_CLOSE_MS_MAX = 10_000;
  */
 const PRELOAD_AFTER_MS = 500;
 
+export const STOPPING = 'this instance is stopping';
+
 /** The name of the thread in a debugger. */
 const NAME = 'quorate';
 
@@ -41,11 +43,10 @@ export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'i
 }
 
 export class ServerThread {
-  /** Resolves when a server first serves. Rejects if one fails before that. */
-  readonly opened: Promise<void>;
   readonly #options: ServerThreadOptions;
   #status: HostStatus = { isServing: false, problem: STARTING };
   #opening: { resolve(): void; reject(error: Error): void } | undefined;
+  #outages = 0;
   #code: string | undefined;
   #worker: Worker | undefined;
   #timer: Timer | undefined;
@@ -60,11 +61,22 @@ export class ServerThread {
 
   constructor(options: ServerThreadOptions) {
     this.#options = options;
-    this.opened = new Promise((resolve, reject) => {
-      this.#opening = { resolve, reject };
-    });
     this.#isKept = options.join !== undefined;
     void this.#run();
+  }
+
+  /** Resolves when a server serves. Rejects if one fails before that: the caller must close. */
+  async serving(): Promise<void> {
+    if (this.#closed !== undefined) throw new Error(STOPPING);
+    if (this.#status.isServing) return;
+    await new Promise<void>((resolve, reject) => {
+      this.#opening = { resolve, reject };
+    });
+  }
+
+  /** The number of times that a server has ceased to serve. */
+  get outages(): number {
+    return this.#outages;
   }
 
   get problem(): string | undefined {
@@ -104,7 +116,7 @@ export class ServerThread {
     const worker = this.#worker;
     this.#timer?.cancel();
     this.#standby?.abort();
-    this.#opening?.reject(new Error('this instance is stopping'));
+    this.#opening?.reject(new Error(STOPPING));
     if (worker === undefined) return;
     const exited = new Promise((resolve) => worker.once('exit', resolve));
     this.tell({ type: 'close' });
@@ -200,6 +212,7 @@ export class ServerThread {
 
   #onStatus(status: HostStatus): void {
     const hadOldHost = this.hasOldHost;
+    if (this.#status.isServing && !status.isServing) this.#outages++;
     this.#status = status;
     if (this.hasOldHost && !hadOldHost) this.#options.onOldHost();
     if (!status.isServing) return;
@@ -216,7 +229,7 @@ export class ServerThread {
       return void this.#run();
     }
     if (this.#opening !== undefined) return this.#opening.reject(err);
-    this.#status = { isServing: false, problem: `the thread of the server has died: ${err.message}` };
+    this.#onStatus({ isServing: false, problem: `the thread of the server has died: ${err.message}` });
     this.#options.log.error({ err, directory: this.#options.directory }, `${this.problem}; it is started again`);
     this.#timer = realClock.setTimer(RESTART_PAUSE_MS, () => void this.#run());
   }

@@ -13,6 +13,7 @@ export default defineConfig({
     compare: 'bench/src/compare.ts',
     'embedded/ensemble': 'bench/src/embedded/ensemble.ts',
     'embedded/member': 'bench/src/embedded/member.ts',
+    'embedded/stores': 'bench/src/embedded/stores.ts',
     'locks/coordinator': 'bench/src/compare/locks/programs/coordinator.ts',
     'locks/recipe': 'bench/src/compare/locks/programs/recipe.ts',
     'locks/one-write': 'bench/src/compare/locks/programs/one-write.ts',

@@ -6,14 +6,18 @@
  *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
  *                       Default: writes memory start
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
+ *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
  *     weight            what a coordinator costs its process, beside an empty script
- *     --peer NAME       zookeeper (default), etcd, a release or a commit of Quorate, or the path of
- *                       another build of our command
+ *     --peer NAME       zookeeper, etcd, a release or a commit of Quorate, the path of another build
+ *                       of our command, or twin: a second copy of this build, which shows the
+ *                       noise. Default: zookeeper and twin
  *     --node 24         runs everything on this version of Node, fetched from the npm registry
  *     --znodes 1000000  the size of the part `million`
- *     --quick           a short run
- *     --rounds 10 --ms 1000 --warmup-ms 10000 --json FILE
+ *     --warmup-ms 6000  the least warm-up for a row. It goes on until the rate has stopped rising
+ *     --warmup-factor 2 warms each side for twice as long as it has needed
+ *     --quick           a short run, with cold sides
+ *     --rounds 10 --ms 1000 --json FILE
  *
  * For `locks`:
  *
@@ -43,13 +47,13 @@ import { isCommit } from './compare/builds.js';
 import { ONE_IN_MEMORY, THREE_DURABLE } from './compare/cluster.js';
 import { Contest } from './compare/contest.js';
 import { apache, type Contestant, etcd, quorate, quorateAt } from './compare/contestants.js';
-import { compareEmbeddedReads, compareIdleness } from './compare/embedded.js';
-import { compareFreeze, compareStartAndKill } from './compare/lifetimes.js';
+import { compareEmbeddedReads, compareIdleness, compareStores } from './compare/embedded.js';
+import { compareFreeze, compareKill, compareStart } from './compare/lifetimes.js';
 import { compareLocks } from './compare/locks/compare-locks.js';
 import { LOCKS } from './compare/locks/entrants.js';
 import { compareSessions } from './compare/many-sessions.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
-import { compareRates, type RateRow } from './compare/rates.js';
+import { compareOnSlowDisks, compareRates, type RateRow } from './compare/rates.js';
 import { compareRestart } from './compare/restart.js';
 import { compareSickLeader } from './compare/sick-leader.js';
 import { compareTasks, ROWS } from './compare/tasks/compare-tasks.js';
@@ -64,7 +68,14 @@ type Parts = Readonly<Record<string, (contest: Contest, options: PartOptions) =>
 
 /** The parts that print tables of their own. */
 const RATES: Parts = {
-  writes: (contest) => compareRates(contest, THREE_DURABLE, rowsOf(['write', 'create'], ['8x100', '8x16', '1x1@leader', '1x1@follower'])),
+  writes: (contest) =>
+    compareRates(contest, THREE_DURABLE, [
+      ...rowsOf(['write'], ['8x100', '8x16', '1x1@leader', '1x1@follower']),
+      ...rowsOf(['read'], ['8x100']),
+      ...rowsOf(['syncRead', 'create'], ['8x16']),
+    ]),
+  cloud: (contest) => compareOnSlowDisks(contest, rowsOf(['write'], ['8x100', '1x1@leader', '1x1@follower'])),
+  stores: compareStores,
   memory: (contest) => compareRates(contest, ONE_IN_MEMORY, rowsOf(['read', 'write', 'create'], ['8x100'])),
   shapes: (contest) =>
     compareRates(contest, THREE_DURABLE, [
@@ -89,7 +100,8 @@ const WITH_OWN_PEERS = ['locks', 'tasks', 'weight'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
-  start: compareStartAndKill,
+  start: compareStart,
+  killed: compareKill,
   frozen: compareFreeze,
   sick: compareSickLeader,
   sessions: compareSessions,
@@ -106,6 +118,7 @@ async function compare(): Promise<boolean> {
       rounds: { type: 'string' },
       ms: { type: 'string' },
       'warmup-ms': { type: 'string' },
+      'warmup-factor': { type: 'string' },
       znodes: { type: 'string' },
       rows: { type: 'string' },
       locks: { type: 'string' },
@@ -117,7 +130,7 @@ async function compare(): Promise<boolean> {
     },
     allowPositionals: true,
   });
-  const { quick, rounds = quick ? '2' : '10', ms = quick ? '500' : '1000', 'warmup-ms': warmupMs = quick ? '2000' : '10000' } = values;
+  const { quick, rounds = quick ? '2' : '10', ms = quick ? '500' : '1000', 'warmup-ms': warmupMs = quick ? '1000' : '6000' } = values;
   if (values.node !== undefined && Number.parseInt(process.versions.node, 10) !== whole('node', values.node, 20))
     return runOnNode(values.node);
   const chosen = positionals.length > 0 ? positionals : ['writes', 'memory', 'start'];
@@ -125,7 +138,7 @@ async function compare(): Promise<boolean> {
   const known = ['rates', ...WITH_OWN_PEERS, ...Object.keys({ ...RATES, ...EVENTS, ...works })];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new RangeError(`unknown part or workload '${unknown}'; choose from ${known.join(', ')}`);
-  const peers = values.peer ?? (names.every((name) => WITH_OWN_PEERS.includes(name)) ? [] : ['zookeeper']);
+  const peers = values.peer ?? (names.every((name) => WITH_OWN_PEERS.includes(name)) ? [] : ['zookeeper', 'twin']);
   const locks = someOf('locks', values.locks, LOCKS);
   const taskOptions = {
     rows: someOf('rows', values.rows, ROWS),
@@ -139,6 +152,7 @@ async function compare(): Promise<boolean> {
     rounds: whole('rounds', rounds, 1),
     timeMs: whole('ms', ms, 100),
     warmupMs: whole('warmup-ms', warmupMs, 0),
+    warmupFactor: whole('warmup-factor', values['warmup-factor'] ?? (quick ? '0' : '1'), 0),
   });
   const partOptions = { znodes: whole('znodes', values.znodes ?? (quick ? '64000' : '1000000'), 1) };
   const workloads = names.filter((name): name is Work => name in works);
@@ -169,9 +183,10 @@ function runOnNode(version: string): boolean {
 function peerOf(name: string): Contestant {
   if (name === 'zookeeper') return apache();
   if (name === 'etcd') return etcd();
+  if (name === 'twin') return { ...quorate(), name: 'its twin', isOurs: false };
   if (isCommit(name)) return quorateAt(name);
   if (!existsSync(name))
-    throw new RangeError(`--peer is zookeeper, etcd, a release, a commit or the path of a quorate command, not "${name}"`);
+    throw new RangeError(`--peer is zookeeper, etcd, twin, a release, a commit or the path of a quorate command, not "${name}"`);
   return { ...quorate({ program: resolve(name) }), name, isOurs: false };
 }
 

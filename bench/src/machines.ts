@@ -3,6 +3,7 @@ import { type Build, WORKING_TREE } from './compare/builds.js';
 import { type Contender, Group } from './machines/group.js';
 import { findMachinePeers } from './peers.js';
 import { median, type Report } from './report.js';
+import { warmUp } from './warm-up.js';
 
 const COMMAND_BYTES = 100;
 
@@ -81,8 +82,8 @@ function contenderOf(variant: keyof typeof VARIANTS, build: Build, commit?: stri
 /** Alternates in both directions, so that other load and leftover work affect all contenders. */
 async function takeTurns(groups: readonly Group[], outstanding: number, { timeMs, rounds }: MachineBenchOptions): Promise<Series[]> {
   const load = { bytes: COMMAND_BYTES, outstanding };
-  // With one command outstanding, the JIT compilers need about ten thousand commands.
-  for (const group of groups) await group.measure({ ...load, timeMs: outstanding === 1 ? 2 * timeMs : timeMs / 2 });
+  for (const group of groups)
+    console.log(`${group.name}: ${await warmUp({ warmupMs: timeMs }, (ms) => group.measure({ ...load, timeMs: ms }))}`);
   const series = groups.map((group) => ({
     group,
     name: group.name,

@@ -4,6 +4,7 @@ import { type Application, MemoryNetwork, MemoryStorage, Replica, type Run } fro
 import { measureMean } from './measure.js';
 import { findPeers } from './peers.js';
 import { type Baseline, median, type Report } from './report.js';
+import { warmUp } from './warm-up.js';
 
 /** A consensus implementation under measurement. */
 export interface Contestant {
@@ -26,19 +27,18 @@ interface ZabBenchOptions {
 
 export async function benchZab({ timeMs, rounds, peers }: ZabBenchOptions, report: Report): Promise<void> {
   const contestants = [toy, zab, ...(peers ? await findPeers() : [])];
-  // Warm up the JIT compilers.
-  for (const contestant of contestants) for (const outstanding of [1, 1_000, 1]) await contestant.measure(100, outstanding, 500);
   for (const bytes of [100, 1_000]) {
     for (const outstanding of [1, 256, 1_000]) {
+      for (const { name, measure } of contestants)
+        console.log(`${name}: ${await warmUp({ warmupMs: timeMs / 3 }, async (ms) => (await measure(bytes, outstanding, ms)) ?? 0)}`);
       const results = contestants.map(({ name }): Result => ({ name, rates: [], ratios: [] }));
-      // Alternate, so that other load on the machine affects all contestants. The first round of a
-      // case is not counted.
-      for (let round = 0; round <= rounds; round++) {
+      // Alternate, so that other load on the machine affects all contestants.
+      for (let round = 0; round < rounds; round++) {
         let toyRate = 0;
         for (const [index, contestant] of contestants.entries()) {
           const perSecond = await contestant.measure(bytes, outstanding, timeMs / rounds);
           if (contestant === toy) toyRate = perSecond ?? 0;
-          if (round === 0 || perSecond === undefined) continue;
+          if (perSecond === undefined) continue;
           results[index]?.rates.push(perSecond);
           results[index]?.ratios.push(perSecond / toyRate);
         }

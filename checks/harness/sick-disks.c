@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define POLL_US 10000
+#define POLL_MS 10
 
 static double now_ms(void) {
   struct timespec now;
@@ -30,7 +30,10 @@ static int flush_late(long call, int descriptor) {
   char order[sizeof FOLDER + 32], hit[sizeof order];
   snprintf(order, sizeof order, "%s/%d", FOLDER, getpid());
   snprintf(hit, sizeof hit, "%s/%d.hit", FOLDER, getpid());
-  for (double start_ms = now_ms(); now_ms() - start_ms < delay_ms(order); usleep(POLL_US)) mkdir(hit, 0700);
+  for (double start_ms = now_ms(), left_ms; (left_ms = start_ms + delay_ms(order) - now_ms()) > 0;) {
+    mkdir(hit, 0700);
+    usleep(1000 * (left_ms < POLL_MS ? left_ms : POLL_MS));
+  }
   return syscall(call, descriptor);
 }
 

@@ -32,7 +32,11 @@ export class SickDisks {
   }
 
   sicken(pid: number, fault: Fault): void {
-    writeFileSync(join(this.#folder, String(pid)), String(FLUSH_MS[fault]));
+    this.delay(pid, FLUSH_MS[fault]);
+  }
+
+  delay(pid: number, flushMs: number): void {
+    writeFileSync(join(this.#folder, String(pid)), String(flushMs));
   }
 
   /** Ends the fault, also for flushes that wait. @throws if no flush has met the fault. */

@@ -11,6 +11,7 @@ const SOURCES = {
   bin: 'packages/cli/src/bin.ts',
   'embedded/ensemble': 'bench/src/embedded/ensemble.ts',
   'embedded/member': 'bench/src/embedded/member.ts',
+  'embedded/stores': 'bench/src/embedded/stores.ts',
   'locks/coordinator': 'bench/src/compare/locks/programs/coordinator.ts',
   'locks/recipe': 'bench/src/compare/locks/programs/recipe.ts',
   'tasks/coordinator': 'bench/src/compare/tasks/programs/coordinator.ts',

@@ -20,6 +20,10 @@ export interface Setup {
   /** True if the data is on disk. Otherwise it is in memory or on tmpfs. */
   readonly durable: boolean;
   readonly tickTimeMs: number;
+  /** The limit of a JVM's heap. Java's default is a quarter of the computer's memory. */
+  readonly javaHeapMb?: number;
+  /** The command that runs each server. */
+  readonly through?: readonly string[];
 }
 
 export const THREE_DURABLE: Setup = { servers: 3, durable: true, tickTimeMs: 2_000 };
@@ -49,7 +53,8 @@ export class Cluster {
     const { PATH } = process.env;
     this.members = places.map((place) => {
       mkdirSync(place.home);
-      return new ServerProcess(place, launcher.configure(place, places, setup), { cwd: place.home, env: { PATH } });
+      const command = [...(setup.through ?? []), ...launcher.configure(place, places, setup)];
+      return new ServerProcess(place, command, { cwd: place.home, env: { PATH } });
     });
   }
 

@@ -1,6 +1,7 @@
 /** Runs contestants in alternating rounds, and prints their figures as rows of a Markdown table. */
 
 import { median } from '../report.js';
+import { type WarmUpOptions, warmUp } from '../warm-up.js';
 import { Cluster, type Setup } from './cluster.js';
 import type { Contestant } from './contestants.js';
 import { prepare } from './load.js';
@@ -15,13 +16,11 @@ export interface Entrant {
   readonly isOurs: boolean;
 }
 
-export interface ContestOptions<C = Contestant> {
+export interface ContestOptions<C = Contestant> extends WarmUpOptions {
   readonly contestants: readonly C[];
   readonly rounds: number;
   /** The measured time of one round under load. */
   readonly timeMs: number;
-  /** The time under load before a table's first round. Java's JIT compiler takes seconds. */
-  readonly warmupMs: number;
 }
 
 export class Contest<C extends Entrant = Contestant> {
@@ -42,6 +41,21 @@ export class Contest<C extends Entrant = Contestant> {
     return this.options.contestants.filter((contestant) => 'protocol' in contestant && contestant.protocol === 'zookeeper');
   }
 
+  /** Warms each contestant under the load of a row, and prints how long that has taken. */
+  async warm(
+    title: string,
+    contestants: readonly C[],
+    run: (contestant: C, timeMs: number) => Promise<{ readonly perSecond: number }>,
+    pidsOf?: (contestant: C) => readonly number[],
+  ): Promise<void> {
+    const texts = new Map<C, string>();
+    for (const contestant of contestants) {
+      const rate = async (ms: number): Promise<number> => (await run(contestant, ms)).perSecond;
+      texts.set(contestant, await warmUp(this.options, rate, pidsOf?.(contestant)).catch(blame(contestant)));
+    }
+    this.printTexts(`${title}: warm-up`, (contestant) => texts.get(contestant));
+  }
+
   /** Measures each contestant once per round. Every second round has the reverse order. */
   async rounds<T>(contestants: readonly C[], measure: (contestant: C) => Promise<T>): Promise<Results<T, C>> {
     const results = new Map(contestants.map((contestant): [C, T[]] => [contestant, []]));
@@ -55,6 +69,10 @@ export class Contest<C extends Entrant = Contestant> {
     this.#table = title;
     const ratios = this.#pairs.map(([ours, peer]) => `${ours.name} ÷ ${peer.name}`);
     console.log(tableHead([title, ...this.options.contestants.map(({ name }) => name), ...ratios]));
+  }
+
+  printTexts(title: string, textOf: (contestant: C) => string | undefined): void {
+    console.log(tableRow([title, ...this.options.contestants.map((each) => textOf(each) ?? '–'), ...this.#pairs.map(() => '')]));
   }
 
   /** Prints a rate, and below it the latency of the same rounds. */

@@ -1,4 +1,4 @@
-/** The servers that are compared. Each runs with its default settings. */
+/** The servers that are compared. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { apacheCommand, requireApache } from '../../../checks/harness/apache.ts';
@@ -57,7 +57,12 @@ export function apache(): Contestant {
     name: 'ZooKeeper',
     protocol: 'zookeeper',
     isOurs: false,
-    configure: (member, members, setup) => apacheCommand(zooCfgOf(member, members, setup), [], { isStandalone: members.length === 1 }),
+    configure(member, members, setup) {
+      const java = setup.javaHeapMb === undefined ? [] : [`-Xmx${setup.javaHeapMb}m`];
+      // Otherwise ZooKeeper keeps every snapshot and log.
+      const file = zooCfgOf(member, members, setup, ['autopurge.purgeInterval=1']);
+      return apacheCommand(file, java, { isStandalone: members.length === 1 });
+    },
     leads: zookeeperLeads,
   };
 }
@@ -93,9 +98,9 @@ function versionOf(file: string, advice: string): string {
 }
 
 /** Writes the configuration that ZooKeeper and Quorate share, and returns its path. */
-function zooCfgOf(place: Place, places: readonly Place[], { tickTimeMs }: Setup): string {
+function zooCfgOf(place: Place, places: readonly Place[], { tickTimeMs }: Setup, more: readonly string[] = []): string {
   const ensemble = places.length > 1 ? ['initLimit=10', `syncLimit=${SYNC_LIMIT}`, ...places.map(serverLine)] : [];
-  return writeZooCfg(place, [...clientLines(place), 'admin.enableServer=false', `tickTime=${tickTimeMs}`, ...ensemble]);
+  return writeZooCfg(place, [...clientLines(place), 'admin.enableServer=false', `tickTime=${tickTimeMs}`, ...ensemble, ...more]);
 }
 
 async function zookeeperLeads(port: number): Promise<boolean | undefined> {

@@ -1,4 +1,4 @@
-/** Measures Quorate inside an application's process: its reads, and what it costs while idle. */
+/** Measures Quorate inside an application's process: its rates, and what it costs while idle. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -7,25 +7,34 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import type { Reads } from '../embedded/ensemble.js';
+import type { Rate } from '../embedded/ensemble.js';
 import type { Build, Program } from './builds.js';
 import type { Contest } from './contest.js';
 import type { Contestant } from './contestants.js';
 
 const MEMBERS = 3;
+const STORES = 40;
 /** An idle round lasts this many rounds under load, so that it covers several ticks. */
 const IDLE_ROUND_FACTOR = 4;
 
 type Programs = ReadonlyMap<Contestant, readonly Embedded[]>;
 
-export async function compareEmbeddedReads(contest: Contest): Promise<void> {
-  const { timeMs, warmupMs } = contest.options;
-  await withPrograms(contest.options.contestants, ensembleOf, async (programs) => {
-    const read = (contestant: Contestant, ms: number): Promise<Reads> => (programs.get(contestant)?.[0] as Embedded).ask(ms);
+export function compareEmbeddedReads(contest: Contest): Promise<void> {
+  contest.printHead('three servers in the process');
+  return compareRate(contest, 'getData, one outstanding', ensembleOf);
+}
+
+export function compareStores(contest: Contest): Promise<void> {
+  contest.printHead(`${STORES} durable servers in the process`);
+  return compareRate(contest, 'setData, one outstanding at each', (build) => [new Embedded(build, 'embedded/stores', String(STORES))]);
+}
+
+async function compareRate(contest: Contest, title: string, start: (build: Build) => Embedded[]): Promise<void> {
+  await withPrograms(contest.options.contestants, start, async (programs) => {
+    const run = (contestant: Contestant, ms: number): Promise<Rate> => (programs.get(contestant)?.[0] as Embedded).ask(ms);
     const entrants = [...programs.keys()];
-    for (const contestant of entrants) await read(contestant, Math.min(warmupMs, timeMs));
-    contest.printHead('three servers in the process');
-    contest.printRate('getData, one outstanding', await contest.rounds(entrants, (contestant) => read(contestant, timeMs)));
+    await contest.warm(title, entrants, run);
+    contest.printRate(title, await contest.rounds(entrants, (contestant) => run(contestant, contest.options.timeMs)));
   });
 }
 

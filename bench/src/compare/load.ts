@@ -50,10 +50,16 @@ export async function load(order: LoadOrder): Promise<LoadResult> {
   latencies.clear();
   const start = performance.now();
   const processorBefore = processorMs(pids);
-  await sleep(timeMs);
+  const ownBefore = process.cpuUsage();
+  await Promise.race([sleep(timeMs), ended]);
   const operations = latencies.count / (protocol === 'zookeeper' && work === 'syncRead' ? 2 : 1);
-  const perSecond = (operations * 1_000) / (performance.now() - start);
-  const result = { perSecond, cpuUs: ((processorMs(pids) - processorBefore) * 1_000) / operations, p99Ms: latencies.quantileMs(0.99) };
+  const [elapsedMs, { user, system }] = [performance.now() - start, process.cpuUsage(ownBefore)];
+  const result = {
+    perSecond: (operations * 1_000) / elapsedMs,
+    cpuUs: ((processorMs(pids) - processorBefore) * 1_000) / operations,
+    generatorShare: (user + system) / 1_000 / elapsedMs,
+    p99Ms: latencies.quantileMs(0.99),
+  };
   for (const session of sessions) session.stop();
   await ended;
   return result;

@@ -3,40 +3,51 @@ import type { Socket } from 'node:net';
 import { OpCode } from '@quorate/protocol';
 import { median } from '../report.js';
 import { Cluster, ONE_IN_MEMORY } from './cluster.js';
-import type { Contest } from './contest.js';
+import { type Contest, withClusters } from './contest.js';
 import type { Contestant } from './contestants.js';
 import { residentBytes } from './processes.js';
 import { setData } from './requests.js';
-import { call, nextMessage, openSession } from './session.js';
+import { call, closeSession, nextMessage, openSession } from './session.js';
 
 const WATCHERS = 1_000;
 const IDLE_SESSIONS = 5_000;
-/** The number of events in a round. The first half warms up the server. */
-const EVENTS = 10;
 /** The number of sessions that connect at once. ZooKeeper's listen backlog is 50. */
 const CONNECTING = 40;
 
 export async function compareSessions(contest: Contest): Promise<void> {
-  const results = await contest.rounds(contest.zookeepers, measure);
-  contest.printRow('resident memory of an idle session', ' kB', results, ({ sessionBytes }) => sessionBytes / 1_000);
-  contest.printRow(`setData to the last of ${WATCHERS.toLocaleString('en')} watchers`, ' ms', results, ({ fanOutMs }) => fanOutMs);
+  const { zookeepers } = contest;
+  contest.printRow('resident memory of an idle session', ' kB', await contest.rounds(zookeepers, sessionBytesOf), (bytes) => bytes / 1_000);
+  const title = `setData to the last of ${WATCHERS.toLocaleString('en')} watchers`;
+  await withClusters(zookeepers, ONE_IN_MEMORY, async (clusterOf) => {
+    const run = (contestant: Contestant, ms: number) => fanOuts(clusterOf(contestant).ports[0] as number, ms);
+    await contest.warm(title, zookeepers, run, (contestant) => clusterOf(contestant).pids);
+    const results = await contest.rounds(zookeepers, (contestant) => run(contestant, contest.options.timeMs));
+    contest.printRow(title, ' ms', results, ({ perSecond }) => 1_000 / perSecond);
+  });
 }
 
-async function measure(contestant: Contestant): Promise<{ sessionBytes: number; fanOutMs: number }> {
+async function sessionBytesOf(contestant: Contestant): Promise<number> {
   await using cluster = await Cluster.create(contestant, ONE_IN_MEMORY);
   cluster.start();
   await cluster.serving();
   const [port, pid] = [cluster.ports[0] as number, cluster.pids[0] as number];
-  // The watchers connect first, so that the memory for compiled code is not counted.
-  const watchers = await openSessions(port, WATCHERS);
+  // Some sessions connect first, so that the memory for compiled code is not counted.
+  const first = await openSessions(port, IDLE_SESSIONS / 5);
   const before = residentBytes(pid);
   const idle = await openSessions(port, IDLE_SESSIONS);
   const sessionBytes = (residentBytes(pid) - before) / IDLE_SESSIONS;
-  const times: number[] = [];
-  for (let event = 0; event < EVENTS; event++) times.push(await fanOut(idle[0] as Socket, watchers));
   // A reset leaves no port in TIME_WAIT.
-  for (const socket of [...watchers, ...idle]) socket.resetAndDestroy();
-  return { sessionBytes, fanOutMs: median(times.slice(EVENTS / 2)) };
+  for (const socket of [...first, ...idle]) socket.resetAndDestroy();
+  return sessionBytes;
+}
+
+/** Notifies new sessions again and again. The rate is that of the median event. */
+async function fanOuts(port: number, timeMs: number): Promise<{ perSecond: number }> {
+  const [writer, watchers] = [await openSession(port), await openSessions(port, WATCHERS)];
+  const times: number[] = [];
+  for (const endMs = performance.now() + timeMs; performance.now() < endMs; ) times.push(await fanOut(writer, watchers));
+  await Promise.all([writer, ...watchers].map(closeSession));
+  return { perSecond: 1_000 / median(times) };
 }
 
 async function openSessions(port: number, count: number): Promise<Socket[]> {

@@ -40,6 +40,8 @@ export interface LoadResult {
   readonly p99Ms: number;
   /** The CPU time of all servers per operation, in microseconds. */
   readonly cpuUs: number;
+  /** The share of a core that the load generator has used. Near 1, it limits the rate. */
+  readonly generatorShare: number;
 }
 
 /** The folder with `ZNODES` znodes, and with a subfolder per session for creates. */

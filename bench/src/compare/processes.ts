@@ -1,5 +1,5 @@
 /** Reads the resource usage of processes from Linux's /proc. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 /** Linux counts in hundredths of a second. */
 const MS_PER_CLOCK_TICK = 10;
@@ -11,13 +11,25 @@ const TIME_FIELDS = [11, 12, 13, 14];
 
 /** Returns the processor time that the processes and their children have used together. */
 export function processorMs(pids: readonly number[]): number {
+  const children = pids.flatMap((pid) => readIfThere(`/proc/${pid}/task/${pid}/children`).match(/\d+/g) ?? []);
+  return msOf([
+    ...pids.map((pid) => readFileSync(`/proc/${pid}/stat`, 'utf8')),
+    ...children.map((pid) => readIfThere(`/proc/${pid}/stat`)),
+  ]);
+}
+
+/** Returns the CPU time of the threads in which these processes compile Java. */
+export function compilingMs(pids: readonly number[]): number {
+  const threads = pids.flatMap((pid) => readdirSync(`/proc/${pid}/task`).map((thread) => `/proc/${pid}/task/${thread}`));
+  const compilers = threads.filter((thread) => /^C[12] Compiler/.test(readIfThere(`${thread}/comm`)));
+  return msOf(compilers.map((thread) => readIfThere(`${thread}/stat`)));
+}
+
+function msOf(stats: readonly string[]): number {
   let ticks = 0;
-  for (const pid of pids) {
-    const children = readIfThere(`/proc/${pid}/task/${pid}/children`).match(/\d+/g) ?? [];
-    for (const stat of [readFileSync(`/proc/${pid}/stat`, 'utf8'), ...children.map((child) => readIfThere(`/proc/${child}/stat`))]) {
-      const fields = stat.replace(/^.*\) /s, '').split(' ');
-      for (const index of TIME_FIELDS) ticks += Number(fields[index] ?? 0);
-    }
+  for (const stat of stats) {
+    const fields = stat.replace(/^.*\) /s, '').split(' ');
+    for (const index of TIME_FIELDS) ticks += Number(fields[index] ?? 0);
   }
   return ticks * MS_PER_CLOCK_TICK;
 }

@@ -10,6 +10,9 @@ import { residentBytes } from './processes.js';
 /** The time for which a server with a million znodes is left alone after its first write. */
 const REST_MS = 5_000;
 
+/** The heap that Apache's zkEnv.sh gives a server. It is enough for a million znodes. */
+const JAVA_HEAP_MB = 1_000;
+
 interface Restart {
   readonly ms: number;
   readonly residentBytes: number;
@@ -22,7 +25,8 @@ interface Restart {
  * first start has such a log. Memory and disk are measured after a rest.
  */
 export async function compareRestart(contest: Contest, znodes: number): Promise<void> {
-  await withClusters(contest.zookeepers, { ...THREE_DURABLE, servers: 1 }, async (clusterOf) => {
+  const javaHeapMb = JAVA_HEAP_MB * Math.ceil(znodes / 1e6);
+  await withClusters(contest.zookeepers, { ...THREE_DURABLE, servers: 1, javaHeapMb }, async (clusterOf) => {
     const restart = (contestant: Contestant, restMs: number): Promise<Restart> => restartOf(contestant, clusterOf(contestant), restMs);
     const filled = new Map<Contestant, number[]>();
     for (const contestant of contest.zookeepers) {

@@ -4,7 +4,7 @@
  */
 import { Ensemble } from 'quorate';
 
-export interface Reads {
+export interface Rate {
   readonly perSecond: number;
   readonly p99Ms: number;
 }
@@ -16,7 +16,7 @@ const ensemble = await Ensemble.start({ servers: 3 });
 const client = await ensemble.connect();
 const { path } = await client.create('/read', new Uint8Array(100));
 
-async function read(timeMs: number): Promise<Reads> {
+async function read(timeMs: number): Promise<Rate> {
   const times: number[] = [];
   const start = performance.now();
   let now = start;

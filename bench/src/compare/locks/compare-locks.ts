@@ -19,9 +19,6 @@ const LOADS: Readonly<Record<string, LockLoad>> = {
 /** The libraries that fail instead of waiting, or do not lock at all. */
 const IMPATIENT: readonly LockName[] = ['etcd', 'lockfile', 'one-write'];
 
-/** The libraries whose servers need time for a JIT compiler. */
-const COMPILED: readonly LockName[] = ['coordinator', 'recipe', 'file'];
-
 interface Figures {
   readonly perSecond: number;
   /** The processor time of callers and servers per cycle, in microseconds. */
@@ -56,7 +53,7 @@ async function compare(where: string, options: ContestOptions<LockEntrant>): Pro
       await cluster?.serving();
       const started = new Callers(entrant, cluster);
       callers.set(entrant, started);
-      await started.warmUp(options.warmupMs);
+      await started.connect();
     }
     await printTables(contest, where, (entrant, order) => (callers.get(entrant) as Callers).measure(order));
   } finally {
@@ -73,21 +70,28 @@ async function printTables(
 ) {
   const { contestants, timeMs } = contest.options;
   // A round has all loads. Otherwise a later row would gain from more time for the JIT compilers.
-  const results = await contest.rounds(contestants, async (entrant) => {
+  const runLoads = async (entrant: LockEntrant, ms: number): Promise<Map<LockLoad, Figures>> => {
     const round = new Map<LockLoad, Figures>();
     for (const load of Object.values(LOADS))
-      if (isAble(entrant, load)) round.set(load, await measure(entrant, { ...load, timeMs: timeMs / 2 }));
+      if (isAble(entrant, load)) round.set(load, await measure(entrant, { ...load, timeMs: ms / 2 }));
     return round;
+  };
+  contest.printHead(`lock and release ${where}`);
+  await contest.warm('all rows', contestants, async (entrant, ms) => {
+    const round = [...(await runLoads(entrant, ms)).values()];
+    // In the geometric mean, each load counts alike.
+    return { perSecond: round.reduce((mean, { perSecond }) => mean * perSecond ** (1 / round.length), 1) };
   });
-  const printTable = (head: string, unit: string, figure: keyof Figures): void => {
-    contest.printHead(`${head} ${where}`);
+  const results = await contest.rounds(contestants, (entrant) => runLoads(entrant, timeMs));
+  const printRows = (unit: string, figure: keyof Figures): void => {
     for (const [title, load] of Object.entries(LOADS)) {
       const able = new Map([...results].filter(([entrant]) => isAble(entrant, load)));
       if (able.size > 0) contest.printRow(title, unit, able, (round) => (round.get(load) as Figures)[figure]);
     }
   };
-  printTable('lock and release', '/s', 'perSecond');
-  printTable('processor time of callers and servers per cycle', ' µs', 'cpuUs');
+  printRows('/s', 'perSecond');
+  contest.printHead(`CPU time of callers and servers per cycle ${where}`);
+  printRows(' µs', 'cpuUs');
 }
 
 /** Returns false if callers compete, and the entrant cannot wait or has only one client. */
@@ -108,12 +112,8 @@ class Callers {
     this.#child = new Child(entrant.name, entrant.command);
   }
 
-  /** Connects, and runs each load. */
-  async warmUp(warmupMs: number): Promise<void> {
+  async connect(): Promise<void> {
     await this.#child.ask({ ports: this.#cluster?.ports ?? [], folder: temporaryFolder() } satisfies Opening);
-    const loads = Object.values(LOADS).filter((load) => isAble(this.#entrant, load));
-    const totalMs = COMPILED.includes(this.#entrant.library) ? 1.5 * warmupMs : warmupMs / 3;
-    for (const load of loads) await this.#child.ask({ ...load, timeMs: totalMs / loads.length } satisfies LockOrder);
   }
 
   async measure(order: LockOrder): Promise<Figures> {

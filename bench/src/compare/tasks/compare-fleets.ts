@@ -1,6 +1,6 @@
 /** Measures what a queue costs a service of several processes (bench/peers/README.md). */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { blame, type Contest, type Results } from '../contest.js';
+import { blame, type Contest } from '../contest.js';
 import { rounded } from '../table.js';
 import { Fleet, type FleetEntrant, TASKS_PER_SECOND } from './fleet.js';
 
@@ -8,42 +8,51 @@ import { Fleet, type FleetEntrant, TASKS_PER_SECOND } from './fleet.js';
 const REST_MS = 3_000;
 
 export async function compareSteadyLoad(contest: Contest<FleetEntrant>, processes: number): Promise<void> {
-  const { timeMs, warmupMs } = contest.options;
   const prepare = async (fleet: Fleet): Promise<void> => {
     for (let at = 0; at < processes; at++) await fleet.grow({ type: at < processes / 2 ? 'work' : 'count' });
-    await fleet.flow(1.5 * warmupMs);
   };
-  const results = await inFleets(contest, prepare, (fleet) => fleet.flow(3 * timeMs));
-  contest.printRow(`${processes} processes, ${TASKS_PER_SECOND} tasks a second: processor time per task`, ' µs', results, (cpuUs) => cpuUs);
+  const title = `${processes} processes, ${TASKS_PER_SECOND} tasks a second: CPU time per task`;
+  await inFleets(contest, prepare, (fleetOf) => printCost(contest, title, ' µs', (entrant, ms) => fleetOf(entrant).flow(3 * ms)));
 }
 
 export async function compareBusyWorker(contest: Contest<FleetEntrant>, taskMs: number): Promise<void> {
-  const { timeMs, warmupMs } = contest.options;
   const prepare = async (fleet: Fleet): Promise<void> => {
     await fleet.grow({ type: 'compute', taskMs });
     await fleet.grow({ type: 'count' });
-    await fleet.timeAdds(warmupMs / 2);
   };
-  const results = await inFleets(contest, prepare, (fleet) => fleet.timeAdds(timeMs));
-  const worker = taskMs === 0 ? 'an idle worker' : `a worker that computes for ${taskMs / 1_000} s`;
-  contest.printRow(`add beside ${worker}`, ' ms', results, (ms) => ms);
+  const title = `add beside ${taskMs === 0 ? 'an idle worker' : `a worker that computes for ${taskMs / 1_000} s`}`;
+  await inFleets(contest, prepare, (fleetOf) => printCost(contest, title, ' ms', (entrant, ms) => fleetOf(entrant).timeAdds(ms)));
+}
+
+/** Warms each entrant until a cost has stopped falling, and then measures that cost. */
+async function printCost(
+  contest: Contest<FleetEntrant>,
+  title: string,
+  unit: string,
+  costOf: (entrant: FleetEntrant, timeMs: number) => Promise<number>,
+): Promise<void> {
+  const { contestants, timeMs } = contest.options;
+  await contest.warm(title, contestants, async (entrant, ms) => ({ perSecond: 1 / (await costOf(entrant, ms)) }));
+  contest.printRow(title, unit, await contest.rounds(contestants, (entrant) => costOf(entrant, timeMs)), (cost) => cost);
 }
 
 export async function compareScript(contest: Contest<FleetEntrant>, waiting: number): Promise<void> {
   const prepare = (fleet: Fleet): Promise<void> => fleet.grow({ type: 'fill', count: waiting }).then(() => sleep(REST_MS));
-  const results = await inFleets(contest, prepare, (fleet) => fleet.runScript());
+  const results = await inFleets(contest, prepare, (fleetOf) =>
+    contest.rounds(contest.options.contestants, (entrant) => fleetOf(entrant).runScript()),
+  );
   contest.printRow(`a script adds one task to ${rounded(waiting, 9)} waiting ones`, ' ms', results, ({ ms }) => ms);
   contest.printRow('the same: memory of the script', ' MB', results, ({ scriptBytes }) => scriptBytes / 1e6);
   contest.printRow('the same: memory of the process that has added them', ' MB', results, ({ producerBytes }) => producerBytes / 1e6);
   contest.printRow('the same: memory of the server', ' MB', results, ({ serverBytes }) => serverBytes / 1e6);
 }
 
-/** Gives each entrant a new fleet, and measures them in alternating rounds. */
+/** Keeps a new fleet of each entrant running during `work`. */
 async function inFleets<T>(
   contest: Contest<FleetEntrant>,
   prepare: (fleet: Fleet) => Promise<void>,
-  measure: (fleet: Fleet) => Promise<T>,
-): Promise<Results<T, FleetEntrant>> {
+  work: (fleetOf: (entrant: FleetEntrant) => Fleet) => Promise<T>,
+): Promise<T> {
   const { contestants } = contest.options;
   const fleets = new Map<FleetEntrant, Fleet>();
   try {
@@ -52,7 +61,7 @@ async function inFleets<T>(
       fleets.set(entrant, fleet);
       await prepare(fleet).catch(blame(entrant));
     }
-    return await contest.rounds(contestants, (entrant) => measure(fleets.get(entrant) as Fleet));
+    return await work((entrant) => fleets.get(entrant) as Fleet);
   } finally {
     for (const fleet of fleets.values()) await fleet.stop();
   }

@@ -22,9 +22,11 @@ const SHARED_ROWS = {
 
   async start(contest, services) {
     const { contestants, timeMs } = contest.options;
-    const measure = (entrant: TaskEntrant) => services.measure(entrant, { type: 'single', timeMs: timeMs / 2 });
-    for (const entrant of contestants) await measure(entrant);
-    const results = await contest.rounds(contestants, measure);
+    const measure = (entrant: TaskEntrant, ms: number) => services.measure(entrant, { type: 'single', timeMs: ms / 2 });
+    await contest.warm('one task at a time', contestants, async (entrant, ms) => ({
+      perSecond: 1_000 / (await measure(entrant, ms)).waitMs,
+    }));
+    const results = await contest.rounds(contestants, (entrant) => measure(entrant, timeMs));
     contest.printRow('one task at a time: add to start', ' ms', results, ({ waitMs }) => waitMs);
     contest.printRow('the same: p99', ' ms', results, ({ waitP99Ms }) => waitP99Ms);
   },
@@ -60,8 +62,9 @@ export async function compareTasks(options: ContestOptions, { rows, queues, wait
     const contestants = [...taskPeers(queues), ...options.contestants.flatMap((each) => queuesOf(each, queues))];
     const contest = new Contest({ ...options, contestants });
     await using services = new Services();
-    for (const entrant of contestants) await services.start(entrant, options.warmupMs / 2);
+    for (const entrant of contestants) await services.start(entrant);
     contest.printHead('tasks');
+    await warmByFlow(contest, services);
     for (const row of shared) await SHARED_ROWS[row](contest, services);
     printed.push(...contest.rows);
   }
@@ -80,13 +83,20 @@ export async function compareTasks(options: ContestOptions, { rows, queues, wait
   return printed;
 }
 
+function warmByFlow(contest: Contest<TaskEntrant>, services: Services): Promise<void> {
+  const flow = (entrant: TaskEntrant, timeMs: number): Promise<Figures> => services.measure(entrant, { type: 'flow', timeMs });
+  return contest.warm(`${PRODUCERS} producers`, contest.options.contestants, flow);
+}
+
 /** Sets a queue with waiting tasks beside an empty one of the same kind. */
 async function compareBacklog(options: ContestOptions, entrant: TaskEntrant, waiting: number): Promise<Contest['rows']> {
   const empty = { ...entrant, name: 'none waiting', isOurs: false };
   const full = { ...entrant, name: `${rounded(waiting, 9)} waiting`, isOurs: true };
   const contest = new Contest({ ...options, contestants: [empty, full] });
   await using services = new Services();
-  for (const each of [empty, full]) await services.start(each, options.warmupMs / 2);
+  for (const each of [empty, full]) await services.start(each);
+  contest.printHead(`${entrant.name} before its backlog`);
+  await warmByFlow(contest, services);
   await fillAndPrintMemory(services, full, waiting);
   const results = await contest.rounds([empty, full], (each) => services.measure(each, { type: 'flow', timeMs: 2 * options.timeMs }));
   contest.printHead(`${entrant.name} with a backlog`);

@@ -2,7 +2,6 @@
 import { temporaryFolder } from '../builds.js';
 import { Child } from '../child.js';
 import { Cluster } from '../cluster.js';
-import { blame } from '../contest.js';
 import { processorMs } from '../processes.js';
 import type { TaskEntrant } from './entrants.js';
 import type { Memory, MemoryOrder, Opening, Round, TaskOrder } from './order.js';
@@ -17,8 +16,8 @@ export class Services {
   readonly #clusters = new Map<TaskEntrant, Cluster>();
   readonly #children = new Map<TaskEntrant, Child>();
 
-  /** Starts an entrant with an empty queue, and keeps it under load for `warmupMs`. */
-  async start(entrant: TaskEntrant, warmupMs: number): Promise<void> {
+  /** Starts an entrant with an empty queue. */
+  async start(entrant: TaskEntrant): Promise<void> {
     const cluster = entrant.servers && (await Cluster.create(entrant.servers.launcher, entrant.servers.setup));
     if (cluster !== undefined) {
       this.#clusters.set(entrant, cluster);
@@ -28,7 +27,6 @@ export class Services {
     const child = new Child(entrant.name, entrant.command, ['--expose-gc']);
     this.#children.set(entrant, child);
     await child.ask({ ports: cluster?.ports ?? [], folder: temporaryFolder() } satisfies Opening);
-    await this.measure(entrant, { type: 'flow', timeMs: warmupMs }).catch(blame(entrant));
   }
 
   async measure(entrant: TaskEntrant, order: TaskOrder): Promise<Figures> {

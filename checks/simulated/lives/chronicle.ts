@@ -53,6 +53,8 @@ export interface Run extends Span {
 export interface Trouble extends Span {
   /** The run that has caused it by blocking. */
   readonly run?: Run;
+  /** True if the server was down. Otherwise a process has blocked. */
+  readonly isOutage?: boolean;
 }
 
 /** A time in which a clock was wrong. */

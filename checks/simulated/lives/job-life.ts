@@ -94,6 +94,17 @@ export class JobLife {
     return !hasLeft && !this.isTroubled(fromMs, toMs + PROMPT_MS);
   }
 
+  /**
+   * Returns true if a run was aborted while its session may have survived, which is no death. An
+   * outage does that. So does a clock that jumps ahead, because the computer may have slept.
+   */
+  mayBeCutOff({ end, toMs }: Run): boolean {
+    const { troubles, wrongClocks } = this.chronicle;
+    const jumps = wrongClocks.map((wrong) => (wrong.skewMs > 0 ? wrong.fromMs : wrong.toMs)).map((ms) => ({ fromMs: ms, toMs: ms }));
+    const causes = [...troubles.filter(({ isOutage }) => isOutage), ...jumps];
+    return end === 'aborted' && causes.some((cause) => overlaps(cause, toMs - EXPIRY_MS, toMs));
+  }
+
   /** Returns true if an instance may have claimed a run, and ended before it has begun. */
   hasLostClaim(fromMs: number, toMs: number): boolean {
     return this.chronicle.lostClaims.some(({ job, sentMs }) => job === this.job && sentMs >= fromMs && sentMs <= toMs);

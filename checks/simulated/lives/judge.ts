@@ -108,9 +108,10 @@ class JobJudge extends JobLife {
     if (!this.job.rerun) return this.check(!isRepeated, 'Attempts', `repeats ${what} without rerun`);
     const closed = this.runs.filter((other) => other.scheduledAtMs === scheduledAtMs && other.attempt <= attempt && other.end === 'closed');
     const failed = this.job.attempts === undefined ? [] : this.attemptsUpTo(run).filter(hasFailed);
+    const cutOff = this.attemptsUpTo(run).filter((other) => this.mayBeCutOff(other));
     if (isRepeated)
       return this.check(
-        attempt - closed.length - failed.length < 3 || this.isTroubled(run.fromMs, run.toMs),
+        attempt - closed.length - failed.length - cutOff.length < 3 || this.isTroubled(run.fromMs, run.toMs),
         'Attempts',
         `repeats ${what}`,
       );

@@ -180,7 +180,7 @@ class Life {
     ensemble.restart(1);
     await world.settle(ensemble.ready());
     this.#chronicle.note('the server is up');
-    this.#chronicle.troubles.push({ fromMs, toMs: world.nowMs });
+    this.#chronicle.troubles.push({ fromMs, toMs: world.nowMs, isOutage: true });
   }
 
   /** Lets a tame instance finish what is open, and reads the store. */

@@ -34,7 +34,7 @@ function every(everyMs: number): Timetable {
   return { name: `every ${everyMs} ms`, schedule: { everyMs }, times };
 }
 
-function once(onlyMs: number): Timetable {
+export function once(onlyMs: number): Timetable {
   const schedule = new Date(onlyMs);
   const times = (afterMs: number, throughMs: number): number[] => (afterMs < onlyMs && onlyMs <= throughMs ? [onlyMs] : []);
   return { name: `at ${schedule.toISOString()}`, schedule, onlyMs, times };

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
+import { Chronicle, iso, type JobKind, type Run, type Trouble, type WrongClock } from './chronicle.ts';
+import { judge } from './judge.ts';
+import { once } from './timetables.ts';
+
+const job: JobKind = { name: 'report', catchUp: true, rerun: true, oddOneIn: 1 };
+const ATTEMPT_MS = 20 * MINUTE_MS;
+const FIRST_END_MS = HOUR_MS + ATTEMPT_MS;
+
+interface Events {
+  readonly troubles?: readonly Trouble[];
+  readonly wrongClocks?: readonly WrongClock[];
+}
+
+/** Judges a life with one run, whose attempts end in these ways. */
+function judgeAttempts(ends: readonly NonNullable<Run['end']>[], { troubles = [], wrongClocks = [] }: Events): void {
+  const chronicle = new Chronicle(() => 0);
+  chronicle.schedulings.push({ job, timetable: once(HOUR_MS), fromMs: 0, toMs: Infinity });
+  chronicle.troubles.push(...troubles);
+  chronicle.wrongClocks.push(...wrongClocks);
+  chronicle.log.push({ message: 'was interrupted', fields: { job: job.name, scheduledAt: iso(HOUR_MS) } });
+  for (const [index, end] of ends.entries()) {
+    const fromMs = HOUR_MS + index * ATTEMPT_MS;
+    const times = { scheduledAtMs: HOUR_MS, claimedMs: fromMs, fromMs, toMs: fromMs + ATTEMPT_MS, skewMs: 0 };
+    chronicle.runs.push({ job, attempt: index + 1, isRequested: false, end, ...times });
+  }
+  judge(chronicle, { endMs: 5 * HOUR_MS, records: new Map([[job, { skipped: 0 }]]), histories: new Map(), counters: {} });
+}
+
+const before = { fromMs: FIRST_END_MS - 5 * MINUTE_MS, toMs: FIRST_END_MS };
+const after = { fromMs: FIRST_END_MS, toMs: FIRST_END_MS + 5 * MINUTE_MS };
+
+test.each<[string, Events]>([
+  ['the correction of a clock that was behind', { wrongClocks: [{ ...before, skewMs: -MINUTE_MS, includesServer: true }] }],
+  ['a clock that goes ahead', { wrongClocks: [{ ...after, skewMs: MINUTE_MS, includesServer: false }] }],
+  ['an outage', { troubles: [{ ...before, isOutage: true }] }],
+])('an abort by %s is no death, and excuses none', (_, events) => {
+  expect(() => judgeAttempts(['aborted', 'killed', 'killed', 'returned'], events)).not.toThrow();
+  expect(() => judgeAttempts(['killed', 'killed', 'killed', 'returned'], events)).toThrow(/repeats .* attempt 3/);
+  expect(() => judgeAttempts(['aborted', 'aborted', 'killed', 'killed', 'returned'], events)).toThrow(/repeats .* attempt 4/);
+});
+
+test.each<[string, Events]>([
+  ['a block', { troubles: [before] }],
+  ['a clock that goes back', { wrongClocks: [{ ...after, skewMs: -MINUTE_MS, includesServer: false }] }],
+])('an abort beside %s is a death', (_, events) => {
+  expect(() => judgeAttempts(['aborted', 'killed', 'killed', 'returned'], events)).toThrow(/repeats .* attempt 3/);
+});

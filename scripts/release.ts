@@ -3,6 +3,7 @@
  * one, and publishes. If it stops after its first commit, the same command goes on from there.
  *
  * `--dry-run` only builds and checks the packages, and leaves the repository unchanged.
+ * `--explored` confirms that this commit has passed an hour of new seeds.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -23,7 +24,13 @@ interface Release {
 }
 
 const root = join(import.meta.dirname, '..');
-const { values } = parseArgs({ options: { 'dry-run': { type: 'boolean', default: false }, repository: { type: 'string' } } });
+const { values } = parseArgs({
+  options: {
+    'dry-run': { type: 'boolean', default: false },
+    explored: { type: 'boolean', default: false },
+    repository: { type: 'string' },
+  },
+});
 
 /** The folder with the record of an unfinished release, and its unpublished tarballs. */
 const work = join(await git('rev-parse', '--absolute-git-dir'), 'quorate-release');
@@ -41,6 +48,11 @@ async function begin(): Promise<void> {
   const address = values.repository ?? JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).repository;
   if (typeof address !== 'string' || !address.startsWith('https://'))
     throw new Error('name the address of the repository: --repository https://…, or "repository" in package.json');
+  if (!values.explored) {
+    const demand = 'a release needs an hour of new seeds: run `npm run check explore -- --minutes 60`, and add --explored if it passes';
+    if (!values['dry-run']) throw new Error(demand);
+    console.warn(demand);
+  }
   const version = markReleased(root, new Date());
   mkdirSync(work, { recursive: true });
   const packed = Object.entries(await packRelease(work, address));

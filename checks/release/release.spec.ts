@@ -67,8 +67,10 @@ beforeAll(async () => {
   // Only these settings could send a package elsewhere.
   expect((await runToEnd(clone, ['git', 'grep', 'registry', '--', '*package.json', '*.npmrc'])).text).toBe('');
   expect(await type(clone, 'npm config get registry @quorate:registry')).toBe(`registry=${registry.url}\n@quorate:registry=undefined\n`);
+  const unexplored = await runToEnd(clone, [...registry.shell, `npm run release -- --repository ${ADDRESS}`]);
+  expect(unexplored).toMatchObject({ status: 1, text: expect.stringContaining('npm run check explore') });
   await run(clone, 'git', 'tag', '--force', `v${version}`);
-  expectStop(await runToEnd(clone, [...registry.shell, `npm run release -- --repository ${ADDRESS}`]), 'already exists');
+  expectStop(await runToEnd(clone, [...registry.shell, `npm run release -- --repository ${ADDRESS} --explored`]), 'already exists');
   await run(clone, 'git', 'tag', '--delete', `v${version}`);
 });
 

@@ -16,7 +16,7 @@ const reading = fc.record({ at: fc.nat(1), value: amount });
 const booking = fc.record({ seat: name, buyer: name, seconds: fc.integer({ min: 1, max: 3 }) });
 
 /** For each file, the variable that holds the machine, and the options of its test. */
-const SOUND: readonly (readonly [file: string, variable: string, options: Omit<MachineFaultOptions, 'machine'>])[] = [
+export const SOUND: readonly (readonly [file: string, variable: string, options: Omit<MachineFaultOptions, 'machine'>])[] = [
   [
     'examples/src/bank.ts',
     'bank',
@@ -40,8 +40,12 @@ const SOUND: readonly (readonly [file: string, variable: string, options: Omit<M
 ];
 
 /** @throws ViolationError if the kit fails one. */
-export async function trySoundMachines(through: Place, { runs, first: seed }: { runs: number; first: number }): Promise<void> {
-  for (const [file, variable, options] of SOUND) {
+export async function trySoundMachines(
+  through: Place,
+  { runs, first: seed }: { runs: number; first: number },
+  machines = SOUND,
+): Promise<void> {
+  for (const [file, variable, options] of machines) {
     const machine = machineIn(file, variable);
     const { unreached } = await underFaults(faultSchedules({ losesDisks: true }), { ...options, machine, through, runs, seed });
     console.log(`${through}: ${variable} of ${file} passes ${runs} runs. Not reached: ${unreached.join('; ') || 'nothing'}`);

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { conditionsOf, picture, type SimulationOptions, simulate, story } from '@quorate/testkit';
-import { command, whole } from '../../harness/command-line.ts';
+import { command, positive, whole } from '../../harness/command-line.ts';
 import { explain, shrinkAndReport, Tally } from './report.ts';
 import { runSeeds } from './run-seeds.ts';
 import { type SeedOptions, type Share, simulationOf } from './seeds.ts';
@@ -124,12 +124,6 @@ function share(name: string, text: string): Share {
 
 function optionalWhole(name: string, text: string | undefined, low: number): number | undefined {
   return text === undefined ? undefined : whole(name, text, low);
-}
-
-function positive(name: string, text: string): number {
-  const number = Number(text);
-  if (!(number > 0)) throw new RangeError(`--${name} is a number above 0, not "${text}"`);
-  return number;
 }
 
 /** Runs one seed twice, to check that it is deterministic too. */

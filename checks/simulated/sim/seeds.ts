@@ -7,9 +7,9 @@ export type Share = 'all' | 'some' | 'none';
 /** The options that all seeds share. They are sent to the children as JSON. */
 export interface SeedOptions {
   readonly level: Level;
-  readonly servers: number | undefined;
-  readonly runMs: number | undefined;
-  readonly clients: number | undefined;
+  readonly servers?: number | undefined;
+  readonly runMs?: number | undefined;
+  readonly clients?: number | undefined;
   /** True if every simulated disk runs the real store of @quorate/log. */
   readonly logDisks: boolean;
   /** True if disks fall sick for good, instead of the random faults. */
@@ -19,7 +19,7 @@ export interface SeedOptions {
   /** The seeds in which the servers begin with new stores. */
   readonly founding: Share;
   /** The numbers of the faults to inject; all if undefined. */
-  readonly onlyFaults: readonly number[] | undefined;
+  readonly onlyFaults?: readonly number[] | undefined;
 }
 
 /** A batch of seeds for a child. */

@@ -29,6 +29,8 @@ export const COMBINATIONS = 'combinations of damage';
 const SIDS: readonly Sid[] = [1, 2, 3];
 const ENTRIES = 4;
 const COMBINATIONS_OF_A_SEED = 128;
+/** The number of consecutive seeds that try every combination. */
+export const MATRIX_SEEDS = 2 ** (ENTRIES * SIDS.length) / COMBINATIONS_OF_A_SEED;
 const SEGMENT_BYTES = 4096;
 const PAYLOAD_BYTES = 64;
 const RECORD_HEADER_BYTES = 40;
@@ -42,9 +44,8 @@ let founded: Files[] | undefined;
 
 export function damageCopies(seed: number, tally: Tally): void {
   founded ??= foundEnsemble();
-  const first = (seed - 1) * COMBINATIONS_OF_A_SEED;
-  for (let combination = first; combination < Math.min(first + COMBINATIONS_OF_A_SEED, 1 << (ENTRIES * SIDS.length)); combination++)
-    tryCombination(combination, founded, tally);
+  const first = ((seed + MATRIX_SEEDS - 1) % MATRIX_SEEDS) * COMBINATIONS_OF_A_SEED;
+  for (let combination = first; combination < first + COMBINATIONS_OF_A_SEED; combination++) tryCombination(combination, founded, tally);
 }
 
 /** @param combination one bit per copy, grouped by server. */

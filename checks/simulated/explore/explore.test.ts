@@ -1,0 +1,154 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished } from 'vitest';
+import { test as base } from '../../harness/fixtures.ts';
+import { IS_LINUX } from '../../harness/system.ts';
+import { runOrder } from '../storage/run-order.ts';
+import { bundleWorker } from './bundle-worker.ts';
+import type { Listed } from './campaign.ts';
+import { CAMPAIGNS } from './campaigns.ts';
+import { Exploration, FAILURES_MAX } from './exploration.ts';
+import { Player } from './player.ts';
+
+const root = join(import.meta.dirname, '../../..');
+
+const test = base
+  .extend('program', { scope: 'file' }, ({ sharedFolder }) =>
+    bundleWorker(new URL('./faulty-worker.ts', import.meta.url), { folder: sharedFolder }),
+  )
+  .extend('player', ({ program }, { onCleanup }) => {
+    const player = new Player(program);
+    onCleanup(() => player.stop());
+    return player;
+  });
+
+describe('no campaign is forgotten', () => {
+  const LEFT_OUT = {
+    crash: 'runs in real time',
+    engines: 'repeats seeds of sim on another Node',
+    explore: 'is this check',
+    model: 'has no seeds',
+    moves: 'needs Apache ZooKeeper',
+    mutants: 'tests the checks',
+    network: 'runs in real time',
+    numbers: 'compares estimates, which some seeds miss by chance',
+    rules: 'tests the tests',
+  };
+  /** The options that choose the amount of work, or among cases that the seeds go through. */
+  const AMOUNTS = /^(seeds?|runs|schedules|enough|leaks|every|kind) /;
+  const variants = CAMPAIGNS.map(({ check }) => check.split(' --'));
+
+  test('among the checks that are simulated or take a seed', () => {
+    const hasSeed = (file: string): boolean => existsSync(file) && /seed/.test(readFileSync(file, 'utf8'));
+    const seeded = ['simulated', 'real', 'peers'].flatMap((group) =>
+      readdirSync(join(root, 'checks', group)).filter(
+        (name) => group === 'simulated' || hasSeed(join(root, 'checks', group, name, 'main.ts')),
+      ),
+    );
+    expect(seeded.filter((name) => !variants.some(([check]) => check === name)).sort()).toEqual(Object.keys(LEFT_OUT));
+  });
+
+  test.for(['simulator', 'storage'])('among the variants in the stage %s', (stage) => {
+    const [body = ''] = new RegExp(`^stage_${stage}[^]*?^}`, 'm').exec(readFileSync(join(root, '.ci/run'), 'utf8')) ?? [];
+    const lines = [...body.matchAll(/(?<=\bcheck ).*/g)].map(([line]) => line.split(' --').filter((part) => !AMOUNTS.test(part)));
+    const missing = lines.filter((parts) => !variants.some((variant) => parts.every((part) => variant.includes(part))));
+    expect(lines).not.toEqual([]);
+    expect(missing.filter(([check = '']) => !(check in LEFT_OUT))).toEqual([]);
+  });
+
+  test('behind another of the same name', () => {
+    expect(new Set(CAMPAIGNS.map(({ name }) => name)).size).toBe(CAMPAIGNS.length);
+  });
+
+  test('because its cases end before the new seeds begin', async () => {
+    expect((await runOrder({ part: 'matrix', seed: 1_000_000 })).counts).not.toEqual({});
+  });
+});
+
+describe('an exploration of a minute', () => {
+  type Fake = Listed & { readonly seedMs: number; readonly fails?: (seed: number) => boolean };
+
+  async function outputOf(...campaigns: Fake[]): Promise<string> {
+    const lines: string[] = [];
+    let nowMs = 0;
+    const exploration = new Exploration({ campaigns, from: 100, endsAtMs: 60_000, now: () => nowMs, print: (text) => lines.push(text) });
+    await exploration.run({
+      async play(name, seed) {
+        const { seedMs, fails } = campaigns.find((each) => each.name === name) as Fake;
+        nowMs += seedMs;
+        return fails?.(seed) ? { message: 'wrong' } : undefined;
+      },
+    });
+    exploration.report();
+    return lines.join('\n').replace(/ +/g, ' ');
+  }
+
+  test('gives each campaign the same time, unless it has no more cases', async () => {
+    const output = await outputOf(
+      { name: 'slow', seedMs: 5_000 },
+      { name: 'fast', seedMs: 100 },
+      { name: 'few', seedMs: 5_000, seedsMax: 2 },
+    );
+    expect(output).toContain('slow 5 0 25.0\nfast 250 0 25.0\nfew 2 0 10.0\n\n257 seeds in 3 of 3 campaigns, 0 failed');
+  });
+
+  test('names a campaign without a turn', async () => {
+    expect(await outputOf({ name: 'a', seedMs: 60_000 }, { name: 'b', seedMs: 1 })).toMatch(/b 0 0 0.0 got no turn.* in 1 of 2 campaigns/s);
+  });
+
+  test('begins with the campaign that its seed chooses', async () => {
+    expect(await outputOf(...['a', 'b', 'c'].map((name) => ({ name, seedMs: 60_000 })))).toContain('b 1 0 60.0');
+  });
+
+  test('goes on after a failure, and prints it at once and at the end', async () => {
+    const output = await outputOf({ name: 'a', seedMs: 1_000, fails: (seed) => seed === 107 });
+    expect(output).toMatch(/--only a --seed 107\n.*a 60 1 60.0.*--only a --seed 107\n/s);
+  });
+
+  test('stops a campaign that fails again and again', async () => {
+    expect(await outputOf({ name: 'a', seedMs: 1, fails: () => true })).toContain(`a ${FAILURES_MAX} ${FAILURES_MAX} 0.0 stopped`);
+  });
+});
+
+test.for([
+  ['violates', 'Safety: two leaders'],
+  ['throws', 'RangeError: too far'],
+  ['sticks', 'nothing can settle'],
+  ['exits', 'crashed or hung'],
+  ['rejects', 'crashed or hung'],
+  ['waits', 'crashed or hung'],
+  ['loops', 'crashed or hung'],
+] as const)('a seed that %s fails, and the next one passes', async ([name, message], { player }) => {
+  expect((await player.play(name, 1))?.message).toContain(message);
+  expect(await player.play(name, 2)).toBeUndefined();
+});
+
+test('a seed that gets little processor time passes', async ({ player }) => {
+  expect(await player.play('starves', 1)).toBeUndefined();
+});
+
+test.runIf(IS_LINUX)('a planted fault is found, reported after Ctrl-C, and replayed by the printed command', async () => {
+  const options = '--only coordinator-faults/tasks --mutant line-left-behind --from 1 --jobs 1 --minutes 2'.split(' ');
+  const child = spawn(process.execPath, ['scripts/check.mjs', 'explore', ...options], {
+    cwd: root,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  onTestFinished(() => void child.kill());
+  let output = '';
+  child.stdout.on('data', (chunk) => {
+    if (!output.includes('FAILED') && String(chunk).includes('FAILED')) process.kill(-(child.pid as number), 'SIGINT');
+    output += chunk;
+  });
+  // The workers share the pipe, so it closes only when none is left.
+  expect(await once(child, 'close')).toEqual([1, null]);
+  const [, failure, replay = ''] = /^campaign +seeds[^]*?(FAILED .*)\n +replay: +(.*)/m.exec(output) ?? [];
+  expect(output).not.toContain('crashed');
+
+  const { status, stdout } = spawnSync(replay, { cwd: root, shell: true, encoding: 'utf8' });
+  expect(stdout).toContain(failure);
+  expect(stdout).toContain('1 seeds in 1 of 1 campaigns, 1 failed');
+  expect(status).toBe(1);
+});

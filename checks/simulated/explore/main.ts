@@ -1,0 +1,76 @@
+/**
+ * `npm run check explore` runs all seeded campaigns on new seeds, and gives each the same time.
+ *
+ *     --minutes 60           the time after which no seed begins; 10 if absent
+ *     --jobs N               the number of processes; one for each core if absent
+ *     --only NAME            only a campaign such as sim/zab, or all of a check; may be repeated
+ *     --from N               the first seed of each campaign; a random one if absent
+ *     --only NAME --seed N   replays one seed
+ *     --mutant ID            injects a bug of `npm run check mutants`
+ *
+ * It goes on after a failure, and also reports if it is interrupted. The exit status is 1 if a seed
+ * has failed, crashed or hung.
+ */
+import { randomInt } from 'node:crypto';
+import { availableParallelism } from 'node:os';
+import { parseArgs } from 'node:util';
+import { inTemporaryFolder } from '../../harness/bundle.ts';
+import { chosen, command, positive, whole } from '../../harness/command-line.ts';
+import { StaleMutants } from '../../harness/patch.ts';
+import { mutantOf } from '../mutants/catalogue.ts';
+import { bundleWorker } from './bundle-worker.ts';
+import type { Listed } from './campaign.ts';
+import { Exploration } from './exploration.ts';
+import { Player } from './player.ts';
+
+/** The range of a first seed: above the fixed seeds, and within the 32 bits that generators use. */
+const NEW_SEEDS = [1_000_000, 2_000_000_000] as const;
+
+await command(async () => {
+  const { values } = parseArgs({
+    options: {
+      minutes: { type: 'string', default: '10' },
+      jobs: { type: 'string', default: String(availableParallelism()) },
+      only: { type: 'string', multiple: true },
+      from: { type: 'string', default: String(randomInt(...NEW_SEEDS)) },
+      seed: { type: 'string' },
+      mutant: { type: 'string' },
+    },
+  });
+  const endsAtMs = positive('minutes', values.minutes) * 60_000;
+  const jobs = whole('jobs', values.jobs, 1);
+  const from = values.seed === undefined ? whole('from', values.from, 0) : whole('seed', values.seed, 0);
+  const mutant = values.mutant === undefined ? undefined : mutantOf(values.mutant);
+
+  return inTemporaryFolder(async (folder) => {
+    const program = await bundleWorker(new URL('./worker.ts', import.meta.url), { folder, mutant });
+    const players = Array.from({ length: jobs }, () => new Player(program));
+    try {
+      const selected = select(await (players[0] as Player).list(), values.only);
+      const campaigns = values.seed === undefined ? selected : selected.map(({ name }) => ({ name, seedsMax: 1 }));
+      const exploration = new Exploration({
+        campaigns,
+        from,
+        endsAtMs,
+        mutantId: mutant?.id,
+        now: () => performance.now(),
+        print: console.log,
+      });
+      console.log(`Each campaign begins at seed ${from}.`);
+      process.on('exit', () => {
+        exploration.report();
+        if (!exploration.holds) process.exitCode = 1;
+      });
+      await Promise.all(players.map((player) => exploration.run(player)));
+      return exploration.holds;
+    } finally {
+      await Promise.all(players.map((player) => player.stop()));
+    }
+  });
+}, StaleMutants);
+
+function select(all: readonly Listed[], only: readonly string[] | undefined): Listed[] {
+  const namesOf = ({ name }: Listed): string[] => [name.replace(/\/.*/, ''), name];
+  const names = chosen('only', only, [...new Set(all.flatMap(namesOf))]);
+  return all.filter((campaign) => namesOf(campaign).some((name) => names.includes(name)));
+}

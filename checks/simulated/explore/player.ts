@@ -1,0 +1,43 @@
+/** Plays seeds in a child process, because a seed may crash or never end. */
+import { Remote } from '../../harness/remote.ts';
+import type { Failure, Listed } from './campaign.ts';
+import type { Served } from './serve-campaigns.ts';
+
+/** The size at which a process is replaced, so that no seed fails for what others have left. */
+const RSS_BYTES_MAX = 1024 ** 3;
+
+/** A larger young generation needs fewer garbage collections. */
+const NODE_OPTIONS = '--enable-source-maps --max-semi-space-size=32';
+
+export class Player {
+  readonly #program: string;
+  #child: Remote<Served> | undefined;
+
+  /** @param program a bundle that calls `serveCampaigns`. */
+  constructor(program: string) {
+    this.#program = program;
+  }
+
+  list(): Promise<Listed[]> {
+    return this.#started().call('list');
+  }
+
+  async play(name: string, seed: number): Promise<Failure | undefined> {
+    const { failure, rssBytes } = await this.#started()
+      .call('play', name, seed)
+      .catch(() => ({ failure: { message: 'its process has crashed or hung; see its error output' }, rssBytes: 0 }));
+    // A failed run may have left tasks and patched globals behind.
+    if (failure !== undefined || rssBytes > RSS_BYTES_MAX) await this.stop();
+    return failure;
+  }
+
+  async stop(): Promise<void> {
+    await this.#child?.kill();
+    this.#child = undefined;
+  }
+
+  #started(): Remote<Served> {
+    this.#child ??= new Remote(this.#program, { NODE_OPTIONS });
+    return this.#child;
+  }
+}

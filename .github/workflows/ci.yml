@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
   workflow_dispatch:
     inputs:
       full:
@@ -16,12 +18,13 @@ permissions:
 
 jobs:
   stage:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
         stage: [tests, lint, simulator, storage, mutants, packages, examples, peers, servers, services, upgrades, systems]
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: ${{ inputs.full && 360 || 120 }}
     container:
       # The peers are Debian's packages. Some checks make namespaces and mounts, and leave orphans.
       image: node:20-bookworm
@@ -35,7 +38,21 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - run: bash .ci/run ${{ matrix.stage }} ${{ inputs.full && '--full' || '' }}
 
+  explore:
+    if: github.event_name == 'schedule' || inputs.full
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - run: npm run check explore -- --minutes 60
+
   tests:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:

@@ -16,13 +16,19 @@ const stages = namesIn(script, /^stage_(\w+)\(\)/gm);
 test('--full runs every check', () => {
   const checks = namesIn(execFileSync(process.execPath, ['scripts/check.mjs'], { cwd: root, encoding: 'utf8' }), /^ {2}(\S+)/gm);
   const run = namesIn(script, /^ {2}(?:full )?(?:with_namespaces )?check (\S+)/gm);
-  // Two are tools for a person, and `mutants --all` runs `rules`.
-  expect(checks.filter((name) => !run.includes(name))).toEqual(['changed', 'rules', 'playground']);
+  // Two are tools for a person, and `mutants --all` runs `rules`. The seeds of CI are fixed.
+  expect(checks.filter((name) => !run.includes(name))).toEqual(['changed', 'explore', 'rules', 'playground']);
 });
 
 test('the workflow and CONTRIBUTING.md have every stage', () => {
   expect(parse(read('.github/workflows/ci.yml')).jobs.stage.strategy.matrix.stage).toEqual(stages);
   expect(namesIn(read('CONTRIBUTING.md'), /^\| `(\w+)` \|/gm)).toEqual(stages);
+});
+
+test('the workflow explores new seeds each night', () => {
+  const { on, jobs } = parse(read('.github/workflows/ci.yml'));
+  expect(on.schedule).toEqual([{ cron: expect.stringMatching(/^\d+ \d+ \* \* \*$/) }]);
+  expect(jobs.explore.steps).toContainEqual({ run: 'npm run check explore -- --minutes 60' });
 });
 
 describe.runIf(IS_LINUX)('the runner', () => {

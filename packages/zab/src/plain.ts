@@ -17,11 +17,18 @@ function copy(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   if (value instanceof Log) return value.clone();
   if (Array.isArray(value)) return value.map(copy);
-  if (value instanceof Map) return new Map(Array.from(value, ([key, item]) => [key, copy(item)]));
+  if (value instanceof Map) return copyMap(value);
   if (value instanceof Set) return new Set(value);
-  const record: Record<string, unknown> = {};
-  for (const [name, field] of Object.entries(value)) record[name] = copy(field);
+  // The model checker copies at each step, and a spread is faster than adding field after field.
+  const record: Record<string, unknown> = { ...value };
+  for (const name in record) if (typeof record[name] === 'object') record[name] = copy(record[name]);
   return record;
+}
+
+function copyMap(entries: ReadonlyMap<unknown, unknown>): Map<unknown, unknown> {
+  const map = new Map<unknown, unknown>();
+  for (const [key, item] of entries) map.set(key, copy(item));
+  return map;
 }
 
 /** A 64-bit hash in two halves. Two different states collide with a chance of about 2^−64. */

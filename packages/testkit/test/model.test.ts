@@ -1,6 +1,7 @@
 import { type Exploration, explore, type Scope } from '@quorate/testkit';
 import { Peer } from '@quorate/zab';
 import { afterEach, expect, test, vi } from 'vitest';
+import { Fingerprinter } from '../src/model/fingerprinter.js';
 
 const NONE = { timeouts: 0, cuts: 0, wipes: 0, beats: 0, handOvers: 0 };
 const TINY: Scope = { ...NONE, servers: 2, txns: 1, crashes: 1, elections: 3, from: 'elected', orders: 'one' };
@@ -31,6 +32,13 @@ test('the search reaches the important messages and actions', () => {
   const { happened } = run({ ...TINY, elections: 1 });
   const kinds = ['DIFF', 'PROPOSAL', 'COMMIT', 'NEWLEADER', 'ACK', 'UPTODATE', 'crash', 'restart', 'complete', 'close'];
   expect(kinds.filter((kind) => !happened.has(kind))).toEqual([]);
+});
+
+test('a fingerprint depends on the members of a set, and not on their order', () => {
+  const of = (...sids: number[]) => new Fingerprinter().fingerprint({ doubters: new Set(sids) });
+  expect(of(1, 2)).toEqual(of(2, 1));
+  expect(of(1, 2)).not.toEqual(of(1, 3));
+  expect(of(1)).not.toEqual(of());
 });
 
 test('a search that stops at statesMax reports that it is not exhausted', () => {

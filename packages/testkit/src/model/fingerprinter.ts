@@ -1,7 +1,7 @@
 /**
  * Computes 64-bit fingerprints of plain values. It is like `Fingerprint` in `quorate/zab`, but
  * accepts more kinds of values and is faster because it interns strings. Equal values have equal
- * fingerprints. The order of a record's fields matters; the order of a Map's entries does not.
+ * fingerprints. The order of a record's fields matters; the order in a Map or Set does not.
  */
 import { Log } from '@quorate/zab';
 
@@ -49,8 +49,8 @@ export class Fingerprinter {
     } else if (value instanceof Log) {
       this.#add(value.base);
       this.#add(value.runs(value.base, value.lastZxid));
-    } else if (value instanceof Map) {
-      this.#addMap(value);
+    } else if (value instanceof Map || value instanceof Set) {
+      this.#addEntries(value);
     } else {
       // Records of the same kind have the same field order and no inherited fields.
       for (const name in value) {
@@ -61,12 +61,12 @@ export class Fingerprinter {
   }
 
   /** Adds the sum of the entries' fingerprints, which does not depend on their order. */
-  #addMap(entries: ReadonlyMap<unknown, unknown>): void {
+  #addEntries(collection: ReadonlyMap<unknown, unknown> | ReadonlySet<unknown>): void {
     const outerLow = this.#low;
     const outerHigh = this.#high;
     let low = 0;
     let high = 0;
-    for (const [key, item] of entries) {
+    for (const [key, item] of collection.entries()) {
       this.#low = 0x6a09e667;
       this.#high = 0x3c6ef372;
       this.#add(key);
@@ -76,7 +76,7 @@ export class Fingerprinter {
     }
     this.#low = outerLow;
     this.#high = outerHigh;
-    this.#addWord(entries.size);
+    this.#addWord(collection.size);
     this.#addWord(low);
     this.#addWord(high);
   }

@@ -7,7 +7,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 
 const TICK_MS = 100;
 /** The least that a tick counts, so that a seed which only waits is ended too. */
-const IDLE_TICK_MS = TICK_MS / 5;
+const IDLE_TICK_MS = TICK_MS / 10;
 const STDERR = 2;
 
 const { seedMsMax, parentPid } = workerData;

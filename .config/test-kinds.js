@@ -13,6 +13,7 @@ export const QUICK = [
 export const PROSE = [
   'checks/repository/{architecture,ci,completeness,cves,links,lint,mutants,public-api,tables,wording}.test.ts',
   'packages/node/test/zoo-cfg-page.test.ts',
+  'scripts/site/site.test.ts',
 ];
 
 /** Tests that reload or mock a module, or measure the heap. Each file has its own process. */

@@ -134,6 +134,7 @@ const GROUPS = {
       needs: `chromium ${APACHE}`,
       file: 'checks/dashboard/dashboard.spec.ts',
     },
+    site: { shows: 'the site of the docs builds, and its search, diagrams and playground work in a browser', needs: 'chromium' },
     playground: { shows: 'serves the playground, for a check by eye', file: 'checks/pictures/playground.ts' },
     unused: {
       shows: 'no file, export or dependency is unused',

@@ -47,10 +47,13 @@ export function manifestIn(folder) {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 }
 
-/** Lists a folder's files, without node_modules. @param {string} folder @returns {string[]} */
+/**
+ * Lists a folder's files, without what was installed or built below it.
+ * @param {string} folder @returns {string[]}
+ */
 export function filesIn(folder) {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    if (entry.name === 'node_modules') return [];
+    if (entry.name === 'node_modules' || entry.name === 'dist') return [];
     const path = join(folder, entry.name);
     return entry.isDirectory() ? filesIn(path) : [path];
   });

@@ -51,6 +51,18 @@ export async function checkPlayground(page: Page, screenshot: string): Promise<v
   await checkLink(page);
 }
 
+/** Takes the README's picture: the leader has crashed, and the next one commits a write. */
+export async function showFailover(page: Page, { url, screenshot }: { url: string; screenshot: string }): Promise<void> {
+  const schedule = [
+    { atMs: 500, type: 'crash', server: 'leader' },
+    { atMs: 2_000, type: 'command', line: 'create /config blue' },
+  ];
+  await page.goto(`${url}#servers=3&schedule=${JSON.stringify(schedule)}`);
+  await page.getByRole('log').filter({ hasText: 'Created /config' }).waitFor();
+  await page.getByTitle('/config').waitFor();
+  await page.screenshot({ path: screenshot });
+}
+
 /** Checks that the address repeats the run to the tenth of a millisecond. */
 async function checkLink(page: Page): Promise<void> {
   const elections = async (): Promise<string[]> => {

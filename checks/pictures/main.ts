@@ -4,30 +4,24 @@
  */
 import assert from 'node:assert/strict';
 import { execFile, fork } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
-import { chromium } from 'playwright-core';
+import { CHROMIUM, launchBrowser, STEP_TIMEOUT_MS } from '../harness/browser.ts';
 import { bundle, inTemporaryFolder } from '../harness/bundle.ts';
 import { command } from '../harness/command-line.ts';
 import { mutantOf } from '../simulated/mutants/catalogue.ts';
 import { checkEarlyCommit, checkMarkupStaysText } from './check-picture.ts';
-import { checkPlayground } from './check-playground.ts';
+import { checkPlayground, showFailover } from './check-playground.ts';
 
 const OPTIONS = {
-  chromium: { type: 'string', default: '/usr/bin/chromium' },
+  chromium: { type: 'string', default: CHROMIUM },
   screenshots: { type: 'string', default: 'node_modules/.cache/pictures' },
 } as const;
 
-/** The time that one step in the browser may take on a busy machine. */
-const STEP_TIMEOUT_MS = 90_000;
-
 async function checkPages(folder: string): Promise<boolean> {
   const { chromium: executablePath, screenshots } = parseArgs({ options: OPTIONS }).values;
-  if (!existsSync(executablePath))
-    throw new RangeError(`there is no ${executablePath}: install Debian's chromium, or pass --chromium PATH`);
-  const [browser, playground] = await Promise.all([chromium.launch({ executablePath }), startPlayground(), writePictures(folder)]);
+  const [browser, playground] = await Promise.all([launchBrowser({ executablePath }), startPlayground(), writePictures(folder)]);
   try {
     const page = await browser.newPage({ viewport: { width: 1360, height: 820 }, permissions: ['clipboard-read', 'clipboard-write'] });
     const errors: Error[] = [];
@@ -40,6 +34,8 @@ async function checkPages(folder: string): Promise<boolean> {
     await checkEarlyCommit(page, join(screenshots, 'early-commit.png'));
     await page.goto(pathToFileURL(join(folder, 'markup.html')).href);
     await checkMarkupStaysText(page);
+    await page.setViewportSize({ width: 1100, height: 872 });
+    await showFailover(page, { url: playground.url, screenshot: join(screenshots, 'playground-failover.png') });
     await page.setViewportSize({ width: 1360, height: 1200 });
     await page.goto(playground.url);
     await checkPlayground(page, join(screenshots, 'playground.png'));

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
+import { playgroundPage } from '../../scripts/playground-page.ts';
 import { command, whole } from '../harness/command-line.ts';
-import { playgroundPage } from './playground-page.ts';
 
 await command(async () => {
   // A fixed default lets a link from one machine work on another.

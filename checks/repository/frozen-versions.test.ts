@@ -4,6 +4,7 @@
  * new version. checks/repository/frozen/record.ts shows the first command that differs.
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { frozen } from '../../.config/architecture.js';
 import { limiterMachine } from '../../packages/service/src/coordinator/limits/machine/limiter-machine.ts';
@@ -29,4 +30,14 @@ test.each(Object.entries(frozen))('%s imports only the values that its table lis
     .flatMap(([, names = '']) => names.split(/[{},]/).map((name) => name.trim()))
     .filter((name) => name !== '' && !name.startsWith('type '));
   expect(new Set(imported)).toEqual(new Set(allowed));
+});
+
+test('outside the machines, only the two views import version 1 or tell it from version 2', () => {
+  const source = new URL('../../packages/service/src/', import.meta.url);
+  const knowsVersion1 = /\/v1\/|\/migration\.js'|' in (?:\w+\.)*(?:state|queue)\b|\bstate as Partial<|\.version [=!<>]=* [12]\b/;
+  const files = readdirSync(source, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => file.endsWith('.ts') && !(`service/src/${dirname(file)}` in frozen))
+    .filter((file) => knowsVersion1.test(readFileSync(new URL(file, source), 'utf8')));
+  expect(files.sort()).toEqual(['coordinator/limits/view.ts', 'coordinator/queues/view.ts']);
 });

@@ -26,6 +26,7 @@ import { allowManyListeners, inRootContext } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from './context.js';
 import { replicaOptionsOf } from './machines.js';
+import type { MemoryView } from './memory/room.js';
 import { throwWithWholeSize } from './memory/shortage.js';
 import { StandInMemory } from './memory/stand-in-memory.js';
 import { textOf } from './runs/failure.js';
@@ -65,14 +66,9 @@ export interface OpenReplica<State, C> extends Observation<State> {
 export interface MachineSpec<State, C, Q = unknown> {
   readonly machine: Machine<State, C>;
   readonly queries?: Q & Queries<State>;
-  /** Returns the heap that a state of any version takes, with its timers. */
-  readonly footprintOf?: (state: State) => number;
-  /** Returns the part of that which is no data. */
-  readonly overheadOf?: (state: State) => number;
+  readonly memory: MemoryView<State>;
   /** True if this instance holds no state before `opened` is called, except as a stand-in. */
   readonly beginsAsCaller?: boolean;
-  /** Returns the share of the room that a state claims. Default: its footprint. */
-  readonly loadOf?: (state: State) => number;
   readonly path: string;
   /** The words for the machine in a message, such as `the queue "mails"`. */
   readonly subject: string;
@@ -294,7 +290,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
   }
 
   get #options(): MachineOptions & { readonly [QUERIES]: Queries | undefined } {
-    const { footprintOf, overheadOf, queries } = this.#spec;
+    const { queries } = this.#spec;
+    const { footprintOf, overheadOf } = this.#spec.memory;
     return {
       ...OPTIONS,
       ...replicaOptionsOf(this.#context, { footprintOf, overheadOf, isStandIn: this.#isStandIn }),

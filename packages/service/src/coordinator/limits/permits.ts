@@ -10,13 +10,13 @@ import { noRoomText } from '../memory/room.js';
 import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { startInTurn } from '../turns.js';
-import { footprintOf, overheadOf } from './limiter-memory.js';
 import { summarizeLimiter } from './limiter-summary.js';
 import { localRefusal, type TimeSample } from './local-refusal.js';
 import { type LimiterCommands, limiterMachine } from './machine/limiter-machine.js';
 import type { Refusal } from './machine/refusals.js';
-import { type AnyState, type Demand, isVersion1, type LimiterUser } from './machine/state.js';
+import type { Demand, LimiterUser } from './machine/state.js';
 import { lastReading } from './rate-window.js';
+import { type AnyState, addsKey, isVersion2, limiterMemory } from './view.js';
 
 /** The number of calls of one instance that may wait or run. */
 const CALLS_MAX = 100_000;
@@ -62,7 +62,7 @@ export class Permits implements Registered {
     this.#name = name;
     context.metrics?.limiterOpened(name, () => ({ waiting: this.#waiting.size, running: this.#running.size }));
     const summarize = (state: AnyState) => summarizeLimiter(name, this.#lastBounds, state);
-    const spec = { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize, footprintOf, overheadOf };
+    const spec = { machine: limiterMachine, path, subject: `the limiter ${quoted(name)}`, summarize, memory: limiterMemory };
     this.group = new MemberGroup<AnyState, LimiterCommands>(context, spec);
   }
 
@@ -134,13 +134,13 @@ export class Permits implements Registered {
   #foresee(call: PermitCall, localMs: number): Refusal | undefined {
     const state = this.group.replica.current?.state;
     if (state === undefined) return undefined;
-    if (isVersion1(state)) return call.key === null || state.buckets.has(call.key) ? undefined : this.group.memory.refusal;
+    if (!isVersion2(state)) return addsKey(state, call.key) ? this.group.memory.refusal : undefined;
     return call.ifAvailable && this.#sample !== undefined ? localRefusal(state, call, this.#sample, localMs) : undefined;
   }
 
   #sampleTime(sentMs: number): void {
     const state = this.group.replica.current?.state;
-    if (state === undefined || isVersion1(state)) return;
+    if (state === undefined || !isVersion2(state)) return;
     this.#sample = { steadyMs: lastReading(state.clock), sentMs, answeredMs: this.#context.sessions.clock.now() };
   }
 

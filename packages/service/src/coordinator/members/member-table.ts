@@ -1,5 +1,6 @@
 /** The part of its state that every machine with members has. */
 import type { InstanceId } from '@quorate/recipes/internal';
+import type { RoomCommands } from '../memory/room.js';
 
 export interface MemberTable<Entry extends InstanceId = InstanceId> {
   /** The members, by the names of their znodes. */
@@ -16,6 +17,6 @@ export interface LeaveArguments {
 }
 
 /** The commands that every machine with members has. */
-export interface MemberCommands {
+export interface MemberCommands extends RoomCommands {
   readonly leave: (state: never, args: LeaveArguments, context: never) => unknown;
 }

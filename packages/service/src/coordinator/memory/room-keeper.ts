@@ -9,9 +9,9 @@
 import { onAbort } from '@quorate/client/internal';
 import { mibOf } from '@quorate/machine/internal';
 import type { Context, MemoryFigures } from '../context.js';
-import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
+import type { MachineSpec, OpenReplica, Submitter } from '../reopening-replica.js';
 import { BYTES_OF } from './holdings.js';
-import { MORE_MEMORY, type Room, type RoomState } from './room.js';
+import { MORE_MEMORY, type Room, type RoomCommands } from './room.js';
 
 /** The shares of the room at which the log warns, and below which it is ready to warn again. */
 const WARNING_SHARE = 0.7;
@@ -34,7 +34,7 @@ interface StateWithMembers {
   readonly joins: number;
 }
 
-export class RoomKeeper<State extends StateWithMembers, C> {
+export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> {
   readonly #context: Context;
   readonly #spec: MachineSpec<State, C>;
   #opened: OpenReplica<State, C> | undefined;
@@ -51,7 +51,7 @@ export class RoomKeeper<State extends StateWithMembers, C> {
   get figures(): MemoryFigures | undefined {
     if (this.#opened === undefined) return undefined;
     const { bytes, own, stored } = this.#read(this.#opened);
-    return { footprintBytes: this.#spec.footprintOf?.(this.#opened.state) ?? 0, bytes, bytesMax: stored?.bytes ?? own };
+    return { footprintBytes: this.#spec.memory.footprintOf(this.#opened.state), bytes, bytesMax: stored?.bytes ?? own };
   }
 
   /** The room of this replica, if that is full and the version in force cannot refuse by itself. */
@@ -89,7 +89,7 @@ export class RoomKeeper<State extends StateWithMembers, C> {
       this.look();
     };
     // The command fails only if the replica stops, which is reported elsewhere.
-    opened.replica.submit('setRoom' as never, room as never).then(onSet, () => (this.#isSetting = false));
+    submitRoom<C>(opened.replica, room).then(onSet, () => (this.#isSetting = false));
   };
 
   /** Returns the room to set: null to withdraw it, and undefined to leave it. */
@@ -114,13 +114,13 @@ export class RoomKeeper<State extends StateWithMembers, C> {
   #read(opened: OpenReplica<State, C>): Reading {
     const { state } = opened;
     const { memory } = this.#context;
-    const footprint = this.#spec.footprintOf?.(state) ?? 0;
-    const bytes = this.#spec.loadOf?.(state) ?? footprint;
-    memory.use.reserves.set(opened, BYTES_OF.replica + bytes - footprint, opened.isStandIn());
+    const { footprintOf, loadOf, storedRoomOf } = this.#spec.memory;
+    const bytes = loadOf(state);
+    memory.use.reserves.set(opened, BYTES_OF.replica + bytes - footprintOf(state), opened.isStandIn());
     return {
       bytes,
       own: opened.isStandIn() ? memory.roomForStandIn(bytes) : memory.roomFor(bytes),
-      stored: (state as Partial<RoomState>).room,
+      stored: storedRoomOf(state),
     };
   }
 
@@ -144,11 +144,16 @@ interface Reading {
   readonly bytes: number;
   /** The room that this process has for it. */
   readonly own: number;
-  /** Undefined while version 1 is in force. */
+  /** Undefined if the version in force cannot store a room. */
   readonly stored: KeptRoom | null | undefined;
 }
 
 type Names = OpenReplica<unknown, unknown>['names'];
+
+function submitRoom<C extends RoomCommands>(machine: Submitter<C>, room: Room | null): Promise<unknown>;
+function submitRoom(machine: Submitter<RoomCommands>, room: Room | null): Promise<unknown> {
+  return machine.submit('setRoom', room);
+}
 
 function mustMemberSet(reading: Reading, { replica, replicas }: Names): boolean {
   const { own, stored } = reading;

@@ -21,8 +21,24 @@ export interface RoomState {
   room: Room | null;
 }
 
+/** Reads the memory of a state of any version. No command decides by this, so it may be tuned. */
+export interface MemoryView<State> {
+  /** Returns the heap that the state takes, with its timers. */
+  readonly footprintOf: (state: State) => number;
+  /** Returns the part of that which is no data. */
+  readonly overheadOf: (state: State) => number;
+  /** Returns the share of the room that the state claims. */
+  readonly loadOf: (state: State) => number;
+  /** Returns its room; undefined if the version in force cannot store one. */
+  readonly storedRoomOf: (state: State) => Room | null | undefined;
+}
+
+export interface RoomCommands {
+  readonly setRoom: typeof setRoom;
+}
+
 /** Sets the room. Both machines have this command under this name. */
-export function setRoom(state: RoomState, room: Room): void {
+export function setRoom(state: RoomState, room: Room | null): void {
   state.room = room;
 }
 

@@ -3,7 +3,6 @@ import { onAbort } from '@quorate/client/internal';
 import { mibOf, STRETCH, type StandInPolicy } from '@quorate/machine/internal';
 import type { Context } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
-import type { RoomState } from './room.js';
 import { reportedSize } from './shortage.js';
 
 /** The share of its memory up to which a process loads a state that may outgrow it. */
@@ -77,7 +76,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
     const look = (): void => {
       lookedAtMs = sessions.clock.now();
       if (!isWatching || opened.ended.aborted || !opened.isStandIn()) return;
-      const bytesMax = (opened.state as Partial<RoomState>).room?.bytes ?? 0;
+      const bytesMax = this.#spec.memory.storedRoomOf(opened.state)?.bytes ?? 0;
       const { stateBytes } = opened.replica.status;
       const isLast = opened.names.replicas.length === 1;
       const measuredBytes = stateBytes > HARMLESS_BYTES ? this.#measuredBytes(bytesMax, !isLast) : Infinity;

@@ -10,11 +10,10 @@ import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import { queries } from './queries.js';
 import { figuresReader } from './queue-figures.js';
 import { QueueLog } from './queue-log.js';
-import { footprintOf, loadOf, overheadOf } from './queue-memory.js';
 import { executeQueueOrder, summarizeQueue } from './queue-summary.js';
 import { Results } from './results.js';
 import { TaskSubmitter } from './task-submitter.js';
-import { type AnyQueue, viewOf } from './view.js';
+import { type AnyQueue, queueMemory, viewOf } from './view.js';
 import { Worker, type WorkerConfig } from './worker.js';
 
 export type QueueGroup = MemberGroup<AnyQueue, QueueCommands, typeof queries>;
@@ -51,16 +50,7 @@ export class OpenQueue implements Registered {
     const reporting = { summarize: (state: AnyQueue) => summarizeQueue(name, viewOf(state)), queries, execute: executeQueueOrder };
     this.group = new MemberGroup<AnyQueue, QueueCommands, typeof queries>(
       context,
-      {
-        machine: queueMachine,
-        beginsAsCaller: true,
-        footprintOf,
-        loadOf,
-        overheadOf,
-        path,
-        subject: `the queue ${quoted(name)}`,
-        ...reporting,
-      },
+      { machine: queueMachine, beginsAsCaller: true, memory: queueMemory, path, subject: `the queue ${quoted(name)}`, ...reporting },
       (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);
@@ -84,7 +74,7 @@ export class OpenQueue implements Registered {
     const { sessions, acl } = this.#context;
     const { replica, spec } = this.group;
     // The next queue would begin in a form that release 0.4 cannot open.
-    if (replica.version === 1) replica.requireVersion(2, 'delete()');
+    replica.requireVersion(2, 'delete()');
     await replica.flushed();
     signal?.throwIfAborted();
     if (this.#workers.size === 0 && !this.isDropped) {

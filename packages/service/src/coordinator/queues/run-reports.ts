@@ -5,7 +5,7 @@ import { pauseAfter, postponedBy } from '../runs/retries.js';
 import type { StoredResult } from './machine/state.js';
 import { storedResultOf } from './results.js';
 import { TurnBatch } from './turn-batch.js';
-import { isVersion2 } from './view.js';
+import { isVersion2, successesOf } from './view.js';
 import type { AssignedRun, SessionParts } from './worker-session.js';
 
 /** A run, and what its task has returned. */
@@ -79,7 +79,7 @@ export class RunReports {
       tokens: successes.map(([token]) => token),
       ...(result && { result }),
     });
-    const { hasForgottenIds, awaited } = typeof answer === 'object' ? answer : { hasForgottenIds: answer, awaited: [] };
+    const { hasForgottenIds, awaited } = successesOf(answer);
     if (hasForgottenIds) queue.log.idsForgotten();
     const values = awaited.length > 0 ? new Map(successes) : undefined;
     for (const token of awaited) this.#sendResult([token, values?.get(token)]);

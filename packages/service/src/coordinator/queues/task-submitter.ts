@@ -1,8 +1,9 @@
 /** Sends the new tasks of a queue to its machine: those of one turn together, and in order. */
+import { unreachable } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
 import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
-import { noRoomText } from '../memory/room.js';
+import { noRoomText, type Room } from '../memory/room.js';
 import type { AddResult, Capacity, NewTask } from './machine/admission.js';
 import { OWN_ID_PREFIX } from './machine/ids.js';
 import type { QueueGroup } from './open-queue.js';
@@ -10,6 +11,8 @@ import { TurnBatch } from './turn-batch.js';
 
 /** The size of the tasks that share a command. */
 const BATCH_BYTES = 32 * 1024;
+
+const STEP_IF_FULL = 'add workers, remove failed and rejected tasks';
 
 export interface AddedTask {
   /** The id that was given, or one that the queue has chosen. */
@@ -26,6 +29,12 @@ export interface PendingAdd {
   resolve(added: AddedTask): void;
   reject(error: unknown): void;
 }
+
+type Admission =
+  | { readonly type: 'added'; readonly sequence: number }
+  | { readonly type: 'known' }
+  | { readonly type: 'overMemory'; readonly room: Room }
+  | { readonly type: 'overOption'; readonly option: 'tasksMax' | 'bytesMax' };
 
 export class TaskSubmitter {
   readonly #group: QueueGroup;
@@ -84,8 +93,7 @@ export class TaskSubmitter {
       const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
       await new Promise<void>(this.#inNextTurn);
-      for (const [at, pending] of batch.entries())
-        this.#settle(pending, (results[at] === 'tasksMax' && refusal) || (results[at] as AddResult));
+      for (const [at, pending] of batch.entries()) this.#settle(pending, admissionOf(results[at] as AddResult, refusal));
     } catch (error) {
       for (const { reject } of batch) reject(error);
     } finally {
@@ -93,12 +101,31 @@ export class TaskSubmitter {
     }
   }
 
-  #settle({ task, capacity, resolve, reject }: PendingAdd, result: AddResult): void {
+  #settle({ task, capacity, resolve, reject }: PendingAdd, admission: Admission): void {
     const id = typeof task === 'string' ? undefined : task.id;
-    if (typeof result === 'number' || result === 'KNOWN') return resolve({ id: id ?? OWN_ID_PREFIX + result, isNew: result !== 'KNOWN' });
-    const step = 'add workers, remove failed and rejected tasks';
-    if (typeof result === 'object') return reject(new RecipeError('FULL', noRoomText(this.#group.spec.subject, result, step)));
-    const fact = `${this.#group.spec.subject} has reached its ${result} of ${capacity[result]}`;
-    reject(new RecipeError('FULL', `${fact}: ${step}, or raise that option`));
+    const { subject } = this.#group.spec;
+    switch (admission.type) {
+      case 'added':
+        return resolve({ id: id ?? OWN_ID_PREFIX + admission.sequence, isNew: true });
+      case 'known':
+        return resolve({ id: id as string, isNew: false });
+      case 'overMemory':
+        return reject(new RecipeError('FULL', noRoomText(subject, admission.room, STEP_IF_FULL)));
+      case 'overOption': {
+        const fact = `${subject} has reached its ${admission.option} of ${capacity[admission.option]}`;
+        return reject(new RecipeError('FULL', `${fact}: ${STEP_IF_FULL}, or raise that option`));
+      }
+      default:
+        return unreachable(admission);
+    }
   }
+}
+
+/** @param refusal the room for which this instance has sent `tasksMax: 0`. */
+function admissionOf(result: AddResult, refusal: Room | undefined): Admission {
+  if (typeof result === 'number') return { type: 'added', sequence: result };
+  if (result === 'KNOWN') return { type: 'known' };
+  if (typeof result === 'object') return { type: 'overMemory', room: result };
+  if (result === 'tasksMax' && refusal !== undefined) return { type: 'overMemory', room: refusal };
+  return { type: 'overOption', option: result };
 }

@@ -6,7 +6,6 @@ import type { MemberTable } from '../../members/member-table.js';
 import type { RoomState } from '../../memory/room.js';
 import type { LimiterBounds } from '../limit.js';
 import { newSteadyClock, type SteadyClock } from '../rate-window.js';
-import type { LimiterState as StateV1 } from '../v1/limiter-machine.js';
 
 export const NO_KEY = 0;
 export const ALL_KEYS = 1;
@@ -78,13 +77,6 @@ export interface History {
 export const FORGET_TIMER = 2;
 
 export type LimiterContext = Pick<ActingContext<{ wake: Scope; forget: undefined; clear: number[] }>, 'now' | 'after' | 'cancel'>;
-
-/** The state of either version. An instance sees version 1 until all have version 2. */
-export type AnyState = LimiterState | StateV1;
-
-export function isVersion1(state: AnyState): state is StateV1 {
-  return 'buckets' in state;
-}
 
 export function initialState(): LimiterState {
   return {

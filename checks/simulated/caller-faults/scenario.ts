@@ -1,14 +1,6 @@
 /** Callers without state, beside replicas that come, go and die. Every call has to end. */
 import { type Client, isFinal } from '@quorate/client/internal';
-import {
-  ASK_OWN_REPLICA,
-  defineMachine,
-  isMachineError,
-  openCaller,
-  openMachine,
-  QUERIES,
-  type ZnodeCaller,
-} from '@quorate/machine/internal';
+import { ASK_OWN_REPLICA, defineMachine, isMachineError, openZnodeReplica, ZnodeCaller } from '@quorate/machine/internal';
 import type { Actor, Scenario, Stage } from '@quorate/testkit';
 
 const PATH = '/journal';
@@ -22,7 +14,7 @@ const journal = defineMachine({
 const queries = { placeOf: (lines: string[], line: string) => (lines.includes(line) ? lines.indexOf(line) : undefined) };
 
 /** Short segments make the replicas write snapshots, trim the log, and restore. */
-const OPTIONS = { segmentBytes: 8 * 1024, timeoutMs: Infinity, logger: { warn() {}, error() {} }, [QUERIES]: queries };
+const OPTIONS = { segmentBytes: 8 * 1024, timeoutMs: Infinity, logger: { warn() {}, error() {} } };
 
 /** The things that a campaign has to cause. */
 export const EVENTS = {
@@ -75,7 +67,7 @@ class Play {
   }
 
   async #hold(actor: Actor, source: Source): Promise<void> {
-    await using replica = await openMachine(source.current, PATH, journal, OPTIONS);
+    await using replica = (await source.openReplica()).replica;
     void replica.ended.then((failure) => failure && this.#excuse(failure));
     this.#holders.add(actor);
     for (let rounds = actor.random.uint32() % 20; rounds > 0; rounds--) {
@@ -86,7 +78,16 @@ class Play {
   }
 
   async #call(actor: Actor, source: Source): Promise<void> {
-    await using caller = (await openCaller(source.current, PATH, journal, OPTIONS)) as unknown as Caller;
+    const { current, openReplica } = source;
+    await using caller = new ZnodeCaller({
+      client: await current(),
+      next: current,
+      path: PATH,
+      machine: journal,
+      options: OPTIONS,
+      openReplica,
+    });
+    await caller.greet(undefined);
     const calls: Promise<void>[] = [];
     for (let left = actor.random.uint32() % 30; left > 0 && !caller.isReplica && !actor.finishSignal.aborted; left--) {
       calls.push(this.#note(actor, source, caller).catch(this.#excuse));
@@ -132,7 +133,7 @@ class Play {
 
   async #judge(actor: Actor): Promise<void> {
     const stage = this.#stage;
-    await using replica = await openMachine(new Source(actor).current, PATH, journal, OPTIONS);
+    await using replica = (await new Source(actor).openReplica()).replica;
     const lines = await replica.read((all) => all);
     const lastPlaces = new Map<string, number>();
     for (const call of this.#calls) {
@@ -173,4 +174,7 @@ class Source {
       this.client = await (this.#connecting ??= this.#actor.connect().finally(() => (this.#connecting = undefined)));
     return this.client;
   };
+
+  readonly openReplica = (signal?: AbortSignal) =>
+    openZnodeReplica(this.current, { path: PATH, machine: journal, options: { ...OPTIONS, signal }, queries });
 }

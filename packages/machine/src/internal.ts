@@ -2,15 +2,13 @@
 
 export type { EffectsOf } from './core/acting-context.js';
 export { ASK_OWN_REPLICA } from './core/callers/caller-core.js';
-export { QUERIES, type Queries } from './core/callers/messages.js';
+export type { Queries } from './core/callers/messages.js';
 export type { Query } from './core/callers/questions.js';
 export { QUERY_PAUSE_MS, WaitingQueries } from './core/callers/waiting-queries.js';
 export { checkMachine, takesPending } from './core/definition.js';
-export { ON_CONVERTED } from './core/machine-core.js';
 export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
 export { type MemoryBudget, mibOf, STRETCH } from './core/memory-budget.js';
 export { LOG_BYTES } from './core/replica/state-copies.js';
-export { MEMORY, type MemoryOptions } from './core/replica/state-memory.js';
 export { lagText } from './core/replica/troubles.js';
 export { MIGRATOR, type Migrator } from './core/state/versions.js';
 export { flattenResult } from './core/values/flattener.js';
@@ -24,5 +22,6 @@ export { BACKUP_MAGIC as MACHINE_BACKUP_MAGIC, hasMachineHistory, machineOfMark 
 export { budgetOfProcess } from './process-budget.js';
 export type { MemberHost } from './zab/member-options.js';
 export { examineMachine, historyOf } from './zab/stored-machine.js';
-export { hasLostLog, machineDeletion, ON_HALF_DELETED } from './znodes/deletion.js';
+export { hasLostLog, machineDeletion } from './znodes/deletion.js';
+export { openZnodeReplica, type ZnodeReplica } from './znodes/open-machine.js';
 export { type StandInPolicy, ZnodeCaller } from './znodes/znode-caller.js';

@@ -5,7 +5,7 @@ import { paced, platformWarning } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
-import { MachineCore } from './core/machine-core.js';
+import { MachineCore, type ReplicaInternals } from './core/machine-core.js';
 import { abortError, badCall, isMachineError, MachineError, messageOf } from './core/machine-error.js';
 import { type PendingCall, resolveCall } from './core/replica/call.js';
 import { type Encoded, encodeReset } from './core/replica/command-encoding.js';
@@ -70,13 +70,16 @@ export class MachineReplica<State = unknown, C = unknown> {
   #stopped: MachineError | undefined;
   #isResetting = false;
 
+  /** @internal */
+  constructor(machine: Machine<State, C>, log: ClosableLog, options: MachineReplicaOptions, internals: ReplicaInternals);
   /**
    * Starts a replica on a log.
    *
    * @throws TypeError if the machine or an option is invalid.
    * @throws MachineError BAD_VALUE if the initial state would not survive a snapshot.
    */
-  constructor(machine: Machine<State, C>, log: ClosableLog, options: MachineReplicaOptions = {}) {
+  constructor(machine: Machine<State, C>, log: ClosableLog, options?: MachineReplicaOptions);
+  constructor(machine: Machine<State, C>, log: ClosableLog, options: MachineReplicaOptions = {}, internals: ReplicaInternals = {}) {
     const { clock = realClock, random = realRandom, logger, registry } = options;
     if (logger !== undefined && typeof logger?.warn !== 'function')
       throw new TypeError('logger must have the method warn, like a logger of pino');
@@ -111,7 +114,7 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#core = new MachineCore(
       machine,
       log,
-      { ...options, ...memoryOptionsOf(clock, options), clock, random },
+      { ...options, clock, random, internals: { ...internals, memory: memoryOptionsOf(clock, options, internals.memory) } },
       {
         onChange: () => {
           for (const call of [...this.#followers]) call.resolve(undefined);

@@ -2,7 +2,7 @@
 import { type Clock, type Runtime, runtimeOf } from '@quorate/ports/internal';
 import type { MachineOptions } from './core/machine-options.js';
 import { HeapUse, MemoryBudget, UNLIMITED } from './core/memory-budget.js';
-import { MEMORY, type MemoryOptions } from './core/replica/state-memory.js';
+import type { MemoryOptions } from './core/replica/state-memory.js';
 
 /** All replicas of a thread share its heap, whoever has opened them. */
 const uses = new WeakMap<Runtime, HeapUse>();
@@ -28,9 +28,6 @@ function useOf(runtime: Runtime): HeapUse {
 }
 
 /** Completes what the options of a replica say about its memory. */
-export function memoryOptionsOf(
-  clock: Clock,
-  options: MachineOptions & { readonly [MEMORY]?: MemoryOptions },
-): { [MEMORY]: MemoryOptions } {
-  return { [MEMORY]: { isLimiting: options.stateBytesMax === undefined, ...(options[MEMORY] ?? { budget: budgetOfProcess(clock) }) } };
+export function memoryOptionsOf(clock: Clock, { stateBytesMax }: MachineOptions, given: MemoryOptions | undefined): MemoryOptions {
+  return { isLimiting: stateBytesMax === undefined, ...(given ?? { budget: budgetOfProcess(clock) }) };
 }

@@ -3,7 +3,7 @@ import { Client, CreateMode, Ensemble, SeededRandom, VirtualClock } from 'quorat
 import { describe, expect, test } from 'vitest';
 import { pack } from '../src/core/values/tokens.js';
 import { ZnodeLayout } from '../src/core/znode-layout.js';
-import { defineMachine, type OpenMachineOptions, openCaller, openMachine, QUERIES, type ZnodeCaller } from '../src/internal.js';
+import { defineMachine, type OpenMachineOptions, openCaller, openMachine, openZnodeReplica, type ZnodeCaller } from '../src/internal.js';
 import { TappedConnector } from './support/tapped-connector.js';
 import { settled } from './support/virtual-time.js';
 
@@ -21,7 +21,7 @@ const list = defineMachine({
   },
 });
 
-const WITH_QUERIES = { [QUERIES]: { at: (items: unknown[], at: number) => items[at] } };
+const queries = { at: (items: unknown[], at: number) => items[at] };
 const ANSWER = /^setData \/m\/callers/;
 const layout = new ZnodeLayout('/m');
 
@@ -44,7 +44,8 @@ async function openWorld(clock: VirtualClock) {
     head: () => admin.getData(layout.head).then(({ data, stat }) => layout.decodeHead(data, stat)),
     async hold(options: OpenMachineOptions = {}) {
       const { tap, client } = await connect();
-      return Object.assign(await openMachine(client, '/m', list, { ...options, ...WITH_QUERIES }), { tap, client });
+      const { replica } = await openZnodeReplica(client, { path: '/m', machine: list, options, queries });
+      return Object.assign(replica, { tap, client });
     },
     async call(options: OpenMachineOptions = {}) {
       const { tap, client } = await connect();

@@ -2,8 +2,8 @@
 import type { MemoryUsage } from '@quorate/ports/internal';
 import { describe, expect, test } from 'vitest';
 import { MemoryBudget } from '../src/core/memory-budget.js';
-import { defineMachine, type MachineOptions, MEMORY, observe } from '../src/internal.js';
-import { MemoryLog, three } from './support/memory-log.js';
+import { defineMachine, observe } from '../src/internal.js';
+import { MemoryLog, type OpenOptions, three } from './support/memory-log.js';
 import { settled } from './support/virtual-time.js';
 
 const MIB = 2 ** 20;
@@ -19,8 +19,8 @@ function budgetOf(heapMib: number, containerMib = Infinity, hasServer = false): 
   return new MemoryBudget({ heapBytes: heapMib * MIB, containerBytes: containerMib * MIB, hasServer });
 }
 
-function within(budget: MemoryBudget, footprintOf?: (state: { all: string[] }) => number): MachineOptions {
-  return { [MEMORY]: { budget, footprintOf } } as MachineOptions;
+function within(budget: MemoryBudget, footprintOf?: (state: { all: string[] }) => number): OpenOptions {
+  return { internals: { memory: { budget, footprintOf } } };
 }
 
 test('the room is what the manual says', () => {
@@ -129,7 +129,7 @@ test.each([
   async ({ footprintMib, overheadMib, logMib }) => {
     const log = new MemoryLog();
     const memory = { budget: budgetOf(256, 576, true), footprintOf: () => footprintMib * MIB, overheadOf: () => overheadMib * MIB };
-    await settled(log.clock, log.open(notes, 'a', { [MEMORY]: memory } as MachineOptions).ready());
+    await settled(log.clock, log.open(notes, 'a', { internals: { memory } }).ready());
     expect(log.handlerOf('a').toleratedLogBytes).toBe(logMib * MIB);
   },
 );

@@ -5,7 +5,7 @@
 import type { Clock, Random, Timer } from '@quorate/ports';
 import type { Steps } from '@quorate/protocol/internal';
 import { Answerer } from './callers/answerer.js';
-import { QUERIES, type Queries } from './callers/messages.js';
+import type { Queries } from './callers/messages.js';
 import { checkMachine, correctionOf, type Machine, versionsOf } from './definition.js';
 import { isMachineError, MachineError, messageOf } from './machine-error.js';
 import { type Limits, limitsOf, type MachineOptions } from './machine-options.js';
@@ -21,7 +21,7 @@ import { Planner } from './replica/planner.js';
 import { Presence } from './replica/presence.js';
 import { HEADER_BYTES_MAX, Sender } from './replica/sender.js';
 import { type CopyEvents, StateCopies } from './replica/state-copies.js';
-import { MEMORY, type MemoryOptions, StateMemory } from './replica/state-memory.js';
+import { type MemoryOptions, StateMemory } from './replica/state-memory.js';
 import { warnOfClock, warnOfForgetting, warnOfLag, warnOfMismatch, warnOfReplay, warnOfSilence, warnOfTimer } from './replica/troubles.js';
 import { Warnings } from './replica/warnings.js';
 import { WorkQueue } from './replica/work-queue.js';
@@ -39,16 +39,20 @@ const AHEAD_MS_MAX = 60_000;
 /** The same with `onClockAhead: 'follow'`. */
 const FOLLOWING_MS_MAX = 1_000;
 
-/** The key of a function that hears when a version begins. A replay does not call it. */
-export const ON_CONVERTED = Symbol('onConverted');
+/** The settings of a replica that only Quorate itself gives. */
+export interface ReplicaInternals {
+  readonly memory?: MemoryOptions;
+  /** The queries that the replica runs for callers. */
+  readonly queries?: Queries | undefined;
+  /** Hears when a version begins. A replay does not call it. */
+  readonly onConverted?: () => void;
+}
 
 export interface CoreOptions extends MachineOptions {
-  readonly [QUERIES]?: Queries | undefined;
   readonly clock: Clock;
   /** The source of session nonces. It must differ between two runs of a replica. */
   readonly random: Random;
-  readonly [MEMORY]?: MemoryOptions;
-  readonly [ON_CONVERTED]?: () => void;
+  readonly internals: ReplicaInternals;
 }
 
 export interface CoreEvents {
@@ -97,7 +101,7 @@ export class MachineCore implements LogHandler {
   /** @throws TypeError if the machine or an option is invalid, or MachineError BAD_VALUE. */
   constructor(machine: Machine, log: OrderedLog, options: CoreOptions, events: CoreEvents) {
     checkMachine(machine);
-    const { clock, random } = options;
+    const { clock, random, internals } = options;
     const given = limitsOf(options);
     const limits = { ...given, commandBytesMax: Math.min(given.commandBytesMax, log.entryBytesMax - HEADER_BYTES_MAX) };
     this.limits = limits;
@@ -113,7 +117,7 @@ export class MachineCore implements LogHandler {
     this.#alarm = alarm;
     this.#warnings = warnings;
     this.lag = new Lag(clock, () => this.#onLagging());
-    const copies = new StateCopies(machine, queue, this.#copyEvents(options), new StateMemory(options[MEMORY]));
+    const copies = new StateCopies(machine, queue, this.#copyEvents(internals), new StateMemory(internals.memory));
     this.#copies = copies;
     const comparison = new Comparison(log, clock, correctionOf(machine), {
       afterBacklog: (task) => this.afterBacklog(task),
@@ -131,7 +135,7 @@ export class MachineCore implements LogHandler {
     this.#planner = new Planner({ clock, alarm, proposals, limits, memory: copies.memory });
     this.#presence = new Presence({ clock, alarm, proposals, replica: log.replica, goneAfterMs: limits.goneAfterMs });
     this.dispatcher = new Dispatcher({ clock, alarm, proposals, warnings, wake, presence: this.#presence });
-    this.#answerer = new Answerer({ log, clock, alarm, live: copies.live, calls: this.calls, queries: options[QUERIES] ?? {} });
+    this.#answerer = new Answerer({ log, clock, alarm, live: copies.live, calls: this.calls, queries: internals.queries ?? {} });
   }
 
   /** The version that is in force, as far as this replica has read the log. */
@@ -310,7 +314,7 @@ export class MachineCore implements LogHandler {
     return `replica ${this.#log.replica} of ${this.#machine.name}`;
   }
 
-  #copyEvents({ [ON_CONVERTED]: onConverted }: CoreOptions): CopyEvents {
+  #copyEvents({ onConverted }: ReplicaInternals): CopyEvents {
     const warnings = this.#warnings;
     // What a replay finds was reported when it happened.
     const isNews = (): boolean => this.#sender.session !== 0;

@@ -14,12 +14,7 @@ import { isMachineError } from '../core/machine-error.js';
 import { entriesOf, type Head, type Position, pieceNamed, ZnodeLayout } from '../core/znode-layout.js';
 import { childrenOf, DELETES_MAX, headOf, type Route } from './requests.js';
 
-/**
- * The key of an internal option of `openMachine`, which makes the machine disposable. Its value is
- * called if this replica has completed a deletion, with the path of a znode that had gone.
- */
-export const ON_HALF_DELETED = Symbol('onHalfDeleted');
-
+/** Hears that this replica has completed a deletion, with the path of a znode that had gone. */
 export type OnHalfDeleted = (lost: string) => void;
 
 export const LOSS_CAUSES = 'Somebody has changed its znodes, or the servers have lost data';

@@ -3,7 +3,7 @@ import type { Client } from '@quorate/client';
 import type { Machine } from '../core/definition.js';
 import type { MachineReplica } from '../machine-replica.js';
 import type { CurrentClient } from './clients.js';
-import { checkArguments, clientsOf, type OpenMachineOptions, openMachine } from './open-machine.js';
+import { checkArguments, clientsOf, type OpenMachineOptions, openZnodeReplica } from './open-machine.js';
 import { ZnodeCaller } from './znode-caller.js';
 
 /** An object that submits commands as a replica does, but holds no state. */
@@ -28,7 +28,7 @@ export async function openCaller<State, C>(
   options: OpenMachineOptions = {},
 ): Promise<MachineCaller<C>> {
   checkArguments('openCaller', path, machine, options);
-  const openReplica = (signal: AbortSignal) => openMachine(source, path, machine, { ...options, signal });
+  const openReplica = (signal: AbortSignal) => openZnodeReplica(source, { path, machine, options: { ...options, signal } });
   const caller = new ZnodeCaller({ ...(await clientsOf('openCaller', source, options.signal)), path, machine, options, openReplica });
   try {
     await caller.greet(options.signal);

@@ -2,6 +2,7 @@
 import type { Client, ClientLogger } from '@quorate/client';
 import { type Acl, checkOptions, checkString, checkWhole, formatSessionId, pathFault } from '@quorate/protocol/internal';
 import { checkMachine, type Machine } from '../core/definition.js';
+import type { ReplicaInternals } from '../core/machine-core.js';
 import { abortError } from '../core/machine-error.js';
 import { limitsOf, MACHINE_OPTIONS, type MachineOptions } from '../core/machine-options.js';
 import { ANSWERS_SUFFIX } from '../core/znode-layout.js';
@@ -11,7 +12,7 @@ import { checkBackupFile } from '../operating/backup-file.js';
 import type { MetricsRegistry } from '../operating/shared-metric.js';
 import { memoryOptionsOf } from '../process-budget.js';
 import type { CurrentClient } from './clients.js';
-import { ON_HALF_DELETED } from './deletion.js';
+import type { OnHalfDeleted } from './deletion.js';
 import { ZnodeLog } from './znode-log.js';
 
 export interface OpenMachineOptions extends MachineOptions {
@@ -44,7 +45,19 @@ const PATH_LENGTH_MAX = 1_000;
 
 const LABEL_LENGTH_MAX = 64;
 
-const logs = new WeakMap<object, ZnodeLog>();
+/** The arguments of `openMachine`, and the settings that only Quorate itself gives. */
+interface Opening<State, C> extends ReplicaInternals {
+  readonly path: string;
+  readonly machine: Machine<State, C>;
+  readonly options: OpenMachineOptions;
+  /** If this is given, the machine is disposable (see `deletion.ts`). */
+  readonly onHalfDeleted?: OnHalfDeleted;
+}
+
+export interface ZnodeReplica<State, C> {
+  readonly replica: MachineReplica<State, C>;
+  readonly log: ZnodeLog;
+}
 
 /**
  * Opens a replica of the machine at a path, and creates the machine if there is none. Resolves once
@@ -65,6 +78,15 @@ export async function openMachine<State, C>(
   machine: Machine<State, C>,
   options: OpenMachineOptions = {},
 ): Promise<MachineReplica<State, C>> {
+  return (await openZnodeReplica(source, { path, machine, options })).replica;
+}
+
+/** Opens a replica as `openMachine` describes it. */
+export async function openZnodeReplica<State, C>(
+  source: Client | CurrentClient,
+  opening: Opening<State, C>,
+): Promise<ZnodeReplica<State, C>> {
+  const { path, machine, options, onHalfDeleted, ...internals } = opening;
   checkArguments('openMachine', path, machine, options);
   const { acl, label = 'replica', restore, segmentBytes = SEGMENT_BYTES, signal, ...rest } = options;
   const { stateBytesMax = STATE_BYTES_MAX, compareEveryMs = COMPARE_EVERY_MS, ...limits } = rest;
@@ -72,31 +94,18 @@ export async function openMachine<State, C>(
   const { clock, random } = client;
   const { logger = client.logger } = options;
   const name = nameOf(label, client) + ANSWERS_SUFFIX;
-  const onHalfDeleted = Reflect.get(options, ON_HALF_DELETED);
   const log = new ZnodeLog({ client, next, path, acl, segmentBytes, machine, restore, onHalfDeleted, logger, replica: name });
-  const replica = new MachineReplica(machine, log, {
-    ...limits,
-    ...memoryOptionsOf(clock, options),
-    stateBytesMax,
-    compareEveryMs,
-    clock,
-    random,
-    logger,
-  });
+  const memory = memoryOptionsOf(clock, options, internals.memory);
+  const completed = { ...limits, stateBytesMax, compareEveryMs, clock, random, logger };
+  const replica = new MachineReplica(machine, log, completed, { ...internals, memory });
   try {
     await replica.ready({ signal });
     log.isOpen = true;
-    logs.set(replica, log);
-    return replica;
+    return { replica, log };
   } catch (error) {
     await replica.close();
     throw error;
   }
-}
-
-/** Returns the log of a replica that `openMachine` has opened. */
-export function logOf<State, C>(replica: MachineReplica<State, C>): ZnodeLog {
-  return logs.get(replica) as ZnodeLog;
 }
 
 export function checkArguments(call: string, path: string, machine: Machine, options: OpenMachineOptions): void {

@@ -13,7 +13,7 @@ import type { MachineReplica } from '../machine-replica.js';
 import type { SubmitOptions, WaitOptions } from '../replica-options.js';
 import { type CallerHost, CallerSession } from './caller-session.js';
 import { Clients, type CurrentClient } from './clients.js';
-import { logOf, nameOf, type OpenMachineOptions } from './open-machine.js';
+import { nameOf, type OpenMachineOptions, type ZnodeReplica } from './open-machine.js';
 
 /** The knowledge of what a process can hold. A caller that has it only stands in for a time. */
 export interface StandInPolicy {
@@ -36,7 +36,7 @@ interface CallerParts<State, C> {
   /** True to open a replica for good, without ever calling another. */
   readonly beginsAsReplica?: boolean;
   /** Opens a replica of the machine. */
-  openReplica(signal: AbortSignal): Promise<MachineReplica<State, C>>;
+  openReplica(signal: AbortSignal): Promise<ZnodeReplica<State, C>>;
 }
 
 export class ZnodeCaller<State, C> {
@@ -56,7 +56,7 @@ export class ZnodeCaller<State, C> {
   /** The opening of the replica, and the closing of the one before. Neither rejects. */
   #loading: Promise<void> | undefined;
   #unloading: Promise<void> | undefined;
-  #replica: MachineReplica<State, C> | undefined;
+  #own: ZnodeReplica<State, C> | undefined;
 
   constructor(parts: CallerParts<State, C>) {
     const { client, next, path, machine, options, policy, beginsAsReplica = false } = parts;
@@ -89,7 +89,7 @@ export class ZnodeCaller<State, C> {
       onServed() {},
       weigh: () => this.#weigh(),
       changeRole: () => this.#changeRole(),
-      onSent: (reply, generation) => this.#replica && logOf(this.#replica).readAhead(reply, generation),
+      onSent: (reply, generation) => this.#own?.log.readAhead(reply, generation),
       onFailure: this.#fail,
     };
     this.replaced = untilAborted(signal).then(() => this.#successor ?? Promise.reject(signal.reason));
@@ -113,11 +113,11 @@ export class ZnodeCaller<State, C> {
 
   /** The version that is known to have begun; 0 if none is. */
   get version(): number {
-    return this.#replica?.status.version ?? this.#core.version;
+    return this.#own?.replica.status.version ?? this.#core.version;
   }
 
   submit(name: string, args?: unknown, options: SubmitOptions = NO_OPTIONS): Promise<unknown> {
-    if (this.isReplica) return (this.#replica as unknown as Pick<this, 'submit'>).submit(name, args, options);
+    if (this.isReplica) return (this.#successor as unknown as Pick<this, 'submit'>).submit(name, args, options);
     return this.#call(options, (call) => {
       checkOptionNames('submit', options, SUBMIT_OPTIONS);
       const encoded = this.#core.encode({ name, args, id: options.id }, options.shrinks === true);
@@ -152,7 +152,7 @@ export class ZnodeCaller<State, C> {
 
   /** The replica, once it has taken over the calls. */
   get #successor(): MachineReplica<State, C> | undefined {
-    return this.isReplica ? this.#replica : undefined;
+    return this.isReplica ? this.#own?.replica : undefined;
   }
 
   /** The policy holds only for the newest version, because only a replica can begin that. */
@@ -180,7 +180,7 @@ export class ZnodeCaller<State, C> {
     if (isLoading(this.role)) this.#loading ??= this.#load();
     else if (this.role === 'CALLER') this.#unload();
     else if (this.role === 'REPLICA') {
-      this.#replica?.takeOver(this.#core.outbox.takeWaiting());
+      this.#own?.replica.takeOver(this.#core.outbox.takeWaiting());
       this.#stopping.abort();
     }
   }
@@ -189,27 +189,26 @@ export class ZnodeCaller<State, C> {
     const { signal } = this.#stopping;
     try {
       await this.#unloading;
-      this.#replica = await this.#parts.openReplica(signal);
-      if (!signal.aborted) this.#onLoaded(this.#replica);
+      this.#own = await this.#parts.openReplica(signal);
+      if (!signal.aborted) this.#onLoaded(this.#own);
     } catch (error) {
       if (!this.#yieldsMemory(error) && !this.#core.roles.onLoadFailed()) this.#fail(error);
     }
   }
 
-  #onLoaded(replica: MachineReplica<State, C>): void {
+  #onLoaded({ replica, log }: ZnodeReplica<State, C>): void {
     const { roles } = this.#core;
-    const log = logOf(replica);
     log.ownCaller = { name: this.#name, onAnswer: (answer) => this.#core.onAnswer(answer) };
     void replica.ended.then((failure) => {
-      if (replica === this.#replica && !this.#yieldsMemory(failure)) this.#fail(failure ?? closedError());
+      if (replica === this.#own?.replica && !this.#yieldsMemory(failure)) this.#fail(failure ?? closedError());
     });
     roles.onLoaded(log.replica);
-    if (this.role === 'STAND_IN') this.#policy?.watch(() => replica === this.#replica && roles.onTooSmall());
+    if (this.role === 'STAND_IN') this.#policy?.watch(() => replica === this.#own?.replica && roles.onTooSmall());
   }
 
   #unload(): void {
-    this.#unloading = this.#replica?.close() ?? this.#unloading;
-    this.#loading = this.#replica = undefined;
+    this.#unloading = this.#own?.replica.close() ?? this.#unloading;
+    this.#loading = this.#own = undefined;
   }
 
   /** Steps down if a stand-in has failed for lack of memory. Returns false for other failures. */

@@ -1,7 +1,12 @@
 /** A log in memory that is as unreliable as the port allows, and replicas on it in virtual time. */
 import { oneIn, randomBelow, SeededRandom, VirtualClock } from '@quorate/ports';
+import type { ReplicaInternals } from '../../src/core/machine-core.js';
 import { type LogHandler, type Machine, MachineReplica, type MachineReplicaOptions } from '../../src/index.js';
 import { settled } from './virtual-time.js';
+
+export interface OpenOptions extends MachineReplicaOptions {
+  readonly internals?: ReplicaInternals;
+}
 
 interface Reader {
   handler: LogHandler;
@@ -26,7 +31,7 @@ export class MemoryLog {
     this.#isFaulty = isFaulty;
   }
 
-  open<State, C>(machine: Machine<State, C>, replica: string, options: MachineReplicaOptions = {}): MachineReplica<State, C> {
+  open<State, C>(machine: Machine<State, C>, replica: string, { internals = {}, ...options }: OpenOptions = {}): MachineReplica<State, C> {
     const reader = { position: 0, isCutOff: false, isMute: false } as Reader;
     const log = {
       replica,
@@ -50,7 +55,7 @@ export class MemoryLog {
       close: () => {},
     };
     const logger = { warn: (_fields: object, message: string) => void this.warnings.push(message) };
-    return new MachineReplica(machine, log, { clock: this.clock, random: this.#random, logger, ...options });
+    return new MachineReplica(machine, log, { clock: this.clock, random: this.#random, logger, ...options }, internals);
   }
 
   /** Stops the delivery to a replica, without telling it. */

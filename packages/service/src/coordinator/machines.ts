@@ -5,10 +5,8 @@ import {
   type Machine,
   type MachineOptions,
   type MachineReplica,
-  MEMORY,
-  type MemoryOptions,
   type OpenMachineOptions,
-  openMachine,
+  openZnodeReplica,
 } from '@quorate/machine/internal';
 import { checkOption, checkOptions } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
@@ -72,10 +70,11 @@ export class Machines {
     const { name } = machine;
     if (this.#replicas.size >= REPLICAS_MAX)
       throw new RecipeError('FULL', `${REPLICAS_MAX} machines are open: define ${quoted(name)} only once, or close those that are unused`);
-    const { sessions, root, telemetry } = this.#context;
+    const { sessions, root, telemetry, memory } = this.#context;
     const path = namedPath(root, 'machines', name);
     const options = { ...limits, ...replicaOptionsOf(this.#context), signal: this.#closing.signal };
-    const open = (): Promise<MachineReplica> => telemetry.detached(() => openMachine(sessions.current, path, machine, options));
+    const opening = { path, machine, options, memory: { budget: memory } };
+    const open = (): Promise<MachineReplica> => telemetry.detached(async () => (await openZnodeReplica(sessions.current, opening)).replica);
     // A version begins only when no replica lacks it.
     const opened = former?.then((replica) => replica.close()).then(open, open) ?? open();
     this.#replicas.set(machine, opened);
@@ -95,12 +94,8 @@ export class Machines {
 }
 
 /** Returns the options that every replica takes from its coordinator. */
-export function replicaOptionsOf(
-  { acl, instance, logger, metrics, memory }: Context,
-  own: Omit<MemoryOptions, 'budget'> = {},
-): OpenMachineOptions {
-  const internal = { [MEMORY]: { budget: memory, ...own } };
-  return { ...internal, acl, label: `${instance.host}:${instance.pid}`, logger, registry: metrics?.forMachines };
+export function replicaOptionsOf({ acl, instance, logger, metrics }: Context): OpenMachineOptions {
+  return { acl, label: `${instance.host}:${instance.pid}`, logger, registry: metrics?.forMachines };
 }
 
 function isLater(a: Machine, b: Machine): boolean {

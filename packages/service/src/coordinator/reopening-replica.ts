@@ -12,15 +12,13 @@ import {
   type MachineOptions,
   type MachineReplica,
   type Observation,
-  ON_CONVERTED,
-  ON_HALF_DELETED,
   observe,
-  openMachine,
-  QUERIES,
+  openZnodeReplica,
   type Queries,
   type Query,
   type ResultOf,
   ZnodeCaller,
+  type ZnodeReplica,
 } from '@quorate/machine/internal';
 import { allowManyListeners, inRootContext } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes/internal';
@@ -273,30 +271,27 @@ export class ReopeningReplica<State, C, Q = unknown> {
     return caller;
   }
 
-  async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<MachineReplica<State, C>> {
-    const { sessions, compatibleWith, logger } = this.#context;
-    const { machine, path } = this.#spec;
-    const options = {
-      ...this.#options,
-      signal,
-      [ON_HALF_DELETED]: this.#onHalfDeleted,
-      [ON_CONVERTED]: () => warnOfConversion(logger, this.#spec),
-    };
-    const open = (version: typeof machine, more?: MachineOptions) => openMachine(sessions.current, path, version, { ...options, ...more });
+  async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<ZnodeReplica<State, C>> {
+    const { sessions, compatibleWith, logger, memory: budget } = this.#context;
+    const { machine, path, queries, memory } = this.#spec;
+    const open = (version: typeof machine, more?: MachineOptions) =>
+      openZnodeReplica(sessions.current, {
+        path,
+        machine: version,
+        options: { ...this.#options, signal, ...more },
+        queries,
+        memory: { budget, footprintOf: memory.footprintOf, overheadOf: memory.overheadOf, isStandIn: this.#isStandIn },
+        onHalfDeleted: this.#onHalfDeleted,
+        onConverted: () => warnOfConversion(logger, this.#spec),
+      });
     const opening = compatibleWith === undefined ? open(machine) : openCompatible(logger, this.#spec, open);
-    const replica = await opening.catch((error) => throwWithWholeSize(this.#context, path, error));
-    this.#adopt(link, replica);
-    return replica;
+    const own = await opening.catch((error) => throwWithWholeSize(this.#context, path, error));
+    this.#adopt(link, own.replica);
+    return own;
   }
 
-  get #options(): MachineOptions & { readonly [QUERIES]: Queries | undefined } {
-    const { queries } = this.#spec;
-    const { footprintOf, overheadOf } = this.#spec.memory;
-    return {
-      ...OPTIONS,
-      ...replicaOptionsOf(this.#context, { footprintOf, overheadOf, isStandIn: this.#isStandIn }),
-      [QUERIES]: queries,
-    };
+  get #options(): MachineOptions {
+    return { ...OPTIONS, ...replicaOptionsOf(this.#context) };
   }
 
   #detached<T>(work: () => Promise<T>): Promise<T> {

@@ -9,9 +9,6 @@ import { pack, type Token, unpackAll } from '../values/tokens.js';
 /** Functions that change nothing, and return plain data. The state may be of an earlier version. */
 export type Queries<State = never> = Readonly<Record<string, (state: State, args: never) => unknown>>;
 
-/** The key under which the options of a replica have the queries that it runs for callers. */
-export const QUERIES = Symbol('quorate.queries');
-
 /** @param waits true if undefined is no reply, so that the query runs again after each change. */
 export type Question = readonly [id: number, query: string, args: Token[], waits: boolean];
 

@@ -5,9 +5,6 @@ import { type Contents, measureSnapshot } from '../state/snapshot-contents.js';
 import type { Measure } from '../values/state-codec.js';
 import { SMALL_BYTES_MAX, sizeOfPieces } from './dormant-copy.js';
 
-/** The key of `MemoryOptions` among the options of a replica. Only Quorate itself gives them. */
-export const MEMORY = Symbol('memory');
-
 /** The memory of a timer or an effect with a small argument. */
 const TIMER_BYTES = 640;
 

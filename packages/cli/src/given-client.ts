@@ -4,6 +4,7 @@ import {
   connectBy,
   fileWord,
   followOutlook,
+  HangUpError,
   hasHost,
   hasSocketFolder,
   hostOutlook,
@@ -142,7 +143,7 @@ function toServers(hosts: string, { jaas, 'tls-ca': ca, 'tls-cert': cert, 'tls-k
 async function toInstance(access: InstanceAccess): Promise<Way> {
   const ask = (): Promise<Outlook> => instanceOutlook(access);
   const first = await ask().catch((error: Error) => {
-    if (error.message.includes('it closed the connection'))
+    if (error instanceof HangUpError)
       error.message += ' If it is, the instance runs release 0.3.0 or earlier: name its directory instead, on its computer';
     throw error;
   });

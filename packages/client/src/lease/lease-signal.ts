@@ -7,6 +7,9 @@ import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { checkedController } from './checked-signal.js';
 import { watchListeners } from './listened-signal.js';
 
+/** The mark of a stall. It is registered, because a client may come from the other build. */
+const STALL = Symbol.for('quorate.stall');
+
 interface LeaseKeeper {
   /** Returns true if the lease is good, and keeps it renewed from the first call on. */
   readonly keep: () => boolean;
@@ -30,7 +33,9 @@ export class LeaseSignal {
   }
 
   abort(code: 'CONNECTION_LOSS' | 'SESSION_EXPIRED', hasStalled = false): void {
-    this.#controller.abort(new ZooKeeperError(code, reasons[hasStalled ? 'STALL' : code]));
+    const reason = new ZooKeeperError(code, reasons[hasStalled ? 'STALL' : code]);
+    if (hasStalled) Object.defineProperty(reason, STALL, { value: true });
+    this.#controller.abort(reason);
   }
 
   /** Returns a controller whose signal may have any number of the application's listeners. */
@@ -46,7 +51,7 @@ export class LeaseSignal {
 
 /** Returns true for the reason of a lease that is over because this process has stood still. */
 export function isStall(reason: unknown): boolean {
-  return isZooKeeperError(reason) && reason.message === reasons.STALL;
+  return isZooKeeperError(reason) && STALL in reason;
 }
 
 const reasons = {

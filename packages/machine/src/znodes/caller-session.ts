@@ -19,7 +19,7 @@ import { type Acl, CreateMode, decodeUtf8, isZooKeeperError, joinPath } from '@q
 import { persevere, untilGone } from '@quorate/recipes/internal';
 import type { CallerCore, CallerEntry } from '../core/callers/caller-core.js';
 import { canAnswer, type Head, type ZnodeLayout } from '../core/znode-layout.js';
-import { LOSS_CAUSES } from './deletion.js';
+import { LostLogError } from './deletion.js';
 import { type Access, inGeneration, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
 import { carry } from './window.js';
 
@@ -99,7 +99,7 @@ export class CallerSession {
       return reply;
     };
     carry(attempt.sender, { bytes: data.length, send }).then(onAppended, (error) =>
-      attempt.end(isZooKeeperError(error, 'NO_NODE') ? damage(`${layout.segment(id, generation)} is missing`) : error),
+      attempt.end(isZooKeeperError(error, 'NO_NODE') ? new LostLogError(`${layout.segment(id, generation)} is missing`) : error),
     );
   }
 
@@ -173,7 +173,7 @@ export class CallerSession {
     const znode = await unless('NO_NODE', this.#client.getData(layout.head, watching));
     const head = znode && layout.decodeHead(znode.data, znode.stat);
     if (host.head !== undefined && head?.id !== host.head.id)
-      throw damage(head === undefined ? `${layout.head} is missing` : 'the machine was deleted and created again');
+      throw new LostLogError(head === undefined ? `${layout.head} is missing` : 'the machine was deleted and created again');
     host.head = head;
     if (head?.snapshot !== undefined) host.core.onSnapshot(head.snapshot);
     if (head !== undefined) return;
@@ -251,8 +251,4 @@ export class CallerSession {
   readonly #onError = (error: unknown): void => {
     if (!mayPass(error) && !this.#signal.aborted) this.#host.onFailure(error);
   };
-}
-
-function damage(fact: string): Error {
-  return new Error(`${fact}. ${LOSS_CAUSES}`);
 }

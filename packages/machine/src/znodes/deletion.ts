@@ -17,11 +17,16 @@ import { childrenOf, DELETES_MAX, headOf, type Route } from './requests.js';
 /** Hears that this replica has completed a deletion, with the path of a znode that had gone. */
 export type OnHalfDeleted = (lost: string) => void;
 
-export const LOSS_CAUSES = 'Somebody has changed its znodes, or the servers have lost data';
+/** The cause of a failure, if the znodes no longer have the log that was read from them. */
+export class LostLogError extends Error {
+  constructor(fact: string) {
+    super(`${fact}. Somebody has changed its znodes, or the servers have lost data`);
+  }
+}
 
 /** Returns true if a replica or a caller has stopped because the log that it knew has gone. */
 export function hasLostLog(error: unknown): boolean {
-  return isMachineError(error, 'FAILED') && error.message.includes(LOSS_CAUSES);
+  return isMachineError(error, 'FAILED') && error.cause instanceof LostLogError;
 }
 
 /** Returns work that deletes a machine. If it is repeated, it spares one that was created anew. */

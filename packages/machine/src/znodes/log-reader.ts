@@ -10,7 +10,7 @@ import { entriesOf, type Head, isEmptied, type Position, type StoredSnapshot } f
 import { isCovered, mustRestore, weightOf } from '../core/znode-rules.js';
 import { BLOCK_BYTES } from '../operating/snapshot-pieces.js';
 import { readFirst, readOne, type Wanted, withSizes, type Znode } from './bulk-reads.js';
-import { LOSS_CAUSES } from './deletion.js';
+import { LostLogError } from './deletion.js';
 import type { Access } from './requests.js';
 import { hasRoom } from './window.js';
 
@@ -260,5 +260,6 @@ export class LogReader {
 }
 
 function damage({ layout, replica }: Access, fact: string): MachineError {
-  return new MachineError('FAILED', `replica ${replica} of the machine at ${layout.root} has stopped: ${fact}. ${LOSS_CAUSES}`);
+  const cause = new LostLogError(fact);
+  return new MachineError('FAILED', `replica ${replica} of the machine at ${layout.root} has stopped: ${cause.message}`, { cause });
 }

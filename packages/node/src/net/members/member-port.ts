@@ -63,16 +63,24 @@ export class MemberPort {
   }
 }
 
-/** Connects to an instance. Bytes are held back until the other end is authenticated. */
-export function dial(address: string, handler: SocketHandler, connect: MemberSockets['connect']): ByteChannel {
+/**
+ * Connects to an instance. Bytes are held back until the other end is authenticated.
+ *
+ * @param onCleanClose is called before the handler hears of a close that no error has caused.
+ */
+export function dial(address: string, handler: SocketHandler, connect: MemberSockets['connect'], onCleanClose?: () => void): ByteChannel {
   const channel = new PeerSocket();
-  let reason = `it closed the connection: ${SAME_PROTECTION}`;
+  let reason: string | undefined;
   /** The socket, until it carries the channel. */
   let connecting: Socket | undefined;
   const noteError = (error: unknown): void => {
     reason = reasonOf(error);
   };
-  channel.handle({ onBytes: (bytes) => handler.onBytes(bytes), onClose: () => handler.onClose(reason) });
+  const onClose = (): void => {
+    if (reason === undefined) onCleanClose?.();
+    handler.onClose(reason ?? `it closed the connection: ${SAME_PROTECTION}`);
+  };
+  channel.handle({ onBytes: (bytes) => handler.onBytes(bytes), onClose });
   try {
     const socket = connect(parseAddress(address), () => {
       connecting = undefined;

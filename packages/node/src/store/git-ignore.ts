@@ -10,7 +10,6 @@ import { join, resolve, sep } from 'node:path';
 import { ignoringErrors } from '../ignoring-errors.js';
 import { removeFile, system } from '../system.js';
 import { isLockName } from './lock/lock-names.js';
-import { isStoreFile } from './pinned-disk.js';
 
 const FILE = '.gitignore';
 
@@ -64,4 +63,9 @@ function setIgnored(folder: string, isIgnored: boolean): boolean {
   } catch {
     return false;
   }
+}
+
+/** Recognises the names of packages/log/src/file-names.ts. A guest does not load that package. */
+export function isStoreFile(name: string): boolean {
+  return /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name);
 }

@@ -10,16 +10,12 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { MANIFEST_NAMES, parseFileName, SEGMENT_HEAD_BYTES } from '@quorate/log/internal';
 import { type Answered, type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import { mayBeOpenElsewhere } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { readAt } from './read-at.js';
 
-const MANIFESTS = ['manifest-a', 'manifest-b'];
-const NUMBERED = /^(?:segment|snapshot)-\d{10}$/;
-
-/** The header and the notes of a segment, as packages/log/src/segment-header.ts has them. */
-const SEGMENT_HEAD_BYTES = 3 * 4096;
 const COPY_BYTES = 64 * 1024;
 
 /** The most attempts to open all files between two changes of the manifest. */
@@ -27,10 +23,6 @@ const ATTEMPTS_MAX = 100;
 
 /** Returns up to `length` bytes from `offset` on. */
 type Read = (offset: number, length: number) => Uint8Array;
-
-export function isStoreFile(name: string): boolean {
-  return MANIFESTS.includes(name) || NUMBERED.test(name);
-}
 
 export class PinnedDisk implements Disk {
   readonly #isGrowing: boolean;
@@ -81,13 +73,13 @@ export class PinnedDisk implements Disk {
   /** Opens all files. Returns false if a manifest has changed, and may have given up one. */
   #pin(directory: string): boolean {
     this.close();
-    const manifests = () => MANIFESTS.map((name) => unlessMissing(() => readFileSync(join(directory, name))));
+    const manifests = () => MANIFEST_NAMES.map((name) => unlessMissing(() => readFileSync(join(directory, name))));
     const keep = (name: string, pinned: Uint8Array | number | DiskError | undefined): void => {
       if (pinned !== undefined) this.#files.set(name, pinned);
     };
     const before = manifests();
-    for (const [copy, name] of MANIFESTS.entries()) keep(name, before[copy]);
-    for (const name of readdirSync(directory).filter((entry) => NUMBERED.test(entry)))
+    for (const [copy, name] of MANIFEST_NAMES.entries()) keep(name, before[copy]);
+    for (const name of readdirSync(directory).filter((entry) => parseFileName(entry) !== undefined))
       keep(
         name,
         unlessMissing(() => openSync(join(directory, name), 'r')),

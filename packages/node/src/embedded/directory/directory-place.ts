@@ -2,8 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { isApacheDirectory } from '../../apache/directory.js';
-import { hasOnlyOwnFiles } from '../../store/git-ignore.js';
-import { isStoreFile } from '../../store/pinned-disk.js';
+import { hasOnlyOwnFiles, isStoreFile } from '../../store/git-ignore.js';
 import { system } from '../../system.js';
 import { OUTDATED_STORE, STORE } from '../join/instance-files.js';
 import { IDENTITY_FILE } from '../join/stored-identity.js';

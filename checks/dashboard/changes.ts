@@ -124,7 +124,7 @@ export async function checkHandOver(visit: Visit, refusal?: string): Promise<voi
   const leader = /· (.+) leads/.exec(await (await visit.verdict(/ leads/)).innerText())?.[1];
   await visit.press('Hand over…');
   await visit.press('Hand over');
-  if (refusal === undefined) return void (await visit.verdict(new RegExp(`^1more.*· (?!${leader} ).+ leads`)));
+  if (refusal === undefined) return void (await visit.verdict(new RegExp(`^1server.*· (?!${leader} ).+ leads`)));
   await visit.sees(visit.dialog.getByRole('alert'), refusal);
   await visit.press('Close');
 }

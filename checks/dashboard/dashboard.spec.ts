@@ -173,10 +173,10 @@ async function checkKills(visit: Visit, servers: readonly ServerProcess[], shoot
   await visit.view('Health');
   await page.getByRole('figure', { name: 'Writes per second' }).locator('canvas').waitFor();
   await shoot('health');
-  const name = /(\S+) leads/.exec(await (await visit.verdict(/^1more.*leads/)).innerText())?.[1];
+  const name = /(\S+) leads/.exec(await (await visit.verdict(/^1server.*leads/)).innerText())?.[1];
   const [leader, follower] = [servers.find(({ address }) => address === name), servers.find(({ address }) => address !== name)];
   await follower?.kill();
-  await visit.verdict(/^0more servers may fail/);
+  await visit.verdict(/^0server failures can be tolerated/);
   await visit.sees(page.getByRole('list', { name: 'Warnings' }), `${follower?.address} is down. Start it.`);
   await visit.sees(page.getByRole('list', { name: 'Events' }), `${follower?.address} stops following.`);
   await shoot('degraded');

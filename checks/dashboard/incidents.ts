@@ -69,19 +69,19 @@ export async function checkRolloutAndLostQuorum({ visit, program, folder, shoot 
 
   const [old, second, third] = await Promise.all([start(1), start(2), start(3)]);
   await page.goto(second.url);
-  await visit.verdict(/^1more server may fail/);
+  await visit.verdict(/^1server failure can be tolerated/);
   await visit.sees(page.getByRole('heading', { level: 1 }), 'shop');
   await card('shop-2', 'This page comes from here');
   old.child.kill('SIGTERM');
   await card('shop-1', 'stopping');
-  await visit.verdict(/^0more servers may fail/);
+  await visit.verdict(/^0server failures can be tolerated/);
   await shoot('rollout-stopping');
   const [fourth, guest] = [await start(4), await start(4)];
   await old.close();
   for (const { url } of [second, fourth]) {
     await page.goto(url);
     await card('shop-1', 'left');
-    await visit.verdict(/^1more server may fail/);
+    await visit.verdict(/^1server failure can be tolerated/);
     await warnings.waitFor({ state: 'detached' });
   }
   await shoot('rollout');

@@ -7,7 +7,7 @@ import type { Visit } from './visit.ts';
 /** @param shoot takes a screenshot under a name. */
 export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot: (name: string) => Promise<void>): Promise<void> {
   const { page } = visit;
-  await visit.verdict(/^1more server may fail3 of 3 voters up · .* leads/);
+  await visit.verdict(/^1server failure can be tolerated3 of 3 voters up · .* leads/);
   await visit.sees(page.getByRole('list', { name: 'Events' }), /\d leads, in epoch/);
 
   // The first click.
@@ -103,7 +103,7 @@ export async function checkKeyboardAndPhone(visit: Visit, shoot: (name: string) 
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ colorScheme: 'dark' });
   for (const [view, shown] of [
-    ['Health', 'may fail'],
+    ['Health', 'can be tolerated'],
     ['Locks', 'invoices'],
     ['Jobs', 'failed'],
     ['Queues', 'mails'],

@@ -129,7 +129,7 @@ const web = createServer(dashboard(await ensemble.connect()));
 await once(web.listen(0, HOST), 'listening');
 const page = `http://${HOST}:${(web.address() as AddressInfo).port}/`;
 const { mayFail } = (await (await fetch(`${page}api/health`)).json()) as { mayFail: number };
-say(`the dashboard at ${page} says that ${mayFail} more server may fail`);
+say(`the dashboard at ${page} says that ${mayFail} server failure can be tolerated`);
 
 if (exit) {
   await end();

@@ -87,7 +87,7 @@ function headline(health: Health): string {
   const { mayFail, servers } = health;
   const kind = troubled(health);
   if (isAlone(health)) return `The only server is up${kind === undefined ? '' : `, but a ${kind} is in trouble`}`;
-  if (mayFail !== null) return `more ${mayFail === 1 ? 'server' : 'servers'} may fail`;
+  if (mayFail !== null) return `server ${mayFail === 1 ? 'failure' : 'failures'} can be tolerated`;
   return servers.some(({ state }) => state === 'looking')
     ? 'The ensemble is down: it has no leader'
     : 'The ensemble is down, or out of reach';

@@ -6,8 +6,8 @@ import type { Served } from './serve-campaigns.ts';
 /** The size at which a process is replaced, so that no seed fails for what others have left. */
 const RSS_BYTES_MAX = 1024 ** 3;
 
-/** A larger young generation needs fewer garbage collections. */
-const NODE_OPTIONS = '--enable-source-maps --max-semi-space-size=32';
+/** Faults cause warnings by design. A larger young generation needs fewer garbage collections. */
+const NODE_OPTIONS = '--enable-source-maps --no-warnings --max-semi-space-size=32';
 
 export class Player {
   readonly #program: string;

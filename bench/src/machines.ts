@@ -9,7 +9,6 @@ const COMMAND_BYTES = 100;
 
 const VARIANTS = {
   zab: 'startMachine',
-  blocking: 'startMachine with blockingFlush',
   client: 'openMachine',
   queried: 'startMachine after a query',
 };
@@ -33,7 +32,7 @@ interface Series {
 
 export async function benchMachines(options: MachineBenchOptions, report: Report): Promise<void> {
   const { beside } = options;
-  const ours = (['zab', 'blocking', 'queried', 'client'] as const).map((variant) => contenderOf(variant, WORKING_TREE));
+  const ours = (['zab', 'queried', 'client'] as const).map((variant) => contenderOf(variant, WORKING_TREE));
   const former =
     beside === undefined ? [] : (['zab', 'client'] as const).map((variant) => contenderOf(variant, beside.build, beside.commit));
   const groups: Group[] = [];
@@ -41,8 +40,7 @@ export async function benchMachines(options: MachineBenchOptions, report: Report
     for (const contender of [...ours, ...former, ...(options.peers ? findMachinePeers() : [])]) groups.push(await Group.start(contender));
     for (const outstanding of [1, 1_000]) {
       const suited = groups.filter(({ isForSingleCommands }) => outstanding === 1 || !isForSingleCommands);
-      const [onZab, blocking, queried, throughClient, ...others] = (await takeTurns(suited, outstanding, options)) as [
-        Series,
+      const [onZab, queried, throughClient, ...others] = (await takeTurns(suited, outstanding, options)) as [
         Series,
         Series,
         Series,
@@ -51,7 +49,7 @@ export async function benchMachines(options: MachineBenchOptions, report: Report
       const peers = others.slice(former.length);
       const baseline = { name: onZab.name, perSecond: median(onZab.rates) };
       report.heading(`A machine in three durable processes, ${COMMAND_BYTES} B, ${outstanding.toLocaleString('en')} outstanding`, baseline);
-      for (const { name, rates } of [blocking, queried, throughClient, ...others])
+      for (const { name, rates } of [queried, throughClient, ...others])
         report.rate(name, median(rates), baseline, {
           low: Math.min(...rates),
           high: Math.max(...rates),

@@ -1,7 +1,6 @@
 /**
- * One of our three processes. The first argument is `zab`, `blocking` for the same with
- * `blockingFlush`, `queried` for the same with both copies of the state at work, or `client`.
- * `group.ts` describes the others, the input and the output.
+ * One of our three processes. The first argument is `zab`, `queried` for the same with both copies
+ * of the state at work, or `client`. `group.ts` describes the others, the input and the output.
  */
 import { createInterface } from 'node:readline';
 import { defineMachine, type MachineReplica, openMachine } from '@quorate/machine';
@@ -23,7 +22,7 @@ const sid = Number(sidText);
 
 async function onZab(): Promise<Place> {
   const peers = Object.fromEntries(addresses.map((address, at) => [at + 1, address]));
-  const replica = await startMachine(tally, { sid, dataDir, peers, blockingFlush: variant === 'blocking' });
+  const replica = await startMachine(tally, { sid, dataDir, peers });
   await replica.ready();
   if (variant === 'queried') await replica.read(({ bytes }) => bytes);
   return { replica, leads: () => replica.status.leader === sid };

@@ -4,9 +4,8 @@
  * its server must serve again. The times are printed, and not judged.
  *
  *     --only NAME    the sick process; all of these by default:
- *                    leader, follower              of `quorate serve`
- *                    async-leader, async-follower  the same with --no-blocking-flush
- *                    join, machine                 each process of { join } or startMachine in turn
+ *                    leader, follower  of `quorate serve`
+ *                    join, machine     each process of { join } or startMachine in turn
  *     --fault NAME   hangs, or crawls with 2 s for a flush; both by default
  *     --short        runs the cases at the same time, and by default only those of leader
  *
@@ -24,13 +23,9 @@ import { tryInstances } from './instances.ts';
 import { tryServers } from './servers.ts';
 import type { Setting } from './trial.ts';
 
-const NO_BLOCKING = ['--no-blocking-flush'];
-
 const CASES = {
-  leader: (setting) => tryServers(setting, 'leader', []),
-  'async-leader': (setting) => tryServers(setting, 'leader', NO_BLOCKING),
-  follower: (setting) => tryServers(setting, 'follower', []),
-  'async-follower': (setting) => tryServers(setting, 'follower', NO_BLOCKING),
+  leader: (setting) => tryServers(setting, 'leader'),
+  follower: (setting) => tryServers(setting, 'follower'),
   join: (setting) => tryInstances(setting, 'join'),
   machine: (setting) => tryInstances(setting, 'machine'),
 } satisfies Record<string, (setting: Setting) => Promise<boolean>>;

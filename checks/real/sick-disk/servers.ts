@@ -9,11 +9,10 @@ import { until } from '../../harness/until.ts';
 import { holdAtRest, holdLock, OPTIONS } from './held-lock.ts';
 import { runTrial, type Setting } from './trial.ts';
 
-export async function tryServers(setting: Setting, mode: 'leader' | 'follower', flags: readonly string[]): Promise<boolean> {
+export async function tryServers(setting: Setting, mode: 'leader' | 'follower'): Promise<boolean> {
   const { programs, folder, disks } = setting;
   const servers = await foundEnsemble({ program: programs.cli, folder, servers: 3, settings: [], launcher: () => disks.launcher });
   try {
-    for (const server of servers) server.command = [...server.command, ...flags];
     await Promise.all(servers.map((server) => server.start()));
     const modes = () => Promise.all(servers.map((server) => server.mode()));
     await until('all three vote', async () => (await modes()).map(String).sort().join() === 'follower,follower,leader');

@@ -42,8 +42,7 @@ no preparation: it starts once all voters are reachable and all their directorie
   --join-auth-file FILE  the user:password that may reconfigure (default: $QUORATE_JOIN_AUTH)
   --join-tls           connect to those addresses by TLS, with the ssl.* stores of zoo.cfg
   --memory             keep everything in memory: it is lost with the process
-  --no-blocking-flush  never let the event loop wait for a flush (default: for up to 5 ms); single
-                       writes then take longer
+  --no-blocking-flush  has no effect: the event loop waits for no flush
   --host ADDRESS       address of the client port (default 127.0.0.1 without zoo.cfg)
   --port N             client port (default 2181); 0 picks a free one
   --sid N              the id of this server (default 1)
@@ -190,7 +189,6 @@ function configOf(args: readonly string[], io: Io): Served {
       ...(values.create === true && { autocreate: true }),
       ...(values['abandon-voters'] === true && { abandonVoters: true }),
       ...(minToken !== undefined && { minFencingToken: numberOf('--min-fencing-token', minToken) }),
-      blockingFlush: values['no-blocking-flush'] !== true,
       ...storeOf(config.dataDir, data, memory),
       ...(sid !== undefined && { sid: numberOf('--sid', sid) }),
       ...(tickTime !== undefined && { tickTimeMs: numberOf('--tick-time', tickTime) }),

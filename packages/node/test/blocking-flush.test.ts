@@ -2,11 +2,9 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PassThrough } from 'node:stream';
 import { Worker } from 'node:worker_threads';
 import { type DiskFile, realClock, VirtualClock } from '@quorate/ports';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { PeerSocket } from '../src/net/peers/peer-socket.js';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
 import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
@@ -53,14 +51,14 @@ describe('DiskThreads', () => {
     expect(await list(threads)).toBeNull();
   });
 
-  test('answers each call once, wherever the end of the wait falls', async () => {
+  test('answers each call with its own bytes', async () => {
     const descriptor = fs.openSync(new URL(import.meta.url), 'r');
     onTestFinished(() => fs.closeSync(descriptor));
     const text = fs.readFileSync(descriptor);
-    for (let n = 0; n < 2_000; n++) {
+    for (let n = 0; n < 200; n++) {
       const bytes = Buffer.alloc(1 + (n % 7));
       const call = { name: 'read', args: [descriptor, n], bytes } as const;
-      const reply = await new Promise((resolve) => diskThreads.run(call, (error, count) => resolve(error ?? count), (n % 50) / 1_000));
+      const reply = await new Promise((resolve) => diskThreads.run(call, (error, count) => resolve(error ?? count)));
       expect([reply, bytes]).toEqual([bytes.length, text.subarray(n, n + bytes.length)]);
     }
   });
@@ -119,22 +117,14 @@ describe('FileDisk', () => {
   }
 
   test.each([
-    { options: {}, length: 100, waitsMs: [0, 0] },
-    { options: { blockingFlush: true }, length: 100, waitsMs: [5, 5] },
-    { options: { blockingFlush: true }, length: 100_000, waitsMs: [0, 0] },
-    { options: { ownsLoop: true }, length: 100_000, waitsMs: [] },
-  ])('waits $waitsMs ms for threads to write and flush $length bytes with $options', async ({ options, length, waitsMs }) => {
+    { options: {}, length: 100, inThreads: ['write', 'fdatasync'] },
+    { options: { blockingFlush: true }, length: 100, inThreads: ['write', 'fdatasync'] },
+    { options: { ownsLoop: true }, length: 100_000, inThreads: [] },
+  ])('leaves $inThreads of $length bytes to threads with $options', async ({ options, length, inThreads }) => {
     const { write, flush } = await newFile(options);
     expect([await write(length), await flush()]).toEqual([undefined, undefined]);
-    expect(run.mock.calls.map(([, , waitMs]) => waitMs)).toEqual(waitsMs);
-    expect(fs.fdatasyncSync).toHaveBeenCalledTimes(waitsMs.length === 0 ? 1 : 0);
-  });
-
-  test('does not block while the disk has other work', async () => {
-    const { disk, flush } = await newFile({ blockingFlush: true });
-    disk.flushDirectory(() => {});
-    await flush();
-    expect(run).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'fdatasync' }), expect.anything(), 0);
+    expect(run.mock.calls.map(([{ name }]) => name)).toEqual(inThreads);
+    expect(fs.fdatasyncSync).toHaveBeenCalledTimes(inThreads.length === 0 ? 1 : 0);
   });
 
   test('flushes an append ahead, and leaves out only a flush that has nothing more to do', async () => {
@@ -164,29 +154,12 @@ describe('FileDisk', () => {
     expect(run.mock.calls.map(([{ name }]) => name)).toEqual(['write', 'open', 'write', 'open', 'open']);
   });
 
-  test('sends what waits for a peer before it blocks, even if that came later', async () => {
-    const { write } = await newFile({ ownsLoop: true });
-    const socket = new PassThrough();
-    const sent = vi.spyOn(socket, 'write');
-    const peer = new PeerSocket();
-    onTestFinished(() => peer.destroy());
-    peer.carry(socket);
-    const written = write(100);
-    peer.send(new Uint8Array(1));
-    await written;
-    expect(sent).toHaveBeenCalledBefore(vi.mocked(fs.writeSync));
-  });
-
-  test('writes, flushes and tells a peer so in one turn of the event loop', async () => {
+  test('writes and flushes in one turn of an event loop that it owns', async () => {
     const { file } = await newFile({ ownsLoop: true });
-    const socket = new PassThrough();
-    const peer = new PeerSocket();
-    onTestFinished(() => peer.destroy());
-    peer.carry(socket);
-    const sent = vi.spyOn(socket, 'write');
-    file.write(0, new Uint8Array(100), () => file.flush(() => realClock.defer(() => peer.send(new Uint8Array(1)))));
+    const flushed = vi.fn();
+    file.write(0, new Uint8Array(100), () => file.flush(flushed));
     await new Promise(setImmediate);
-    expect(sent).toHaveBeenCalledAfter(vi.mocked(fs.fdatasyncSync));
+    expect(flushed).toHaveBeenCalledAfter(vi.mocked(fs.fdatasyncSync));
   });
 
   test('continues a short blocking write', async () => {

@@ -32,7 +32,6 @@ function open(path = join(directory, 'file')): number {
 
 describe.each<[string, (call: FileCall, done: Callback<unknown>) => void]>([
   ['a thread', (call, done) => threads.run(call, done)],
-  ['a thread for which the caller blocks', (call, done) => threads.run(call, done, 10_000)],
   ['the pool', callInPool],
 ])('%s', (_, run) => {
   const outcome = (call: FileCall): Promise<unknown> => answer((done) => run(call, (error, result) => done(error ?? result)));
@@ -83,16 +82,16 @@ test('a thread is not ended during a call, and its end closes no file', async ()
   expect(() => fs.closeSync(opened as number)).not.toThrow();
 });
 
-test('a call for which the event loop waits reports its error', async () => {
+test.each([false, true])('a call reports its error, with ownsLoop %s', async (ownsLoop) => {
   const call = { name: 'fdatasync', args: [2 ** 30] } as const;
-  expect(await answer((done) => new DiskCalls('briefly').call(call, done, 1))).toMatchObject({ code: 'EBADF' });
+  expect(await answer((done) => new DiskCalls({ ownsLoop }).call(call, done, 1))).toMatchObject({ code: 'EBADF' });
 });
 
 test('an event loop that opens its own files closes them too, however slow the disk is', async () => {
   vi.spyOn(BlockingBudget.prototype, 'allows', 'get').mockReturnValue(false);
   const run = vi.spyOn(diskThreads, 'run');
   open();
-  await new DiskCalls('fully').flush(join(directory, 'file'), 'r+');
+  await new DiskCalls({ ownsLoop: true }).flush(join(directory, 'file'), 'r+');
   expect(run.mock.calls.map(([{ name }]) => name)).toEqual(['fsync']);
 });
 

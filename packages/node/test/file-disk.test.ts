@@ -22,7 +22,7 @@ let places = 0;
 const nextPlace = (): string => join(root, 'store', String(places++));
 const lock = (disk: Disk): Promise<DiskError | undefined> => new Promise((resolve) => disk.lock(resolve));
 
-describe.each([{}, { blockingFlush: true }, { ownsLoop: true }])('FileDisk with %o', (options) => {
+describe.each([{}, { ownsLoop: true }])('FileDisk with %o', (options) => {
   diskContract({
     describe,
     test,

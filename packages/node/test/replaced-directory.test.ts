@@ -59,8 +59,8 @@ const REPLACEMENTS: readonly [string, (directory: string, copy: string) => void,
   ['cp -p', (directory, copy) => void execFileSync('cp', ['-Rp', `${copy}/.`, directory]), /was removed or overwritten/],
 ];
 
-async function serve(dataDir: string, blockingFlush = false): Promise<{ server: RunningServer; client: Client }> {
-  const server = await startServer({ dataDir, autocreate: true, client: false, blockingFlush, snapshotEvery: 5 });
+async function serve(dataDir: string): Promise<{ server: RunningServer; client: Client }> {
+  const server = await startServer({ dataDir, autocreate: true, client: false, snapshotEvery: 5 });
   onTestFinished(() => server.close());
   await server.ready();
   const client = await Client.connect({ connector: inProcessConnector(() => server), sessionTimeoutMs: 30_000 });
@@ -68,14 +68,14 @@ async function serve(dataDir: string, blockingFlush = false): Promise<{ server: 
   return { server, client };
 }
 
-describe.each([false, true])('a server with blockingFlush %s', (blockingFlush) => {
+describe('a server', () => {
   test.runIf(IS_POSIX).each(REPLACEMENTS)('acknowledges nothing after %s, and leaves the copy whole', async (_, replace, words) => {
     const [directory, copy] = [newDirectory(), newDirectory()];
     const first = await serve(directory);
     await first.client.create('/flag', 'of the copy');
     await first.server.close();
     cpSync(directory, copy, { recursive: true });
-    const { server, client } = await serve(directory, blockingFlush);
+    const { server, client } = await serve(directory);
     for (let write = 0; write < 3; write++) await client.setData('/flag', 'later');
 
     replace(directory, copy);
@@ -87,7 +87,7 @@ describe.each([false, true])('a server with blockingFlush %s', (blockingFlush) =
 
   test("acknowledges nothing after its lock was deleted, and leaves the next server's lock", async () => {
     const directory = newDirectory();
-    const first = await serve(directory, blockingFlush);
+    const first = await serve(directory);
     await first.client.create('/flag', 'first');
     deleteLocks(directory);
     const second = await serve(directory);
@@ -102,26 +102,23 @@ describe('a FileDisk', () => {
   const call = <T>(begin: (done: (result?: T | DiskError) => void) => void): Promise<T> =>
     new Promise((resolve, reject) => begin((result) => (result instanceof DiskError ? reject(result) : resolve(result as T))));
 
-  async function locked(directory: string, blockingFlush = false): Promise<FileDisk> {
-    const disk = FileDisk.open(directory, { blockingFlush });
+  async function locked(directory: string, ownsLoop = false): Promise<FileDisk> {
+    const disk = FileDisk.open(directory, { ownsLoop });
     onTestFinished(() => disk.close());
     await call((done) => disk.lock(done));
     return disk;
   }
 
-  test.each([false, true])(
-    'does not count a flush if its lock was deleted after the write, with blockingFlush %s',
-    async (blockingFlush) => {
-      const directory = newDirectory();
-      const disk = await locked(directory, blockingFlush);
-      const file = await call<DiskFile>((done) => disk.create('a', done));
-      await call((done) => file.write(0, Uint8Array.of(1), done));
-      deleteLocks(directory);
-      await expect(call((done) => file.flush(done))).rejects.toThrow('was deleted');
-      for (const change of ['create', 'remove'] as const)
-        await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
-    },
-  );
+  test.each([false, true])('does not count a flush if its lock was deleted after the write, with ownsLoop %s', async (ownsLoop) => {
+    const directory = newDirectory();
+    const disk = await locked(directory, ownsLoop);
+    const file = await call<DiskFile>((done) => disk.create('a', done));
+    await call((done) => file.write(0, Uint8Array.of(1), done));
+    deleteLocks(directory);
+    await expect(call((done) => file.flush(done))).rejects.toThrow('was deleted');
+    for (const change of ['create', 'remove'] as const)
+      await expect(call((done) => disk[change]('a', done))).rejects.toThrow('was deleted');
+  });
 
   test('refuses a blocking write if its lock was deleted while the write waited for its turn', async () => {
     const directory = newDirectory();

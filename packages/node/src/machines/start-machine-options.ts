@@ -32,7 +32,7 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   readonly insecurePeers?: boolean | undefined;
   /** The address to bind, or `'*'` for all. Default: this replica's host in `peers`. */
   readonly bindHost?: string | undefined;
-  /** True to let the event loop wait briefly for flushes, as in `FileDisk`. Default: false. */
+  /** @deprecated It has no effect. */
   readonly blockingFlush?: boolean | undefined;
   /** A registry of prom-client that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;

@@ -21,14 +21,14 @@ interface DirectoryStoreOptions {
 
 /** Returns the store in a directory, which logs its notices. Recovering it takes the lock. */
 export function openDirectoryStore(
-  { sid, dataDir, blockingFlush }: { readonly sid: number; readonly dataDir: string; readonly blockingFlush?: boolean | undefined },
+  { sid, dataDir }: { readonly sid: number; readonly dataDir: string },
   log: Logger,
   { meter, onSkipped, intervalBytesMin, ownsLoop, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions = {},
 ): { readonly storage: Storage; readonly released: Promise<void> } {
   const warning = buildFolderWarning(dataDir);
   if (warning !== undefined && log === silent) process.emitWarning(`Quorate: ${warning}`);
   else if (warning !== undefined) log.warn({ sid, dataDir }, warning);
-  const disk = FileDisk.open(dataDir, { blockingFlush, ownsLoop });
+  const disk = FileDisk.open(dataDir, { ownsLoop });
   const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
   const onNotice = (notice: Notice): void => {
     if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);

@@ -1,21 +1,11 @@
-/** Chooses the thread for each call of one disk, and whether the event loop waits for it. */
-import { nextTick, realClock } from '@quorate/ports/internal';
-import { betweenPeerFlushes } from '../net/peer-flushes.js';
+/** Chooses the thread for each call of one disk. */
+import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
 import { BlockingBudget } from './blocking-budget.js';
 import { diskThreads } from './disk-threads.js';
-import { type Callback, type CallError, type CallName, callHere, type FileCall, type FileResults } from './file-call.js';
+import { type Callback, type CallName, callHere, type FileCall, type FileResults } from './file-call.js';
 
-/**
- * - never: the event loop waits for no call.
- * - briefly: it waits for small writes and flushes, for up to `WAIT_MS_MAX` each.
- * - fully: it makes most calls itself. That saves a thread, but a call that hangs stops the loop.
- */
-export type Blocking = 'never' | 'briefly' | 'fully';
-
-const WAIT_MS_MAX = 5;
-
-/** The most bytes of a write or flush that blocks. `fully` covers the first segment of a log. */
-const BYTES_MAX = { briefly: 16 * 1024, fully: 2 * 1024 * 1024 };
+/** The most bytes of a write or flush that blocks. It covers the first segment of a log. */
+const BLOCKING_BYTES_MAX = 2 * 1024 * 1024;
 
 export interface CallPlan<Name extends CallName> {
   readonly name: Name;
@@ -26,14 +16,16 @@ export interface CallPlan<Name extends CallName> {
 }
 
 export class DiskCalls {
-  readonly #blocking: Blocking;
-  readonly #budget = new BlockingBudget(realClock);
-  /** The number of calls that threads have. */
-  #inThreads = 0;
+  /** Undefined if no call may block. */
+  readonly #budget: BlockingBudget | undefined;
   #blockedFor: CallName | undefined;
 
-  constructor(blocking: Blocking) {
-    this.#blocking = blocking;
+  /**
+   * @param options.ownsLoop true if the event loop makes most calls itself. That saves a thread,
+   * but a call that hangs stops the loop.
+   */
+  constructor({ ownsLoop = false } = {}) {
+    this.#budget = ownsLoop ? new BlockingBudget(realClock) : undefined;
   }
 
   /** The call whose callback is running, if the event loop has done nothing since it began. */
@@ -61,51 +53,32 @@ export class DiskCalls {
 
   /** Makes a call. Never calls back before it returns. */
   run<Name extends CallName>(plan: CallPlan<Name>, done: Callback<FileResults[Name]>): void {
-    if (!this.#mayBlock(plan)) {
+    const budget = this.#budget;
+    if (budget === undefined || !mayBlock(plan, budget)) {
       const call = plan.prepare();
-      return call instanceof Error ? nextTick(done, call) : this.#inThread(call, done, 0);
+      return call instanceof Error ? nextTick(done, call) : diskThreads.run(call, done);
     }
-    const block = (): void => this.#block(plan.prepare(), done);
+    const block = (): void => this.#block(plan.prepare(), budget, done);
     // In the turn of its write, a flush need not wait for the sockets.
     if (plan.name === 'fdatasync' && this.#blockedFor === 'write') nextTick(block);
-    else betweenPeerFlushes(block);
+    else macrotask(block);
   }
 
-  #mayBlock({ name, weight }: CallPlan<CallName>): boolean {
-    const blocking = this.#blocking;
-    if (blocking === 'never' || (blocking === 'briefly' && weight === undefined)) return false;
-    // A worker that ends closes the files that it has opened, even if another thread has done so.
-    if (name === 'open' || name === 'close') return true;
-    if ((weight ?? 0) > BYTES_MAX[blocking] || !this.#budget.allows) return false;
-    // Another call, such as the flush of a snapshot, could keep the device busy for a long time.
-    return blocking === 'fully' || this.#inThreads === 0;
-  }
-
-  #block<Name extends CallName>(call: FileCall<Name> | Error, done: Callback<FileResults[Name]>): void {
+  #block<Name extends CallName>(call: FileCall<Name> | Error, budget: BlockingBudget, done: Callback<FileResults[Name]>): void {
     if (call instanceof Error) return done(call);
-    let outcome: [CallError | null, FileResults[Name] | undefined] | undefined;
-    let isBlocked = true;
-    const onEnd: typeof done = (error, result) => {
-      if (isBlocked) outcome = [error, result];
-      else done(error, result);
-    };
-    const thrown = this.#budget.spend(() =>
-      this.#blocking === 'fully' ? onEnd(null, callHere(call)) : this.#inThread(call, onEnd, WAIT_MS_MAX),
-    );
-    isBlocked = false;
-    if (thrown !== null) return done(thrown);
-    if (outcome === undefined) return;
+    let result: FileResults[Name] | undefined;
+    const error = budget.spend(() => {
+      result = callHere(call);
+    });
+    if (error !== null) return done(error);
     this.#blockedFor = call.name;
-    done(...outcome);
+    done(null, result);
     this.#blockedFor = undefined;
   }
+}
 
-  #inThread<Name extends CallName>(call: FileCall<Name>, done: Callback<FileResults[Name]>, waitMs: number): void {
-    const onEnd: typeof done = (error, result) => {
-      this.#inThreads--;
-      done(error, result);
-    };
-    this.#inThreads++;
-    diskThreads.run(call, onEnd, waitMs);
-  }
+function mayBlock({ name, weight = 0 }: CallPlan<CallName>, budget: BlockingBudget): boolean {
+  // A worker that ends closes the files that it has opened, even if another thread has done so.
+  if (name === 'open' || name === 'close') return true;
+  return weight <= BLOCKING_BYTES_MAX && budget.allows;
 }

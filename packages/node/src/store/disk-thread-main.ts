@@ -3,7 +3,7 @@
  * generated-disk-thread.ts, which no bundler or minifier changes, and which needs no loader.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
-import { Cell, type Message, NO_RESULT, type PackedCall, type Reply, type SharedMemory, State } from './disk-thread-protocol.js';
+import { Cell, type Message, type PackedCall, type Reply, type SharedMemory, State } from './disk-thread-protocol.js';
 import { type CallError, callHere, type FileCall } from './file-call.js';
 
 /** The time without a call after which a thread says that it is idle. */
@@ -14,9 +14,8 @@ const json = Buffer.from(text.buffer);
 
 post('ready');
 for (;;) {
-  const state = Atomics.load(cells, Cell.STATE);
-  if (state === State.AWAITED || state === State.LEFT) send(replyTo(readCall()));
-  else if (Atomics.wait(cells, Cell.STATE, state, IDLE_MS) === 'timed-out') post('idle');
+  if (Atomics.load(cells, Cell.STATE) === State.IN_CALL) send(replyTo(readCall()));
+  else if (Atomics.wait(cells, Cell.STATE, State.FREE, IDLE_MS) === 'timed-out') post('idle');
 }
 
 function readCall(): FileCall {
@@ -34,16 +33,9 @@ function replyTo(call: FileCall): Reply {
   }
 }
 
-/** Answers through the cells if the caller still blocks and the reply fits, or by a message. */
 function send(reply: Reply): void {
-  const { error, result = NO_RESULT } = reply;
-  const fits = error === undefined && typeof result === 'number';
-  if (fits) cells[Cell.RESULT] = result;
-  if (!fits || Atomics.compareExchange(cells, Cell.STATE, State.AWAITED, State.ANSWERED) !== State.AWAITED) {
-    Atomics.store(cells, Cell.STATE, State.FREE);
-    post(fits ? result : reply);
-  }
-  Atomics.notify(cells, Cell.STATE);
+  Atomics.store(cells, Cell.STATE, State.FREE);
+  post(typeof reply.result === 'number' ? reply.result : reply);
 }
 
 function post(message: Message): void {

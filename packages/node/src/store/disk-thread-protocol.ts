@@ -19,25 +19,15 @@ export type PackedCall = readonly [
 ];
 
 /** The indexes of the shared numbers. */
-export const Cell = { STATE: 0, TEXT_BYTES: 1, RESULT: 2 } as const;
+export const Cell = { STATE: 0, TEXT_BYTES: 1 } as const;
 
-/**
- * - FREE: there is no call. The reply to the last one is a message.
- * - ANSWERED: there is no call. The last one has succeeded, with RESULT.
- * - AWAITED: there is a call, and the caller blocks.
- * - LEFT: there is a call, and the caller expects a message.
- *
- * Both threads leave AWAITED by an atomic exchange, so each call has exactly one reply.
- */
-export const State = { FREE: 0, ANSWERED: 1, AWAITED: 2, LEFT: 3 } as const;
-
-/** The RESULT that stands for undefined. */
-export const NO_RESULT = -1;
+/** The caller sets IN_CALL. The thread sets FREE before it replies. */
+export const State = { FREE: 0, IN_CALL: 1 } as const;
 
 export interface Reply {
   readonly error?: CallError;
   readonly result?: unknown;
 }
 
-/** A number is a RESULT. It is much cheaper to send than an object. */
+/** A number is the result of a call. It is much cheaper to send than an object. */
 export type Message = 'ready' | 'idle' | number | Reply;

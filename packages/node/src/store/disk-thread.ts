@@ -1,12 +1,11 @@
 /**
  * A worker thread that makes one call of the file system at a time.
  *
- * A call travels through shared memory. So the caller can block for its end, which is faster than
- * a message, and can stop blocking at any time. The reply then comes as a message.
+ * A call travels through shared memory, so the thread needs no event loop. The reply is a message.
  */
 import { Worker } from 'node:worker_threads';
 import { assert } from '@quorate/protocol';
-import { Cell, type Message, NO_RESULT, type PackedCall, type SharedMemory, State } from './disk-thread-protocol.js';
+import { Cell, type Message, type PackedCall, type SharedMemory, State } from './disk-thread-protocol.js';
 import type { Callback, CallError, FileCall } from './file-call.js';
 import { PROGRAM } from './generated-disk-thread.js';
 
@@ -61,17 +60,15 @@ export class DiskThread {
     });
   }
 
-  /** True while the thread works on a call for which nobody blocks. */
   get isInCall(): boolean {
-    return Atomics.load(this.#cells, Cell.STATE) === State.LEFT;
+    return Atomics.load(this.#cells, Cell.STATE) === State.IN_CALL;
   }
 
   get isFree(): boolean {
     return !this.#isStarting && this.#job === undefined;
   }
 
-  /** Begins a job, and blocks for up to `waitMs`. If the job ends by then, calls back at once. */
-  run(job: Job, waitMs = 0): void {
+  run(job: Job): void {
     assert(this.isFree, 'a thread has one job at a time');
     const { name, args, bytes, samples = null, flushes = false } = job.call;
     const cells = this.#cells;
@@ -80,10 +77,9 @@ export class DiskThread {
     // `set` copies to shared memory byte by byte, unless both arrays are aligned alike.
     if (name === 'write' && bytes?.length) this.#data.fill(bytes, 0, length);
     cells[Cell.TEXT_BYTES] = this.#text.write(JSON.stringify([name, args, length ?? null, samples, flushes] satisfies PackedCall));
-    Atomics.store(cells, Cell.STATE, waitMs > 0 ? State.AWAITED : State.LEFT);
+    Atomics.store(cells, Cell.STATE, State.IN_CALL);
     Atomics.notify(cells, Cell.STATE);
-    if (waitMs > 0 && this.#awaitAnswer(waitMs)) this.#finish(null, cells[Cell.RESULT]);
-    else this.#worker.ref();
+    this.#worker.ref();
   }
 
   /** Begins a job as soon as this thread is free. */
@@ -95,12 +91,6 @@ export class DiskThread {
   end(): void {
     assert(this.isFree, 'only a free thread is ended');
     void this.#worker.terminate();
-  }
-
-  #awaitAnswer(waitMs: number): boolean {
-    // The notification of the previous answer may come late, and end one wait early.
-    while (Atomics.wait(this.#cells, Cell.STATE, State.AWAITED, waitMs) === 'ok');
-    return Atomics.compareExchange(this.#cells, Cell.STATE, State.AWAITED, State.LEFT) === State.ANSWERED;
   }
 
   #onMessage(message: Message): void {
@@ -123,6 +113,6 @@ export class DiskThread {
     const next = this.#queue.shift();
     if (next === undefined) this.#handler.onFree();
     else this.run(next);
-    done(error, (result === NO_RESULT ? undefined : result) as never);
+    done(error, result as never);
   }
 }

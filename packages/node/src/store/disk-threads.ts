@@ -45,11 +45,11 @@ export class DiskThreads {
     this.#mayTrackFiles = false;
   }
 
-  /** Makes a call. Calls back before it returns only if the call has ended within `waitMs`. */
-  run<Name extends CallName>(call: FileCall<Name>, done: Callback<FileResults[Name]>, waitMs = 0): void {
+  /** Makes a call. Never calls back before it returns. */
+  run<Name extends CallName>(call: FileCall<Name>, done: Callback<FileResults[Name]>): void {
     if (call.name === 'close' && this.#openers.has(call.args[0])) return this.#closeInOpener({ call, done });
     if (this.#usesPool) return callInPool(call, done);
-    for (const thread of this.#threads) if (thread.isFree) return thread.run({ call, done }, waitMs);
+    for (const thread of this.#threads) if (thread.isFree) return thread.run({ call, done });
     this.#waiting.push({ call, done });
     if (this.#threads.length === 0) this.#grow();
     else this.#watchWaiting(GROW_AFTER_MS);

@@ -6,7 +6,7 @@ import type { Answered, Disk, DiskError, DiskFile, Finished } from '@quorate/por
 import { mayBeOpenElsewhere, onceClosed } from '@quorate/ports/internal';
 import { fileIdOf, system } from '../system.js';
 import { DirectoryGuard } from './directory-guard.js';
-import { type Blocking, DiskCalls } from './disk-calls.js';
+import { DiskCalls } from './disk-calls.js';
 import { diskError } from './disk-errors.js';
 import { diskThreads } from './disk-threads.js';
 import type { Callback, CallName, FileCall, FileResults, Sample } from './file-call.js';
@@ -23,17 +23,14 @@ const DATA_FILE = 'manifest-a';
 const BACKGROUND = Number.POSITIVE_INFINITY;
 
 export interface FileDiskOptions {
-  /**
-   * True to let the event loop wait for small writes and their flushes while the device is fast;
-   * false by default. Writes complete sooner, and each call blocks the loop for 5 ms at most.
-   */
+  /** @deprecated It has no effect. */
   readonly blockingFlush?: boolean | undefined;
   /** @internal True if the event loop has nothing to do while the log of this store hangs. */
   readonly ownsLoop?: boolean | undefined;
 }
 
 export class FileDisk implements Disk {
-  readonly #blocking: Blocking;
+  readonly #ownsLoop: boolean;
   readonly #calls: DiskCalls;
   #freeThread: (() => void) | undefined;
   readonly #directory: string;
@@ -50,10 +47,9 @@ export class FileDisk implements Disk {
   readonly released: Promise<void>;
   #onReleased!: () => void;
 
-  private constructor(directory: string, { blockingFlush = false, ownsLoop = false }: FileDiskOptions) {
-    const shared = blockingFlush ? 'briefly' : 'never';
-    this.#blocking = ownsLoop ? 'fully' : shared;
-    this.#calls = new DiskCalls(this.#blocking);
+  private constructor(directory: string, { ownsLoop = false }: FileDiskOptions) {
+    this.#ownsLoop = ownsLoop;
+    this.#calls = new DiskCalls({ ownsLoop });
     this.#directory = resolve(directory);
     this.#volume = new Volume(this.#directory);
     this.released = new Promise((done) => {
@@ -84,7 +80,7 @@ export class FileDisk implements Disk {
   }
 
   async #acquireLock(): Promise<void> {
-    if (this.#blocking !== 'fully') this.#freeThread ??= diskThreads.keepOne();
+    if (!this.#ownsLoop) this.#freeThread ??= diskThreads.keepOne();
     this.#locked = await LockedDirectory.open(this.#directory);
     this.#guard = new DirectoryGuard(this.#locked, this.#written);
     if (!fs.existsSync(join(this.#anchor, DATA_FILE))) await this.#locked.syncParents(this.#calls);
@@ -127,7 +123,7 @@ export class FileDisk implements Disk {
       call: (done, begin) => this.#call(name, done, begin),
       calls: this.#calls,
       leastWeight: weightOf(name) ?? 0,
-      flushesAhead: this.#blocking !== 'fully' && weightOf(name) === undefined,
+      flushesAhead: !this.#ownsLoop && weightOf(name) === undefined,
       write: (call, weight, callback) => this.#change(call, { weight, target: opened }, callback),
       onWritten: (offset, bytes) => this.#written.noteWrite(opened, offset, bytes),
       lostPlace: () => this.#lostPlace(),

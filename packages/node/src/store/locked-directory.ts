@@ -84,7 +84,7 @@ export class LockedDirectory {
 }
 
 /** Flushes a directory. */
-export async function sync(path: string, calls: DiskCalls = new DiskCalls('never')): Promise<void> {
+export async function sync(path: string, calls: DiskCalls = new DiskCalls()): Promise<void> {
   try {
     await calls.flush(path, system().flushFlags);
   } catch (error) {

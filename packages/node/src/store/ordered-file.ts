@@ -141,8 +141,8 @@ export class OrderedFile implements DiskFile {
       this.#unflushedBytes = 0;
       this.#flushedTo = this.#writtenTo;
       if (this.#errorAhead !== undefined) return nextTick(callback, this.#errorAhead);
+      if (this.#isFlushedAhead) return nextTick(callback, this.#owner.lostPlace());
       // In the turn of its write, a flush relies on the check that the write has made.
-      if (this.#isFlushedAhead) return nextTick(callback, followsWrite ? null : this.#owner.lostPlace());
       const finish = (error: Error | null): void =>
         callback(error ?? (followsWrite && calls.blockedFor !== undefined ? null : this.#owner.lostPlace()));
       calls.call({ name: 'fdatasync', args: [this.#descriptor] }, finish, weight);

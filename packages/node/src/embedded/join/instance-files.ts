@@ -25,7 +25,7 @@ const DATA = /^(?:store|manifest-.|version-2)$/;
 export class InstanceFiles {
   readonly storeDir: string;
   readonly #directory: LockedDirectory;
-  readonly #calls = new DiskCalls('never');
+  readonly #calls = new DiskCalls();
   #identity: Identity;
   /** The texts of the identity's files, as this process has read or written them. */
   readonly #stored = new Map<string, string>();

@@ -9,11 +9,10 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
-import { nextTick } from '@quorate/ports/internal';
+import { macrotask, nextTick } from '@quorate/ports/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { type Logger, silent } from '../../logging/logger.js';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../limits.js';
-import { schedulePeerFlush } from '../peer-flushes.js';
 
 /** The size from which bytes are worth a system call of their own. */
 const GATHERED_BYTES_MAX = 32 * 1024;
@@ -123,7 +122,8 @@ export class PeerSocket implements ByteChannel {
   }
 
   #write(socket: Duplex, bytes: Uint8Array): void {
-    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: schedulePeerFlush });
+    // A macrotask runs after all ready sockets are read, so all that they cause shares a write.
+    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: macrotask });
     if (bytes.length < GATHERED_BYTES_MAX) {
       const { frames } = this.#writer;
       frames.raw(bytes);

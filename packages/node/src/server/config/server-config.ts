@@ -108,11 +108,7 @@ export interface ServerConfig extends ChosenOptions {
   readonly dataDir?: string | undefined;
   /** False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default. */
   readonly createDataDir?: boolean | undefined;
-  /**
-   * True to let the event loop wait for small writes and their flushes while the disk is fast.
-   * Single writes complete sooner, and each call blocks the loop for 5 ms at most. False by
-   * default; `quorate serve` sets it.
-   */
+  /** @deprecated It has no effect. */
   readonly blockingFlush?: boolean | undefined;
   /** True to keep all data in memory. It is lost when the process exits. */
   readonly memory?: boolean | undefined;

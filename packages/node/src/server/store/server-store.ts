@@ -104,15 +104,12 @@ export class ServerStore {
     return image;
   }
 
-  #open(
-    { dataDir, storage, blockingFlush, sid = 1 }: ServerConfig,
-    { log, meter, ownsLoop }: StoreParts,
-  ): Pick<ServerStore, 'storage' | 'released'> {
+  #open({ dataDir, storage, sid = 1 }: ServerConfig, { log, meter, ownsLoop }: StoreParts): Pick<ServerStore, 'storage' | 'released'> {
     if (storage !== undefined) return { storage: storage(), released: Promise.resolve() };
     if (dataDir === undefined) return { storage: new MemoryStorage({ clock: realClock }), released: Promise.resolve() };
     const onSkipped = (zxid: Zxid): void => {
       this.#skipped = zxid;
     };
-    return openDirectoryStore({ sid, dataDir, blockingFlush }, log, { meter, onSkipped, ownsLoop });
+    return openDirectoryStore({ sid, dataDir }, log, { meter, onSkipped, ownsLoop });
   }
 }

@@ -50,5 +50,5 @@ async function copyDurably(from: string, to: string): Promise<void> {
   await copyFile(from, to, constants.COPYFILE_FICLONE);
   // Only root may do this, and only root has to.
   await chown(to, uid, gid).catch(() => {});
-  await new DiskCalls('never').flush(to, 'r+');
+  await new DiskCalls().flush(to, 'r+');
 }

@@ -6,6 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { type DiskFile, realClock, VirtualClock } from '@quorate/ports';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
+import { DiskThread } from '../src/store/disk-thread.js';
 import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
 
@@ -49,6 +50,22 @@ describe('DiskThreads', () => {
     worker.emit('message', 'idle');
     expect(terminate).toHaveBeenCalledOnce();
     expect(await list(threads)).toBeNull();
+  });
+
+  test.each([
+    { stores: 1, started: 0 },
+    { stores: 2, started: 1 },
+  ])('starts $started more for a moving queue of $stores stores', async ({ stores, started }) => {
+    const [threads, clock] = [new DiskThreads(), new VirtualClock()];
+    using _timers = vi.spyOn(realClock, 'setTimer').mockImplementation((ms, task) => clock.setTimer(ms, task));
+    for (let count = 0; count < stores; count++) onTestFinished(threads.keepOne());
+    const calls = [list(threads), list(threads), list(threads)];
+    await calls[0];
+    using _slowDisk = vi.spyOn(DiskThread.prototype, 'isInCall', 'get').mockReturnValue(true);
+    vi.mocked(Worker).mockClear();
+    clock.advance(10);
+    expect(Worker).toHaveBeenCalledTimes(started);
+    await Promise.all(calls);
   });
 
   test('answers each call with its own bytes', async () => {

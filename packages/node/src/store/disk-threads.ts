@@ -17,6 +17,9 @@ import { type Callback, type CallName, callInPool, type FileCall, type FileResul
 /** The limit on threads. A store has a few calls at a time, and each that hangs takes a thread. */
 const THREADS_MAX = 32;
 
+/** The threads that busy stores share while no call hangs. Node's pool has as many. */
+const BUSY_THREADS_MAX = 4;
+
 /** The time for which a call waits for a busy thread before another thread is started. */
 const GROW_AFTER_MS = 10;
 
@@ -76,8 +79,9 @@ export class DiskThreads {
     if (oldest === undefined) return;
     this.#timer ??= realClock.setTimer(ms, () => {
       this.#timer = undefined;
+      const areStoresQueuing = this.#waiting.length > 0 && this.#threads.length < Math.min(this.#keepers, BUSY_THREADS_MAX);
       // A reply that this event loop has not read yet is no reason for another thread.
-      if (this.#waiting[0] === oldest && this.#threads.every((thread) => thread.isInCall)) this.#grow();
+      if ((this.#waiting[0] === oldest || areStoresQueuing) && this.#threads.every((thread) => thread.isInCall)) this.#grow();
       else this.#watchWaiting(GROW_AFTER_MS);
     });
   }

@@ -4,6 +4,7 @@
  */
 import { startServer } from '@quorate/node';
 import { Client, inProcessConnector } from 'quorate';
+import { WAIT_MS } from '../../../checks/harness/until.ts';
 import { Latencies } from '../compare/latencies.js';
 import type { Rate } from './ensemble.js';
 
@@ -13,7 +14,7 @@ const clients = await Promise.all(
   Array.from({ length: Number(process.argv[2]) }, async (_, index) => {
     const server = await startServer({ dataDir: `store-${index}`, autocreate: true, client: false });
     await server.ready();
-    return Client.connect({ connector: inProcessConnector(() => server) });
+    return Client.connect({ connector: inProcessConnector(() => server), connectTimeoutMs: WAIT_MS });
   }),
 );
 

@@ -21,7 +21,7 @@ function copy(value: unknown): unknown {
   if (value instanceof Set) return new Set(value);
   // The model checker copies at each step, and a spread is faster than adding field after field.
   const record: Record<string, unknown> = { ...value };
-  for (const name in record) if (typeof record[name] === 'object') record[name] = copy(record[name]);
+  for (const name of Object.keys(record)) if (typeof record[name] === 'object') record[name] = copy(record[name]);
   return record;
 }
 

@@ -6,11 +6,11 @@
  *     CHROMIUM=PATH       the browser; /usr/bin/chromium by default
  */
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { openCoordinator } from '@quorate/service';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { startApache } from '../harness/apache.ts';
+import { launchBrowser, STEP_TIMEOUT_MS } from '../harness/browser.ts';
 import { bundle } from '../harness/bundle.ts';
 import { test as base } from '../harness/fixtures.ts';
 import { freePorts } from '../harness/free-ports.ts';
@@ -26,18 +26,15 @@ import { checkStrangers, FOREIGN_NAME } from './strangers.ts';
 import { checkKeyboardAndPhone, checkViews } from './views.ts';
 import { Visit } from './visit.ts';
 
-const { SCREENSHOTS, CHROMIUM = '/usr/bin/chromium' } = process.env;
+const { SCREENSHOTS } = process.env;
 
-/** The time that one step in the browser may take on a busy machine. */
-const STEP_TIMEOUT_MS = 60_000;
 const PAGE_BYTES_MAX = 150_000;
 const SILENT = { info() {}, warn() {}, error() {} };
 
 const test = base
   .extend('browser', { scope: 'file' }, async ({}, { onCleanup }) => {
-    assert(existsSync(CHROMIUM), `there is no ${CHROMIUM}: install Debian's chromium, or set CHROMIUM`);
     const args = [`--host-resolver-rules=MAP ${FOREIGN_NAME} 127.0.0.1, MAP ${PROXY_NAME} 127.0.0.1`];
-    const browser = await chromium.launch({ executablePath: CHROMIUM, args });
+    const browser = await launchBrowser({ args });
     onCleanup(() => browser.close());
     return browser;
   })

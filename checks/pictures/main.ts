@@ -34,7 +34,7 @@ async function checkPages(folder: string): Promise<boolean> {
     await checkEarlyCommit(page, join(screenshots, 'early-commit.png'));
     await page.goto(pathToFileURL(join(folder, 'markup.html')).href);
     await checkMarkupStaysText(page);
-    await page.setViewportSize({ width: 1100, height: 872 });
+    await page.setViewportSize({ width: 1100, height: 868 });
     await showFailover(page, { url: playground.url, screenshot: join(screenshots, 'playground-failover.png') });
     await page.setViewportSize({ width: 1360, height: 1200 });
     await page.goto(playground.url);

@@ -130,7 +130,7 @@ test('a seed that gets little processor time passes', async ({ player }) => {
 });
 
 test.runIf(IS_LINUX)('a planted fault is found, reported after Ctrl-C, and replayed by the printed command', async () => {
-  const options = '--only coordinator-faults/tasks --mutant line-left-behind --from 1 --jobs 1 --minutes 2'.split(' ');
+  const options = '--only lives/job-options --mutant interval-from-last-time --from 1 --jobs 1 --minutes 2'.split(' ');
   const child = spawn(process.execPath, ['scripts/check.mjs', 'explore', ...options], {
     cwd: root,
     detached: true,

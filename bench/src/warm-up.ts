@@ -55,10 +55,11 @@ export async function warmUp(
   };
   const beganAtMs = performance.now();
   while (!isWarm(steps) && steps.length < STEPS_MIN * (warmupFactor === 0 ? 1 : EXTENSION_MAX)) await step();
-  const verdict = isWarm(steps) ? 'warm' : '**not warm**';
+  const verdict = warmupFactor > 0 && isWarm(steps) ? 'warm' : '**not warm**';
   const total = steps.length * warmupFactor;
   while (steps.length < total) await step();
-  const [first, last] = [rateOf(steps.slice(0, 1)), rateOf(steps.slice(-Math.floor(steps.length / 3)))];
+  const first = steps.find(({ perSecond }) => perSecond > 0)?.perSecond ?? 1;
+  const last = rateOf(steps.slice(-Math.floor(steps.length / 3)));
   return `${verdict} after ${rounded((performance.now() - beganAtMs) / 1_000)} s, at ${rounded(last / first, 2)} × its first rate`;
 }
 

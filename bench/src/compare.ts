@@ -72,7 +72,6 @@ const RATES: Parts = {
     compareRates(contest, THREE_DURABLE, [
       ...rowsOf(['write'], ['8x100', '8x16', '1x1@leader', '1x1@follower']),
       ...rowsOf(['read'], ['8x100']),
-      ...rowsOf(['syncRead', 'create'], ['8x16']),
     ]),
   cloud: (contest) => compareOnSlowDisks(contest, rowsOf(['write'], ['8x100', '1x1@leader', '1x1@follower'])),
   stores: compareStores,

@@ -80,8 +80,8 @@ function contenderOf(variant: keyof typeof VARIANTS, build: Build, commit?: stri
 /** Alternates in both directions, so that other load and leftover work affect all contenders. */
 async function takeTurns(groups: readonly Group[], outstanding: number, { timeMs, rounds }: MachineBenchOptions): Promise<Series[]> {
   const load = { bytes: COMMAND_BYTES, outstanding };
-  for (const group of groups)
-    console.log(`${group.name}: ${await warmUp({ warmupMs: timeMs }, (ms) => group.measure({ ...load, timeMs: ms }))}`);
+  const sides = groups.map((group) => ({ run: (ms: number) => group.measure({ ...load, timeMs: ms }) }));
+  for (const [at, text] of (await warmUp({ warmupMs: timeMs }, sides)).entries()) console.log(`${groups[at]?.name}: ${text}`);
   const series = groups.map((group) => ({
     group,
     name: group.name,

@@ -1,4 +1,4 @@
-/** Keeps a contestant under load until its rate has stopped rising. */
+/** Keeps contestants under load until their rates have stopped rising. */
 import { compilingMs } from './compare/processes.js';
 import { rounded } from './compare/table.js';
 import { median } from './report.js';
@@ -28,39 +28,68 @@ export interface Step {
   readonly compilingShare: number;
 }
 
+export interface Side {
+  /** Runs the load that is to be measured for a time, and returns its rate. */
+  run(timeMs: number): Promise<number>;
+  /** The servers, if they may be JVMs. */
+  readonly pids?: readonly number[] | undefined;
+}
+
 export function isWarm(steps: readonly Step[]): boolean {
-  if (steps.length < STEPS_MIN) return false;
+  if (steps.length < STEPS_MIN || isCompiling(steps)) return false;
   const third = Math.floor(steps.length / 3);
-  const isRising = rateOf(steps.slice(-third)) > RISE * rateOf(steps.slice(-2 * third, -third));
-  return !isRising && median(steps.slice(-STEPS_MIN).map(({ compilingShare }) => compilingShare)) <= COMPILING_SHARE_MAX;
+  return rateOf(steps.slice(-third)) <= RISE * rateOf(steps.slice(-2 * third, -third));
 }
 
 /**
- * Returns a description of the warm-up, with its time and its first and last rate.
- *
- * @param run runs the load that is to be measured for a time, and returns its rate.
- * @param pids the servers, if they may be JVMs.
+ * Warms the sides, and returns a description of each warm-up. They take turns until all are warm,
+ * because V8 discards compiled code while it is idle. Only JVMs that still compile run ahead.
  */
-export async function warmUp(
-  { warmupMs, warmupFactor = 1 }: WarmUpOptions,
-  run: (timeMs: number) => Promise<number>,
-  pids: readonly number[] = [],
-): Promise<string> {
-  if (warmupMs === 0) return '**cold**';
-  const steps: Step[] = [];
-  const step = async (): Promise<void> => {
+export async function warmUp({ warmupMs, warmupFactor = 1 }: WarmUpOptions, sides: readonly Side[]): Promise<string[]> {
+  if (warmupMs === 0) return sides.map(() => '**cold**');
+  const all = sides.map((side) => new Warming(side, warmupMs / STEPS_MIN));
+  const turns: (readonly Warming[])[] = [];
+  while (!all.every(({ hasWarmed }) => hasWarmed) && turns.length < STEPS_MIN * (warmupFactor === 0 ? 1 : EXTENSION_MAX)) {
+    const compiling = all.filter(({ steps }) => isCompiling(steps));
+    const turn = compiling.length > 0 && warmupFactor > 0 ? compiling : all;
+    for (const warming of turn) await warming.step();
+    turns.push(turn);
+  }
+  for (let pass = 1; pass < warmupFactor; pass++) for (const warming of turns.flat()) await warming.step();
+  return all.map((warming) => `${warming.hasWarmed && warmupFactor > 0 ? 'warm' : '**not warm**'} ${warming.describe()}`);
+}
+
+class Warming {
+  readonly steps: Step[] = [];
+  hasWarmed = false;
+  readonly #side: Side;
+  readonly #stepMs: number;
+  #spentMs = 0;
+
+  constructor(side: Side, stepMs: number) {
+    this.#side = side;
+    this.#stepMs = stepMs;
+  }
+
+  async step(): Promise<void> {
+    const { pids = [] } = this.#side;
     const [startMs, compiledMs] = [performance.now(), compilingMs(pids)];
-    const perSecond = await run(warmupMs / STEPS_MIN);
-    steps.push({ perSecond, compilingShare: (compilingMs(pids) - compiledMs) / (performance.now() - startMs) });
-  };
-  const beganAtMs = performance.now();
-  while (!isWarm(steps) && steps.length < STEPS_MIN * (warmupFactor === 0 ? 1 : EXTENSION_MAX)) await step();
-  const verdict = warmupFactor > 0 && isWarm(steps) ? 'warm' : '**not warm**';
-  const total = steps.length * warmupFactor;
-  while (steps.length < total) await step();
-  const first = steps.find(({ perSecond }) => perSecond > 0)?.perSecond ?? 1;
-  const last = rateOf(steps.slice(-Math.floor(steps.length / 3)));
-  return `${verdict} after ${rounded((performance.now() - beganAtMs) / 1_000)} s, at ${rounded(last / first, 2)} × its first rate`;
+    const perSecond = await this.#side.run(this.#stepMs);
+    const tookMs = performance.now() - startMs;
+    this.#spentMs += tookMs;
+    this.steps.push({ perSecond, compilingShare: (compilingMs(pids) - compiledMs) / tookMs });
+    this.hasWarmed ||= isWarm(this.steps);
+  }
+
+  describe(): string {
+    const first = this.steps.find(({ perSecond }) => perSecond > 0)?.perSecond ?? 1;
+    const last = rateOf(this.steps.slice(-Math.floor(this.steps.length / 3)));
+    return `after ${rounded(this.#spentMs / 1_000)} s, at ${rounded(last / first, 2)} × its first rate`;
+  }
+}
+
+function isCompiling(steps: readonly Step[]): boolean {
+  return steps.length > 0 && median(steps.slice(-STEPS_MIN).map(({ compilingShare }) => compilingShare)) > COMPILING_SHARE_MAX;
 }
 
 function rateOf(steps: readonly Step[]): number {

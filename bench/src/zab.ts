@@ -29,8 +29,8 @@ export async function benchZab({ timeMs, rounds, peers }: ZabBenchOptions, repor
   const contestants = [toy, zab, ...(peers ? await findPeers() : [])];
   for (const bytes of [100, 1_000]) {
     for (const outstanding of [1, 256, 1_000]) {
-      for (const { name, measure } of contestants)
-        console.log(`${name}: ${await warmUp({ warmupMs: timeMs / 3 }, async (ms) => (await measure(bytes, outstanding, ms)) ?? 0)}`);
+      const sides = contestants.map((each) => ({ run: async (ms: number) => (await each.measure(bytes, outstanding, ms)) ?? 0 }));
+      for (const [at, text] of (await warmUp({ warmupMs: timeMs / 3 }, sides)).entries()) console.log(`${contestants[at]?.name}: ${text}`);
       const results = contestants.map(({ name }): Result => ({ name, rates: [], ratios: [] }));
       // Alternate, so that other load on the machine affects all contestants.
       for (let round = 0; round < rounds; round++) {

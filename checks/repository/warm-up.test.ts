@@ -5,7 +5,7 @@ import { isWarm, warmUp } from '../../bench/src/warm-up.ts';
 /** Warms a contestant whose rate rises for a number of steps. */
 async function warmed(rising: number, warmupFactor = 1): Promise<{ steps: number; text: string }> {
   let steps = 0;
-  const text = await warmUp({ warmupMs: 1, warmupFactor }, async () => Math.min(++steps, rising));
+  const [text = ''] = await warmUp({ warmupMs: 1, warmupFactor }, [{ run: async () => Math.min(++steps, rising) }]);
   return { steps, text };
 }
 
@@ -14,6 +14,13 @@ test.each([1, 12, 100])('a warm-up outlasts a rise of %i steps, and the factor d
   expect(steps).toBeGreaterThan(rising);
   expect(text).toMatch(new RegExp(`^warm after .* at ${rising} × its first rate`));
   expect((await warmed(rising, 2)).steps).toBe(2 * steps);
+});
+
+test('a warm side stays under load while another warms', async () => {
+  const order: string[] = [];
+  const side = (name: string, top: number) => ({ run: async () => Math.min(order.push(name), top) });
+  await warmUp({ warmupMs: 1 }, [side('a', 1), side('b', 100)]);
+  expect(order.join('')).toMatch(/^(ab){50,}$/);
 });
 
 test('a rate that keeps rising is reported', async () => {

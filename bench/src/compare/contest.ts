@@ -48,12 +48,12 @@ export class Contest<C extends Entrant = Contestant> {
     run: (contestant: C, timeMs: number) => Promise<{ readonly perSecond: number }>,
     pidsOf?: (contestant: C) => readonly number[],
   ): Promise<void> {
-    const texts = new Map<C, string>();
-    for (const contestant of contestants) {
-      const rate = async (ms: number): Promise<number> => (await run(contestant, ms)).perSecond;
-      texts.set(contestant, await warmUp(this.options, rate, pidsOf?.(contestant)).catch(blame(contestant)));
-    }
-    this.printTexts(`${title}: warm-up`, (contestant) => texts.get(contestant));
+    const sides = contestants.map((contestant) => ({
+      run: (ms: number) => run(contestant, ms).then(({ perSecond }) => perSecond, blame(contestant)),
+      pids: pidsOf?.(contestant),
+    }));
+    const texts = await warmUp(this.options, sides);
+    this.printTexts(`${title}: warm-up`, (contestant) => texts[contestants.indexOf(contestant)]);
   }
 
   /** Measures each contestant once per round. Every second round has the reverse order. */

@@ -32,8 +32,8 @@ async function compareFailover(contest: Contest, title: string, setup: Setup, si
   await withClusters(contestants, setup, async (clusterOf) => {
     const results = await contest.rounds(contestants, async (contestant) => {
       const cluster = clusterOf(contestant);
-      const rate = async (ms: number): Promise<number> => (await runRow(contestant, cluster, WARMING_LOAD, ms)).perSecond;
-      const warming = await warmUp(contest.options, rate, cluster.pids);
+      const run = async (ms: number): Promise<number> => (await runRow(contestant, cluster, WARMING_LOAD, ms)).perSecond;
+      const [warming] = await warmUp(contest.options, [{ run, pids: cluster.pids }]);
       await cluster.serving();
       const leader = cluster.members[0] as ServerProcess;
       const ms = await msUntilWrite(contestant.protocol, cluster.ports.slice(1), () => leader.signal(signal));

@@ -18,6 +18,7 @@ export async function writeApiReference({ folder, base }: { folder: string; base
     skipErrorChecking: true,
     readme: 'none',
     exclude: ['**/node_modules/**', '**/dist/**'],
+    excludeInternal: true,
     disableSources: true,
     githubPages: false,
     favicon: join(import.meta.dirname, 'theme/icon.svg'),

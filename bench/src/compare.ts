@@ -9,7 +9,7 @@
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
  *     weight            what a coordinator costs its process, beside an empty script
- *     --peer NAME       zookeeper, etcd, a release or a commit of Quorate, the path of another build
+ *     --peer NAME       zookeeper, etcd, a release or commit of Quorate, the path of another build
  *                       of our command, or twin: a second copy of this build, which shows the
  *                       noise. Default: zookeeper and twin
  *     --node 24         runs everything on this version of Node, fetched from the npm registry

@@ -33,3 +33,13 @@ test('no guide names a release', async () => {
 test('no guide says "txn"', async () => {
   expect(await linesWith(/\btxns?\b/i), 'write "transaction"').toEqual([]);
 });
+
+test('the messages that Troubleshooting quotes are in the source', async () => {
+  const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+  const source = (await run(root, 'git', 'ls-files', 'packages/*/src/*.ts')).trim().split('\n').map(read).join();
+  const symptoms = read('docs/troubleshooting.md').match(/^\|[^|]*/gm) ?? [];
+  // A message is put together at a colon, and around its values.
+  const parts = symptoms.flatMap((cell) => cell.match(/`[^`]+`/g) ?? []).flatMap((quote) => quote.split(/[`:…]|\d+(?: has)?|MiB|\w+Max/));
+  expect(parts.length).toBeGreaterThan(30);
+  expect(parts.filter((part) => !source.includes(part.trim()))).toEqual([]);
+});

@@ -51,7 +51,8 @@ function whyNoLeader({ readings, servers, isService }: Findings): Warning {
   return { text: `No quorum: it takes ${needed} of the ${voters.length} voters, and there is no reply from ${names}.`, advice: RESTART };
 }
 
-const START_MAJORITY = 'More than half of the voters must run and reach each other. Their logs say what they wait for.';
+const START_MAJORITY =
+  'More than half of the voters must run and reach each other. A new ensemble needs all. Their logs say what they wait for.';
 const RESTART =
   'If they run, repair the network. Otherwise start them with their directories: new instances do not help. ' +
   'If the directories are lost for good, run quorate recover.';

@@ -1,6 +1,6 @@
 /** The queues that are compared, each with its servers. */
 import { installPackages, isInstalled, peersFolder } from '../../peers.js';
-import { built, WORKING_TREE } from '../builds.js';
+import { built } from '../builds.js';
 import { type Launcher, type Setup, THREE_DURABLE } from '../cluster.js';
 import type { Entrant } from '../contest.js';
 import type { Contestant } from '../contestants.js';
@@ -68,6 +68,6 @@ export function fleetEntrants(contestants: readonly Contestant[], chosen: readon
   const builds = contestants.filter(({ build }) => build?.has(QUEUE_SOURCES));
   return [
     ...peers.map((peer) => entrant(peer, redis(...FLUSH_ALWAYS), 'bullmq', FOLDER)),
-    ...builds.map((each) => entrant(each, each, 'quorate', install(each.build === WORKING_TREE ? undefined : each.name).folder)),
+    ...builds.map((each) => entrant(each, each, 'quorate', install(each).folder)),
   ];
 }

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
-import { temporaryFolder, WORKING_TREE } from '../builds.js';
+import { temporaryFolder } from '../builds.js';
 import { Child } from '../child.js';
 import { Contest, type ContestOptions, type Entrant, type Results } from '../contest.js';
 import { emptyScript, type Installation, install, type Usage } from './installation.js';
@@ -39,11 +39,7 @@ interface Idle {
 export async function compareWeight(options: ContestOptions): Promise<Contest['rows']> {
   const empty: Program = { name: 'an empty script', isOurs: false, program: emptyScript() };
   const builds = options.contestants.filter(({ build }) => build?.has('packages/service'));
-  const services: Program[] = builds.map(({ name, isOurs, build }) => ({
-    name,
-    isOurs,
-    ...install(build === WORKING_TREE ? undefined : name),
-  }));
+  const services: Program[] = builds.map((each) => ({ name: each.name, isOurs: each.isOurs, ...install(each) }));
   const contest = new Contest({ ...options, contestants: [empty, ...services] });
   contest.printHead('what a coordinator costs its process');
   await compareTimes(contest, empty);

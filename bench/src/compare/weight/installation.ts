@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { lstatSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commitOf } from '../../../../checks/harness/release-table.ts';
-import { built, temporaryFolder } from '../builds.js';
+import { built, temporaryFolder, WORKING_TREE } from '../builds.js';
+import type { Contestant } from '../contestants.js';
 
 const ROOT = built('../..');
 
@@ -53,13 +54,13 @@ export function emptyScript(): string {
 }
 
 /** Builds and installs the package of a commit, or of the working tree. */
-export function install(commit?: string): Installation {
+export function install({ build, name }: Contestant): Installation {
   const folder = temporaryFolder();
   const run = (program: string, ...args: string[]): void => void execFileSync(program, args, { cwd: folder, stdio: 'pipe' });
   const tarball = join(folder, 'quorate.tgz');
-  if (commit === undefined) run(process.execPath, join(ROOT, 'scripts/tarball.mjs'), tarball);
+  if (build === WORKING_TREE) run(process.execPath, join(ROOT, 'scripts/tarball.mjs'), tarball);
   writeFileSync(join(folder, 'package.json'), '{}');
-  const source = commit === undefined ? tarball : `git+file://${ROOT}#${commitOf(commit)}`;
+  const source = build === WORKING_TREE ? tarball : `git+file://${ROOT}#${commitOf(name)}`;
   run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', source);
   const program = join(folder, 'service.mjs');
   writeFileSync(program, SERVICE + USAGE);

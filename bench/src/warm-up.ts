@@ -1,15 +1,17 @@
 /** Keeps contestants under load until their rates have stopped rising. */
-import { compilingMs } from './compare/processes.js';
 import { rounded } from './compare/table.js';
 import { median } from './report.js';
 
 /** The number of steps in the shortest warm-up. */
 const STEPS_MIN = 9;
 
+/** Fewer steps must be level from their start, because noise easily hides the end of a rise. */
+const STEPS_AFTER_RISE_MIN = 3 * STEPS_MIN;
+
 /** The longest warm-up, as a multiple of the shortest. */
 const EXTENSION_MAX = 30;
 
-/** A rate still rises if the last third of its steps exceeds the middle third by this factor. */
+/** A rate still rises if the last third of its steps exceeds an earlier third by this factor. */
 const RISE = 1.05;
 
 /** The share of a core above which JVMs still compile. Their rate can stall meanwhile. */
@@ -31,29 +33,32 @@ export interface Step {
 export interface Side {
   /** Runs the load that is to be measured for a time, and returns its rate. */
   run(timeMs: number): Promise<number>;
-  /** The servers, if they may be JVMs. */
-  readonly pids?: readonly number[] | undefined;
+  /** Returns the CPU time that Java's compilers have used in its servers. */
+  readonly compilingMs?: () => number;
 }
 
 export function isWarm(steps: readonly Step[]): boolean {
   if (steps.length < STEPS_MIN || isCompiling(steps)) return false;
   const third = Math.floor(steps.length / 3);
-  return rateOf(steps.slice(-third)) <= RISE * rateOf(steps.slice(-2 * third, -third));
+  const hasRisenSince = (earlier: readonly Step[]): boolean => rateOf(steps.slice(-third)) > RISE * rateOf(earlier);
+  if (steps.length < STEPS_AFTER_RISE_MIN && hasRisenSince(steps.slice(0, third))) return false;
+  return !hasRisenSince(steps.slice(-2 * third, -third));
 }
 
 /**
- * Warms the sides, and returns a description of each warm-up. They take turns until all are warm,
- * because V8 discards compiled code while it is idle. Only JVMs that still compile run ahead.
+ * Warms the sides, and returns a description of each warm-up. JVMs that compile begin alone. Then
+ * all take turns until the last is warm, because V8 discards compiled code while it is idle.
  */
 export async function warmUp({ warmupMs, warmupFactor = 1 }: WarmUpOptions, sides: readonly Side[]): Promise<string[]> {
   if (warmupMs === 0) return sides.map(() => '**cold**');
   const all = sides.map((side) => new Warming(side, warmupMs / STEPS_MIN));
   const turns: (readonly Warming[])[] = [];
+  let ahead = warmupFactor > 0 ? all : [];
   while (!all.every(({ hasWarmed }) => hasWarmed) && turns.length < STEPS_MIN * (warmupFactor === 0 ? 1 : EXTENSION_MAX)) {
-    const compiling = all.filter(({ steps }) => isCompiling(steps));
-    const turn = compiling.length > 0 && warmupFactor > 0 ? compiling : all;
+    const turn = ahead.length > 0 ? ahead : all;
     for (const warming of turn) await warming.step();
     turns.push(turn);
+    ahead = ahead.filter(({ steps }) => isCompiling(steps));
   }
   for (let pass = 1; pass < warmupFactor; pass++) for (const warming of turns.flat()) await warming.step();
   return all.map((warming) => `${warming.hasWarmed && warmupFactor > 0 ? 'warm' : '**not warm**'} ${warming.describe()}`);
@@ -72,12 +77,12 @@ class Warming {
   }
 
   async step(): Promise<void> {
-    const { pids = [] } = this.#side;
-    const [startMs, compiledMs] = [performance.now(), compilingMs(pids)];
+    const { compilingMs = () => 0 } = this.#side;
+    const [startMs, compiledMs] = [performance.now(), compilingMs()];
     const perSecond = await this.#side.run(this.#stepMs);
     const tookMs = performance.now() - startMs;
     this.#spentMs += tookMs;
-    this.steps.push({ perSecond, compilingShare: (compilingMs(pids) - compiledMs) / tookMs });
+    this.steps.push({ perSecond, compilingShare: (compilingMs() - compiledMs) / tookMs });
     this.hasWarmed ||= isWarm(this.steps);
   }
 
@@ -89,7 +94,7 @@ class Warming {
 }
 
 function isCompiling(steps: readonly Step[]): boolean {
-  return steps.length > 0 && median(steps.slice(-STEPS_MIN).map(({ compilingShare }) => compilingShare)) > COMPILING_SHARE_MAX;
+  return median(steps.slice(-STEPS_MIN).map(({ compilingShare }) => compilingShare)) > COMPILING_SHARE_MAX;
 }
 
 function rateOf(steps: readonly Step[]): number {

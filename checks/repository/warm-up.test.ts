@@ -23,6 +23,32 @@ test('a warm side stays under load while another warms', async () => {
   expect(order.join('')).toMatch(/^(ab){50,}$/);
 });
 
+test('a JVM begins alone, and leaves no side idle if it compiles again', async () => {
+  let [order, steps, compiledMs] = ['', 0, 0];
+  const java = {
+    compilingMs: () => compiledMs,
+    async run() {
+      order += 'j';
+      steps++;
+      if (steps < 20 || (steps > 30 && steps < 50)) compiledMs += 1e6;
+      return Math.min(steps, 40);
+    },
+  };
+  const node = {
+    async run() {
+      order += 'n';
+      return 1;
+    },
+  };
+  await warmUp({ warmupMs: 1 }, [java, node]);
+  expect(order).toMatch(/^jnj{19,}(jn){30,}$/);
+});
+
+test('a short pause in a rise does not end a warm-up', () => {
+  const steps = [1, 2, 3, 5, 5, 5, 5, 5, 5].map((perSecond) => ({ perSecond, compilingShare: 0 }));
+  expect(isWarm(steps)).toBe(false);
+});
+
 test('a rate that keeps rising is reported', async () => {
   expect((await warmed(Number.POSITIVE_INFINITY)).text).toContain('not warm');
 });

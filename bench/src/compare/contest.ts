@@ -5,6 +5,7 @@ import { type WarmUpOptions, warmUp } from '../warm-up.js';
 import { Cluster, type Setup } from './cluster.js';
 import type { Contestant } from './contestants.js';
 import { prepare } from './load.js';
+import { compilingMs } from './processes.js';
 import { rounded, tableHead, tableRow } from './table.js';
 
 /** The result of each round, for each contestant that took part. */
@@ -50,7 +51,7 @@ export class Contest<C extends Entrant = Contestant> {
   ): Promise<void> {
     const sides = contestants.map((contestant) => ({
       run: (ms: number) => run(contestant, ms).then(({ perSecond }) => perSecond, blame(contestant)),
-      pids: pidsOf?.(contestant),
+      compilingMs: () => compilingMs(pidsOf?.(contestant) ?? []),
     }));
     const texts = await warmUp(this.options, sides);
     this.printTexts(`${title}: warm-up`, (contestant) => texts[contestants.indexOf(contestant)]);

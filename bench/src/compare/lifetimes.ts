@@ -4,6 +4,7 @@ import { warmUp } from '../warm-up.js';
 import { Cluster, type Setup, THREE_DURABLE } from './cluster.js';
 import { type Contest, withClusters } from './contest.js';
 import { msUntilWrite } from './first-write.js';
+import { compilingMs } from './processes.js';
 import { type RateRow, runRow } from './rates.js';
 
 const FROZEN_TICK_MS = 200;
@@ -33,7 +34,7 @@ async function compareFailover(contest: Contest, title: string, setup: Setup, si
     const results = await contest.rounds(contestants, async (contestant) => {
       const cluster = clusterOf(contestant);
       const run = async (ms: number): Promise<number> => (await runRow(contestant, cluster, WARMING_LOAD, ms)).perSecond;
-      const [warming] = await warmUp(contest.options, [{ run, pids: cluster.pids }]);
+      const [warming] = await warmUp(contest.options, [{ run, compilingMs: () => compilingMs(cluster.pids) }]);
       await cluster.serving();
       const leader = cluster.members[0] as ServerProcess;
       const ms = await msUntilWrite(contestant.protocol, cluster.ports.slice(1), () => leader.signal(signal));

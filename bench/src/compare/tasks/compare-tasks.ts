@@ -6,8 +6,9 @@ import { fleetEntrants, type QueueName, queuesOf, type TaskEntrant, taskPeers } 
 import { CONCURRENCY, PRODUCERS } from './order.js';
 import { type Figures, Services } from './services.js';
 
-/** The number of tasks in a round of `batch`. */
+/** The number of tasks in a round of `batch`, and in a step of its warm-up. */
 const BATCH_TASKS = 10_000;
+const BATCH_WARMING_TASKS = 2_000;
 
 type Rows = (contest: Contest<TaskEntrant>, services: Services) => Promise<void>;
 
@@ -32,10 +33,13 @@ const SHARED_ROWS = {
   },
 
   async batch(contest, services) {
-    const results = await contest.rounds(contest.options.contestants, async (entrant) => ({
-      fill: await services.measure(entrant, { type: 'fill', count: BATCH_TASKS }),
+    const { contestants } = contest.options;
+    const measure = async (entrant: TaskEntrant, count: number) => ({
+      fill: await services.measure(entrant, { type: 'fill', count }),
       drain: await services.measure(entrant, { type: 'drain' }),
-    }));
+    });
+    await contest.warm('batches', contestants, async (entrant) => (await measure(entrant, BATCH_WARMING_TASKS)).fill);
+    const results = await contest.rounds(contestants, (entrant) => measure(entrant, BATCH_TASKS));
     contest.printRow(`${rounded(BATCH_TASKS)} tasks are added in batches`, '/s', results, ({ fill }) => fill.perSecond);
     contest.printRow('the same tasks run', '/s', results, ({ drain }) => drain.perSecond);
   },

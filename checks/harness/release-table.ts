@@ -14,6 +14,11 @@ export interface Release {
 /** Every release, the newest first, as in the changelog. */
 export const RELEASES: readonly [Release, ...Release[]] = [
   {
+    version: '0.6.0',
+    commit: 'b33fc00fd349fdd09c65bde85791e7c398f34d86',
+    data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],
+  },
+  {
     version: '0.5.0',
     commit: '33222663574f326319eb6b8aad5576806615e188',
     data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],

@@ -1,0 +1,1 @@
+export type { Zxid } from '@quorate/zab';

@@ -1,8 +1,9 @@
 /** Reads many znodes through the window of their connection. */
 import { unless } from '@quorate/client/internal';
 import type { Stat } from '@quorate/protocol';
+import { TURN_READS } from '../core/window-size.js';
 import type { Access } from './requests.js';
-import { carry, TURN_READS } from './window.js';
+import { carry } from './window.js';
 
 /** The size of a request and its reply, besides the path and the data. */
 const REQUEST_BYTES = 128;

@@ -6,11 +6,8 @@
  * not wait for its reads, so a replica that lags can still say so.
  */
 import type { Client } from '@quorate/client';
-import { resizedWindow, WINDOW_BYTES_MIN } from '../core/window-size.js';
+import { readsInTurn, resizedWindow, TURN_READS, WINDOW_BYTES_MIN } from '../core/window-size.js';
 import type { Access } from './requests.js';
-
-/** The number of reads after which the event loop gets a turn. */
-export const TURN_READS = 64;
 
 /** Requests that are sent together. */
 export interface Load<Result> {
@@ -55,8 +52,8 @@ class Window {
   #bytesMax = WINDOW_BYTES_MIN;
   #unansweredBytes = 0;
   #carriedBytes = 0;
-  /** The number of reads since the window has last waited for a turn. */
-  #reads = 0;
+  /** The number of reads after which the window waits for the next turn of the event loop. */
+  #readsLeft = TURN_READS;
   /** Sorted by `share`. Each machine limits its own loads. */
   readonly #waiting: Waiting[] = [];
   /** The `share` of the load that has left the queue last, and of each machine's newest ones. */
@@ -69,7 +66,7 @@ class Window {
   }
 
   hasRoom(bytes: number): boolean {
-    return this.#waiting.length === 0 && this.#reads < TURN_READS && this.#unansweredBytes + bytes <= this.#bytesMax;
+    return this.#waiting.length === 0 && this.#readsLeft > 0 && this.#unansweredBytes + bytes <= this.#bytesMax;
   }
 
   carry<Result>(sender: Sender, load: Load<Result>): Promise<Result> {
@@ -92,8 +89,8 @@ class Window {
     const carriedBefore = this.#carriedBytes;
     const reply = load.send();
     this.#unansweredBytes += load.bytes;
-    this.#reads += load.reads ?? 0;
-    if (this.#reads >= TURN_READS) clock.defer(this.#onTurn);
+    this.#readsLeft -= load.reads ?? 0;
+    if (this.#readsLeft <= 0) this.#awaitTurn();
     try {
       const result = await reply;
       this.#carriedBytes += load.carried?.(result) ?? load.bytes;
@@ -106,13 +103,17 @@ class Window {
     }
   }
 
-  readonly #onTurn = (): void => {
-    this.#reads = 0;
-    this.#startWaiting();
-  };
+  #awaitTurn(): void {
+    const { clock } = this.#client;
+    const sinceMs = clock.now();
+    clock.defer(() => {
+      this.#readsLeft = readsInTurn(clock.now() - sinceMs);
+      this.#startWaiting();
+    });
+  }
 
   #startWaiting(): void {
-    for (let next = this.#waiting[0]; next !== undefined && this.#reads < TURN_READS; next = this.#waiting[0]) {
+    for (let next = this.#waiting[0]; next !== undefined && this.#readsLeft > 0; next = this.#waiting[0]) {
       if (this.#unansweredBytes > 0 && this.#unansweredBytes + next.bytes > this.#bytesMax) return;
       this.#waiting.shift();
       this.#share = next.share;

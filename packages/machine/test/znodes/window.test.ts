@@ -1,7 +1,7 @@
 /** The size of a connection's window, and the order in which loads pass it. */
-import { expect, test } from 'vitest';
-import { resizedWindow } from '../../src/core/window-size.js';
-import { carry, TURN_READS } from '../../src/znodes/window.js';
+import { expect, test, vi } from 'vitest';
+import { resizedWindow, TURN_READS } from '../../src/core/window-size.js';
+import { carry } from '../../src/znodes/window.js';
 import { atSite } from '../support/znode-site.js';
 
 const MIB = 1024 * 1024;
@@ -34,3 +34,20 @@ test('the event loop gets a turn between loads of many reads', () =>
     const loads = [1, 2, 3].map(() => carry(access, { bytes: 1, reads: TURN_READS, send: async () => sent++ }));
     expect([sent, await Promise.all(loads)]).toEqual([1, [0, 1, 2]]);
   }));
+
+test.each([
+  [0, 1],
+  [40, 10],
+  [160, 40],
+])('after the rest of the process has taken %d ms, a turn sends %d loads of reads', (busyMs, expected) =>
+  atSite(async ({ access }) => {
+    const { clock } = access.client;
+    let sent = 0;
+    const loads = Array.from({ length: 100 }, () => carry(access, { bytes: 1, reads: TURN_READS, send: async () => sent++ }));
+    const now = vi.spyOn(clock, 'now').mockReturnValue(clock.now() + busyMs);
+    const sentInTwoTurns = await new Promise((resolve) => clock.defer(() => resolve(sent)));
+    now.mockRestore();
+    await Promise.all(loads);
+    expect(sentInTwoTurns).toBe(1 + expected);
+  }),
+);

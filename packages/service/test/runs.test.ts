@@ -75,7 +75,12 @@ interface Scene {
 async function endOf(work: (scene: Scene) => unknown): Promise<AttemptResult & { readonly atMs: number }> {
   const clock = new VirtualClock();
   const lease = new AbortController();
-  const attempt = new Attempt({ clock, task: new Tasks().begin({ leaseSignal: lease.signal }), timeoutMs: 1_000 });
+  const attempt = new Attempt({
+    clock,
+    task: new Tasks().begin({ leaseSignal: lease.signal }),
+    timeoutMs: 1_000,
+    repeatsLateReturn: false,
+  });
   const sleep: Scene['sleep'] = (ms, signal) =>
     new Promise((resolve) => {
       clock.setTimer(ms, resolve);

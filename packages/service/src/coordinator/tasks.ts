@@ -1,5 +1,5 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
-import { type Client, checkedController, onAbort } from '@quorate/client/internal';
+import { type Client, checkedController, isStall, onAbort } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes/internal';
@@ -12,13 +12,19 @@ interface Abort {
   readonly reason: unknown;
 }
 
+/** An abort of which the application may know. */
+interface Notice extends Abort {
+  /** True if it is a stall, and has reached only listeners. A finished call may have left those. */
+  readonly isUncertain: boolean;
+}
+
 /** The time from a grant until everything is given back. */
 export class Task {
   /** The controller of the signal. It is costly, and many tasks never ask for it. */
   #controller: AbortController | undefined;
   #watchedSignal: AbortSignal | undefined;
   #aborted: Abort | undefined;
-  #noticed: Abort | undefined;
+  #noticed: Notice | undefined;
   #isLeftBehind = false;
   #follower: ((reason: unknown) => void) | undefined;
   readonly #lease: AbortSignal;
@@ -66,21 +72,25 @@ export class Task {
   /** The same for the application alone. Its uses decide `noticed`. */
   get watchedSignal(): AbortSignal {
     if (this.#watchedSignal === undefined) {
+      // The platform and the listeners read the signal while it aborts.
+      let isAborting = false;
       const controller = checkedController(
         () => this.check(),
-        () => this.#notice(),
+        () => isAborting || this.#notice(false),
       );
       this.#watchedSignal = controller.signal;
       this.follow((reason) => {
-        if (mayHaveListeners(controller.signal)) this.#notice();
+        if (mayHaveListeners(controller.signal)) this.#notice(isStall(reason));
+        isAborting = true;
         controller.abort(reason);
+        isAborting = false;
       });
     }
     return this.#watchedSignal;
   }
 
-  /** The first abort of which the application may know: of this task, or of a hold within it. */
-  get noticed(): Abort | undefined {
+  /** The first certain notice of this task or of a hold within it, or else an uncertain one. */
+  get noticed(): Notice | undefined {
     return this.#noticed;
   }
 
@@ -105,10 +115,11 @@ export class Task {
     this.#onEnd();
   }
 
-  #notice(): void {
-    if (this.#aborted?.reason === RELEASED) return;
-    this.#noticed ??= this.#aborted;
-    if (this.#parent !== undefined) this.#parent.#noticed ??= this.#aborted;
+  #notice(isUncertain: boolean): void {
+    const { reason } = this.#aborted as Abort;
+    if (reason === RELEASED) return;
+    for (const task of [this, this.#parent])
+      if (task !== undefined && task.#noticed?.isUncertain !== false) task.#noticed = { reason, isUncertain };
   }
 }
 

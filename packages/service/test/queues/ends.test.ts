@@ -3,7 +3,7 @@ import type { Clock } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { type Coordinator, type FailedTask, NonRetriableError, PostponeError, type TaskRun } from '../../src/index.js';
-import { NOTHING, openQueue } from '../support/queues.js';
+import { NOTHING, openQueue, startBlockable } from '../support/queues.js';
 import { joinByWire } from '../support/wire.js';
 import { World } from '../support/world.js';
 
@@ -15,18 +15,6 @@ async function startBusy(world: World, started: string[] = []) {
   instance.queue.work(({ id }) => started.push(id) && hang(), { concurrency: 5, attempts: 1 });
   await world.pass(10);
   return instance;
-}
-
-/** Starts an instance that can block for longer than its lease, and keeps its session. */
-async function startBlockable(world: World) {
-  let blockedMs = 0;
-  const clock: Clock = {
-    now: () => world.clock.now() + blockedMs,
-    wallNow: () => world.nowMs,
-    setTimer: (delayMs, task) => world.clock.setTimer(delayMs, task),
-    defer: (task) => world.clock.defer(task),
-  };
-  return { ...(await openQueue(world, {}, { client: { clock } })), block: () => (blockedMs += 3_200) };
 }
 
 test.each([

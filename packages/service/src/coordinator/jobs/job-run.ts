@@ -7,6 +7,7 @@ import { quoted } from '../names.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { type Cost, endOf, type StopCause } from '../runs/ends.js';
 import { failureOf, textOf } from '../runs/failure.js';
+import { LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
 import { inTurn } from '../turns.js';
@@ -34,11 +35,14 @@ const OUTCOMES: Readonly<Record<Cost, RunRecord['outcome']>> = {
   postponement: 'failed',
   interruption: 'interrupted',
   death: 'interrupted',
+  repeat: 'interrupted',
 };
 
 interface RunOptions {
   readonly name: string;
   readonly record: RunRecord;
+  /** The run or attempt before this one. */
+  readonly previous: RunRecord | undefined;
   /** The next scheduled time. */
   readonly nextMs: number | undefined;
   readonly fencingToken: number;
@@ -59,8 +63,9 @@ export class Run {
   constructor(context: Context, options: RunOptions) {
     this.#context = context;
     this.#options = options;
-    const { task, retries, guard } = options;
-    this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, onSignal: guard });
+    const { record, previous, task, retries, guard } = options;
+    const repeatsLateReturn = record.attempt > 1 && previous?.cause === LATE_RETURN;
+    this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, repeatsLateReturn, onSignal: guard });
   }
 
   /** The run as it stands. */
@@ -101,7 +106,7 @@ export class Run {
     await inTurn(sessions.clock, () => this.#recordResult(result));
   }
 
-  #recordResult({ cost, thrown, reason, repeatsReason }: AttemptResult): void {
+  #recordResult({ cost, thrown, reason, repeatsReason, isLateSuccess }: AttemptResult): void {
     const { record, task } = this.#options;
     const outcome = OUTCOMES[cost];
     const isPostponed = cost === 'postponement' || undefined;
@@ -112,7 +117,11 @@ export class Run {
     const fact = isPostponed ? 'is postponed' : 'has failed';
     if (retryAtMs !== undefined) this.#log('warn', `${fact}, and is tried again in ${retryAtMs - endedAtMs} ms`, { err: thrown?.err });
     else if (thrown !== undefined && !(outcome === 'interrupted' && repeatsReason)) this.#log('error', fact, { err: thrown.err });
-    if (outcome === 'interrupted') {
+    if (isLateSuccess) this.#log('warn', LATE_SUCCESS);
+    if (cost === 'repeat') {
+      this.#log('warn', `was interrupted: ${LATE_RETURN}`, { reason: LATE_RETURN });
+      cause = LATE_RETURN;
+    } else if (outcome === 'interrupted') {
       this.#log('warn', 'was interrupted', { reason: textOf(reason) });
       cause ??= failureOf(reason).error;
     }

@@ -2,6 +2,7 @@
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { textOf } from '../runs/failure.js';
+import { LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
 import { USED_IDS_MAX } from './machine/ids.js';
 import { NOTICE_DEATHS_MAX } from './machine/notices.js';
 import type { Casualty } from './machine/runs.js';
@@ -63,6 +64,19 @@ export class QueueLog {
   interrupted(run: LoggedRun, reason: string, err: unknown): void {
     this.#context.metrics?.countFailure(this.#queue, 'interrupted');
     this.#ofTask('warn', run, 'was interrupted, and will run again', err === undefined ? { reason } : { reason, err });
+  }
+
+  returnedLate(run: LoggedRun): void {
+    this.#context.metrics?.countFailure(this.#queue, 'interrupted');
+    this.#ofTask('warn', run, `was interrupted, and will run again: ${LATE_RETURN}`, { reason: LATE_RETURN });
+  }
+
+  succeededLate(run: LoggedRun): void {
+    this.#ofTask('warn', run, LATE_SUCCESS, {});
+  }
+
+  handlerReturnedLate(run: LoggedRun): void {
+    this.#ofTask('warn', run, `has failed, and its onFailed may have stopped early: ${LATE_RETURN}`, {});
   }
 
   workerDied(left: LeftWorker | undefined): void {

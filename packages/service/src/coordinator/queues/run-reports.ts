@@ -1,12 +1,17 @@
 /** Tells the machine and the log how a worker's runs have gone, in the version that is in force. */
 import type { AttemptResult } from '../runs/attempt.js';
 import { failureOf, restorableFailureOf, textOf } from '../runs/failure.js';
+import { LATE_RETURN } from '../runs/late-return.js';
 import { pauseAfter, postponedBy } from '../runs/retries.js';
 import type { StoredResult } from './machine/state.js';
 import { storedResultOf } from './results.js';
 import { TurnBatch } from './turn-batch.js';
 import { isVersion2, successesOf } from './view.js';
 import type { AssignedRun, SessionParts } from './worker-session.js';
+
+/** The pause before a repeat. It doubles, because the task may block its process in every run. */
+const REPEAT_PAUSE_MS = 1_000;
+const REPEAT_PAUSE_MS_MAX = 60_000;
 
 /** A run, and what its task has returned. */
 type Success = readonly [token: number, value: unknown];
@@ -55,9 +60,11 @@ export class RunReports {
 
   ended(run: AssignedRun, result: AttemptResult): void {
     const { member, queue } = this.#parts;
-    const { cost, value, thrown, reason, repeatsReason } = result;
+    const { cost, value, thrown, reason, repeatsReason, isLateSuccess } = result;
+    if (isLateSuccess) queue.log.succeededLate(run);
     if (cost === 'nothing') return run.isAwaited ? this.#sendResult([run.token, value]) : this.#succeeded.add([run.token, value]);
     if (cost === 'attempt' || cost === 'postponement') return this.#sendFailure(run, thrown?.err);
+    if (cost === 'repeat') return this.#sendRepeat(run);
     const err = repeatsReason ? undefined : thrown?.err;
     if (run.withdrawn === undefined) queue.log.interrupted(run, textOf(reason), err);
     else if (err !== undefined) queue.log.withdrawn(run, err);
@@ -100,6 +107,15 @@ export class RunReports {
     else log.notYet('PostponeError', 'it delays only its own task, and counts as an attempt that is never the last');
     const report = { member: this.#name, tokens: [run.token], failure: restorableFailureOf(err), pauseMs, postpones };
     void member.send('fail', report).then((dropped) => log.dropped(dropped ?? 0));
+  }
+
+  /** Postpones a task, which uses up no attempt and stores the reason for its next run. */
+  #sendRepeat(run: AssignedRun): void {
+    const { member, queue } = this.#parts;
+    const pauseMs = Math.min(REPEAT_PAUSE_MS * 2 ** (run.repeatsLateReturn ? run.postponements : 0), REPEAT_PAUSE_MS_MAX);
+    const report = { member: this.#name, tokens: [run.token], failure: { error: LATE_RETURN }, pauseMs, postpones: 'task' as const };
+    if (run.withdrawn === undefined) queue.log.returnedLate(run);
+    void member.send('fail', report);
   }
 
   /** Sends the runs with one end together, so that their tasks keep their order. */

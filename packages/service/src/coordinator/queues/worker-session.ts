@@ -7,6 +7,7 @@ import { existing } from '../members/chain.js';
 import { quoted } from '../names.js';
 import type { Attempt, AttemptResult } from '../runs/attempt.js';
 import type { StopCause } from '../runs/ends.js';
+import { LATE_RETURN } from '../runs/late-return.js';
 import type { RetryRules } from '../runs/retries.js';
 import { startInTurn } from '../turns.js';
 import { FailureNotifier } from './failure-notifier.js';
@@ -40,6 +41,9 @@ export interface AssignedRun {
   readonly attempt: number;
   readonly rules: RetryRules;
   readonly hasPermit: boolean;
+  readonly repeatsLateReturn: boolean;
+  /** The number of its task's postponements and repeats so far. */
+  readonly postponements: number;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;
   withdrawn: TaskExtras['withdrawn'];
@@ -135,7 +139,7 @@ export class WorkerSession {
 
   #receive(token: number, { hasPermit, isUnannounced, isAlone }: StoredRun, task: StoredTask): AssignedRun {
     const { config, live } = this.#parts;
-    const { key, trace, attempt = 1, attempts = config.rules.attempts, backoff } = task.extras ?? {};
+    const { key, trace, attempt = 1, attempts = config.rules.attempts, backoff, failure, postponements = 0 } = task.extras ?? {};
     const run: AssignedRun = {
       token,
       id: idOf(task),
@@ -145,6 +149,8 @@ export class WorkerSession {
       attempt,
       rules: backoff === undefined && attempts === config.rules.attempts ? config.rules : { ...config.rules, ...backoff, attempts },
       hasPermit,
+      repeatsLateReturn: failure?.error === LATE_RETURN,
+      postponements,
       stage: 'assigned',
       withdrawn: undefined,
       isAwaited: false,
@@ -195,6 +201,7 @@ export class WorkerSession {
     if (run.stage !== 'assigned') return;
     run.stage = 'running';
     live.perform(
+      run,
       (own, limited) => context.telemetry.observe('task', queue.name, () => limited(() => this.#checkAndCall(run, own)), run),
       (result) => this.#end(run, result),
     );

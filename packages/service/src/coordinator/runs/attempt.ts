@@ -20,12 +20,16 @@ export interface AttemptResult extends RunEnd {
   readonly reason: unknown;
   /** True if what it has thrown only repeats such a reason. */
   readonly repeatsReason: boolean;
+  /** True if it has succeeded although a stall has reached the listeners of a signal. */
+  readonly isLateSuccess: boolean;
 }
 
 interface AttemptOptions {
   readonly clock: Clock;
   readonly task: Task;
   readonly timeoutMs?: number | undefined;
+  /** True if this run repeats one that has returned late (late-return.ts). */
+  readonly repeatsLateReturn: boolean;
   /** Called if the task asks for its signal before that has aborted. */
   onSignal?(): void;
 }
@@ -126,16 +130,17 @@ export class Attempt {
   }
 
   #resultOf({ value, thrown }: Pick<AttemptResult, 'value' | 'thrown'>): AttemptResult {
-    const { task } = this.#options;
+    const { task, repeatsLateReturn } = this.#options;
+    const isLateSuccess = thrown === undefined && repeatsLateReturn && task.noticed?.isUncertain === true;
     // A task that has returned is done, unless it may have returned early because of an abort.
-    const noticed = thrown === undefined ? task.noticed : undefined;
+    const noticed = thrown === undefined && !isLateSuccess ? task.noticed : undefined;
     const signal = task.wasAborted && (thrown !== undefined || noticed !== undefined) ? task.signal : undefined;
     const cause = signal === undefined ? noticed && abortOfHold(noticed.reason) : abortOf(signal.reason);
     const abort = this.#timeout === undefined ? cause : 'timeout';
     const exit = thrown === undefined ? 'returned' : this.#exitOf(thrown.err);
     const repeatsReason = exit === 'echoed' || (signal !== undefined && thrown !== undefined && isCausedBy(signal, thrown.err));
     const { end, cost } = endOf({ exit, abort, stop: this.stopCause });
-    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason };
+    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason, isLateSuccess };
   }
 
   #exitOf(err: unknown): RunFacts['exit'] {

@@ -1,0 +1,130 @@
+/** Work that returns after it has blocked its process for longer than the lease. */
+import { describe, expect, test } from 'vitest';
+import { type Coordinator, NonRetriableError } from '../../src/index.js';
+import { NOTHING, startBlockable } from '../support/queues.js';
+import { World } from '../support/world.js';
+
+interface Signalled {
+  readonly signal: AbortSignal;
+}
+type Work = (given: Signalled) => Promise<unknown>;
+
+const SIGNALS: [string, (coordinator: Coordinator, work: Work) => Work][] = [
+  ['its own signal', (_, work) => work],
+  ['the signal of a lock', (coordinator, work) => () => coordinator.locks.request('l', work)],
+  ['the signal of a permit', (coordinator, work) => () => coordinator.limiter('p', { atOnce: 1 }).run(work)],
+];
+
+/** Leaves a listener that reads the reason, as a completed `fetch` does. */
+const leaveListener = (signal: AbortSignal): void => signal.addEventListener('abort', () => signal.reason);
+
+const LEFTOVERS: [string, (signal: AbortSignal) => unknown][] = [
+  ['a listener', leaveListener],
+  ['a derived signal', (signal) => AbortSignal.any([signal])],
+];
+
+/** Returns an instance, and work that blocks it in each run. */
+async function setUp(leave: (signal: AbortSignal) => unknown = leaveListener) {
+  const world = await World.start();
+  const instance = await startBlockable(world);
+  const leftovers: unknown[] = [];
+  const compute: Work = async ({ signal }) => {
+    leftovers.push(leave(signal));
+    instance.block();
+    await world.sleep(500);
+    return 'report';
+  };
+  return { world, ...instance, coordinator: instance.member.coordinator, compute, runs: () => leftovers.length };
+}
+
+describe.each(SIGNALS)('with %s', (_, within) => {
+  describe.each(LEFTOVERS)('%s costs one repeat', (_, leave) => {
+    test('of a task', async () => {
+      const { world, queue, coordinator, compute, runs } = await setUp(leave);
+      queue.work(within(coordinator, compute), { attempts: 1 });
+      expect(await world.settled(queue.run('a'))).toBe('report');
+      expect(runs()).toBe(2);
+    });
+
+    test('of a job with rerun', async () => {
+      const { world, coordinator, compute, runs } = await setUp(leave);
+      const job = coordinator.job('j', new Date(world.nowMs + 500), { rerun: true }, within(coordinator, compute));
+      await world.pass(20_000);
+      expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'succeeded' });
+      expect(runs()).toBe(2);
+    });
+
+    test('of onFailed', async () => {
+      const { world, queue, coordinator, compute, runs } = await setUp(leave);
+      queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed: within(coordinator, compute) });
+      await world.settled(queue.add('a'));
+      await world.pass(20_000);
+      expect(runs()).toBe(2);
+    });
+  });
+
+  test('a task that reads the abort runs again after growing pauses, and never fails', async () => {
+    const { world, queue, coordinator, compute, runs } = await setUp();
+    const work: Work = async (given) => (runs() < 6 ? compute(given).then(() => given.signal.aborted) : 'whole');
+    queue.work(within(coordinator, work), { attempts: 1 });
+    const result = queue.run('a');
+    await world.pass(30_000);
+    expect(runs()).toBe(5);
+    await world.pass(60_000);
+    expect(await world.settled(result)).toBe('whole');
+  });
+});
+
+test('the repeat may run in another instance', async () => {
+  const { world, queue, compute } = await setUp();
+  const worker = queue.work(compute);
+  const result = queue.run('a');
+  await world.pass(1_000);
+  await world.settled(worker.stop());
+  const other = await startBlockable(world);
+  let runs = 0;
+  other.queue.work(({ signal }) => {
+    leaveListener(signal);
+    other.block();
+    return world.sleep(500).then(() => ++runs);
+  });
+  expect(await world.settled(result)).toBe(1);
+});
+
+test.each([[['outage', 'block']], [['block', 'outage', 'outage']]])(
+  'a listener that stops its task at %j gets each run repeated',
+  async (causes) => {
+    const { world, queue, block } = await setUp();
+    let runs = 0;
+    queue.work(({ signal }) => (runs++ < causes.length ? world.sleep(Infinity, signal) : undefined));
+    await world.settled(queue.add('a'));
+    for (const cause of causes) {
+      await world.pass(3_000);
+      if (cause === 'block') block();
+      else world.ensemble.crash(1);
+      await world.pass(3_500);
+      if (cause === 'outage') world.ensemble.restart(1);
+    }
+    await world.pass(10_000);
+    expect(runs).toBe(causes.length + 1);
+    expect(await world.settled(queue.counts())).toEqual(NOTHING);
+  },
+);
+
+test('a job without rerun is interrupted each time, and not repeated', async () => {
+  const { world, coordinator, compute, runs } = await setUp();
+  const job = coordinator.job('j', '*/10 * * * * *', compute);
+  while (runs() < 2) await world.pass(1_000);
+  await world.pass(3_000);
+  expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'interrupted', attempt: 1 });
+});
+
+test('the log names the stall and its cure for both runs', async () => {
+  const { world, queue, member, compute } = await setUp();
+  queue.work(compute);
+  await world.settled(queue.run('a'));
+  expect(member.log.filter((line) => /was blocked.*Raise sessionTimeoutMs/.test(line))).toEqual([
+    expect.stringContaining('will run again'),
+    expect.stringContaining('is not repeated again'),
+  ]);
+});

@@ -92,7 +92,7 @@ export class FakeConnection implements Connection {
 
   send(message: ClientMessage): void {
     this.sent.push(message);
-    if (message.kind === 'request' && message.xid > 0) this.requests.push(message);
+    if (message.kind === 'request' && (message.xid > 0 || message.request.type === OpCode.sync)) this.requests.push(message);
     this.#log(`send ${describe(message)}`);
   }
 
@@ -163,6 +163,7 @@ function describe(message: ClientMessage): string {
         if (request.type === OpCode.setWatches) return line;
         return `${line} persistent=${request.persistentWatches} recursive=${request.persistentRecursiveWatches}`;
       }
+      if (request.type === OpCode.sync) return `${xid} sync ${request.path}`;
       if (request.type === OpCode.addWatch) return `${xid} addWatch ${request.path} mode=${request.mode}`;
       if (request.type === OpCode.removeWatches) return `${xid} removeWatches ${request.path} type=${request.watcherType}`;
       const name = xidNames[xid] ?? `${xid} ${opCodeName(request.type)}`;

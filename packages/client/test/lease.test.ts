@@ -79,15 +79,15 @@ describe('the lease', () => {
   test('is renewed by syncs of its own, from when they were sent', () => {
     const { clock, ensemble, client } = connected();
     const signal = client.leaseSignal;
-    expect(ensemble.take()).toEqual(['0 send 1 sync /']);
+    expect(ensemble.take()).toEqual(['0 send -2 sync /']);
     clock.advance(600);
     ensemble.last.reply(1);
     clock.advance(400);
-    expect(ensemble.take()).toEqual(['1000 send 2 sync /']);
+    expect(ensemble.take()).toEqual(['1000 send -2 sync /']);
     clock.advance(500);
     ensemble.last.reply(2);
     clock.advance(500);
-    expect(ensemble.take()).toEqual(['2000 send 3 sync /']);
+    expect(ensemble.take()).toEqual(['2000 send -2 sync /']);
     const aborted = abortOf(clock, signal);
     clock.advance(999);
     expect(aborted()).toBeUndefined();
@@ -104,7 +104,8 @@ describe('the lease', () => {
     ensemble.last.reply(1, undefined, ErrorCode.NO_NODE);
     clock.advance(1100);
     for (let at = 1200; at < 2000; at += 100) {
-      ensemble.last.replyTo(Xid.ping, 0);
+      if (ensemble.take().some((line) => line.includes('ping'))) ensemble.last.replyTo(Xid.ping, 0);
+      ensemble.last.event('nodeCreated', '/b', 1);
       clock.advance(100);
     }
     expect([aborted(), client.state]).toEqual(['2000 CONNECTION_LOSS', 'CONNECTED']);
@@ -192,7 +193,7 @@ describe('the lease', () => {
     void client.close();
     expect([aborted(), client.state]).toEqual(['0 SESSION_EXPIRED', 'CONNECTED']);
     expect(client.leaseSignal.aborted).toBe(true);
-    expect(ensemble.take()).toEqual(['0 send 1 sync /', '0 send 2 closeSession']);
+    expect(ensemble.take()).toEqual(['0 send -2 sync /', '0 send 1 closeSession']);
   });
 
   test('ends with the session, relied on or not', () => {
@@ -271,6 +272,38 @@ describe('a lease that guards something', () => {
     ensemble.handshake();
     clock.advance(1000);
     expect([aborted(), client.state]).toEqual([undefined, 'CONNECTED']);
+  });
+
+  test('lets later calls overtake its renewal, which they do not replace', async () => {
+    const { clock, ensemble, client } = connected();
+    abortOf(clock, client.leaseSignal);
+    clock.advance(900);
+    const read = client.exists('/a');
+    clock.advance(700);
+    ensemble.last.replyTo(1, 1, undefined, ErrorCode.NO_NODE);
+    expect(await read).toBeUndefined();
+    clock.advance(100);
+    expect(client.disconnectReason?.message).toMatch('the lease of the session is about to end');
+  });
+
+  test('is renewed by a sync that was overtaken', () => {
+    const { clock, ensemble, client } = connected();
+    clock.advance(500);
+    const signal = client.leaseSignal;
+    void client.exists('/a');
+    ensemble.last.replyTo(1, 1, undefined, ErrorCode.NO_NODE);
+    ensemble.last.replyTo(Xid.ping, 1);
+    clock.advance(1999);
+    expect(signal.aborted).toBe(false);
+  });
+
+  test('does not take the answer to an earlier ping for its renewal', () => {
+    const { clock, ensemble, client } = connected();
+    clock.advance(1000);
+    const signal = client.leaseSignal;
+    ensemble.last.replyTo(Xid.ping, 1);
+    clock.advance(1000);
+    expect(signal.aborted).toBe(true);
   });
 
   test('leaves the client at its only server', () => {

@@ -115,6 +115,11 @@ export class Lease {
     if (!this.#isReliedOn && this.#markXid === 0 && this.#connected) this.mark(xid, now);
   }
 
+  /** True while a request with the xid of a ping has no answer. */
+  get awaitsPing(): boolean {
+    return this.#pingsUnanswered > 0;
+  }
+
   /**
    * Sends a sync on an idle connection if one may be sent. Returns true if it did so: the caller
    * then leaves out its ping.

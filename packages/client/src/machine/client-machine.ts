@@ -6,6 +6,7 @@
  * Everything that it learns comes through a `Connector`, a `Clock` and a `Random`. So a run with
  * virtual twins of these is the same every time. Invariants:
  * - Requests are sent in the order in which they were submitted, and answered in the same order.
+ *   Only the renewal of the lease may be overtaken.
  * - When a connection ends, each call that was sent and not answered fails with CONNECTION_LOSS,
  *   once. The machine does not send it again.
  * - A call that was not sent yet waits for the next connection.
@@ -51,6 +52,8 @@ import { Heartbeat } from './heartbeat.js';
 import { ServerLink } from './server-link.js';
 import { SessionMoves } from './session-moves.js';
 
+const SYNC = { type: OpCode.sync, path: '/' } as const;
+
 export class ClientMachine {
   readonly #clock: Clock;
   readonly #heartbeatClock: Clock;
@@ -75,6 +78,10 @@ export class ClientMachine {
   readonly #waiting = new CallQueue();
   /** The calls that were sent and not answered yet, in the order of sending. */
   #sent = new CallQueue();
+  /** The newest sync that renews the lease. */
+  #renewal: Call | undefined;
+  /** True if that sync has no answer, although a later call has one. */
+  #isRenewalOvertaken = false;
   /** The callbacks of `close`; undefined until it is called. */
   #closing: (() => void)[] | undefined;
 
@@ -374,8 +381,8 @@ export class ClientMachine {
 
   // Sending and receiving
 
-  #send(call: Call): void {
-    call.xid = this.#link.nextXid();
+  #send(call: Call, xid = this.#link.nextXid()): void {
+    call.xid = xid;
     this.#sent.push(call);
     this.#watches.onSent(call);
     this.#moves.seeker?.onSent();
@@ -395,21 +402,28 @@ export class ClientMachine {
 
   #onIdle(now: number): void {
     if (this.#lease.idle()) return;
+    // The answer to a ping could be taken for that to the renewal.
+    if (this.#renewal?.queue === this.#sent) return this.#send(new OwnCall(SYNC));
     this.#lease.sent(Xid.ping, now);
     this.#link.send(Xid.ping, { type: OpCode.ping });
   }
 
-  /** Sends the sync that renews the lease. The leader takes part in its answer. */
+  /**
+   * Sends the sync that renews the lease. The leader takes part in its answer. With the xid of a
+   * ping, it holds up no later call at a server of Quorate.
+   */
   #askLeader(): void {
     const now = this.#heartbeatClock.now();
-    const sync = new OwnCall({ type: OpCode.sync, path: '/' });
-    this.#send(sync);
-    this.#lease.mark(sync.xid, now);
+    this.#renewal = new OwnCall(SYNC);
+    this.#isRenewalOvertaken = false;
+    this.#send(this.#renewal, this.#lease.awaitsPing ? this.#link.nextXid() : Xid.ping);
+    this.#lease.mark(this.#renewal.xid, now);
   }
 
   /** Tries to renew the lease at another server, unless this one is busy with earlier calls. */
   #leaveQuietServer(): void {
-    if (this.#heartbeat.isQuiet) this.#onLost(new Error('the server has stopped answering, and the lease of the session is about to end'));
+    if (this.#heartbeat.isQuiet || this.#isRenewalOvertaken)
+      this.#onLost(new Error('the server has stopped answering, and the lease of the session is about to end'));
   }
 
   #sendAuth(entry: AuthEntry): void {
@@ -437,6 +451,7 @@ export class ClientMachine {
     this.#moves.tracker?.onReply(reply.zxid);
     switch (reply.xid) {
       case Xid.ping:
+        if (this.#sent.first?.xid === Xid.ping) break;
         return this.#lease.answered(Xid.ping, reply.err);
       case Xid.auth:
         return this.#onAuthReply(reply);
@@ -447,14 +462,17 @@ export class ClientMachine {
       default:
         break;
     }
-    const call = this.#sent.first;
+    const { first } = this.#sent;
+    this.#isRenewalOvertaken = first?.xid === Xid.ping && reply.xid !== Xid.ping;
+    const call = this.#isRenewalOvertaken ? first?.next : first;
     // It is unknown which call this reply answers. So the replies to the other unanswered calls
     // cannot be trusted either.
     if (call === undefined || call.xid !== reply.xid) return this.#onLost(protocolError());
     this.#sent.remove(call);
     this.#lease.answered(call.xid, reply.err);
     this.#session.onSeen(reply.zxid);
-    this.#moves.seeker?.onAnswered(this.#session.lastZxidSeen);
+    // A leader that is cut off still answers reads.
+    if (!this.#isRenewalOvertaken) this.#moves.seeker?.onAnswered(this.#session.lastZxidSeen);
     this.#audit?.onReply(call.request, reply);
     this.#watches.onReply(call, reply);
     call.onReply(reply);

@@ -5,6 +5,9 @@
  * the earlier writes of its connection and then sees the current tree. Replies are sent in request
  * order. A sync begins at once, and the reads behind it wait for it. A write is held until the
  * syncs before it are answered. Otherwise it could be applied before the reads in between.
+ *
+ * A sync with the xid of a ping renews a lease (docs/decisions/leases.md). Its reply follows those
+ * of earlier requests, but no later request waits for it.
  */
 import {
   assert,
@@ -15,6 +18,7 @@ import {
   type ReplyMessage,
   type Response,
   type ServerMessage,
+  Xid,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { isWrite } from '../messages/forwarded-request.js';
@@ -41,7 +45,12 @@ export class ReplyQueue {
   /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
   #pendingBytes = 0;
+  /** The number of syncs that later requests wait for. */
   #unansweredSyncs = 0;
+  /** The unanswered renewal. A second one is an ordinary sync. */
+  #renewal: PendingRequest | undefined;
+  /** True if the renewal has left `#pending`, because all earlier requests are answered. */
+  #isRenewalAside = false;
   /** Defined while a long list is built. No message is processed meanwhile. */
   #outbox: Outbox | undefined;
 
@@ -89,7 +98,9 @@ export class ReplyQueue {
 
   addSync(pending: PendingRequest): void {
     this.#push(pending, bytesOf(pending));
-    this.#unansweredSyncs++;
+    if (pending.xid === Xid.ping && this.#renewal === undefined) this.#renewal = pending;
+    else this.#unansweredSyncs++;
+    this.#answerReady();
   }
 
   /** Replies to a write whose txn was applied, and then to the reads that waited for it. */
@@ -105,7 +116,8 @@ export class ReplyQueue {
   synced(pending: PendingRequest): void {
     assert(pending.waiting, 'a sync is done once');
     pending.waiting = false;
-    this.#answerReady();
+    if (pending === this.#renewal && this.#isRenewalAside) this.#answer(pending);
+    else this.#answerReady();
   }
 
   /**
@@ -138,9 +150,11 @@ export class ReplyQueue {
 
   /** Answers everything up to the next request that waits. */
   #answerReady(): void {
-    for (let next = this.#pending.peek(); next !== undefined && !next.waiting; next = this.#pending.peek()) {
+    for (let next = this.#pending.peek(); next !== undefined; next = this.#pending.peek()) {
+      if (next.waiting && next !== this.#renewal) return;
       this.#shiftPending();
-      this.#answer(next);
+      if (next.waiting) this.#isRenewalAside = true;
+      else this.#answer(next);
     }
   }
 
@@ -149,7 +163,12 @@ export class ReplyQueue {
       this.#reply(pending, this.#host.lastZxid(), pending.err, pending.response);
       return;
     }
-    if (pending.request.type === OpCode.sync) this.#unansweredSyncs--;
+    if (pending === this.#renewal) {
+      this.#renewal = undefined;
+      this.#isRenewalAside = false;
+    } else if (pending.request.type === OpCode.sync) {
+      this.#unansweredSyncs--;
+    }
     const { err, response, list } = this.#host.answer(pending, pending.request);
     this.#reply(pending, this.#host.lastZxid(), err, response, list);
   }

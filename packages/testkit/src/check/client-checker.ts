@@ -249,8 +249,10 @@ export class ClientChecker {
   }
 
   #onReply(connection: WireConnection, reply: ReplyMessage): void {
-    const { session } = connection;
-    const sent = connection.unanswered.shift();
+    const { session, unanswered } = connection;
+    const [first] = unanswered;
+    const overtakesRenewal = first?.xid === Xid.ping && first.request.type === OpCode.sync && reply.xid !== Xid.ping;
+    const sent = overtakesRenewal ? unanswered.splice(1, 1)[0] : unanswered.shift();
     if (session === undefined || sent === undefined || sent.xid !== reply.xid)
       return this.#history.fail(
         'FifoClientOrder',

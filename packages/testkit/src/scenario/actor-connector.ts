@@ -1,6 +1,6 @@
 /** The connections between the clients of one process and the servers, with their faults. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
-import type { ClientMessage, ServerMessage } from '@quorate/protocol';
+import { type ClientMessage, OpCode, type ServerMessage } from '@quorate/protocol';
 import type { ActorProcess } from './actor-process.js';
 import type { MessageBatches } from './message-batches.js';
 
@@ -102,7 +102,7 @@ class ActorConnection implements Connection {
 
   send(message: ClientMessage): void {
     if (this.#ended) return;
-    if (message.kind === 'request' && message.xid > 0) {
+    if (message.kind === 'request' && (message.xid > 0 || message.request.type === OpCode.sync)) {
       const fate = this.#connector.options.fateOf();
       if (fate === 'lose request') return this.#lose();
       if (fate === 'lose reply') this.#lostReplyXid = message.xid;

@@ -39,8 +39,12 @@ const GROUPS = {
     recipes: { shows: 'every recipe keeps its guarantees', needs: `for --apache: ${APACHE}` },
     'coordinator-faults': { shows: 'a service runs no job twice, loses no task, has no two holders, and recovers' },
     lives: { shows: 'jobs, values and queues live through years of releases, outages, summer time and wrong clocks' },
+    'sound-worlds': {
+      shows: 'no safeguard harms a system without a fault, and nothing is worse than in earlier releases',
+      needs: 'the git history, the npm registry',
+    },
     'gone-back': { shows: 'no call resolves without its effect if the store goes back or is replaced' },
-    explore: { shows: 'all seeded campaigns hold on new seeds, for a given time' },
+    explore: { shows: 'all seeded campaigns hold on new seeds, for a given time', needs: 'the git history, the npm registry' },
     model: { shows: 'Zab is safe in every interleaving of small ensembles' },
     storage: { shows: 'a store survives or reports lost power, flipped bits and failing calls' },
     mutants: { shows: 'the checks catch known bugs that are put back' },

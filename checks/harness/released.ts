@@ -30,9 +30,16 @@ export function releasedPackages(revision: string, folder: string): string {
  * Bundles a program with the packages of a release or a commit.
  *
  * @param program a path below those `packages`, or a file of the working tree.
+ * @param adapt may edit the copy of those `packages`.
  */
-export function releasedProgram(revision: string, program: string | URL, folder: string): Promise<string> {
+export function releasedProgram(
+  revision: string,
+  program: string | URL,
+  folder: string,
+  adapt?: (packages: string) => void,
+): Promise<string> {
   const packages = releasedPackages(revision, folder);
+  adapt?.(packages);
   mkdirSync(join(packages, 'node_modules/@quorate'), { recursive: true });
   const libraries: [string, string][] = [];
   for (const directory of readdirSync(packages).filter((name) => name !== 'node_modules')) {

@@ -29,15 +29,43 @@ export class SlowLink implements Connector {
   }
 
   #direction<Message>(arrive: (message: Message) => void): (message: Message) => void {
-    const travelling: Message[] = [];
-    let freeMs = 0;
+    const wire = new Wire(this.#clock, this);
     return (message) => {
-      const nowMs = this.#clock.now();
-      freeMs = Math.max(freeMs, nowMs) + (MESSAGE_BYTES + dataBytesOf(message)) / this.bytesPerMs;
-      this.worstWaitMs = Math.max(this.worstWaitMs, freeMs - nowMs);
-      travelling.push(message);
-      this.#clock.setTimer(Math.ceil(freeMs - nowMs + this.delayMs), () => arrive(travelling.shift() as Message));
+      wire.carry(message, () => arrive(message));
+      this.worstWaitMs = Math.max(this.worstWaitMs, wire.msUntilBelow(0));
     };
+  }
+}
+
+export interface Line {
+  readonly delayMs: number;
+  readonly bytesPerMs: number;
+}
+
+/** One direction of a connection. */
+export class Wire {
+  readonly #clock: Clock;
+  readonly #line: Line;
+  readonly #travelling: (() => void)[] = [];
+  #freeMs = 0;
+
+  constructor(clock: Clock, line: Line) {
+    this.#clock = clock;
+    this.#line = line;
+  }
+
+  /** Calls `arrive` when a message has crossed the wire, behind all earlier ones. */
+  carry(message: unknown, arrive: () => void): void {
+    const { delayMs, bytesPerMs } = this.#line;
+    const nowMs = this.#clock.now();
+    this.#freeMs = Math.max(this.#freeMs, nowMs) + (MESSAGE_BYTES + dataBytesOf(message)) / bytesPerMs;
+    this.#travelling.push(arrive);
+    this.#clock.setTimer(Math.ceil(this.#freeMs - nowMs + delayMs), () => this.#travelling.shift()?.());
+  }
+
+  /** Returns the time after which no more than so many bytes are unsent. */
+  msUntilBelow(bytes: number): number {
+    return Math.max(0, this.#freeMs - this.#clock.now() - bytes / this.#line.bytesPerMs);
   }
 }
 

@@ -1,8 +1,9 @@
 /** The operating system of one instance: a clock that can be wrong, and a process that can stop. */
 import type { Connection, Connector } from '@quorate/client';
-import { type Clock, nextTick, oneIn, Pacer, type Timer, withRuntime } from '@quorate/ports/internal';
+import { oneIn } from '@quorate/ports/internal';
 import type { Request } from '@quorate/protocol';
 import type { World } from './leaping-world.ts';
+import { VirtualLoop } from './virtual-loop.ts';
 import { CALL } from './work-meter.ts';
 
 /** The size and the speed of a process. */
@@ -13,7 +14,7 @@ export interface Hardware {
   readonly messageMs?: number;
 }
 
-export class Process implements Clock {
+export class Process extends VirtualLoop {
   /** The time by which its wall clock is ahead. */
   skewMs = 0;
   /** Is told of each request that it sends. */
@@ -21,24 +22,13 @@ export class Process implements Clock {
   readonly #world: World;
   readonly #connections = new Set<Connection>();
   readonly #messageMs: number;
-  #isDead = false;
-  #blockedUntilMs = 0;
-  #held: (() => void)[] | undefined;
 
   /** @param hardware makes it pace its work and count its memory, as a real process does. */
   constructor(world: World, hardware?: Hardware) {
     const { heapBytes = Infinity, messageMs = 0 } = hardware ?? {};
+    super(world.clock, hardware && { memoryLimits: () => ({ heapBytes, containerBytes: Infinity }) });
     this.#world = world;
     this.#messageMs = messageMs;
-    if (hardware === undefined) return;
-    const pacer = new Pacer({
-      now: () => this.now(),
-      setTimer: (delayMs, task) => this.setTimer(delayMs, task),
-      inNextTurn: (task) => this.setTimer(0, task),
-      // The world takes one step in each real turn, so real ticks have a fixed order.
-      nextTick: (task) => nextTick(() => this.#isDead || task()),
-    });
-    withRuntime(this, { pacer, memoryLimits: () => ({ heapBytes, containerBytes: Infinity }) });
   }
 
   /** The true time, at which the process has arrived if it has just blocked. */
@@ -46,40 +36,12 @@ export class Process implements Clock {
     return this.#world.nowMs + Math.ceil(this.now() - this.#world.clock.now());
   }
 
-  now(): number {
-    return Math.max(this.#world.clock.now(), this.#blockedUntilMs);
-  }
-
-  wallNow(): number {
+  override wallNow(): number {
     return this.trueMs + this.skewMs;
   }
 
-  setTimer(delayMs: number, task: () => void): Timer {
-    const { clock } = this.#world;
-    let isCancelled = false;
-    const timer = clock.setTimer(this.now() - clock.now() + Math.max(0, delayMs), () => this.#run(() => isCancelled || task()));
-    return {
-      cancel() {
-        isCancelled = true;
-        timer.cancel();
-      },
-    };
-  }
-
-  defer(task: () => void): void {
-    this.#world.clock.defer(() => this.#run(task));
-  }
-
-  /** Lets time pass for the code that runs now. Nothing else of the process happens meanwhile. */
-  block(ms: number): void {
-    const { clock } = this.#world;
-    this.#blockedUntilMs = this.now() + ms;
-    this.#held ??= [];
-    clock.setTimer(this.now() - clock.now(), () => this.#resume());
-  }
-
-  kill(): void {
-    this.#isDead = true;
+  override kill(): void {
+    super.kill();
     for (const connection of this.#connections) connection.close();
   }
 
@@ -90,19 +52,19 @@ export class Process implements Clock {
     const connect: Connector['connect'] = (index, handler) => {
       let isOpen = true;
       const connection = inner.connect(index, {
-        onOpen: () => this.#run(() => isOpen && handler.onOpen()),
+        onOpen: () => this.run(() => isOpen && handler.onOpen()),
         onMessage: (message) =>
-          this.#run(() => {
+          this.run(() => {
             if (!isOpen) return;
             if (this.#messageMs > 0) this.block(this.#messageMs);
             handler.onMessage(message);
           }),
-        onClose: (reason) => this.#run(() => isOpen && handler.onClose(reason)),
+        onClose: (reason) => this.run(() => isOpen && handler.onClose(reason)),
       });
       this.#connections.add(connection);
       const close = (): void => {
         isOpen = false;
-        this.#run(() => connection.close());
+        this.run(() => connection.close());
         this.#connections.delete(connection);
       };
       const send: Connection['send'] = (message) => {
@@ -111,7 +73,7 @@ export class Process implements Clock {
         const request = 'request' in message && 'type' in message.request ? message.request : undefined;
         if (request !== undefined) this.onRequest?.(request);
         const isCut = request !== undefined && cutsAt.includes(request.type) && oneIn(random, cutsOneIn);
-        if (!isCut || oneIn(random, 2)) this.#run(() => connection.send(message));
+        if (!isCut || oneIn(random, 2)) this.run(() => connection.send(message));
         if (!isCut) return;
         close();
         this.defer(() => handler.onClose(new Error('the connection was cut')));
@@ -119,20 +81,5 @@ export class Process implements Clock {
       return { send, close };
     };
     return { servers: inner.servers, connect };
-  }
-
-  #run(task: () => void): void {
-    if (this.#isDead) return;
-    if (this.#held === undefined) task();
-    else this.#held.push(task);
-  }
-
-  /** Runs what was held, a task in each turn. */
-  #resume(): void {
-    if (this.#isDead || this.now() > this.#world.clock.now()) return;
-    const task = this.#held?.shift();
-    if (task === undefined) return void (this.#held = undefined);
-    task();
-    this.#world.clock.defer(() => this.#resume());
   }
 }

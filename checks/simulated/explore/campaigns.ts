@@ -30,6 +30,8 @@ import { playOdd } from '../recipes/odd/world.ts';
 import { allScenarios, interruptedOf } from '../recipes/scenarios.ts';
 import { turn } from '../recipes/turn.ts';
 import { type SeedOptions, simulationOf } from '../sim/seeds.ts';
+import { judge, loadBuilds } from '../sound-worlds/judge.ts';
+import { build } from '../sound-worlds/play.ts';
 import { MATRIX_SEEDS } from '../storage/matrix.ts';
 import type { PartName } from '../storage/parts.ts';
 import { runOrder } from '../storage/run-order.ts';
@@ -84,6 +86,12 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { ...lives('jobs', (seed) => live(seed, { hasOptions: true })), name: 'lives/job-options' },
   lives('tasks', liveWithTasks),
   lives('workers', liveWithWorkers),
+  {
+    name: 'sound-worlds',
+    check: 'sound-worlds',
+    play: playSoundWorld,
+    details: (seed) => `--from ${seed} --seeds 1 --events`,
+  },
   goneBack(1),
   goneBack(3),
   {
@@ -201,6 +209,13 @@ function playSchedule(schedules: fc.Arbitrary<FaultSchedule>, seed: number, opti
     () => undefined,
     (error: unknown) => asViolation(error).run.violation,
   );
+}
+
+/** Compares with the bundles of the releases that `main.ts` has made. */
+async function playSoundWorld(seed: number): Promise<Verdict> {
+  const releases = await loadBuilds(JSON.parse(process.env.QUORATE_RELEASE_BUNDLES as string));
+  const { outcome, faults } = await judge(build, releases, inTurn(build.kinds, seed), seed);
+  return faults.length === 0 ? undefined : [...faults, JSON.stringify(outcome.plan)].join('\n');
 }
 
 async function interruptRecipe(seed: number): Promise<Verdict> {

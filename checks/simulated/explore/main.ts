@@ -18,6 +18,7 @@ import { inTemporaryFolder } from '../../harness/bundle.ts';
 import { chosen, command, positive, whole } from '../../harness/command-line.ts';
 import { StaleMutants } from '../../harness/patch.ts';
 import { mutantOf } from '../mutants/catalogue.ts';
+import { bundleReleases } from '../sound-worlds/builds.ts';
 import { bundleWorker } from './bundle-worker.ts';
 import type { Listed } from './campaign.ts';
 import { Exploration } from './exploration.ts';
@@ -44,6 +45,7 @@ await command(async () => {
 
   return inTemporaryFolder(async (folder) => {
     const program = await bundleWorker(new URL('./worker.ts', import.meta.url), { folder, mutant });
+    if (values.only?.includes('sound-worlds') ?? true) process.env.QUORATE_RELEASE_BUNDLES = JSON.stringify(await bundleReleases(folder));
     const players = Array.from({ length: jobs }, () => new Player(program));
     try {
       const selected = select(await (players[0] as Player).list(), values.only);

@@ -1,11 +1,18 @@
-/** The event loop of one process in virtual time. Its code takes no time, unless it blocks. */
+/** The event loop of one process in virtual time. Its code takes no time, unless it says so. */
 import { type Clock, nextTick, Pacer, type Runtime, type Timer, withRuntime } from '@quorate/ports/internal';
+
+/** The work after which deferred tasks wait for the next turn, as those of the real clock do. */
+const TURN_MS_MAX = 4;
 
 export class VirtualLoop implements Clock {
   /** Is called before each task. */
   onTask: (() => void) | undefined;
   readonly #clock: Clock;
+  readonly #deferred: (() => void)[] = [];
   #isDead = false;
+  #busyUntilMs = 0;
+  /** The time that was spent in this turn. */
+  #spentMs = 0;
   #blockedUntilMs = 0;
   #held: (() => void)[] | undefined;
 
@@ -24,7 +31,7 @@ export class VirtualLoop implements Clock {
   }
 
   now(): number {
-    return Math.max(this.#clock.now(), this.#blockedUntilMs);
+    return Math.max(this.#clock.now(), this.#blockedUntilMs, this.#busyUntilMs);
   }
 
   wallNow(): number {
@@ -44,7 +51,17 @@ export class VirtualLoop implements Clock {
   }
 
   defer(task: () => void): void {
-    this.#clock.defer(() => this.run(task));
+    this.#deferred.push(task);
+    const runOldest = (): void => this.#deferred.shift()?.();
+    if (this.#spentMs > TURN_MS_MAX) this.setTimer(0, runOldest);
+    else this.#clock.defer(() => this.run(runOldest));
+  }
+
+  /** Lets a little time pass within this turn. */
+  spend(ms: number): void {
+    if (this.#spentMs === 0) this.setTimer(0, () => (this.#spentMs = 0));
+    this.#spentMs += ms;
+    this.#busyUntilMs = this.now() + ms;
   }
 
   /** Lets time pass for the code that runs now. Nothing else of the process happens meanwhile. */
@@ -69,7 +86,7 @@ export class VirtualLoop implements Clock {
 
   /** Runs what was held, a task in each turn. */
   #resume(): void {
-    if (this.#isDead || this.now() > this.#clock.now()) return;
+    if (this.#isDead || this.#blockedUntilMs > this.#clock.now()) return;
     const task = this.#held?.shift();
     if (task === undefined) return void (this.#held = undefined);
     this.onTask?.();

@@ -1,7 +1,7 @@
 /** Workers whose event loop is busy. No stall is long enough to end a session. */
 import { pick, randomBelow } from '@quorate/ports/internal';
 import { drawLine, SESSION_MS } from './clients.ts';
-import { startInstance } from './instance.ts';
+import { type InstancePlan, startInstance } from './instance.ts';
 import { startLoneServer } from './servers.ts';
 import { mean, sleep, spread, type World } from './world.ts';
 
@@ -42,23 +42,24 @@ export async function listener(world: World): Promise<void> {
 /** One instance adds and runs small tasks. A second worker renders a page in each of its turns. */
 export async function pages(world: World): Promise<void> {
   const { clock, random } = world;
-  const { turnMs, gapMs, taskBytes, concurrency } = world.plan({
-    turnMs: spread(random, 10, 250),
-    gapMs: spread(random, 4, pick(random, [10, 200])),
+  const { turnMs, gapMs, taskBytes, concurrency, messageMs } = world.plan({
+    turnMs: spread(random, pick(random, [10, 100]), 250),
+    gapMs: spread(random, 4, pick(random, [5, 200])),
     taskBytes: spread(random, 1, 2_000),
     concurrency: spread(random, 1, 50),
+    messageMs: spread(random, 2, 8) / 64,
   });
   const server = await startLoneServer(world);
   const starts: number[] = [];
-  const start = async (name: string, waits: number[]) => {
-    const instance = await startInstance(world, server, { name });
+  const start = async (plan: InstancePlan, waits: number[]) => {
+    const instance = await startInstance(world, server, plan);
     const queue = await instance.coordinator.queue<[addedAtMs: number, text: string]>('q');
     queue.work(({ data }) => void waits.push(clock.now() - data[0]), { concurrency });
-    return { ...instance, add: () => world.timed(`an add of ${name}`, queue.add([clock.now(), 'x'.repeat(taskBytes)])) };
+    return { ...instance, add: () => world.timed(`an add of ${plan.name}`, queue.add([clock.now(), 'x'.repeat(taskBytes)])) };
   };
-  const [quick, busy] = [await start('the quick worker', []), await start('the busy worker', starts)];
+  const [quick, busy] = [await start({ name: 'the quick worker' }, []), await start({ name: 'the busy worker', messageMs }, starts)];
   await sleep(clock, 1_000);
-  const endMs = clock.now() + 50 * turnMs;
+  const endMs = clock.now() + 24 * turnMs;
   const every = async (pauseMs: number, { loop }: typeof busy, call: () => Promise<number>): Promise<number> => {
     const calls: Promise<number>[] = [];
     for (await sleep(loop, 0); clock.now() < endMs; await sleep(loop, pauseMs)) calls.push(call());

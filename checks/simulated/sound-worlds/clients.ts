@@ -13,6 +13,8 @@ export interface ClientPlan {
   readonly sessionTimeoutMs?: number;
   readonly loop?: VirtualLoop;
   readonly line?: Line;
+  /** The time that it takes the process to send or to receive a message. */
+  readonly messageMs?: number;
   /** True if the client has a reason to lose its connection. */
   readonly mayReconnect?: boolean;
 }
@@ -24,8 +26,8 @@ export function drawLine(random: Random): Line {
 
 /** Connects a client that knows only one server. */
 export async function connect(world: World, server: Server, plan: ClientPlan = {}): Promise<Client> {
-  const { sessionTimeoutMs = SESSION_MS, loop = new VirtualLoop(world.clock), line = NEAR, mayReconnect = false } = plan;
-  const client = new Client({ connector: connectorTo(world, server, loop, line), clock: loop, random: world.random, sessionTimeoutMs });
+  const { sessionTimeoutMs = SESSION_MS, loop = new VirtualLoop(world.clock), mayReconnect = false } = plan;
+  const client = new Client({ connector: connectorTo(world, server, loop, plan), clock: loop, random: world.random, sessionTimeoutMs });
   await client.sync('/');
   client.onState((state) => {
     if (state !== 'CONNECTED' && state !== 'CLOSED' && !mayReconnect)
@@ -34,18 +36,22 @@ export async function connect(world: World, server: Server, plan: ClientPlan = {
   return client;
 }
 
-function connectorTo({ clock }: World, server: Server, loop: VirtualLoop, line: Line): Connector {
+function connectorTo({ clock }: World, server: Server, loop: VirtualLoop, { line = NEAR, messageMs }: ClientPlan): Connector {
+  const handle = (task: () => void): void => {
+    if (messageMs !== undefined) loop.spend(messageMs);
+    task();
+  };
   const connect: Connector['connect'] = (_, handler) => {
     const [up, down] = [new Wire(clock, line), new Wire(clock, line)];
     let isOpen = true;
-    const report = (message: unknown, task: () => void): void => down.carry(message, () => loop.run(() => isOpen && task()));
+    const report = (message: unknown, task: () => void): void => down.carry(message, () => loop.run(() => isOpen && handle(task)));
     const port = server.accept({
       send: (message) => report(message, () => handler.onMessage(message)),
       close: () => report(undefined, () => handler.onClose()),
     });
     report(undefined, () => handler.onOpen());
     return {
-      send: (message) => loop.run(() => up.carry(message, () => port.receive(message))),
+      send: (message) => handle(() => loop.run(() => up.carry(message, () => port.receive(message)))),
       close() {
         isOpen = false;
         loop.run(() => up.carry(undefined, () => port.close()));

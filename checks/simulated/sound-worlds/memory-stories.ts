@@ -14,16 +14,18 @@ const OPEN_BYTES = 160_000;
 /** A web process with a cache uses many queues and limiters at once, while their worker computes. */
 export async function queues(world: World): Promise<void> {
   const { random } = world;
-  const heapBytes = spread(random, 40, pick(random, [56, 56, 1_024])) * MIB;
-  const cacheBytes = Math.round(pick(random, [0, 0.5, 0.7, 0.8, 0.8]) * heapBytes);
-  const opened = spread(random, 1, Math.min(50, Math.floor((0.4 * (heapBytes - 24 * MIB)) / OPEN_BYTES)));
-  const backlogBytes = spread(random, pick(random, [10_000, 8e6]), 16e6);
+  // In a tight world, the backlogs may fit one by one, but not together.
+  const isTight = oneIn(random, 3);
+  const heapBytes = spread(random, 40, isTight ? 48 : 1_024) * MIB;
+  const cacheBytes = Math.round((isTight ? 0.8 : pick(random, [0, 0.25, 0.5, 0.8])) * heapBytes);
+  const opened = spread(random, isTight ? 4 : 1, Math.min(50, Math.floor((0.4 * (heapBytes - 24 * MIB)) / OPEN_BYTES)));
+  const backlogBytes = isTight ? Math.round(1.25 * (heapBytes - cacheBytes)) : spread(random, 1_000, 4e6);
   const plan = world.plan({
     web: { name: 'the web process', heapBytes, cacheBytes, line: drawLine(random) },
     opened,
     limiters: randomBelow(random, Math.ceil(opened / 2)),
     backlogBytes,
-    taskBytes: spread(random, backlogBytes / 300, TASK_BYTES_MAX),
+    taskBytes: spread(random, backlogBytes / 150, TASK_BYTES_MAX),
     computeMs: spread(random, 300, 8_000),
   });
   const server = await startLoneServer(world);
@@ -57,7 +59,7 @@ export async function statedMemory(world: World): Promise<void> {
   const containerBytes = spread(random, 512, 4_096) * MIB;
   const bufferBytes = Math.round(pick(random, [0.1, 0.3, 0.5, 0.6]) * containerBytes);
   const web = { name: 'the web process', heapBytes: containerBytes / 2, containerBytes, bufferBytes, line: drawLine(random) };
-  const { backlogBytes } = world.plan({ web, backlogBytes: spread(random, 300_000, 3e6) });
+  const { backlogBytes } = world.plan({ web, backlogBytes: spread(random, 1e6, 3e6) });
   const server = await startLoneServer(world);
   const worker = await startInstance(world, server, { name: 'the worker' });
   const filled = await worker.coordinator.queue('q');
@@ -95,7 +97,11 @@ export async function stoppedWorker(world: World): Promise<void> {
 export async function rollback(world: World, earlier: ReadonlyMap<string, typeof startInstance>): Promise<void> {
   const { random } = world;
   // Up to 256 MiB, the memory limit is a fixed share of the container. Small ones fill sooner.
-  const plan = world.plan({ containerBytes: spread(random, 24, 64) * MIB, taskBytes: spread(random, 1, 10_000), hasIds: oneIn(random, 2) });
+  const plan = world.plan({
+    containerBytes: spread(random, 24, 64) * MIB,
+    taskBytes: spread(random, 1, pick(random, [30, 10_000])),
+    hasIds: oneIn(random, 2),
+  });
   const { containerBytes } = plan;
   const server = await startLoneServer(world);
   const { coordinator } = await startInstance(world, server, { name: 'the process', containerBytes });

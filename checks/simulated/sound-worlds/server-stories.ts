@@ -20,7 +20,7 @@ export async function upload(world: World): Promise<void> {
   const { servers, upBytesPerMs, downBytesPerMs, roundTripMs } = drawSite(world, 2_500);
   const sessionTimeoutMs = pick(random, [1, 3, 4]) * SESSION_MS;
   // A lease lasts for two renewals that each take a quarter of the session timeout.
-  const backlogMs = spread(random, 300, Math.min(BACKLOG_MS_MAX, sessionTimeoutMs / 4 - roundTripMs));
+  const backlogMs = spread(random, pick(random, [100, 2_000]), Math.min(BACKLOG_MS_MAX, sessionTimeoutMs / 4 - roundTripMs));
   const bytes = Math.min(4e6, backlogMs * upBytesPerMs, downBytesPerMs < upBytesPerMs ? TRAILING_MS_MAX * downBytesPerMs : Infinity);
   const valueBytes = spread(random, bytes / 40, Math.min(bytes, VALUE_BYTES_MAX, 500 * downBytesPerMs));
   const { writers } = world.plan({ sessionTimeoutMs, valueBytes, writers: Math.max(1, Math.floor(bytes / (valueBytes + 500))) });
@@ -103,11 +103,11 @@ export async function repair(world: World): Promise<void> {
 export async function handOver(world: World): Promise<void> {
   const { clock, random } = world;
   const { servers, roundTripMs } = drawSite(world, 125_000);
-  const { walled, stopsAfterMs } = world.plan({ walled: randomBelow(random, 3), stopsAfterMs: TICK_MS + randomBelow(random, TICK_MS) });
+  const { walled, stopsAfterMs } = world.plan({ walled: pick(random, [1, 1, 2, 3]), stopsAfterMs: TICK_MS + randomBelow(random, TICK_MS) });
   await startWithRemoteFollower(servers);
   const leader = servers.at(servers.leader);
   const followers = servers.sids.filter((sid) => sid !== servers.leader);
-  servers.isBlocked = (_, to) => to === followers[walled];
+  servers.isBlocked = (_, to) => to === followers.at(-walled);
   await sleep(clock, stopsAfterMs);
   const { epoch } = leader.status;
   const hasSuccessor = (): boolean => followers.some((sid) => servers.serves(sid) && servers.at(sid).status.epoch > epoch);

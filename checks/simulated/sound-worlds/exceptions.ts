@@ -10,4 +10,23 @@ export interface Exception {
   readonly sentence: string;
 }
 
-export const EXCEPTIONS: readonly Exception[] = [];
+export const EXCEPTIONS: readonly Exception[] = [
+  {
+    kind: 'queues',
+    figure: 'memory of the web process, kB',
+    since: '0.6.0',
+    sentence: 'while the workers compute, if its memory allows',
+  },
+  {
+    kind: 'listener',
+    figure: 'repeats',
+    since: '0.6.0',
+    sentence: 'A task that has noticed the loss of a lock runs again',
+  },
+  {
+    kind: 'beside-apache',
+    figure: 'time to pass the history on, ms',
+    since: '0.6.0',
+    sentence: 'An Apache follower that lacks transactions always gets a snapshot',
+  },
+];

@@ -4,7 +4,7 @@ import { listener, pages } from './busy-stories.ts';
 import { Heap } from './heap.ts';
 import { startInstance } from './instance.ts';
 import { queues, rollback, statedMemory, stoppedWorker } from './memory-stories.ts';
-import { handOver, holder, joining, repair, upload } from './server-stories.ts';
+import { besideApache, handOver, holder, joining, repair, upload } from './server-stories.ts';
 import { type Outcome, World } from './world.ts';
 
 const STORIES = {
@@ -17,6 +17,7 @@ const STORIES = {
   upload,
   holder,
   joining,
+  'beside-apache': besideApache,
   repair,
   'hand-over': handOver,
 };

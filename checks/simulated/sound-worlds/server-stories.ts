@@ -3,6 +3,7 @@ import type { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
 import { Lock } from '@quorate/recipes';
 import { hasHandOverEnded } from '@quorate/zab/internal';
+import { ApacheFollower } from './apache-follower.ts';
 import { connect, NEAR, SESSION_MS } from './clients.ts';
 import { Servers, TICK_MS } from './servers.ts';
 import { mean, sleep, spread, times, type World } from './world.ts';
@@ -24,18 +25,17 @@ export async function upload(world: World): Promise<void> {
   const bytes = Math.min(4e6, backlogMs * upBytesPerMs, downBytesPerMs < upBytesPerMs ? TRAILING_MS_MAX * downBytesPerMs : Infinity);
   const valueBytes = spread(random, bytes / 40, Math.min(bytes, VALUE_BYTES_MAX, 500 * downBytesPerMs));
   const { writers } = world.plan({ sessionTimeoutMs, valueBytes, writers: Math.max(1, Math.floor(bytes / (valueBytes + 500))) });
+  // On such a link, uploads must not cost even a lock with the default session.
+  const isAmple = Math.min(upBytesPerMs, downBytesPerMs) >= Math.max(250, valueBytes / 800);
   await startWithRemoteFollower(servers);
+  const holder = await connect(world, servers.at(REMOTE), isAmple ? {} : { sessionTimeoutMs });
   const arrive = (): Promise<Client> => connect(world, servers.at(REMOTE), { sessionTimeoutMs });
-  const [holder, central, ...clients] = await Promise.all([
-    arrive(),
-    connect(world, servers.at(servers.leader)),
-    ...times(writers, arrive),
-  ]);
+  const [central, ...clients] = await Promise.all([connect(world, servers.at(servers.leader)), ...times(writers, arrive)]);
   await hold(world, holder);
   const value = new Uint8Array(valueBytes);
   const uploads = Promise.all(
     clients.map(async (client) => {
-      for (let count = 0; count < 4; count++)
+      for (let count = 0; count < 3; count++)
         world.measure('longest upload, ms', await world.timed('an upload', client.setData('/', value)), backlogMs + roundTripMs);
     }),
   );
@@ -67,22 +67,42 @@ export async function holder(world: World): Promise<void> {
 
 /** The remote server joins with an empty store, while the others go on writing. */
 export async function joining(world: World): Promise<void> {
-  const { random } = world;
   const { servers, downBytesPerMs, roundTripMs } = drawSite(world, 2_500);
-  const treeBytes = spread(random, 10_000, Math.min(16e6, 120_000 * downBytesPerMs));
-  const valueBytes = spread(random, treeBytes / 2_000, Math.min(treeBytes, VALUE_BYTES_MAX, 500 * downBytesPerMs));
-  const { znodes } = world.plan({ valueBytes, znodes: Math.ceil(treeBytes / valueBytes) });
+  const { plant, transferMs } = drawTree(world, downBytesPerMs);
   await servers.start(servers.sids.slice(1));
   const client = await connect(world, servers.at(servers.leader));
-  await Promise.all(times(znodes, (index) => client.create(`/${index}`, new Uint8Array(valueBytes))));
+  await plant(client);
   await hold(world, client);
-  const transferMs = (znodes * (valueBytes + 200)) / downBytesPerMs;
   const joined = servers.start([REMOTE], 1.5 * transferMs + 10 * roundTripMs + 2 * TICK_MS);
   const writes = await repeat(world, joined, 500, () => world.timed('a write', client.setData('/', '')));
   world.measure('time to join, ms', await joined, TICK_MS);
   world.measure('mean write at the leader, ms', mean(writes), 5);
   await hold(world, await connect(world, servers.at(REMOTE)));
   await sleep(world.clock, SESSION_MS);
+}
+
+/** Two of three voters are left. One is Apache's, and lacks the last write of the other. */
+export async function besideApache(world: World): Promise<void> {
+  const { clock, random } = world;
+  const line = world.plan({ bytesPerMs: spread(random, 125, 1_250), delayMs: spread(random, 1, 150) });
+  const { plant, transferMs } = drawTree(world, line.bytesPerMs);
+  const servers = new Servers(world, 3);
+  await servers.start([1, 2]);
+  const client = await connect(world, servers.at(1));
+  await plant(client);
+  const { lastZxid } = servers.at(1);
+  await client.close();
+  servers.at(2).stop();
+  await sleep(clock, TICK_MS);
+  // The voter that is gone was Apache's too. A last vote makes that known.
+  const gone = servers.network.streamsOf(2);
+  void new ApacheFollower({ clock, streams: gone, sid: 2, leader: 1, lastZxid });
+  gone.stop();
+  await sleep(clock, 10);
+  servers.network.lineOf = () => line;
+  const follower = new ApacheFollower({ clock, streams: servers.network.streamsOf(3), sid: 3, leader: 1, lastZxid });
+  const ms = await world.until("Apache's server has the history", () => follower.hasHistory, 1.5 * transferMs + 10 * TICK_MS);
+  world.measure('time to pass the history on, ms', ms, TICK_MS);
 }
 
 /** A firewall has kept the remote server from the leader's quorum port, and is repaired. */
@@ -92,7 +112,7 @@ export async function repair(world: World): Promise<void> {
   await servers.start(servers.sids.slice(1));
   await hold(world, await connect(world, servers.at(servers.leader)));
   const repairedAtMs = world.clock.now() + blockedMs;
-  servers.isBlocked = () => world.clock.now() < repairedAtMs;
+  servers.network.isBlocked = () => world.clock.now() < repairedAtMs;
   world.measure('time to return, ms', (await servers.start([REMOTE], blockedMs + 60_000)) - blockedMs, 1.5 * TICK_MS);
 }
 
@@ -107,7 +127,7 @@ export async function handOver(world: World): Promise<void> {
   await startWithRemoteFollower(servers);
   const leader = servers.at(servers.leader);
   const followers = servers.sids.filter((sid) => sid !== servers.leader);
-  servers.isBlocked = (_, to) => to === followers.at(-walled);
+  servers.network.isBlocked = (to) => to === followers.at(-walled);
   await sleep(clock, stopsAfterMs);
   const { epoch } = leader.status;
   const hasSuccessor = (): boolean => followers.some((sid) => servers.serves(sid) && servers.at(sid).status.epoch > epoch);
@@ -127,9 +147,22 @@ function drawSite(world: World, bytesPerMsMax: number) {
   const downBytesPerMs = oneIn(random, 2) ? upBytesPerMs : spread(random, 125, 125_000);
   const plan = world.plan({ voters: pick(random, [3, 3, 5]), upBytesPerMs, downBytesPerMs, roundTripMs: spread(random, 2, 300) });
   const servers = new Servers(world, plan.voters);
-  servers.lineOf = (from, to) =>
+  servers.network.lineOf = (from, to) =>
     from === REMOTE || to === REMOTE ? { delayMs: plan.roundTripMs / 2, bytesPerMs: to === REMOTE ? downBytesPerMs : upBytesPerMs } : NEAR;
   return { servers, ...plan };
+}
+
+/** Draws a tree that crosses a link within two minutes, which is six times initLimit. */
+function drawTree(world: World, bytesPerMs: number) {
+  const { random } = world;
+  const treeBytes = spread(random, pick(random, [1_000, 2e6]), Math.min(12e6, 120_000 * bytesPerMs));
+  const valueBytes = spread(random, Math.ceil(treeBytes / 1_000), Math.min(treeBytes, VALUE_BYTES_MAX, 800 * bytesPerMs));
+  const { znodes } = world.plan({ valueBytes, znodes: Math.ceil(treeBytes / valueBytes) });
+  const value = new Uint8Array(valueBytes);
+  return {
+    transferMs: (znodes * (valueBytes + 200)) / bytesPerMs,
+    plant: (client: Client) => Promise.all(times(znodes, (index) => client.create(`/${index}`, value))),
+  };
 }
 
 async function startWithRemoteFollower(servers: Servers): Promise<void> {

@@ -1,30 +1,21 @@
-/** Servers on lines with a delay and a rate. Nothing is ever lost. */
-import { Server } from '@quorate/server';
-import { MemoryNetwork, MemoryStorage, type Sid, type Transport } from '@quorate/zab';
-import type { Line } from '../../harness/slow-link.ts';
-import { NEAR } from './clients.ts';
-import { SlowChannel } from './slow-channel.ts';
+/** The servers of a world. They speak the shipped protocol, and their stores take no time. */
+import { Server, zookeeperPayloads } from '@quorate/server/internal';
+import { MemoryStorage, type Sid, zookeeperWire } from '@quorate/zab';
+import { Network } from './network.ts';
 import { times, type World } from './world.ts';
 
 export const TICK_MS = 2_000;
 
-/** The time after which TCP repeats the opening of a connection. */
-const REDIAL_MS = 1_000;
-
 export class Servers {
   readonly sids: readonly Sid[];
-  /** Returns the line for a new connection between two servers. */
-  lineOf: (from: Sid, to: Sid) => Line = () => NEAR;
-  /** Returns true while a firewall drops the new connections to a quorum port. */
-  isBlocked: (from: Sid, to: Sid) => boolean = () => false;
+  readonly network: Network;
   readonly #world: World;
-  readonly #network: MemoryNetwork;
   readonly #servers = new Map<Sid, Server>();
 
   constructor(world: World, count: number) {
     this.sids = times(count, (index) => index + 1);
     this.#world = world;
-    this.#network = new MemoryNetwork(world);
+    this.network = new Network(world.clock);
   }
 
   get leader(): Sid {
@@ -42,14 +33,15 @@ export class Servers {
   /** Starts servers with empty stores, and returns the time until they serve. */
   start(sids = this.sids, limitMs?: number): Promise<number> {
     const world = this.#world;
-    const { clock } = world;
+    const { clock, random } = world;
     for (const sid of sids) {
+      const wire = { sid, peers: this.sids, electionAddress: `server-${sid}:3888`, clock, random, payloads: zookeeperPayloads };
       const server = new Server({
         sid,
         config: { version: 0, voters: this.sids, observers: [] },
         tickTimeMs: TICK_MS,
         clock,
-        transport: this.transport(sid),
+        transport: zookeeperWire(this.network.streamsOf(sid), wire),
         storage: new MemoryStorage({ clock }).format({ ensembleId: 'sound' }),
         onFailure: (error) => world.fail('NoCrash', `server ${sid}: ${error}`),
         onStatus: (status) => world.note(`server ${sid}: ${JSON.stringify(status)}`),
@@ -58,34 +50,6 @@ export class Servers {
       server.start();
     }
     return world.until(`servers ${sids} serve`, () => sids.every((sid) => this.serves(sid)), limitMs);
-  }
-
-  transport(sid: Sid): Transport {
-    const { clock } = this.#world;
-    const inner = this.#network.transport(sid);
-    return {
-      start: (handler) =>
-        inner.start({
-          onNotification: (from, notification) => handler.onNotification(from, notification),
-          onChannel: (from, channel) => {
-            const end = new SlowChannel(clock, this.lineOf(sid, from));
-            end.connect(channel);
-            return end.reportTo(handler.onChannel(from, end));
-          },
-        }),
-      notify: (to, notification) => void clock.setTimer(this.lineOf(sid, to).delayMs, () => inner.notify(to, notification)),
-      open: (to, handler) => {
-        const end = new SlowChannel(clock, this.lineOf(sid, to));
-        const dial = (): void => {
-          if (!end.isOpen) return;
-          if (this.isBlocked(sid, to)) clock.setTimer(REDIAL_MS, dial);
-          else end.connect(inner.open(to, end.reportTo(handler)));
-        };
-        dial();
-        return end;
-      },
-      stop: () => inner.stop(),
-    };
   }
 }
 

@@ -11,7 +11,7 @@ const TASK_BYTES_MAX = 130_000;
 /** The memory of an open queue or limiter. */
 const OPEN_BYTES = 160_000;
 
-/** A web process with a cache uses many queues and limiters at once, while their worker computes. */
+/** A web process uses many queues and limiters at once, while their worker computes. */
 export async function queues(world: World): Promise<void> {
   const { random } = world;
   // In a tight world, the backlogs may fit one by one, but not together.

@@ -15,7 +15,7 @@ export interface Figure {
 }
 
 export interface Outcome {
-  /** What the seed has drawn. */
+  /** The sizes and times that the seed has drawn. */
   readonly plan: object;
   /** The first message for each property that was violated. */
   readonly violations: Record<string, string>;

@@ -1,3 +1,4 @@
+import fs from 'node:fs';
 import { totalmem } from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
 import { memoryLimits, memoryUsage } from '../src/platform/process-memory.js';
@@ -48,7 +49,14 @@ test.each([
   [2 ** 64, totalmem()],
 ])('a constraint of %d bytes is bounded by the computer', (constraint, bytes) => {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(constraint);
+  vi.spyOn(fs, 'readFileSync').mockReturnValue('');
   expect(memoryLimits().containerBytes).toBe(bytes);
+});
+
+test('the container is read from the files of the cgroup', () => {
+  const files: Record<string, string> = { '/proc/self/cgroup': '0::/pod/box', '/sys/fs/cgroup/pod/memory.max': `${MIB}` };
+  vi.spyOn(fs, 'readFileSync').mockImplementation((path) => files[String(path)] ?? '');
+  expect(memoryLimits().containerBytes).toBe(MIB);
 });
 
 test('a runtime that shows nothing has no limit', () => {

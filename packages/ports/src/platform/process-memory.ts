@@ -1,4 +1,5 @@
 /** The memory that this process may use, and that it uses. */
+import { cgroupLimit } from './cgroup.js';
 import { platform } from './platform.js';
 
 const MIB = 1024 * 1024;
@@ -16,6 +17,8 @@ export interface MemoryLimits {
   readonly heapBytes: number;
   /** The limit of the container, or else the memory of the computer. */
   readonly containerBytes: number;
+  /** The heap with its young generation. Absent if a setting has chosen `heapBytes`. */
+  readonly wholeHeapBytes?: number;
 }
 
 /** Both figures include garbage. One that the runtime does not show is `Infinity`. */
@@ -25,6 +28,7 @@ export interface MemoryUsage {
 }
 
 interface Modules {
+  'node:fs': { readFileSync(path: string, encoding: 'utf8'): string };
   'node:os': { totalmem(): number };
   'node:v8': { getHeapStatistics(): { heap_size_limit: number } };
   'node:worker_threads': { resourceLimits: { maxOldGenerationSizeMb?: number; maxYoungGenerationSizeMb?: number } };
@@ -40,8 +44,10 @@ interface Modules {
 export function memoryLimits(): MemoryLimits {
   // A cgroup without a limit shows as 0, or as a number beyond any computer.
   const constrained = ask('node:process', (it) => it.constrainedMemory()) || Infinity;
-  const containerBytes = Math.min(constrained, ask('node:os', (os) => os.totalmem()) || Infinity);
-  return { heapBytes: heapLimit(containerBytes), containerBytes };
+  const total = ask('node:os', (os) => os.totalmem()) || Infinity;
+  const limit = cgroupLimit(constrained, (path) => ask('node:fs', (fs) => fs.readFileSync(path, 'utf8')));
+  // Node has sized the heap by its own figure of the container.
+  return { ...heapLimits(Math.min(constrained, total)), containerBytes: Math.min(limit, total) };
 }
 
 export function memoryUsage(): MemoryUsage {
@@ -50,9 +56,9 @@ export function memoryUsage(): MemoryUsage {
 }
 
 /** Returns the size of V8's old generation. V8 shows only the sum of both generations. */
-function heapLimit(containerBytes: number): number {
+function heapLimits(containerBytes: number): Omit<MemoryLimits, 'containerBytes'> {
   // The heap of Bun has no limit. The figure that it shows grows with the memory in use.
-  if (ask('node:process', (it) => it.versions.bun) !== undefined) return Infinity;
+  if (ask('node:process', (it) => it.versions.bun) !== undefined) return { heapBytes: Infinity };
   const whole = ask('node:v8', (v8) => v8.getHeapStatistics().heap_size_limit) || Infinity;
   const { maxOldGenerationSizeMb = 0, maxYoungGenerationSizeMb = 0 } = ask('node:worker_threads', (it) => it.resourceLimits) ?? {};
   const young = SEMI_SPACES * flagBytes(SEMI_SPACE_FLAG) || MIB * maxYoungGenerationSizeMb;
@@ -61,8 +67,9 @@ function heapLimit(containerBytes: number): number {
   // V8 rounds the young generation up, to less than twice its setting.
   const least = Math.max(1, whole - Math.max(YOUNG_BYTES_MAX, 2 * young));
   const chosen = [flagBytes(OLD_SPACE_FLAG), MIB * maxOldGenerationSizeMb].find((bytes) => bytes >= least && bytes < whole);
+  if (chosen !== undefined || whole === Infinity) return { heapBytes: chosen ?? whole };
   // By default, Node gives the old generation half of a small container.
-  return chosen ?? (containerBytes / 2 < whole ? Math.max(guess, containerBytes / 2) : guess);
+  return { heapBytes: containerBytes / 2 < whole ? Math.max(guess, containerBytes / 2) : guess, wholeHeapBytes: whole };
 }
 
 /** Returns the size that the last flag of a kind gives; 0 if there is none. */

@@ -9,15 +9,12 @@ import type { Clock, Random, Timer } from '@quorate/ports';
 import { type Answer, EVERYBODY } from './messages.js';
 
 const STEP_MS = 50;
-/** The silence after which all replicas are asked, and the time until they are asked again. */
+/** The silence after which all replicas are asked. */
 const ASK_ALL_MS = 200;
-const ASK_AGAIN_MS = 2_000;
 /** The lateness that is worth one more answer. A request to all costs a write for each replica. */
 const ANSWER_MS = 100;
 /** The share of the time in which answers may be late for ever. */
 const TOLERATED_SHARE = 0.1;
-/** The longest time that one prompt answer speaks for. */
-const PROMPT_MS_MAX = 1_000;
 /** The size of state that earns a millisecond. Loading it and its snapshots take time. */
 const STATE_BYTES_PER_MS = 16 * 1024;
 
@@ -130,7 +127,7 @@ export class Routing {
     const nowMs = this.#parts.clock.now();
     this.heard = Math.max(this.heard, serial);
     if (serial < (this.#timed?.serial ?? 0)) return;
-    const promptMs = this.#silenceMs > 0 ? 0 : Math.min(nowMs - this.#answeredAtMs, PROMPT_MS_MAX);
+    const promptMs = this.#silenceMs > 0 ? 0 : nowMs - this.#answeredAtMs;
     this.#delayMs = Math.max(0, this.#delayMs - TOLERATED_SHARE * promptMs);
     this.#answeredAtMs = nowMs;
     if (this.#chosen === EVERYBODY) this.#chosen = replica;
@@ -156,7 +153,7 @@ export class Routing {
     this.#silenceMs += STEP_MS;
     this.#unaskedMs += STEP_MS;
     const hasChoice = this.own === undefined && this.#chosen !== EVERYBODY && this.#count > 1;
-    const asksAll = this.#silenceMs % ASK_AGAIN_MS === ASK_ALL_MS || (hasChoice && this.#unaskedMs >= this.#count * ANSWER_MS);
+    const asksAll = this.#silenceMs === ASK_ALL_MS || (hasChoice && this.#unaskedMs >= this.#count * ANSWER_MS);
     if (asksAll) {
       this.#chosen = EVERYBODY;
       this.#unaskedMs = 0;

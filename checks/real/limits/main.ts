@@ -4,18 +4,24 @@
  *
  *     --only NAME     a part, and may be repeated. A queue: tiny, usual, longest, several, flood,
  *                     tasksMax, bytesMax, deferred, errors, failedMax, concurrency, ids, caller,
- *                     too-small, join. A full queue in a container: busy-small, busy-stated,
- *                     busy-large, busy-separate. Data of a release, which is built: upgrade,
- *                     reminders, overfilled. Other states: keys, rate, value, own-machine. Numbers
- *                     of things: jobs, values, sessions, queues, limiters, machines, locks, permits
+ *                     too-small, join. A full queue in a container, and its rollback: small-256,
+ *                     small-512, small-1024, busy-usual, busy-failed, busy-many, busy-large,
+ *                     busy-separate. Data of a release, which is built: upgrade, reminders,
+ *                     reminders-0.6, overfilled. Other states: keys, rate, value, own-machine.
+ *                     Numbers of things: jobs, values, sessions, queues, limiters, machines, locks,
+ *                     permits
  *     --heap N        another heap in MB. A smaller one is full sooner
  *     --container N   the container of the busy parts in MiB; 512 by default
  */
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { chosen, command, whole } from '../../harness/command-line.ts';
-import { PARTS, PROGRAM } from './parts.ts';
+import { releasedProgram } from '../../harness/released.ts';
+import { PARTS } from './parts.ts';
 import { Site } from './site.ts';
+
+const PROGRAM = new URL('./instance.ts', import.meta.url);
 
 await command(async () => {
   const { only, heap, container } = parseArgs({
@@ -31,10 +37,13 @@ await command(async () => {
   const failed: string[] = [];
   await inTemporaryFolder(async (folder) => {
     const program = await bundle(PROGRAM, { folder });
+    const released: Record<string, Promise<string>> = {};
+    const programOf = async (release: string | undefined): Promise<string> =>
+      release === undefined ? program : (released[release] ??= releasedProgram(release, PROGRAM, join(folder, release)));
     for (const name of names) {
       console.log(name);
       const beganMs = performance.now();
-      await using site = new Site({ program, folder, heapMib, containerMib });
+      await using site = new Site({ programOf, folder, heapMib, containerMib });
       await PARTS[name]?.(site).catch((error) => {
         failed.push(name);
         console.log(`  FAILED: ${error.message}`);

@@ -4,19 +4,17 @@ import { join } from 'node:path';
 import { startServer } from '@quorate/node';
 import type { QueueOptions } from '@quorate/service';
 import { freePorts } from '../../harness/free-ports.ts';
-import { releasedProgram } from '../../harness/released.ts';
 import { COUNTS, type CountName } from './counts.ts';
 import type { Filled } from './instance.ts';
 import type { ShapeName } from './shapes.ts';
 import { checkCost, type Instance, inContainer, type Site } from './site.ts';
 
-export const PROGRAM = new URL('./instance.ts', import.meta.url);
-
 const ONE = ['q'];
+const MANY = [...ONE, ...Array.from({ length: 49 }, (_, at) => `q${at}`)];
 const NO_MEMORY = /^FULL: .* MiB of memory .*--max-old-space-size/;
 const LARGE = { heapMib: 1_024, containerMib: 4_096 };
-/** A known gap and its way out: see "What is not counted" in docs/service/memory.md. */
-const SMALL_TASKS = { peakShare: 1.25, statedShare: 0.75 };
+/** The releases that must open whatever this code has accepted. */
+const WAY_BACK = ['0.6.0', '0.5.0'];
 
 export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   tiny: (site) => tryBacklog(site, 'tiny'),
@@ -33,12 +31,17 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   ids: tryIds,
   caller: tryLargerCaller,
   'too-small': tryTooSmall,
-  'busy-small': (site) => tryBusy(site, 'reminder', { peakShare: SMALL_TASKS.peakShare }),
-  'busy-stated': (site) => tryBusy(site, 'reminder', { statedShare: SMALL_TASKS.statedShare }),
+  'small-256': (site) => tryBusy(site, 'reminder', { containerMib: 256 }),
+  'small-512': (site) => tryBusy(site, 'reminder', { containerMib: 512 }),
+  'small-1024': (site) => tryBusy(site, 'reminder', { containerMib: 1_024 }),
+  'busy-usual': (site) => tryBusy(site, 'usual'),
+  'busy-failed': (site) => tryBusy(site, 'tiny', { fails: true }),
+  'busy-many': (site) => tryBusy(site, 'large', { names: MANY, batchMib: site.containerMib / 10 }),
   'busy-large': (site) => tryBusy(site, 'large'),
   'busy-separate': tryBusyAtSeparateServer,
   upgrade: tryUpgrade,
-  reminders: tryReminders,
+  reminders: (site) => tryReminders(site, '0.4.0'),
+  'reminders-0.6': (site) => tryReminders(site, '0.6.0'),
   overfilled: tryOverfilled,
   join: tryJoin,
   keys: tryKeys,
@@ -136,28 +139,29 @@ async function tryTooSmall(site: Site): Promise<void> {
 
 /** The queue is larger than one that 0.4.0 could open with the small heap. */
 async function tryUpgrade(site: Site): Promise<void> {
-  const old = await site.start({ ...LARGE, program: await releasedProgram('0.4.0', PROGRAM, join(site.folder, 'release')) });
+  const old = await site.start({ ...LARGE, release: '0.4.0' });
   const added = refused(await old.call('fill', ONE, 'usual', { tasksMax: 440 * (site.heapMib - 32) }), /tasksMax/);
   await old.call('close');
   await drain(await site.restart(old), added);
 }
 
-/** Release 0.4.0 runs with this queue in the same container. */
-async function tryReminders(site: Site): Promise<void> {
+/** The release runs with this queue in the same container. It is above the memory limit. */
+async function tryReminders(site: Site, release: string): Promise<void> {
   const start = inContainer(512);
-  const old = await site.start({ ...start, program: await releasedProgram('0.4.0', PROGRAM, join(site.folder, 'release')) });
+  const old = await site.start({ ...start, release });
   refused(await old.call('fill', ONE, 'reminder', { tasksMax: 90_000 }), /tasksMax/);
   await old.call('close');
   const next = await site.restart(old, start);
   assert.equal((await next.call('counts', 'q')).deferred, 90_000);
-  assert.equal(await next.call('isNewId', 0), true);
   await checkCost('opened', next);
+  assert.equal(await next.call('clearDeferred', 'q'), 90_000);
+  assert.equal(await next.call('isNewId', 0), true);
 }
 
 /** With a `tasksMax`, release 0.5.0 keeps no memory for errors, and cannot open its queue again. */
 async function tryOverfilled(site: Site): Promise<void> {
   const start = { heapMib: 96 };
-  const old = await site.start({ ...start, program: await releasedProgram('0.5.0', PROGRAM, join(site.folder, 'release')) });
+  const old = await site.start({ ...start, release: '0.5.0' });
   const { count } = refused(await old.call('fill', ONE, 'usual', { tasksMax: 1_000_000 }));
   await old.call('failUntilStopped');
   const next = await site.restart(old, start);
@@ -166,30 +170,33 @@ async function tryOverfilled(site: Site): Promise<void> {
   await checkCost('drained', next);
 }
 
-interface Busy {
+interface Busy extends Pick<Backlog, 'names' | 'batchMib'> {
   readonly where?: string | undefined;
-  /** The share of the container that the process may take, and the one that it is told of. */
-  readonly peakShare?: number;
-  readonly statedShare?: number;
+  readonly containerMib?: number;
+  /** True if each task fails, which makes a full queue grow most. */
+  readonly fails?: boolean;
 }
 
-/** A full queue goes through several snapshots and a kill, which is when it needs most memory. */
-async function tryBusy(site: Site, shape: ShapeName, { where, peakShare = 1, statedShare = 1 }: Busy = {}): Promise<void> {
-  const start = { ...inContainer(site.containerMib), containerMib: statedShare * site.containerMib, where };
-  const peakMibMax = peakShare * site.containerMib;
-  const first = await site.start(start);
-  const { count } = refused(await first.call('fill', ONE, shape, { bytesMax: 2 ** 32 }));
-  await checkCost('full', first);
-  await first.call('press', site.containerMib / (where === undefined ? 5 : 2));
-  await checkCost('busy', first, peakMibMax);
-  assert.ok(
-    (await first.call('cost')).peakMib > site.containerMib / 2,
-    'the queue refuses tasks although half of the memory is never used',
-  );
-  const second = await site.restart(first, start);
-  const { waiting, deferred } = await second.call('counts', 'q');
-  assert.ok(waiting + deferred >= count, 'tasks were lost');
-  await checkCost('restarted', second, peakMibMax);
+/**
+ * A full queue goes through several snapshots and a kill, which is when it needs most memory. Then
+ * earlier releases open it in the same container.
+ */
+async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<void> {
+  const { where, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
+  const start = { ...inContainer(containerMib), where };
+  let instance = await site.start(start);
+  const { count } = refused(await instance.call('fill', names, shape, { batchMib, bytesMax: 2 ** 32 }));
+  if (fails) await instance.call('drain', names, { fails });
+  await checkCost('full', instance);
+  await instance.call('press', containerMib / (where === undefined ? 5 : 2));
+  await checkCost('busy', instance);
+  assert.ok((await instance.call('cost')).peakMib > containerMib / 2, 'the queue refuses tasks although half of the memory is never used');
+  for (const release of [undefined, ...WAY_BACK]) {
+    instance = await site.restart(instance, { ...start, release });
+    const counts = await Promise.all(names.map((name) => instance.call('counts', name)));
+    assert.ok(counts.reduce((sum, { waiting, deferred }) => sum + waiting + deferred, 0) >= count, 'tasks were lost');
+    await checkCost(release ?? 'restarted', instance);
+  }
 }
 
 async function tryBusyAtSeparateServer(site: Site): Promise<void> {
@@ -223,6 +230,11 @@ async function tryKeys(site: Site): Promise<void> {
   const second = await site.restart(first);
   assert.deepEqual([await second.call('visit', 'address 0'), await second.call('visit', 'address 0')], [true, false]);
   await checkCost('restarted', second);
+  let instance = second;
+  for (const release of WAY_BACK) {
+    instance = await site.restart(instance, { release });
+    assert.equal(await instance.call('visit', 'address 0'), false);
+  }
 }
 
 async function tryOwnMachine(site: Site): Promise<void> {

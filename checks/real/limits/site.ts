@@ -16,7 +16,8 @@ export interface Start {
   readonly heapMib?: number;
   readonly containerMib?: number;
   readonly semiSpaceMib?: number;
-  readonly program?: string;
+  /** Default: the code of the working tree. */
+  readonly release?: string | undefined;
 }
 
 /** Returns the sizes that Node 20 chooses by itself in a container. */
@@ -26,7 +27,7 @@ export function inContainer(containerMib: number): Start {
 }
 
 interface SiteOptions {
-  readonly program: string;
+  readonly programOf: (release: string | undefined) => Promise<string>;
   readonly folder: string;
   readonly heapMib: number;
   readonly containerMib: number;
@@ -37,20 +38,21 @@ export class Site {
   readonly heapMib: number;
   /** The container of the parts that try one. The others have that of the manifest. */
   readonly containerMib: number;
-  readonly #program: string;
+  readonly #programOf: SiteOptions['programOf'];
   readonly #instances: Instance[] = [];
 
-  constructor({ program, folder, heapMib, containerMib }: SiteOptions) {
+  constructor({ programOf, folder, heapMib, containerMib }: SiteOptions) {
     this.containerMib = containerMib;
     this.heapMib = heapMib;
-    this.#program = program;
+    this.#programOf = programOf;
     this.folder = mkdtempSync(join(folder, 'site-'));
   }
 
   async start(start: Start = {}): Promise<Instance> {
     const { where = `file:${join(this.folder, 'data')}`, heapMib = this.heapMib, containerMib = CONTAINER_MIB } = start;
     const young = start.semiSpaceMib === undefined ? '' : ` --max-semi-space-size=${start.semiSpaceMib}`;
-    const instance = new Remote<Orders>(start.program ?? this.#program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
+    const program = await this.#programOf(start.release);
+    const instance = new Remote<Orders>(program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
     this.#instances.push(instance);
     await instance.call('open', where, containerMib);
     return instance;
@@ -68,9 +70,9 @@ export class Site {
 }
 
 /** Prints the memory of an instance, and checks it against its limit and the footprint. */
-export async function checkCost(stage: string, instance: Instance, peakMibMax?: number): Promise<void> {
+export async function checkCost(stage: string, instance: Instance): Promise<void> {
   const { footprintMib, heapMib, peakMib, containerMib } = await instance.call('cost');
   console.log(`  ${stage}: footprint ${footprintMib} MiB, heap ${heapMib} MiB, at most ${peakMib} MiB resident`);
-  assert.ok(peakMib < (peakMibMax ?? containerMib), 'the process has outgrown its container');
+  assert.ok(peakMib < containerMib, 'the process has outgrown its container');
   assert.ok(footprintMib === 0 || heapMib < 1.1 * footprintMib + 16, 'the footprint is below the real heap');
 }

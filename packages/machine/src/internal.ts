@@ -24,4 +24,4 @@ export type { MemberHost } from './zab/member-options.js';
 export { examineMachine, historyOf } from './zab/stored-machine.js';
 export { hasLostLog, machineDeletion } from './znodes/deletion.js';
 export { openZnodeReplica, type ZnodeReplica } from './znodes/open-machine.js';
-export { type StandInPolicy, ZnodeCaller } from './znodes/znode-caller.js';
+export { type StandInFacts, type StandInPolicy, ZnodeCaller } from './znodes/znode-caller.js';

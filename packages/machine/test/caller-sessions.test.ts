@@ -33,7 +33,7 @@ function callerInDoubt() {
     entries.push(`${kinds.get(type) ?? `command ${first}`} in ${session}`);
   };
   const port = { name: 'c', entryBytesMax: 1e6, appendsMax: 2, obstacle: undefined, append, onDue() {}, onRole() {} };
-  const core = new CallerCore({ machine, port, clock, random: new SeededRandom(1), limits: limitsOf({}), stepsDown: true });
+  const core = new CallerCore({ machine, port, clock, random: new SeededRandom(1), limits: limitsOf({}), standsIn: true, stepsDown: true });
   /** Returns the entries that an event leads to. */
   const after = (event: () => unknown): string[] => {
     entries.length = 0;

@@ -47,7 +47,7 @@ async function openWorld(clock: VirtualClock) {
       const { replica } = await openZnodeReplica(client, { path: '/m', machine: list, options, queries });
       return Object.assign(replica, { tap, client });
     },
-    async call(options: OpenMachineOptions = {}) {
+    async call(options: Parameters<typeof openCaller>[3] = {}) {
       const { tap, client } = await connect();
       const caller = await openCaller(client, '/m', list, options);
       return Object.assign(caller, { tap, client, inner: caller as unknown as ZnodeCaller<unknown, unknown> });
@@ -328,3 +328,19 @@ describe('a caller stops', () => {
     }),
   );
 });
+
+test(
+  'with standIn: false, a caller becomes no replica, and its timeout says why',
+  inWorld(async ({ hold, call }) => {
+    const options = { standIn: false, timeoutMs: 5_000 };
+    const timeout = { code: 'TIMEOUT', message: expect.stringContaining('remove the option standIn') };
+    await expect(call(options)).rejects.toMatchObject(timeout);
+    const replica = await hold();
+    const caller = await call(options);
+    await replica.close();
+    await expect(caller.submit('text', 1)).rejects.toMatchObject(timeout);
+    await hold();
+    expect(await caller.submit('push', 1)).toBe(1);
+    expect(caller.isReplica).toBe(false);
+  }),
+);

@@ -25,7 +25,7 @@ function within(budget: MemoryBudget, footprintOf?: (state: { all: string[] }) =
 
 test('the room is what the manual says', () => {
   const budgets = [budgetOf(256), budgetOf(4_096, 1_024), budgetOf(4_096, 1_024, true)];
-  expect(budgets.map(({ roomBytes }) => Math.round(roomBytes / MIB))).toEqual([110, 256, 69]);
+  expect(budgets.map(({ roomBytes }) => Math.round(roomBytes / MIB))).toEqual([109, 256, 69]);
 });
 
 test.each([256, 512, 1_024, 4_096])('overhead gets more of %d MiB, but what a full room grows to still opens', (containerMib) => {
@@ -36,9 +36,75 @@ test.each([256, 512, 1_024, 4_096])('overhead gets more of %d MiB, but what a fu
     return budget.roomFor(isStandIn ? 0 : bytes);
   };
   expect([roomAt(0), roomAt(1, { isStandIn: true })]).toEqual([budget.roomBytes, budget.roomBytes]);
-  expect(roomAt(0.9)).toBeGreaterThan(3 * budget.roomBytes);
-  expect(roomAt(1, { bytes: budget.roomBytes })).toBe(2 * budget.roomBytes);
+  expect(roomAt(0.9)).toBeGreaterThan(1.9 * budget.roomBytes);
+  expect(roomAt(1, { bytes: budget.roomBytes / 2 })).toBe(Math.round(1.5 * budget.roomBytes));
   expect(1.65 * roomAt(1)).toBeLessThan(budget.bytesMax);
+});
+
+test.each([
+  { heapMib: 96, containerMib: 4_096, hasServer: false, openedMib: 50 },
+  { heapMib: 256, wholeMib: 259, containerMib: 512, hasServer: false, openedMib: 152.1 },
+  { heapMib: 4_096, containerMib: 512, hasServer: false, openedMib: 192 },
+  { heapMib: 256, containerMib: 256, hasServer: true, openedMib: 21.4 },
+  { heapMib: 256, containerMib: 512, hasServer: true, openedMib: 85.4 },
+  { heapMib: 512, containerMib: 1_024, hasServer: true, openedMib: 256 },
+])(
+  'no mix of tasks grows beyond the $openedMib MiB that release 0.5 opens',
+  ({ heapMib, wholeMib, containerMib, hasServer, openedMib }) => {
+    const heap = { heapBytes: heapMib * MIB, ...(wholeMib && { wholeHeapBytes: wholeMib * MIB }) };
+    const budget = new MemoryBudget({ ...heap, containerBytes: containerMib * MIB, hasServer });
+    const bytes = openedMib * MIB;
+    budget.use.footprints.set(budget, bytes);
+    for (let tenths = 0; tenths <= 10; tenths++) {
+      budget.use.overheads.set(budget, (tenths / 10) * bytes);
+      expect(1.5 * 1.05 * budget.roomFor(bytes)).toBeLessThan(bytes);
+    }
+  },
+);
+
+test('an application that was subtracted from the stated memory is not subtracted again', () => {
+  const measure = () => ({ heapBytes: 20 * MIB, residentBytes: 350 * MIB });
+  const budget = new MemoryBudget({ heapBytes: 256 * MIB, containerBytes: 512 * MIB, statedBytes: 252 * MIB, hasServer: true, measure });
+  expect(budget.measureFree()?.residentBytes).toBeGreaterThan(100 * MIB);
+  expect(budget.roomBytes).toBe(budgetOf(256, 252, true).roomBytes);
+});
+
+describe('replicas that restore at the same time', () => {
+  /** Gives a snapshot of 1 MB to each of so many replicas. Returns how many open. */
+  async function restoreAll(count: number, budget: MemoryBudget): Promise<number> {
+    const log = new MemoryLog();
+    const first = log.open(notes, 'first');
+    for (let added = 0; added < 20; added++) await settled(log.clock, first.submit('add', TEXT));
+    const pieces = [...log.handlerOf('first').snapshot()];
+    const openings = Array.from({ length: count }, (_, at) => {
+      const replica = log.open(notes, `r${at}`, within(budget));
+      log.handlerOf(`r${at}`).beforeFetch?.(MIB);
+      log.handlerOf(`r${at}`).restore(pieces);
+      return replica.ready();
+    });
+    const outcomes = await settled(log.clock, Promise.allSettled(openings));
+    await log.pass(100);
+    return outcomes.filter(({ status }) => status === 'fulfilled').length;
+  }
+
+  test('do not count on the same free memory', async () => {
+    const measure = () => ({ heapBytes: 2 * MIB + budget.use.footprints.bytes - budget.use.unbuilt.bytes, residentBytes: 0 });
+    const budget: MemoryBudget = new MemoryBudget({ heapBytes: 8 * MIB, containerBytes: Infinity, hasServer: false, measure });
+    expect(await restoreAll(6, budget)).toBe(2);
+  });
+
+  test('all open if they fit, and leave nothing reserved', async () => {
+    const budget = budgetOf(64);
+    expect(await restoreAll(6, budget)).toBe(6);
+    expect(budget.use.unbuilt.count + budget.use.snapshots.count).toBe(0);
+  });
+
+  test('do not fetch more than the container holds', () => {
+    const [log, budget] = [new MemoryLog(), budgetOf(4_096, 256)];
+    for (const name of ['a', 'b']) log.open(notes, name, within(budget));
+    log.handlerOf('a').beforeFetch?.(100 * MIB);
+    expect(() => log.handlerOf('b').beforeFetch?.(100 * MIB)).toThrow('needs at least');
+  });
 });
 
 describe.each([

@@ -6,6 +6,7 @@ import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
 import {
   type Acl,
+  checkBoolean,
   checkByRules,
   checkMs,
   checkOption,
@@ -58,10 +59,15 @@ export interface CoordinatorOptions extends AbortOptions {
   /** The least fencing token from the next start of the server on, for `file:` and `join`. */
   readonly minFencingToken?: number | undefined;
   /**
-   * The memory that this process may use, at least 16 MiB. The default is the limit of its
-   * container, or else the memory of the computer. The limit of the heap applies besides.
+   * The memory of this process without the data of your application, at least 16 MiB. The default
+   * is the limit of its container, or else of the computer. The limit of the heap applies besides.
    */
   readonly memoryBytes?: number | undefined;
+  /**
+   * False to hold a queue only while this instance has a worker for it. Its calls then wait while
+   * the workers are away or busy, and the log says so. The default is true.
+   */
+  readonly standIn?: boolean | undefined;
   /** A release that must still be able to open the queues and limiters. Newer calls are refused. */
   readonly compatibleWith?: '0.4' | undefined;
 }
@@ -119,6 +125,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
       instance: { host: hostname(), pid: process.pid },
       closeTimeoutMs: options.closeTimeoutMs ?? CLOSE_TIMEOUT_MS,
       compatibleWith: options.compatibleWith,
+      standsIn: options.standIn ?? true,
       replacesByName: manner.replacesByName,
       logger,
       memory: budgetOfProcess(clock, { hasServer: place.hasSeparateServers !== true, memoryBytes }),
@@ -153,6 +160,7 @@ const OPTION_RULES = {
   exitTimeoutMs: (name, ms) => checkWhole(name, ms, 0, 2 ** 31 - 1),
   minFencingToken: (_, token) => checkChosenOption('minFencingToken', token),
   memoryBytes: (name, bytes) => checkWhole(name, bytes, MEMORY_BYTES_MIN),
+  standIn: checkBoolean,
   compatibleWith: (name, release) => checkOption(release === '0.4', name, "'0.4'", release),
   signal: (_, signal) => checkSignal(signal),
 } satisfies Record<keyof CoordinatorOptions, OptionRule>;
@@ -160,6 +168,8 @@ const OPTION_RULES = {
 export function checkCoordinatorOptions(caller: string, options: CoordinatorOptions): void {
   checkRequiredOptions(caller, options, Object.keys(OPTION_RULES));
   checkByRules(caller, options, OPTION_RULES);
+  if (options.standIn === false && options.compatibleWith !== undefined)
+    throw new TypeError("with compatibleWith: '0.4' every instance holds its queues: remove that option, or standIn: false");
 }
 
 function hasMethods(methods: readonly string[], rule: string): OptionRule {

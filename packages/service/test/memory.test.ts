@@ -130,6 +130,15 @@ test.each(['add', 'lock', 'permit', 'job', 'value', 'queue'] as const)('a flood 
   expect(outcomes.at(-1)).toMatchObject({ reason: { code: 'FULL', message: expect.stringContaining('have fewer at a time') } });
 });
 
+test('the calls of all limiters count together, until they have ended', async () => {
+  const world = await World.start();
+  const { coordinator } = await join(world, 0.5);
+  const call = async (_: unknown, at: number) => coordinator.limiter(`l${at % 4}`, { atOnce: 100 }).run(() => {});
+  const outcomes = await world.settled(Promise.allSettled(Array.from({ length: 300 }, call)));
+  expect(outcomes.at(-1)).toMatchObject({ reason: { message: expect.stringContaining('the calls of limiters') } });
+  expect(coordinator.inspection.memory.use.permitCalls).toBe(0);
+});
+
 describe('what a full queue has accepted stays within its memory', () => {
   const ROOM = 200_000;
   const failure = { error: '語'.repeat(300), stack: 'x'.repeat(2_000) };

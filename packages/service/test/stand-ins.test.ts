@@ -1,5 +1,7 @@
 /** An instance without a worker holds a queue while that helps, and never limits it. */
+import { Registry } from 'prom-client';
 import { describe, expect, test, vi } from 'vitest';
+import { type CoordinatorOptions, openCoordinator } from '../src/index.js';
 import { EXPIRY_MS, MINUTE_MS, SlowWorld } from './support/slow-world.js';
 
 const MIB = 2 ** 20;
@@ -12,8 +14,8 @@ async function open() {
   const world = await SlowWorld.open();
   const operator = await world.settle(world.ensemble.connect());
 
-  async function web(heapBytes = SMALL) {
-    const instance = await world.join({ hardware: { heapBytes } });
+  async function web(heapBytes = SMALL, options: CoordinatorOptions = {}) {
+    const instance = await world.join({ hardware: { heapBytes }, ...options });
     const paths: string[] = [];
     instance.process.onRequest = (request) => {
       for (const each of 'ops' in request ? request.ops : [request]) if ('path' in each) paths.push(String(each.path));
@@ -97,7 +99,7 @@ describe('beside a worker that computes', () => {
     const measureFree = vi.spyOn(caller.coordinator.inspection.memory, 'measureFree');
     const holds: boolean[] = [];
     for (const freeMib of [3, 30, -1, 30]) {
-      measureFree.mockReturnValue(freeMib * MIB);
+      measureFree.mockReturnValue({ heapBytes: freeMib * MIB, residentBytes: Infinity });
       await caller.serve({ taskMs: 1_000, forMs: 6_000, gapMs: 500 });
       holds.push(caller.holds());
     }
@@ -276,6 +278,98 @@ describe('a caller that is too small for the queue', () => {
     await world.pass(MINUTE_MS);
     await caller.close();
     expect([caller.loads(), await adding]).toMatchObject([1, { code: 'DISPOSED', message: 'the coordinator was closed' }]);
+  });
+});
+
+describe('an instance whose worker has stopped', () => {
+  test('holds and limits the queue until another has a worker, and again with its own next one', async () => {
+    const { world, web, worker } = await open();
+    const registry = new Registry();
+    const small = await web(SMALL, { registry });
+    const own = small.queue.work(() => {});
+    await world.pass(100).then(() => world.settle(own.stop()));
+    await expect(small.remind(20)).rejects.toMatchObject({ code: 'FULL' });
+    const large = await worker();
+    await world.settle(small.queue.clear('deferred'));
+    await small.remind(12);
+    await world.pass(2_000);
+    expect(small.holds()).toBe(false);
+    expect(await registry.metrics()).toContain('quorate_queue_deferred{name="q"} 12');
+    small.queue.work(() => {});
+    await world.pass(1_000);
+    await expect(large.remind(1)).rejects.toMatchObject({ code: 'FULL' });
+  });
+
+  test('loses no call, and keeps their order', async () => {
+    const { world, worker } = await open();
+    await worker();
+    const { coordinator } = await world.join({ hardware: { heapBytes: LARGE, messageMs: 1 } });
+    const queue = await world.settle(coordinator.queue('q'));
+    const others: Promise<unknown>[] = [queue.run(0, { delayMs: 5_000 })];
+    const adds: Promise<{ id: string }>[] = [];
+    const callFor = async (steps: number): Promise<void> => {
+      for (let left = steps; left > 0; left--) {
+        adds.push(queue.add(0, { delayMs: 1e9 }));
+        others.push(queue.counts());
+        await world.pass(4);
+      }
+    };
+    for (const steps of [50, 0, 1, 5, 20, 50]) {
+      const own = queue.work(() => {});
+      await callFor(steps);
+      others.push(own.stop());
+      await callFor(steps);
+    }
+    await world.settle(Promise.all(others));
+    expect((await world.settle(Promise.all(adds))).map(({ id }) => id)).toEqual(adds.map((_, at) => `quorate#${at + 2}`));
+    expect(coordinator.inspection.memory.use.footprints.count).toBe(0);
+    expect(world.linesWith(/^(warn|error)/)).toEqual([]);
+  });
+
+  test('is a caller again, if that worker was too small', async () => {
+    const { world, web, worker } = await open();
+    await (await worker()).remind(30);
+    const small = await web();
+    const own = small.queue.work(() => {});
+    await world.pass(2_000).then(() => world.settle(own.stop()));
+    await world.pass(MINUTE_MS);
+    await small.remind(1);
+    expect(small.coordinator.health.isReady).toBe(true);
+  });
+});
+
+describe('with standIn: false, an instance', () => {
+  const WAITS = /^warn: calls of the queue "q" wait for a worker, because this instance has the option standIn: false/;
+
+  test.each(['busy', 'away'])('loads nothing while the worker is %s, and says why its calls wait', async (kind) => {
+    const { world, web, worker } = await open();
+    const first = await worker();
+    if (kind === 'away') await first.close();
+    const caller = await web(LARGE, { standIn: false });
+    await world.pass(5_000);
+    expect(world.linesWith(WAITS)).toEqual([]);
+    first.process.block(6_000);
+    const adding = caller.queue.add(0);
+    await world.pass(5_000);
+    expect(world.linesWith(WAITS)).toHaveLength(1);
+    await worker().then(() => world.settle(adding));
+    expect(caller.loads()).toBe(0);
+  });
+
+  test('creates a queue, and holds it only while it has a worker', async () => {
+    const { world, web } = await open();
+    const { queue, holds } = await web(LARGE, { standIn: false });
+    const result = queue.run(1);
+    await world.pass(5_000);
+    expect(holds()).toBe(false);
+    const own = queue.work(() => 'done');
+    expect(await world.settle(result)).toBe('done');
+    await world.settle(own.stop()).then(() => world.pass(5_000));
+    expect(holds()).toBe(false);
+  });
+
+  test('cannot be compatible with 0.4', async () => {
+    await expect(openCoordinator('memory', { standIn: false, compatibleWith: '0.4' })).rejects.toThrow('remove that option');
   });
 });
 

@@ -7,14 +7,17 @@
  * - Up to `bytesMax`, a state is taken to fit. Above that the process is measured, and a replica
  *   stops if the memory is nearly full. So the process lives, and no estimate locks data away.
  *
- * So a process with the same memory can open all that was accepted.
+ * So a process with the same memory can open all that was accepted, also with release 0.5.
  */
 import type { MemoryLimits, MemoryUsage } from '@quorate/ports/internal';
 import { MachineError } from './machine-error.js';
+import { type Footprints, MemoryAccount } from './memory-account.js';
 
 const MIB = 1024 * 1024;
 
 export const STRETCH = 1.5;
+/** The same with the errors that a full queue keeps whole. */
+const GROWTH_MAX = 1.6;
 
 /** The memory that a process needs without a state, and for each byte of a level. */
 interface Cost {
@@ -29,8 +32,8 @@ const HEAP: Cost = { baseBytes: 24 * MIB, roomBytes: 2.1, bytesMax: 1.25 };
 const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 /** A server holds up to two snapshots and two segments of the log, and at its start all twice. */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
-/** The memory of a container for a byte of overhead, of which no server or snapshot has a copy. */
-const OVERHEAD_COST = 1.5;
+/** The memory of a container for a byte of overhead and its garbage. No server has a copy of it. */
+const OVERHEAD_COST = 4;
 
 /** The shares of the heap and of the container from which on a measured process counts as full. */
 const FULL_HEAP_SHARE = 0.85;
@@ -38,58 +41,14 @@ const FULL_CONTAINER_SHARE = 0.95;
 
 /** The part of the room that is divided equally, so that one full machine does not stop all. */
 const RESERVED_SHARE = 1 / 8;
-/** The change of the sum of which listeners hear. */
-const NOTABLE_BYTES = MIB / 4;
 /** The factor by which the unread rest of the log usually may enlarge a state. */
 const UNREAD_GROWTH = 2.2;
-
-/** A sum of bytes, to which each replica gives its part. */
-class Footprints {
-  readonly #byOwner = new Map<object, { readonly bytes: number; readonly lentBytes: number }>();
-  readonly #listeners = new Set<() => void>();
-  #notedBytes = 0;
-  bytes = 0;
-  /** The part of the stand-ins. It limits no other replica, because they step down for it. */
-  lentBytes = 0;
-
-  get count(): number {
-    return this.#byOwner.size;
-  }
-
-  /** @param bytes undefined if the replica has stopped. */
-  set(owner: object, bytes: number | undefined, isStandIn = false): void {
-    const before = this.#byOwner.get(owner);
-    const lentBytes = isStandIn ? (bytes ?? 0) : 0;
-    this.bytes += (bytes ?? 0) - (before?.bytes ?? 0);
-    this.lentBytes += lentBytes - (before?.lentBytes ?? 0);
-    if (bytes === undefined) this.#byOwner.delete(owner);
-    else this.#byOwner.set(owner, { bytes, lentBytes });
-    if (Math.abs(this.bytes - this.#notedBytes) < NOTABLE_BYTES) return;
-    this.#notedBytes = this.bytes;
-    for (const listener of this.#listeners) listener();
-  }
-
-  /** Calls a listener whenever the sum has changed notably, until the result is called. */
-  onChange(listener: () => void): () => void {
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
-  }
-}
-
-/** The things that share a heap. */
-export class HeapUse {
-  readonly footprints = new Footprints();
-  /** The parts of the footprints that are only V8's objects, and no data. */
-  readonly overheads = new Footprints();
-  /** The room that is kept free for the growth of what was accepted. It stops no replica. */
-  readonly reserves = new Footprints();
-  /** The memory of the calls that are on their way to a state. */
-  sendingBytes = 0;
-}
 
 export interface ProcessMemory extends MemoryLimits {
   /** True if a server runs in this process, or may come to. */
   readonly hasServer: boolean;
+  /** The memory that the user has stated. Estimates go by it instead of the container. */
+  readonly statedBytes?: number | undefined;
   /** Returns what the process uses now. Without it, `bytesMax` is final. */
   readonly measure?: (() => MemoryUsage) | undefined;
 }
@@ -97,7 +56,7 @@ export interface ProcessMemory extends MemoryLimits {
 export const UNLIMITED: ProcessMemory = { heapBytes: Infinity, containerBytes: Infinity, hasServer: false };
 
 export class MemoryBudget {
-  readonly use: HeapUse;
+  readonly use: MemoryAccount;
   /** The room that the states have, whatever they hold. */
   readonly roomBytes: number;
   readonly bytesMax: number;
@@ -108,18 +67,18 @@ export class MemoryBudget {
   /** The greatest factor by which overhead enlarges the room. */
   readonly #gainMax: number;
 
-  constructor(memory = UNLIMITED, use = new HeapUse()) {
-    const { heapBytes, containerBytes, hasServer } = memory;
+  constructor(memory = UNLIMITED, use = new MemoryAccount()) {
+    const { heapBytes, containerBytes, statedBytes = containerBytes, hasServer } = memory;
     const container = hasServer ? CONTAINER_WITH_SERVER : CONTAINER;
-    const [heap, whole] = [spareOf(heapBytes, HEAP), spareOf(containerBytes, container)];
+    const [heap, whole] = [spareOf(heapBytes, HEAP), spareOf(statedBytes, container)];
+    const roomBytesMax = Math.min(heap / HEAP.roomBytes, bytesMaxOfRelease05({ ...memory, containerBytes: statedBytes }) / GROWTH_MAX);
     this.use = use;
     this.snapshotBytesMax = whole;
-    this.roomBytes = Math.round(Math.min(heap / HEAP.roomBytes, whole / container.roomBytes));
+    this.roomBytes = Math.round(Math.min(roomBytesMax, whole / container.roomBytes));
     this.bytesMax = Math.round(Math.min(heap / HEAP.bytesMax, whole / container.bytesMax));
     this.#memory = memory;
     this.#container = container;
-    // Any room leaves as much below `bytesMax` as that of the heap does.
-    this.#gainMax = whole === Infinity ? 1 : (this.bytesMax * HEAP.bytesMax) / HEAP.roomBytes / this.roomBytes;
+    this.#gainMax = whole === Infinity || !hasServer ? 1 : roomBytesMax / this.roomBytes;
   }
 
   /** Returns the footprint up to which a state may grow, if it counts with `ownBytes` now. */
@@ -132,25 +91,23 @@ export class MemoryBudget {
     return this.#roomFor(ownBytes, 1, (sum) => sum.bytes);
   }
 
-  /** Returns true if a measurement shows that the process can take so many more bytes of heap. */
+  /**
+   * Returns true if a measurement shows that the process can take so many more bytes of heap,
+   * within the memory that was stated.
+   */
   hasFree(bytes: number): boolean {
-    return bytes <= (this.measureFree() ?? -1);
+    const { containerBytes, statedBytes = containerBytes } = this.#memory;
+    const free = this.#measureWithin(statedBytes);
+    return free !== undefined && bytes <= Math.min(free.heapBytes, free.residentBytes);
   }
 
   /**
-   * Returns the heap that the process can still take; undefined if it cannot be measured. Garbage
-   * counts as used.
-   *
-   * @param residentCost the memory of the container that a byte of heap is taken to need.
+   * Returns the memory that the process can still take; undefined if it cannot be measured. It goes
+   * by the container, because a stated figure may leave out the application, which is measured too.
    */
-  measureFree(residentCost = 1): number | undefined {
-    const { heapBytes, containerBytes, measure } = this.#memory;
-    if (measure === undefined) return undefined;
-    const used = measure();
-    return Math.min(
-      FULL_HEAP_SHARE * heapBytes - used.heapBytes,
-      (FULL_CONTAINER_SHARE * containerBytes - used.residentBytes) / residentCost,
-    );
+  measureFree(): MemoryUsage | undefined {
+    const { containerBytes, statedBytes = 0 } = this.#memory;
+    return this.#measureWithin(Math.max(containerBytes, statedBytes));
   }
 
   /** Returns the error for a state that does not fit beside the others. */
@@ -162,6 +119,16 @@ export class MemoryBudget {
     const fact = `its state needs at least ${mibOf(bytes)} MiB of memory, and this process has ${left} MiB for it`;
     const step = `start the process with --max-old-space-size=${needed(HEAP)}, and give its container ${needed(this.#container)} MiB`;
     return new MachineError('STATE_TOO_LARGE', `${fact}. Nothing is lost: ${step}`);
+  }
+
+  /** Returns the free memory. Garbage counts as used. */
+  #measureWithin(containerBytes: number): MemoryUsage | undefined {
+    const used = this.#memory.measure?.();
+    if (used === undefined) return undefined;
+    return {
+      heapBytes: FULL_HEAP_SHARE * this.#memory.heapBytes - used.heapBytes,
+      residentBytes: FULL_CONTAINER_SHARE * containerBytes - used.residentBytes,
+    };
   }
 
   #roomFor(ownBytes: number, stretch: number, counted: (sum: Footprints) => number): number {
@@ -186,6 +153,16 @@ export function mibOf(bytes: number): number {
   return Math.ceil(bytes / MIB);
 }
 
-function spareOf(bytes: number, { baseBytes }: Cost): number {
+/**
+ * Returns the sum of the footprints above which release 0.5 refuses to open a state. These are its
+ * figures, so they cannot be tuned.
+ */
+function bytesMaxOfRelease05({ heapBytes, wholeHeapBytes: whole, containerBytes, hasServer }: ProcessMemory): number {
+  const heap = whole === undefined ? heapBytes : whole - Math.min(192 * MIB, whole / 8);
+  const container = hasServer ? { baseBytes: 256 * MIB, bytesMax: 3 } : { baseBytes: 128 * MIB, bytesMax: 2 };
+  return Math.min(spareOf(heap, { baseBytes: 32 * MIB }) / 1.28, spareOf(containerBytes, container) / container.bytesMax);
+}
+
+function spareOf(bytes: number, { baseBytes }: Pick<Cost, 'baseBytes'>): number {
   return Math.max(bytes - baseBytes, bytes / 4);
 }

@@ -108,12 +108,13 @@ export async function openZnodeReplica<State, C>(
   }
 }
 
-export function checkArguments(call: string, path: string, machine: Machine, options: OpenMachineOptions): void {
+/** @param more the names of options that only this call has. */
+export function checkArguments(call: string, path: string, machine: Machine, options: OpenMachineOptions, more: string[] = []): void {
   const fault = typeof path === 'string' ? pathFault(path) : `it is ${typeof path}`;
   if (fault !== undefined) throw new TypeError(`the path of a machine must be that of a znode, such as '/bank': ${fault}`);
   if (path.length > PATH_LENGTH_MAX) throw new TypeError(`the path of a machine must have at most ${PATH_LENGTH_MAX} characters`);
   checkMachine(machine);
-  checkOptions(call, options, OPTIONS);
+  checkOptions(call, options, [...OPTIONS, ...more]);
   limitsOf(options);
   const { acl, label, logger, restore, segmentBytes = SEGMENT_BYTES } = options;
   checkWhole('segmentBytes', segmentBytes, 1);

@@ -15,10 +15,16 @@ import { type CallerHost, CallerSession } from './caller-session.js';
 import { Clients, type CurrentClient } from './clients.js';
 import { nameOf, type OpenMachineOptions, type ZnodeReplica } from './open-machine.js';
 
+export type StandInFacts = Pick<CallerCore, 'knownBytes' | 'hasReplicas' | 'isWaiting'>;
+
 /** The knowledge of what a process can hold. A caller that has it only stands in for a time. */
 export interface StandInPolicy {
   /** Resolves with the size of the state; undefined if this process cannot hold that. */
-  weigh(facts: Pick<CallerCore, 'knownBytes' | 'hasReplicas'>): Promise<number | undefined>;
+  weigh(facts: StandInFacts): Promise<number | undefined>;
+  /** Reserves the memory for a load that begins now. Returns false if it is no longer free. */
+  reserve(facts: StandInFacts): boolean;
+  /** Ends that reservation, because the load has ended in any way. */
+  release(): void;
   /** Calls a listener if the state outgrows the stand-in that has just been opened. */
   watch(onOutgrown: () => void): void;
   /** Notes that the stand-in has stopped by itself, for lack of memory. */
@@ -33,6 +39,8 @@ interface CallerParts<State, C> {
   readonly machine: Machine<State, C>;
   readonly options: OpenMachineOptions;
   readonly policy?: StandInPolicy;
+  /** False to wait for other replicas, however long they take. */
+  readonly standsIn?: boolean;
   /** True to open a replica for good, without ever calling another. */
   readonly beginsAsReplica?: boolean;
   /** Opens a replica of the machine. */
@@ -59,7 +67,7 @@ export class ZnodeCaller<State, C> {
   #own: ZnodeReplica<State, C> | undefined;
 
   constructor(parts: CallerParts<State, C>) {
-    const { client, next, path, machine, options, policy, beginsAsReplica = false } = parts;
+    const { client, next, path, machine, options, policy, standsIn = true, beginsAsReplica = false } = parts;
     const { signal } = this.#stopping;
     const name = nameOf(options.label ?? 'caller', client);
     const clients = new Clients(client, next);
@@ -79,7 +87,7 @@ export class ZnodeCaller<State, C> {
       onRole: () => this.#onRole(),
     };
     const { clock, random } = client;
-    this.#core = new CallerCore({ machine, port, clock, random, limits: this.#limits, stepsDown: policy !== undefined });
+    this.#core = new CallerCore({ machine, port, clock, random, limits: this.#limits, standsIn, stepsDown: policy !== undefined });
     const host: CallerHost = {
       core: this.#core,
       layout: new ZnodeLayout(path),
@@ -172,7 +180,8 @@ export class ZnodeCaller<State, C> {
     const { roles } = this.#core;
     const { due } = roles;
     if (due === undefined) return;
-    roles.take(due);
+    if (due === 'standIn' && this.#policy?.reserve(this.#core) === false) roles.onTooSmall();
+    else roles.take(due);
     await (this.#loading ?? this.#unloading);
   }
 
@@ -193,11 +202,14 @@ export class ZnodeCaller<State, C> {
       if (!signal.aborted) this.#onLoaded(this.#own);
     } catch (error) {
       if (!this.#yieldsMemory(error) && !this.#core.roles.onLoadFailed()) this.#fail(error);
+    } finally {
+      this.#parts.policy?.release();
     }
   }
 
   #onLoaded({ replica, log }: ZnodeReplica<State, C>): void {
     const { roles } = this.#core;
+    this.#core.version = Math.max(this.#core.version, replica.status.version);
     log.ownCaller = { name: this.#name, onAnswer: (answer) => this.#core.onAnswer(answer) };
     void replica.ended.then((failure) => {
       if (replica === this.#own?.replica && !this.#yieldsMemory(failure)) this.#fail(failure ?? closedError());

@@ -94,6 +94,8 @@ export interface Context extends Turns {
   readonly closeTimeoutMs: number;
   /** The release that must be able to open what the queues and limiters store. */
   readonly compatibleWith: '0.4' | undefined;
+  /** False if this instance holds a queue only while it has a worker for it. */
+  readonly standsIn: boolean;
   /** True if a job, a leader, a worker or a machine replaces an earlier one of its name. */
   readonly replacesByName: boolean;
   /** A logger that does not throw. */

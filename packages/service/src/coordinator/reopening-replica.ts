@@ -100,6 +100,12 @@ export class ReopeningReplica<State, C, Q = unknown> {
   /** The outcome of the newest command. Those before it have theirs by then. */
   #newest: Promise<unknown> = Promise.resolve();
   #lastVersion = 0;
+  /** Ends the wait of `release`. */
+  #releasing: AbortController | undefined;
+  /** Resolves when the replica that was last released has closed. Never rejects. */
+  #released: Promise<void> | undefined;
+  /** Is called when `needsState` has become false. */
+  onReleased: (() => void) | undefined;
   /** Undefined while this instance has no replica. */
   current: OpenReplica<State, C> | undefined;
   /** The reason why the last replica has failed, until another has caught up. */
@@ -114,7 +120,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
     this.#link = this.#open(0);
   }
 
-  /** True if this instance is to be a replica from now on. */
+  /** True if this instance is to be a replica, until it is released. */
   get needsState(): boolean {
     return this.#needsState;
   }
@@ -160,9 +166,35 @@ export class ReopeningReplica<State, C, Q = unknown> {
    */
   async opened(): Promise<OpenReplica<State, C>> {
     this.#needsState = true;
+    this.#releasing?.abort();
     const { caller, ready } = this.#link;
     caller?.becomeReplica();
     return this.#replicaOf(await ready).catch(this.#explain);
+  }
+
+  /**
+   * Undoes `opened` as soon as the state allows it, so that this instance is a caller again. Its
+   * commands keep their order. Never rejects.
+   */
+  async release(mayLeave: (state: State) => boolean): Promise<void> {
+    if (!this.#needsState || this.#context.compatibleWith !== undefined) return;
+    const link = this.#link;
+    this.#releasing?.abort();
+    const { signal } = (this.#releasing = new AbortController());
+    try {
+      const opened = await this.#replicaOf(await link.ready);
+      const isDue = () => (mayLeave(opened.state) && this.version === this.#spec.machine.version) || undefined;
+      await withSignals([signal, opened.ended], (either) => opened.waits.untilDefined(isDue, either));
+    } catch {
+      // A replica that has failed need not be opened again.
+    }
+    if (signal.aborted || this.closing.aborted) return;
+    this.#needsState = false;
+    if (link === this.#link) {
+      this.#released = Promise.allSettled([unlessAborted(this.#newest, { signal: this.closing })]).then(() => closeLink(link));
+      this.#link = this.#open(0);
+    }
+    this.onReleased?.();
   }
 
   /** @throws RecipeError LOST or DISPOSED if the outcome is unknown, or as `opened`. */
@@ -175,8 +207,15 @@ export class ReopeningReplica<State, C, Q = unknown> {
   }
 
   /** Runs a query on a state that has every command completed so far. */
-  query<Name extends keyof Q & string>(name: Name, args: ArgumentsOf<Q[Name]>): Promise<ResultOf<Q[Name]>> {
-    return this.#ask(this.#link, { name, args, waits: false }).catch(this.#explain) as Promise<ResultOf<Q[Name]>>;
+  async query<Name extends keyof Q & string>(name: Name, args: ArgumentsOf<Q[Name]>): Promise<ResultOf<Q[Name]>> {
+    for (;;) {
+      const released = this.#released;
+      try {
+        return (await this.#ask(this.#link, { name, args, waits: false })) as ResultOf<Q[Name]>;
+      } catch (error) {
+        if (released === this.#released) this.#explain(error);
+      }
+    }
   }
 
   /** Resolves with the first answer of a query that is not undefined. It begins like `query`. */
@@ -206,7 +245,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
   /** Never rejects. */
   async close(reason: unknown): Promise<void> {
     this.#closing.abort(reason);
-    await this.#link.caller?.close().catch(() => {});
+    await Promise.all([this.#released, closeLink(this.#link)]);
   }
 
   async #ask(link: Link<State, C>, query: Query, signal?: AbortSignal): Promise<unknown> {
@@ -226,7 +265,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
 
   #open(pauseMs: number): Link<State, C> {
     const connect = async (): Promise<ZnodeCaller<State, C>> => {
-      await (pauseMs > 0 && pause(this.#context.sessions.clock, pauseMs, { signal: this.closing }));
+      await (pauseMs > 0 ? pause(this.#context.sessions.clock, pauseMs, { signal: this.closing }) : this.#released);
       return this.#reach(link);
     };
     const link: Link<State, C> = { ready: this.#detached(connect).catch(this.#explain), isReady: false };
@@ -237,7 +276,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
       void caller.ended.then((failure) => failure && this.#replace(link, failure, PAUSE_MS));
     };
     // If the first one fails, its callers hear of that, and the owner closes this object.
-    link.ready.then(onReady, (error) => pauseMs > 0 && this.#replace(link, error, Math.min(2 * pauseMs, PAUSE_MS_MAX)));
+    const isFirst = pauseMs === 0 && this.#released === undefined;
+    link.ready.then(onReady, (error) => isFirst || this.#replace(link, error, Math.min(2 * pauseMs || PAUSE_MS, PAUSE_MS_MAX)));
     return link;
   }
 
@@ -274,13 +314,14 @@ export class ReopeningReplica<State, C, Q = unknown> {
   async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<ZnodeReplica<State, C>> {
     const { sessions, compatibleWith, logger, memory: budget } = this.#context;
     const { machine, path, queries, memory } = this.#spec;
+    const mayTake = (bytes: number, unbuiltBytes: number): boolean => this.#policy.mayTake(bytes, unbuiltBytes) || this.#needsState;
     const open = (version: typeof machine, more?: MachineOptions) =>
       openZnodeReplica(sessions.current, {
         path,
         machine: version,
         options: { ...this.#options, signal, ...more },
         queries,
-        memory: { budget, footprintOf: memory.footprintOf, overheadOf: memory.overheadOf, isStandIn: this.#isStandIn },
+        memory: { budget, footprintOf: memory.footprintOf, overheadOf: memory.overheadOf, isStandIn: this.#isStandIn, mayTake },
         onHalfDeleted: this.#onHalfDeleted,
         onConverted: () => warnOfConversion(logger, this.#spec),
       });
@@ -345,4 +386,8 @@ export class ReopeningReplica<State, C, Q = unknown> {
     if (!isInDoubt || cause.code === 'COMMAND_FAILED') throw cause;
     throw new RecipeError('LOST', `${doubt}, because this instance has lost track of it: ${cause.message}`, { cause });
   };
+}
+
+async function closeLink<State, C>({ caller }: Link<State, C>): Promise<void> {
+  await caller?.close().catch(() => {});
 }

@@ -66,6 +66,8 @@ interface CallerParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly limits: Limits;
+  /** False if missing or slow replicas are no reason to open one. */
+  readonly standsIn: boolean;
   /** False if a caller that has opened a replica stays one. */
   readonly stepsDown: boolean;
 }
@@ -115,15 +117,15 @@ export class CallerCore {
   #timer: Timer | undefined;
 
   constructor(parts: CallerParts) {
-    const { port, clock, random, stepsDown } = parts;
+    const { port, clock, random, standsIn, stepsDown } = parts;
     const patience = stepsDown ? BEFORE_STANDING_IN : BEFORE_STAYING;
-    const routing = new Routing({ clock, random, patience, isWaiting: () => this.#isWaiting, onLate: this.#onLate });
+    const routing = new Routing({ clock, random, patience, isWaiting: () => this.isWaiting, onLate: this.#onLate });
     const others = (): string[] => routing.replicas?.filter((replica) => this.#isConnected && replica !== routing.own) ?? [];
     this.#parts = parts;
     this.#session = this.#noSession();
     this.#routing = routing;
     this.#relief = new Relief({ clock, random, others, probe: this.#probe, onRelieved: () => port.onDue() });
-    this.roles = new RoleKeeper({ clock, routing, relief: this.#relief, stepsDown, onRole: this.#onRole });
+    this.roles = new RoleKeeper({ clock, routing, relief: this.#relief, standsIn, stepsDown, onRole: this.#onRole });
   }
 
   /** The size that a new replica must hold at least: by the snapshot, and by a recent answer. */
@@ -133,6 +135,11 @@ export class CallerCore {
 
   get hasReplicas(): boolean {
     return this.#routing.hasReplicas;
+  }
+
+  /** True while any call lacks its answer. */
+  get isWaiting(): boolean {
+    return this.outbox.count + this.#questions.count > 0 || this.#greeting?.isSettled === false;
   }
 
   /** @throws MachineError if the command is refused. */
@@ -207,6 +214,7 @@ export class CallerCore {
   onDisconnected(): void {
     this.#isConnected = false;
     this.#routing.stopTiming();
+    this.#relief.suspend();
   }
 
   /** @throws MachineError if this caller cannot go on. */
@@ -228,7 +236,7 @@ export class CallerCore {
     this.#questions.onAnswer(answer);
     if (this.#greeting !== undefined) resolveCall(this.#greeting, undefined);
     this.#mustRequest ||= answer.wantsReceipt || answer.replica !== this.#routing.addressee;
-    if (this.#isWaiting || this.roles.role === 'DRAINING') this.#schedule();
+    if (this.isWaiting || this.roles.role === 'DRAINING') this.#schedule();
   }
 
   /** Takes the outcomes of an answer, and begins a new session if the old one is over. */
@@ -263,10 +271,6 @@ export class CallerCore {
     return this.#parts.clock.now() - this.#heard.atMs;
   }
 
-  get #isWaiting(): boolean {
-    return this.outbox.count + this.#questions.count > 0 || this.#greeting?.isSettled === false;
-  }
-
   /** Makes a request follow, if a call waits. */
   #request(): void {
     this.#mustRequest = true;
@@ -283,18 +287,19 @@ export class CallerCore {
     const { role } = this.roles;
     this.#isScheduled = false;
     if (role === 'DRAINING' && this.outbox.sent.length === 0) return this.#handOver();
-    if (isFinalRole(role) || !this.#isWaiting) return;
+    if (isFinalRole(role) || !this.isWaiting) return;
     this.#timer ??= this.#parts.clock.setTimer(TICK_MS, this.#onTick);
     const awaitsOwnReplica = isLoading(role) && this.#session.state === 'NONE' && !this.#loadsSlowly;
     if (this.#isConnected && this.#routing.hasReplicas && !awaitsOwnReplica) this.#send();
   };
 
   readonly #onTick = (): void => {
-    const { machine, port, clock } = this.#parts;
+    const { machine, port, clock, standsIn } = this.#parts;
     const { role } = this.roles;
     this.#timer = undefined;
     this.#failOverdue(clock.now(), () => {
-      const obstacle = port.obstacle ?? (role === 'CALLER' ? 'no replica has answered' : 'it is becoming a replica');
+      const advice = standsIn ? '' : '. Keep a replica running, or remove the option standIn: false';
+      const obstacle = port.obstacle ?? (role === 'CALLER' ? `no replica has answered${advice}` : 'it is becoming a replica');
       return new MachineError('TIMEOUT', `caller ${port.name} of ${machine.name} has waited for timeoutMs: ${obstacle}`);
     });
     this.#questions.sweep();

@@ -5,15 +5,13 @@
 import { type Clock, pick, type Random, randomBelow, type Timer } from '@quorate/ports/internal';
 import type { Answer } from './messages.js';
 
-/** The mean pause after a prompt answer, and after a late one. */
+/** The mean pause between two probes. */
 const PROBE_MS = 1_000;
-const PAUSE_MS = 4_000;
 
 /** The number of prompt answers that relieve a stand-in. A late one takes back as many. */
 const PROMPT_ANSWERS = 10;
-/** If a process stands in again within this time, it wants twice as many answers as before. */
+/** If a process stands in again within this time, it stays twice as long, up to this time. */
 const RELAPSE_MS = 600_000;
-const PROMPT_ANSWERS_MAX = 64 * PROMPT_ANSWERS;
 
 interface ReliefParts {
   readonly clock: Clock;
@@ -48,7 +46,7 @@ export class Relief {
 
   begin(): void {
     const isRelapse = this.#parts.clock.now() - this.#endedAtMs < RELAPSE_MS;
-    this.#needed = isRelapse ? Math.min(2 * this.#needed, PROMPT_ANSWERS_MAX) : PROMPT_ANSWERS;
+    this.#needed = isRelapse ? Math.min(2 * this.#needed, RELAPSE_MS / PROBE_MS) : PROMPT_ANSWERS;
     this.#isStandingIn = true;
     this.resume();
   }
@@ -58,26 +56,32 @@ export class Relief {
     this.#isStandingIn = false;
     this.#endedAtMs = this.#parts.clock.now();
     this.#prompt = 0;
+    this.suspend();
+  }
+
+  /** Stops the probes until `resume`. One that the log has lost says nothing about the replica. */
+  suspend(): void {
     this.#timer?.cancel();
     this.#timer = this.#awaited = undefined;
   }
 
   /** Call it when there may be other replicas again. */
   resume(): void {
-    if (this.#isStandingIn && this.#timer === undefined && this.#parts.others().length > 0) this.#probeAfter(PROBE_MS);
+    const isProbing = this.#timer !== undefined || this.#awaited !== undefined;
+    if (this.#isStandingIn && !isProbing && this.#parts.others().length > 0) this.#probeLater();
   }
 
   onAnswer({ replica, serial }: Answer): void {
     if (replica !== this.#candidate || serial < (this.#awaited ?? Infinity)) return;
     this.#prompt++;
-    this.#probeAfter(PROBE_MS);
+    this.#probeLater();
     if (this.isRelieved) this.#parts.onRelieved();
   }
 
   /** The pause varies, because a steady one could always hit the gap between two tasks. */
-  #probeAfter(meanMs: number): void {
+  #probeLater(): void {
     this.#awaited = undefined;
-    this.#setTimer(meanMs / 2 + randomBelow(this.#parts.random, meanMs), this.#probe);
+    this.#setTimer(PROBE_MS / 2 + randomBelow(this.#parts.random, PROBE_MS), this.#probe);
   }
 
   readonly #probe = (): void => {
@@ -93,13 +97,11 @@ export class Relief {
       if (this.#awaited === serial) this.#setTimer(graceMs, this.#onLate);
     });
     this.#awaited = serial;
-    // A probe that the log has lost says nothing about the replica.
-    this.#setTimer(PAUSE_MS, this.#probe);
   };
 
   readonly #onLate = (): void => {
     this.#prompt = Math.max(0, this.#prompt - PROMPT_ANSWERS);
-    this.#probeAfter(PAUSE_MS);
+    this.#probeLater();
   };
 
   #setTimer(delayMs: number, task: () => void): void {

@@ -16,6 +16,7 @@ interface RoleKeeperParts {
   readonly clock: Clock;
   readonly routing: Routing;
   readonly relief: Relief;
+  readonly standsIn: boolean;
   /** False if a caller that has opened a replica stays one. */
   readonly stepsDown: boolean;
   onRole(): void;
@@ -40,10 +41,10 @@ export class RoleKeeper {
 
   /** The change that this caller is to make, once it has the claim that all callers share. */
   get due(): 'standIn' | 'stepDown' | undefined {
-    const { clock, routing, relief } = this.#parts;
+    const { clock, routing, relief, standsIn } = this.#parts;
     if (this.#role === 'STAND_IN') return relief.isRelieved ? 'stepDown' : undefined;
     if (this.#role !== 'CALLER' || clock.now() < this.#restsUntilMs || (this.#isUnfit && routing.hasReplicas)) return undefined;
-    return routing.needsReplica ? 'standIn' : undefined;
+    return standsIn && routing.needsReplica ? 'standIn' : undefined;
   }
 
   /**

@@ -244,7 +244,7 @@ export class StateCopies {
     const { index = 0, round = 0 } = this.live.ledger ?? {};
     this.#dormant = undefined;
     this.#handover = { index, round };
-    if (dormant.snapshot !== undefined) this.#queue.trailing.add(this.#trailing.restore(dormant.snapshot));
+    if (dormant.snapshot !== undefined) this.#queue.trailing.add(this.#buildTrailing(dormant.snapshot));
     for (const applied of dormant.entries) this.#queue.trailing.add(this.#follow(applied, undefined), applied.entry.length);
   }
 
@@ -293,6 +293,7 @@ export class StateCopies {
   *#restore(pieces: readonly Uint8Array[]): Steps {
     yield* this.memory.beforeRestore(pieces);
     yield* this.live.restore(pieces);
+    this.memory.onRestored({ isLast: this.isSingle || sizeOfPieces(pieces) <= SMALL_BYTES_MAX });
     this.memory.onChanged(this.live);
     this.#events.onApplied(undefined);
     if (this.#dormant === undefined) return this.#queue.trailing.add(this.#restoreTrailing(pieces));
@@ -301,8 +302,13 @@ export class StateCopies {
     if (sizeOfPieces(pieces) > SMALL_BYTES_MAX) this.#wake();
   }
 
-  *#restoreTrailing(pieces: readonly Uint8Array[]): Steps {
+  *#buildTrailing(pieces: readonly Uint8Array[]): Steps {
     yield* this.#trailing.restore(pieces);
+    this.memory.onRestored({ isLast: true });
+  }
+
+  *#restoreTrailing(pieces: readonly Uint8Array[]): Steps {
+    yield* this.#buildTrailing(pieces);
     this.#handover = { index: 0, round: 0 };
     this.#events.speaker.onRestored();
   }

@@ -25,6 +25,8 @@ export interface MemoryOptions {
   readonly overheadOf?: ((state: never) => number) | undefined;
   /** Returns true while the replica only stands in, and gives its memory to any other. */
   readonly isStandIn?: () => boolean;
+  /** Is told each new footprint before it counts. Returns false if the replica must stop. */
+  readonly mayTake?: (bytes: number, unbuiltBytes: number) => boolean;
 }
 
 /** One copy of a machine that is not trusted, when it was last measured. */
@@ -44,6 +46,7 @@ export class StateMemory {
   readonly #footprintOf: MemoryOptions['footprintOf'];
   readonly #overheadOf: MemoryOptions['overheadOf'];
   readonly #isStandIn: () => boolean;
+  readonly #mayTake: MemoryOptions['mayTake'];
   /** True if the budget counts this replica as a stand-in. */
   #isLent = false;
   #measured: Measured = { heapBytes: 0, expansion: 1, growth: 0, position: 0 };
@@ -51,6 +54,8 @@ export class StateMemory {
   #position = 0;
   #isReleased = false;
   #overheadBytes = 0;
+  /** The heap that a restore has reserved for each copy. */
+  #copyBytes = 0;
   /** The footprint of all copies. */
   bytes = 0;
 
@@ -61,6 +66,7 @@ export class StateMemory {
     this.#footprintOf = footprintOf;
     this.#overheadOf = overheadOf;
     this.#isStandIn = isStandIn;
+    this.#mayTake = options.mayTake;
   }
 
   get copies(): 1 | 2 {
@@ -106,28 +112,50 @@ export class StateMemory {
     this.#set(this.copies * Math.ceil(heapBytes + growth * (this.#position - position) + actsBytes));
   }
 
-  /** @throws MachineError STATE_TOO_LARGE unless the bytes of a snapshot fit. */
+  /**
+   * Reserves the memory for the bytes of a snapshot.
+   *
+   * @throws MachineError STATE_TOO_LARGE unless they fit beside those that others fetch.
+   */
   beforeFetch(bytes: number): void {
-    if (bytes > this.#budget.snapshotBytesMax) throw this.#budget.shortage({ bytes: this.copies * bytes, othersBytes: this.#othersBytes });
+    if (this.#isReleased) return;
+    const { use, snapshotBytesMax } = this.#budget;
+    use.snapshots.set(this, undefined);
+    if (bytes + use.snapshots.bytes > snapshotBytesMax)
+      throw this.#budget.shortage({ bytes: this.copies * bytes, othersBytes: this.#othersBytes + use.snapshots.bytes });
+    use.snapshots.set(this, bytes);
   }
 
-  /** @throws MachineError STATE_TOO_LARGE unless the state of a snapshot fits. */
+  /**
+   * Reserves the memory for the state of a snapshot.
+   *
+   * @throws MachineError STATE_TOO_LARGE unless it fits.
+   */
   *beforeRestore(pieces: readonly Uint8Array[]): Steps {
-    const bytes = sizeOfPieces(pieces);
+    const { use, bytesMax } = this.#budget;
+    if (bytesMax === Infinity || sizeOfPieces(pieces) * EXPANSION_MAX <= SMALL_BYTES_MAX) return;
     // Each copy stays until its successor is complete.
     const formerBytes = this.bytes / this.copies;
-    if (this.#fits(formerBytes + this.copies * bytes * EXPANSION_MAX)) return;
     const { ledgerBytes, stateBytes } = yield* measureSnapshot(pieces);
     this.#measured = { ...this.#measured, heapBytes: stateBytes, position: this.#position };
-    const unbuiltBytes = this.copies * (ledgerBytes + stateBytes);
-    this.#checkFit(formerBytes + unbuiltBytes, { unbuiltBytes });
-    this.#set(formerBytes + unbuiltBytes);
+    this.#copyBytes = ledgerBytes + stateBytes;
+    const unbuiltBytes = this.copies * this.#copyBytes;
+    this.#checkFit(formerBytes + unbuiltBytes, { unbuiltBytes: unbuiltBytes + use.unbuilt.bytes });
+    this.#set(formerBytes + unbuiltBytes, this.#overheadBytes);
+    use.unbuilt.set(this, unbuiltBytes);
+  }
+
+  /** Ends the reservation for a copy that has been built. */
+  onRestored({ isLast }: { readonly isLast: boolean }): void {
+    const { unbuilt, snapshots } = this.#budget.use;
+    unbuilt.set(this, isLast ? undefined : this.#copyBytes);
+    if (isLast) snapshots.set(this, undefined);
   }
 
   release(): void {
+    const { snapshots, unbuilt, overheads, footprints } = this.#budget.use;
     this.#isReleased = true;
-    this.#budget.use.overheads.set(this, undefined);
-    this.#budget.use.footprints.set(this, undefined);
+    for (const sum of [snapshots, unbuilt, overheads, footprints]) sum.set(this, undefined);
   }
 
   get #othersBytes(): number {
@@ -139,9 +167,10 @@ export class StateMemory {
     return bytes <= Math.max(this.bytes, SMALL_BYTES_MAX, this.#budget.bytesMax - this.#othersBytes);
   }
 
-  /** @param unbuiltBytes the part of the footprint that is not on the heap yet. */
+  /** @param unbuiltBytes the heap that must be free besides what the process uses now. */
   #checkFit(bytes: number, { unbuiltBytes }: { readonly unbuiltBytes: number }): void {
-    if (!this.#fits(bytes) && !this.#budget.hasFree(unbuiltBytes)) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
+    const fits = this.#fits(bytes) || this.#budget.hasFree(unbuiltBytes);
+    if (!fits || this.#mayTake?.(bytes, unbuiltBytes) === false) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
   }
 
   #set(bytes: number, overheadBytes = 0): void {

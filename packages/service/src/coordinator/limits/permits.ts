@@ -71,7 +71,9 @@ export class Permits implements Registered {
     if (this.#refusal !== undefined) throw this.#refusal;
     if (this.#waiting.size + this.#running.size >= CALLS_MAX)
       throw new RecipeError('FULL', `${CALLS_MAX} calls of ${this.group.spec.subject} wait or run here: await some, or use a queue`);
-    checkHoldings(this.#context.memory, (this.#waiting.size + this.#running.size) * BYTES_OF.permitCall, 'calls of this limiter');
+    const { memory } = this.#context;
+    checkHoldings(memory, memory.use.permitCalls * BYTES_OF.permitCall, 'calls of limiters');
+    memory.use.permitCalls++;
     const ticket = ++this.#lastTicket;
     this.#lastBounds = call.bounds;
     const stopListening = onAbort(call.signal, (reason) => this.#fail(ticket, reason));
@@ -168,8 +170,9 @@ export class Permits implements Registered {
     const task = this.#context.tasks.begin(member.znode.client, call.parent);
     const own = { member: member.znode.name, ticket };
     this.#running.add(task);
+    this.#context.memory.use.permitCalls++;
     call.onGranted(task, () => {
-      this.#running.delete(task);
+      if (this.#running.delete(task)) this.#context.memory.use.permitCalls--;
       task.end();
       void member.send('release', own);
     });
@@ -180,6 +183,7 @@ export class Permits implements Registered {
     const waiting = this.#waiting.get(ticket);
     if (waiting === undefined) return undefined;
     this.#waiting.delete(ticket);
+    this.#context.memory.use.permitCalls--;
     waiting.stopListening();
     this.#context.metrics?.waited(this.#name, outcome, waiting.sinceMs);
     return waiting.call;

@@ -40,6 +40,8 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
   #opened: OpenReplica<State, C> | undefined;
   #isSetting = false;
   #hasWarned = false;
+  /** The part of the account's `arrivingBytes` that goes to this machine. */
+  #arrivingBytes = 0;
 
   constructor(context: Context, spec: MachineSpec<State, C>) {
     this.#context = context;
@@ -54,11 +56,31 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     return { footprintBytes: this.#spec.memory.footprintOf(this.#opened.state), bytes, bytesMax: stored?.bytes ?? own };
   }
 
-  /** The room of this replica, if that is full and the version in force cannot refuse by itself. */
+  /**
+   * The room of this replica, if that is full and the machine would not refuse by itself. Version 1
+   * never does. A stored room lags behind the other machines of the process, if they fill at the
+   * same time, or while the member that has set it is away.
+   */
   get refusal(): Room | undefined {
-    if (this.#opened === undefined) return undefined;
-    const { bytes, own, stored } = this.#read(this.#opened);
-    return stored === undefined && bytes >= own ? this.#roomOf(this.#opened, own) : undefined;
+    const opened = this.#opened;
+    if (opened === undefined) return undefined;
+    const { bytes, own, stored } = this.#read(opened);
+    if (stored === undefined) return bytes >= own ? this.#roomOf(opened, own) : undefined;
+    const elsewhereBytes = this.#context.memory.use.arrivingBytes - this.#arrivingBytes;
+    const roomBytes = this.#roomFor(opened, bytes - elsewhereBytes);
+    const isFull = bytes + this.#arrivingBytes >= roomBytes && roomBytes < (1 - ROOM_TOLERANCE) * (stored?.bytes ?? Infinity);
+    return isFull && this.#isLimiting(opened) ? this.#roomOf(opened, roomBytes) : undefined;
+  }
+
+  /** Reserves room for what this instance sends to the machine, until the result is called. */
+  reserve(bytes: number): () => void {
+    const count = (change: number): void => {
+      this.#arrivingBytes += change;
+      this.#context.memory.use.arrivingBytes += change;
+    };
+    if (this.#opened === undefined || !this.#isLimiting(this.#opened)) return () => {};
+    count(bytes);
+    return () => count(-bytes);
   }
 
   /** Keeps the room for as long as a replica runs. */
@@ -117,11 +139,22 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     const { footprintOf, loadOf, storedRoomOf } = this.#spec.memory;
     const bytes = loadOf(state);
     memory.use.reserves.set(opened, BYTES_OF.replica + bytes - footprintOf(state), opened.isStandIn());
-    return {
-      bytes,
-      own: opened.isStandIn() ? memory.roomForStandIn(bytes) : memory.roomFor(bytes),
-      stored: storedRoomOf(state),
-    };
+    return { bytes, own: this.#roomFor(opened, bytes), stored: storedRoomOf(state) };
+  }
+
+  #roomFor({ isStandIn, replica, state }: OpenReplica<State, C>, bytes: number): number {
+    const { memory } = this.#context;
+    // In the middle of an entry, the account still has the footprint from before.
+    const ownBytes = bytes - this.#spec.memory.footprintOf(state) + replica.status.stateBytes;
+    return isStandIn() ? memory.roomForStandIn(ownBytes) : memory.roomFor(ownBytes);
+  }
+
+  /** Returns false for a stand-in beside members, or for a room that a larger process has set. */
+  #isLimiting({ isStandIn, state }: OpenReplica<State, C>): boolean {
+    if (!isStandIn()) return true;
+    const { memory } = this.#context;
+    const wholeBytes = memory.roomForStandIn(memory.use.footprints.bytes + memory.use.reserves.bytes);
+    return state.members.size === 0 && (this.#spec.memory.storedRoomOf(state)?.bytes ?? Infinity) <= wholeBytes;
   }
 
   #roomOf({ names }: OpenReplica<State, C>, bytes: number): Room {

@@ -1,15 +1,19 @@
-/** Decides whether an instance without a worker has the memory to stand in for the workers. */
+/**
+ * Decides whether an instance without a worker may stand in for the workers. A load reserves its
+ * memory in the account of the process before it begins, so no two queues count on the same bytes.
+ */
 import { onAbort } from '@quorate/client/internal';
-import { mibOf, STRETCH, type StandInPolicy } from '@quorate/machine/internal';
+import { mibOf, STRETCH, type StandInFacts, type StandInPolicy } from '@quorate/machine/internal';
 import type { Context } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
-import { reportedSize } from './shortage.js';
+import { BYTES_OF } from './holdings.js';
+import { type ReportedSize, reportedSize } from './shortage.js';
 
 /** The share of its memory up to which a process loads a state that may outgrow it. */
 const LOADING_SHARE = 0.8;
 /** The share of the memory that the other states of a process may take, and still count as none. */
 const NEGLIGIBLE_SHARE = 1 / 8;
-/** The size of a state that ends no process, however full that is. */
+/** The size of all stand-ins together that ends no process, however full that is. */
 const HARMLESS_BYTES = 2 * 1024 * 1024;
 /** The memory of a container for a byte of state, with its garbage and its snapshot. */
 const RESIDENT_COST = 2;
@@ -32,6 +36,9 @@ export class StandInMemory<State, C> implements StandInPolicy {
   readonly #context: Context;
   readonly #spec: MachineSpec<State, C>;
   readonly #host: StandInHost<State, C>;
+  #reported: ReportedSize = { footprintBytes: 0, bytesMax: 0, mzxid: 0 };
+  /** The load that is under way: the size that it has reserved, and its footprint so far. */
+  #load: { readonly bytes: number; readonly canWait: boolean; takenBytes: number } | undefined;
   /** The summary by which the state has last seemed to fit. */
   #trustedZxid: number | undefined;
   /** The size at which the state has last outgrown this process; 0 if it never has. */
@@ -48,26 +55,40 @@ export class StandInMemory<State, C> implements StandInPolicy {
     this.#host = host;
   }
 
-  async weigh({ knownBytes, hasReplicas }: { readonly knownBytes: number; readonly hasReplicas: boolean }): Promise<number | undefined> {
-    if (this.#context.sessions.clock.now() < this.#backsOffUntilMs) {
-      this.#warn('the memory of this process has just run out for it');
-      return undefined;
-    }
-    const { footprintBytes, bytesMax, mzxid } = await reportedSize(this.#context, this.#spec.path);
-    this.#wasMisled &&= mzxid === this.#trustedZxid;
-    const bytes = Math.max(footprintBytes, knownBytes, this.#wasMisled ? this.#outgrownBytes : 0);
-    const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
-    const measuredBytes = Math.max(HARMLESS_BYTES, LOADING_SHARE * this.#measuredBytes(bytesMax, hasReplicas));
-    const freeBytes = Math.min((mayOutgrow ? LOADING_SHARE : 1) * this.#freeBytes(bytesMax), measuredBytes);
-    if (bytes <= freeBytes) {
-      this.#trustedZxid = mzxid;
-      return bytes;
-    }
-    this.#warn(sizesText(bytes, freeBytes));
-    return undefined;
+  async weigh(facts: StandInFacts): Promise<number | undefined> {
+    if (this.#declines(facts)) return undefined;
+    this.#reported = await reportedSize(this.#context, this.#spec.path);
+    this.#wasMisled &&= this.#reported.mzxid === this.#trustedZxid;
+    return this.#sizeIfFitting(facts);
+  }
+
+  reserve(facts: StandInFacts): boolean {
+    const bytes = this.#declines(facts) ? undefined : this.#sizeIfFitting(facts);
+    if (bytes === undefined) return false;
+    this.#trustedZxid = this.#reported.mzxid;
+    this.#load = { bytes, canWait: this.#canWait(this.#reported.bytesMax, facts.hasReplicas), takenBytes: 0 };
+    this.#context.memory.use.loads.set(this, bytes);
+    return true;
+  }
+
+  release(): void {
+    this.#load = undefined;
+    this.#context.memory.use.loads.set(this, undefined);
+  }
+
+  /** Draws on the reservation of a load. Returns false if that is used up, and no more is free. */
+  mayTake(bytes: number, unbuiltBytes: number): boolean {
+    const load = this.#load;
+    if (load === undefined) return true;
+    const moreBytes = bytes - load.takenBytes;
+    load.takenBytes = bytes;
+    this.#context.memory.use.loads.set(this, Math.max(0, load.bytes - bytes));
+    return bytes <= load.bytes || !load.canWait || this.#isHarmless(bytes, moreBytes) || unbuiltBytes <= this.#measuredBytes();
   }
 
   watch(onOutgrown: () => void): void {
+    // Such an instance has opened the queue only to create or convert it.
+    if (!this.#context.standsIn) return onOutgrown();
     const opened = this.#host.current();
     if (opened === undefined) return;
     const { memory, atEndOfTurn, sessions } = this.#context;
@@ -79,14 +100,14 @@ export class StandInMemory<State, C> implements StandInPolicy {
       const bytesMax = this.#spec.memory.storedRoomOf(opened.state)?.bytes ?? 0;
       const { stateBytes } = opened.replica.status;
       const isLast = opened.names.replicas.length === 1;
-      const measuredBytes = stateBytes > HARMLESS_BYTES ? this.#measuredBytes(bytesMax, !isLast) : Infinity;
+      const measuredBytes = this.#canWait(bytesMax, !isLast) && !this.#isHarmless(stateBytes, 0) ? this.#measuredBytes() : Infinity;
       const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
       if (freeBytes >= 0) return;
       // The measurement may be garbage, which must not lead to one load after the other.
       if (measuredBytes < 0) this.#backOff();
       else this.#noteOutgrown(stateBytes);
       isWatching = false;
-      this.#warn(sizesText(stateBytes, stateBytes + freeBytes));
+      this.#warnOfMemory(sizesText(stateBytes, stateBytes + freeBytes));
       if (isLast) this.#host.onLastLeaving(opened);
       onOutgrown();
     };
@@ -104,6 +125,42 @@ export class StandInMemory<State, C> implements StandInPolicy {
     this.#noteOutgrown(bytesMax - use.footprints.bytes);
     // A state that is small now may have been large within the log that a new replica reads.
     this.#backOff();
+  }
+
+  /** Returns true, and logs the reason, if this instance would not even load an empty queue. */
+  #declines({ isWaiting }: StandInFacts): boolean {
+    const { standsIn, sessions } = this.#context;
+    if (!standsIn) {
+      if (isWaiting) this.#warn('has the option standIn: false', 'remove that option');
+      return true;
+    }
+    const backsOff = sessions.clock.now() < this.#backsOffUntilMs;
+    if (backsOff) this.#warnOfMemory('the memory of this process has just run out for it');
+    return backsOff;
+  }
+
+  /** Returns the size of the state, if that fits beside all that others hold or have reserved. */
+  #sizeIfFitting({ knownBytes, hasReplicas }: StandInFacts): number | undefined {
+    const { memory } = this.#context;
+    const { loads, unbuilt } = memory.use;
+    const { footprintBytes, bytesMax } = this.#reported;
+    const bytes = Math.max(footprintBytes, knownBytes, this.#wasMisled ? this.#outgrownBytes : 0);
+    const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
+    const estimatedBytes = (mayOutgrow ? LOADING_SHARE : 1) * (this.#freeBytes(bytesMax) - loads.bytes);
+    // Node keeps resident memory that it has freed. That must not lock stored data away.
+    const unusedBytes = this.#canWait(bytesMax, hasReplicas)
+      ? LOADING_SHARE * this.#measuredBytes()
+      : (memory.measureFree()?.heapBytes ?? Infinity);
+    const freeBytes = Math.min(estimatedBytes, this.#isHarmless(bytes, bytes) ? Infinity : unusedBytes - loads.bytes - unbuilt.bytes);
+    if (bytes <= freeBytes) return bytes;
+    this.#warnOfMemory(sizesText(bytes, freeBytes));
+    return undefined;
+  }
+
+  /** @param uncountedBytes the part of the state that the account does not have yet. */
+  #isHarmless(stateBytes: number, uncountedBytes: number): boolean {
+    const { footprints, loads } = this.#context.memory.use;
+    return stateBytes <= BYTES_OF.replica || footprints.lentBytes + loads.bytes + uncountedBytes <= HARMLESS_BYTES;
   }
 
   #backOff(): void {
@@ -132,18 +189,28 @@ export class StandInMemory<State, C> implements StandInPolicy {
     return mayTry ? Infinity : memory.bytesMax - bytes;
   }
 
-  /** Returns the memory that the application leaves. It counts if the calls can wait for others. */
-  #measuredBytes(bytesMax: number, hasOthers: boolean): number {
-    return hasOthers || this.#isForLarger(bytesMax) ? (this.#context.memory.measureFree(RESIDENT_COST) ?? Infinity) : Infinity;
+  /** Returns true if the calls can wait for another holder, or for a larger process. */
+  #canWait(bytesMax: number, hasOthers: boolean): boolean {
+    return hasOthers || this.#isForLarger(bytesMax);
   }
 
-  #warn(cause: string): void {
+  /** Returns the size of a state for which the application leaves the memory. */
+  #measuredBytes(): number {
+    const free = this.#context.memory.measureFree();
+    return free === undefined ? Infinity : Math.min(free.heapBytes, free.residentBytes / RESIDENT_COST);
+  }
+
+  #warnOfMemory(cause: string): void {
+    this.#warn(`cannot hold it: ${cause}`, 'give this process more memory');
+  }
+
+  #warn(cause: string, cure: string): void {
     const { sessions, logger } = this.#context;
     const { path, subject } = this.#spec;
     if (sessions.clock.now() < this.#warnedAtMs + REPEAT_MS) return;
     this.#warnedAtMs = sessions.clock.now();
-    const step = 'Nothing is lost: keep a worker running whose event loop is free, or give this process more memory';
-    logger.warn({ path }, `calls of ${subject} wait for a worker, because this instance cannot hold it: ${cause}. ${step}`);
+    const step = `Nothing is lost: keep a worker running whose event loop is free, or ${cure}`;
+    logger.warn({ path }, `calls of ${subject} wait for a worker, because this instance ${cause}. ${step}`);
   }
 }
 

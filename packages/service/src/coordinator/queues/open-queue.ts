@@ -40,6 +40,7 @@ export class OpenQueue implements Registered {
   isDropped = false;
   readonly #context: Context;
   readonly #workers = new Set<Worker>();
+  #isClosing = false;
 
   constructor(context: Context, name: string, isolated: Isolation) {
     const path = namedPath(context.root, 'queues', name);
@@ -65,8 +66,10 @@ export class OpenQueue implements Registered {
     return worker;
   }
 
+  /** After its last worker, this instance holds and limits the queue only until another has one. */
   forget(worker: Worker): void {
-    this.#workers.delete(worker);
+    if (!this.#workers.delete(worker) || this.#workers.size > 0) return;
+    void this.group.replica.release(({ members }) => !this.#isClosing && (members.size > 0 || !this.#context.standsIn));
   }
 
   /** @param onDropped is called if no worker needs the queue here. It would begin a new one. */
@@ -90,6 +93,7 @@ export class OpenQueue implements Registered {
   }
 
   retire(reason: RecipeError): void {
+    this.#isClosing = true;
     for (const worker of this.#workers) worker.retire(reason, 'ownClose');
   }
 

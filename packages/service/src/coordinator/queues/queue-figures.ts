@@ -36,7 +36,8 @@ export function figuresReader({ sessions, logger }: Context, { replica, spec }: 
       sessions.run((client, either) => untilFound(client, path, (watching) => read(client, watching), { signal: either }), signal),
     );
   // A failure to open goes to the caller of `queue`.
-  replica.ready().then(follow, () => {});
+  let following = replica.ready().then(follow, () => {});
+  replica.onReleased = () => void (following = following.then(follow));
   return () => {
     if (signal.aborted) return undefined;
     const reading = replica.current === undefined ? summarized : readingOf(viewOf(replica.current.state));

@@ -5,12 +5,16 @@ import type { Context } from '../context.js';
 import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
 import { noRoomText, type Room } from '../memory/room.js';
 import type { AddResult, Capacity, NewTask } from './machine/admission.js';
+import { bytesOfContents } from './machine/footprint.js';
 import { OWN_ID_PREFIX } from './machine/ids.js';
 import type { QueueGroup } from './open-queue.js';
 import { TurnBatch } from './turn-batch.js';
 
 /** The size of the tasks that share a command. */
 const BATCH_BYTES = 32 * 1024;
+
+/** The room that the smallest task claims. */
+const CLAIM_BYTES_MIN = 840;
 
 const STEP_IF_FULL = 'add workers, remove failed and rejected tasks';
 
@@ -87,10 +91,12 @@ export class TaskSubmitter {
 
   async #send(batch: readonly PendingAdd[], { tasksMax, bytesMax }: Capacity, bytes: number): Promise<void> {
     try {
-      // Version 1 has no memory limit. `tasksMax: 0` refuses new tasks, but reports known ids.
-      const { refusal } = this.#group.memory;
+      const { memory, replica } = this.#group;
+      // `tasksMax: 0` refuses new tasks, but reports known ids.
+      const { refusal } = memory;
       const capacity = { tasksMax: refusal === undefined ? tasksMax : 0, bytesMax };
-      const results = await this.#group.replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
+      const adding = replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
+      const results = await adding.finally(memory.reserve(refusal === undefined ? claimOf(batch) : 0));
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
       await new Promise<void>(this.#inNextTurn);
       for (const [at, pending] of batch.entries()) this.#settle(pending, admissionOf(results[at] as AddResult, refusal));
@@ -119,6 +125,14 @@ export class TaskSubmitter {
         return unreachable(admission);
     }
   }
+}
+
+/** Returns about the room that tasks will claim, and rather less. */
+function claimOf(batch: readonly PendingAdd[]): number {
+  let bytes = 0;
+  for (const { task } of batch)
+    bytes += Math.max(CLAIM_BYTES_MIN, typeof task === 'string' ? bytesOfContents(task, null) : bytesOfContents(task.data, task));
+  return bytes;
 }
 
 /** @param refusal the room for which this instance has sent `tasksMax: 0`. */

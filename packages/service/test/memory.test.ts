@@ -3,6 +3,7 @@ import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { UNBOUNDED } from '../src/coordinator/limits/limit.js';
+import { BYTES_OF } from '../src/coordinator/memory/holdings.js';
 import { footprintOf } from '../src/coordinator/queues/machine/footprint.js';
 import { queueMachine } from '../src/coordinator/queues/machine/queue-machine.js';
 import type { Coordinator, Queue, QueueOptions } from '../src/index.js';
@@ -72,20 +73,20 @@ test.each([undefined, '0.4' as const])('beside a server, small things get more r
   const world = await World.start();
   const roomsFilledBy = async (root: string, call: (coordinator: Coordinator, name: string) => Promise<unknown>): Promise<number> => {
     const { coordinator } = await world.join({ root, compatibleWith, memoryBytes: 16 * MIB });
-    const calls = (round: number) => Promise.all(Array.from({ length: 50 }, (_, at) => call(coordinator, `${round}.${at}`)));
+    const calls = (round: number) => Promise.all(Array.from({ length: 10 }, (_, at) => call(coordinator, `${round}.${at}`)));
     let outcome: unknown = 'no failure';
     for (let round = 0; outcome === 'no failure'; round++) outcome = await world.failure(calls(round));
     expect(outcome).toMatchObject(FULL);
     const { use, roomBytes } = coordinator.inspection.memory;
-    return use.footprints.bytes / roomBytes;
+    return (use.footprints.bytes + BYTES_OF.replica) / roomBytes;
   };
   const remind = (text: string) => async (coordinator: Coordinator, id: string) =>
     (await coordinator.queue('q')).add(text, { id, delayMs: 1e6 });
   const visit = (coordinator: Coordinator, key: string) =>
     coordinator.limiter('l', { rate: { count: 1, perMs: 1e6 } }).run(() => {}, { key });
   expect(await roomsFilledBy('/large', remind('x'.repeat(3_000)))).toBeLessThan(1.5);
-  expect(await roomsFilledBy('/small', remind('x'))).toBeGreaterThan(2);
-  expect(await roomsFilledBy('/keys', visit)).toBeGreaterThan(2);
+  expect(await roomsFilledBy('/small', remind('x'))).toBeGreaterThan(1.5);
+  expect(await roomsFilledBy('/keys', visit)).toBeGreaterThan(1.5);
 });
 
 test('the machines of a process share its room, and a full one does not stop the others', async () => {

@@ -33,7 +33,7 @@ const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 /** A server holds up to two snapshots and two segments of the log, and at its start all twice. */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
 /** The memory of a container for a byte of overhead and its garbage. No server has a copy of it. */
-const OVERHEAD_COST = 4;
+const OVERHEAD_COST = 5;
 
 /** The shares of the heap and of the container from which on a measured process counts as full. */
 const FULL_HEAP_SHARE = 0.85;
@@ -133,11 +133,14 @@ export class MemoryBudget {
 
   #roomFor(ownBytes: number, stretch: number, counted: (sum: Footprints) => number): number {
     const { footprints, overheads, reserves } = this.use;
+    const claimedBytes = counted(footprints) + counted(reserves);
+    // A reserve becomes timers and errors, which are only half overhead.
+    const overheadBytes = counted(overheads) + counted(reserves) / 2;
     // A small state says little about what will come, and must not make the room swing.
-    const gain = this.#gainAt(counted(overheads) / Math.max(counted(footprints), this.roomBytes / 2));
+    const gain = this.#gainAt(overheadBytes / Math.max(claimedBytes, this.roomBytes / 2));
     // Large tasks may come next, before the room can be lowered.
     const roomBytes = Math.min(gain * this.roomBytes, this.roomBytes + counted(overheads) + counted(reserves));
-    const othersBytes = counted(footprints) + counted(reserves) - ownBytes;
+    const othersBytes = claimedBytes - ownBytes;
     const leastBytes = (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count);
     return Math.round(Math.max(stretch * roomBytes - othersBytes, leastBytes));
   }

@@ -150,11 +150,12 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
   }
 
   /** Returns false for a stand-in beside members, or for a room that a larger process has set. */
-  #isLimiting({ isStandIn, state }: OpenReplica<State, C>): boolean {
+  #isLimiting({ isStandIn, state, names }: OpenReplica<State, C>): boolean {
     if (!isStandIn()) return true;
     const { memory } = this.#context;
     const wholeBytes = memory.roomForStandIn(memory.use.footprints.bytes + memory.use.reserves.bytes);
-    return state.members.size === 0 && (this.#spec.memory.storedRoomOf(state)?.bytes ?? Infinity) <= wholeBytes;
+    const stored: Reading['stored'] = this.#spec.memory.storedRoomOf(state);
+    return state.members.size === 0 && (!stored || stored.standIn === names.replica || stored.bytes <= wholeBytes);
   }
 
   #roomOf({ names }: OpenReplica<State, C>, bytes: number): Room {

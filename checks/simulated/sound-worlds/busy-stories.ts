@@ -14,7 +14,7 @@ export async function listener(world: World): Promise<void> {
     line: drawLine(random),
     listensTo: pick(random, ['nothing', 'task', 'lock', 'permit'] as const),
     fetchMs: randomBelow(random, sessionTimeoutMs / 2),
-    computeMs: spread(random, pick(random, [0.01, 0.5]) * sessionTimeoutMs, 0.66 * sessionTimeoutMs - 100),
+    computeMs: spread(random, pick(random, [0.01, 0.6]) * sessionTimeoutMs, 0.85 * sessionTimeoutMs),
     attempts: pick(random, [1, 5]),
   });
   // A stall of a third of the session timeout may end a lease.

@@ -51,6 +51,7 @@ import { Load, type RequestThrottle } from './load.js';
 import { LocalSessions } from './local-sessions.js';
 import type { ClientLink, PortHost } from './port-host.js';
 import { ReadOnlyMode } from './read-only-mode.js';
+import { WriteWindow } from './write-window.js';
 
 /** The server state that the front reads. */
 export interface FrontHost {
@@ -71,6 +72,8 @@ export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
   readonly tickTimeMs: number;
   /** Returns true for the only server of an ensemble. */
   readonly isAlone: () => boolean;
+  /** Returns true if this server's disk is slow. */
+  readonly hasSlowDisk: () => boolean;
   /** Returns true if this server has heard votes from a quorum since it lost its leader. */
   readonly hearsQuorum: () => boolean;
   readonly minSessionTimeoutMs: number;
@@ -103,6 +106,7 @@ export class ClientFront {
   readonly #localSessions: LocalSessions;
   readonly #readOnly: ReadOnlyMode;
   readonly load: Load;
+  readonly #writes: WriteWindow<ClientPort>;
   readonly traffic = new Traffic();
   /** The connection throttle, if one is configured. */
   readonly gate: ConnectionGate | undefined;
@@ -120,6 +124,11 @@ export class ClientFront {
     this.#backups = new BackupReads(clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
     this.load = new Load(options.requestThrottle);
+    this.#writes = new WriteWindow({
+      clock,
+      isLifted: () => isAlone() || options.hasSlowDisk(),
+      wake: (port) => this.#clients.later(port),
+    });
     this.#portHost = this.#makePortHost();
     if (connectionThrottle !== undefined) this.gate = new ConnectionGate(connectionThrottle, clock);
     this.#localSessions = new LocalSessions({ tickTimeMs, nowMs: clock.now() });
@@ -210,6 +219,7 @@ export class ClientFront {
     counts.handshakesExpired += this.#clients.endHandshakes((port) => this.#handshakeTimeoutMs(port));
     this.#admission.logins.tick();
     this.#backups.tick();
+    this.#writes.review();
     this.#readOnly.tick();
   }
 
@@ -289,6 +299,7 @@ export class ClientFront {
       return;
     }
     session.forwarded.shift();
+    this.#writes.onAnswered(first);
     const response = responseTo(first.request, txn, result);
     session.port.finish(first, zxid, result.err, response);
     this.#onWrite(clientId, first, { zxid, err: errorOf(result.err, response) });
@@ -398,6 +409,7 @@ export class ClientFront {
   #onPortClosed(port: ClientPort): void {
     for (const pending of port.session?.forwarded ?? []) this.#onWrite(port.sessionId, pending, undefined);
     this.#clients.remove(port);
+    this.#writes.remove(port, port.session?.forwarded ?? []);
     this.#admission.logins.remove(port);
     this.#backups.remove(port);
     this.#handshakes.onPortClosed(port);
@@ -423,6 +435,7 @@ export class ClientFront {
       },
       forward: (session, pending) => {
         session.forwarded.push(pending);
+        this.#writes.onForwarded(pending);
         this.#forward(session, pending);
       },
       sync: (pending) => this.#options.syncs.add(pending),
@@ -441,6 +454,7 @@ export class ClientFront {
       admission: this.#admission,
       longLists: new LongLists(this.#options.clock, this.#options.onFailure),
       load: this.load,
+      writes: this.#writes,
       traffic: this.traffic,
       counts: this.#options.counts,
       nowMs: () => this.#options.clock.now(),

@@ -25,6 +25,7 @@ import {
 import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session/internal';
 import type { AuthIds } from '../messages/auth-ids.js';
 import { isWrite } from '../messages/forwarded-request.js';
+import { requestBytes } from '../messages/message-bytes.js';
 import type { Connection, PendingRequest } from '../messages/pending-request.js';
 import { canBeForwarded } from '../messages/sizes.js';
 import { type ConnectionInfo, ConnectionTraffic } from '../monitoring/traffic.js';
@@ -35,6 +36,7 @@ import { HeldMessages } from './held-messages.js';
 import { mayBeThrottled } from './load.js';
 import type { ClientLink, PortHost } from './port-host.js';
 import { ReplyQueue } from './reply-queue.js';
+import { FREE_BYTES } from './write-window.js';
 
 type Phase = 'fresh' | 'joining' | 'open' | 'authenticating' | 'leaving' | 'closed';
 
@@ -225,7 +227,13 @@ export class ClientPort implements Connection {
 
   #canProcess(message: ClientMessage): boolean {
     if (!this.#host.isServing()) return false;
-    return this.#phase === 'fresh' || (this.#phase === 'open' && this.#replies.mayTake(message));
+    return this.#phase === 'fresh' || (this.#phase === 'open' && this.#replies.mayTake(message) && this.#passesWindow(message));
+  }
+
+  #passesWindow(message: ClientMessage): boolean {
+    const { writes } = this.#host;
+    if (writes.isOpen || message.kind !== 'request' || !isWrite(message.request)) return true;
+    return this.#replies.bytes + requestBytes(message.request) <= FREE_BYTES || writes.takeTurn(this);
   }
 
   /** Processes one message. An exception is a bug, so it stops the server and not the link. */
@@ -368,11 +376,31 @@ export class ClientPort implements Connection {
   }
 
   #pendingRequest(xid: number, request: Request, waiting: boolean): PendingRequest {
-    return { port: this, xid, request, bytes: 0, sinceMs: this.#arrivedAtMs, authIds: this.authIds, err: ErrorCode.OK, waiting };
+    return {
+      port: this,
+      xid,
+      request,
+      bytes: 0,
+      sinceMs: this.#arrivedAtMs,
+      authIds: this.authIds,
+      err: ErrorCode.OK,
+      waiting,
+      departure: undefined,
+    };
   }
 
   #pendingError(xid: number, err: number): PendingRequest {
-    return { port: this, xid, request: undefined, bytes: 0, sinceMs: this.#arrivedAtMs, authIds: this.authIds, err, waiting: false };
+    return {
+      port: this,
+      xid,
+      request: undefined,
+      bytes: 0,
+      sinceMs: this.#arrivedAtMs,
+      authIds: this.authIds,
+      err,
+      waiting: false,
+      departure: undefined,
+    };
   }
 
   /** The time that the current message has spent in the buffer. */

@@ -9,6 +9,7 @@ import type { LocalAnswer } from '../requests/reads.js';
 import type { ClientPort } from './client-port.js';
 import type { ConnectedSession } from './connected-session.js';
 import type { Load } from './load.js';
+import type { WriteWindow } from './write-window.js';
 
 /**
  * The server's channel to one client. Messages are immutable and passed by reference. An in-process
@@ -57,6 +58,7 @@ export interface PortHost {
   readonly longLists: LongLists;
   /** The outstanding requests of all clients of the server. */
   readonly load: Load;
+  readonly writes: WriteWindow<ClientPort>;
   /** The traffic counts of all connections together. */
   readonly traffic: Traffic;
   readonly counts: ServerCounts;

@@ -66,6 +66,11 @@ export class ReplyQueue {
     return this.#pending.length;
   }
 
+  /** The size of the unanswered requests. */
+  get bytes(): number {
+    return this.#pendingBytes;
+  }
+
   /** True if every reply has been sent. */
   get isEmpty(): boolean {
     return this.#pending.length === 0 && this.#outbox === undefined;

@@ -37,4 +37,13 @@ export interface PendingRequest {
   readonly err: number;
   /** True until the txn of a write is applied, or a sync is done. */
   waiting: boolean;
+  /** Defined once a write has been forwarded. */
+  departure: Departure | undefined;
+}
+
+/** The state of the server's `WriteWindow` when a write entered it. */
+interface Departure {
+  readonly atMs: number;
+  readonly movedAtMs: number;
+  readonly bytesAhead: number;
 }

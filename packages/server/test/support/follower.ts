@@ -14,6 +14,7 @@ export function followerOf(leader: Partial<Broadcast> = {}, options: Partial<Mem
   const member = new Member({
     sid: 2,
     isAlone: () => false,
+    hasSlowDisk: () => false,
     hearsQuorum: () => true,
     broadcast: { ...broadcast, ...leader },
     clock: new VirtualClock(),

@@ -1,0 +1,76 @@
+/** Clients that fill the links between servers cost the other clients nothing but a short wait. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Client } from '@quorate/client';
+import { SeededRandom } from '@quorate/ports';
+import type { Sid } from '@quorate/zab';
+import { expect, test } from 'vitest';
+import { ScenarioSimulator } from '../src/scenario/scenario-simulator.js';
+import { simulatedConnector } from '../src/scenario/simulated-servers.js';
+import { steadyKnobs } from '../src/schedules/run-schedule.js';
+import type { LinkDefect } from '../src/world/link.js';
+import { hostOf } from '../src/world/sim-network.js';
+
+const SIDS = [1, 2, 3];
+const LINKS = {
+  up: (from, _to, sid) => from === sid,
+  down: (_from, to, sid) => to === sid,
+  all: () => true,
+} satisfies Record<string, (from: Sid, to: Sid, sid: Sid) => boolean>;
+
+/** Starts three servers. One of them has the uploaders, and a client that holds a lease. */
+function start({ uploaders = 0, atLeader = false, links = LINKS.all as typeof LINKS.up, defect = {} as LinkDefect }) {
+  const knobs = { ...steadyKnobs([], {}), tickTimeMs: 2_000, syncLimit: 5, sessionTimeoutTicks: 20, seed: 1 };
+  const world = new ScenarioSimulator({ knobs, eventsKept: 1, record: false });
+  const { clock, ensemble, network } = world;
+  for (const sid of SIDS) ensemble.start(sid);
+  clock.advance(6_000);
+  const sid = SIDS.find((each) => (each === ensemble.leader) === atLeader) as Sid;
+  const random = new SeededRandom(1);
+  const connect = (sessionTimeoutMs: number): Client =>
+    new Client({ connector: simulatedConnector(world, 'clients'), clock, random, sessionTimeoutMs, firstServer: sid - 1 });
+  const holder = connect(10_000);
+  const clients = Array.from({ length: uploaders }, () => connect(40_000));
+  clock.advance(1_000);
+  const losses: string[] = [];
+  holder.leaseSignal.addEventListener('abort', () => losses.push('the lease'));
+  holder.onState((state) => losses.push(state));
+  for (const from of SIDS)
+    for (const to of SIDS) if (from !== to && links(from, to, sid)) network.link(hostOf(from), hostOf(to)).defect = defect;
+  /** Lets time pass until the calls have succeeded, and returns that time. */
+  const timeOf = async (...calls: Promise<unknown>[]): Promise<number> => {
+    const [beganMs, all] = [clock.now(), Promise.all(calls)];
+    while ((await Promise.race([all, nextTurn()])) === undefined) clock.advance(50);
+    return clock.now() - beganMs;
+  };
+  return { clock, holder, clients, losses, timeOf };
+}
+
+function upload(clients: readonly Client[], bytes: number, count = 1): Promise<unknown>[] {
+  const value = new Uint8Array(bytes);
+  return clients.flatMap((client) => Array.from({ length: count }, () => client.setData('/', value, { retry: false })));
+}
+
+test.each([
+  { links: 'up', mbit: 10, bytes: 500_000, count: 1, atLeader: false },
+  { links: 'down', mbit: 10, bytes: 1_000_000, count: 1, atLeader: false },
+  { links: 'all', mbit: 10, bytes: 500_000, count: 2, atLeader: false },
+  { links: 'all', mbit: 10, bytes: 500_000, count: 1, atLeader: true },
+  { links: 'all', mbit: 2, bytes: 5_000, count: 30, atLeader: false },
+] as const)('uploads cost no lease, and a small write overtakes them: %j', async ({ links, mbit, bytes, count, atLeader }) => {
+  const { clock, holder, clients, losses, timeOf } = start({
+    uploaders: 16,
+    atLeader,
+    links: LINKS[links],
+    defect: { bytesPerMs: 125 * mbit },
+  });
+  const uploads = upload(clients, bytes, count);
+  clock.advance(2_000);
+  expect(await timeOf(holder.setData('/', 'small'))).toBeLessThan(3_000);
+  expect(await timeOf(...uploads), 'the uploads go on').toBeGreaterThan(1_000);
+  expect(losses).toEqual([]);
+});
+
+test('a distant link that is wide is filled within a few round trips', async () => {
+  const { clients, timeOf } = start({ uploaders: 100, defect: { delayMs: 75 } });
+  expect(await timeOf(...upload(clients, 100_000))).toBeLessThan(6 * 300);
+});

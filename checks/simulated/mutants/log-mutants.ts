@@ -659,6 +659,33 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [{ file: LEADING, find: '    if (!isSynchronized(learner)) this.#noteProgress();\n', replace: '' }],
   },
   {
+    id: 'long-message-silent',
+    title: 'a learner leaves its leader in the middle of a long message',
+    origin: 'this code',
+    rule: 33,
+    edits: [
+      {
+        file: 'packages/zab/src/learner/following.ts',
+        find: '&& !this.state.serving) this.#noteHeard()',
+        replace: '&& false) this.#noteHeard()',
+      },
+    ],
+  },
+  {
+    id: 'late-heartbeat-awaited',
+    title: 'a learner is silent while heartbeats wait behind its history',
+    origin: 'this code',
+    rule: 33,
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: '    this.#answerLateHeartbeat();\n', replace: '' }],
+  },
+  {
+    id: 'drain-cut-off',
+    title: 'a leader gives up its hand-over although the backlog gets shorter',
+    origin: 'this code',
+    rule: 33,
+    edits: [{ file: 'packages/zab/src/leader/leading.ts', find: 'this.#peer.state.lastCommitted > lastCommitted', replace: 'false' }],
+  },
+  {
     id: 'joining-unasked',
     title: 'a learner gets no heartbeats during synchronization, and is presumed dead',
     origin: 'initLimit',

@@ -110,6 +110,13 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     edits: [{ file: 'packages/zab/src/learner/link-watch.ts', find: ' && state.lastCommitted > trip.stalledAt', replace: '' }],
   },
   {
+    id: 'upload-blames-link',
+    title: 'a learner is sick because its SYNC waits behind its own requests',
+    origin: 'this code',
+    rule: 55,
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: '    this.#link.onRequest(payload.length);\n', replace: '' }],
+  },
+  {
     id: 'rejoining-clears-link',
     title: 'a learner behind a narrow link serves again once it has rejoined',
     origin: 'this code',

@@ -149,6 +149,27 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [{ file: LOOKING, find: 'state.setbacks.failures.has(leader)', replace: 'state.setbacks.failures.has(0)' }],
   },
   {
+    id: 'shuns-sound-leader',
+    title: 'a follower whose port was blocked stays away from a leader that has a quorum',
+    origin: 'this code',
+    rule: 5,
+    edits: [{ file: 'packages/zab/src/election/looking.ts', find: 'this.#mayReturnTo(vote, supporters)', replace: 'false' }],
+  },
+  {
+    id: 'leaver-stands',
+    title: 'a leader that has handed over wins the next election, and stops',
+    origin: 'this code',
+    rule: 56,
+    edits: [{ file: 'packages/zab/src/leader/succession.ts', find: '    standBack(peer);\n', replace: '' }],
+  },
+  {
+    id: 'counts-on-absent',
+    title: "a server outvotes Apache's for ever, because a silent voter might be Quorate's",
+    origin: 'this code',
+    rule: 9,
+    edits: [{ file: 'packages/zab/src/apache-policy.ts', find: ' && !absent.has(voter)', replace: '' }],
+  },
+  {
     id: 'no-time-to-dial',
     title: 'a leader with a short tick gives up before distant followers connect',
     origin: 'this code',

@@ -31,6 +31,8 @@ const FILES_OF_RULES: readonly string[] = [
   'bad-links',
   'sick-disks',
   'sick-links',
+  'apache-history',
+  'wire/narrow-streams',
 ].map((name) => `packages/zab/test/${name}.test.ts`);
 const CONDITIONS = ['@quorate/source'];
 

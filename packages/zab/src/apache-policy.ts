@@ -6,6 +6,7 @@
  * they have its history. Among them, a Quorate server is a candidate in two cases:
  *
  * - The Quorate servers form a quorum by themselves. Only their votes count, and it leads them.
+ *   Any voter may be one of them, until it has voted as Apache's or has missed an election.
  * - It offers its history (`PeerState.offersHistory`), because the others lack some of its txns and
  *   no better candidate has appeared. All votes count. It steps down once a quorum has the history.
  */
@@ -27,6 +28,7 @@ interface LeaderKind {
 export function noteSender(state: PeerState, from: Sid, { isApache, state: role, vote }: Notification): void {
   if (isApache === true) state.apaches.add(from);
   else state.apaches.delete(from);
+  state.absent.delete(from);
   // A leader's own vote keeps the zxid with which it has won (`QuorumPeer.updateElectionVote`).
   const isLaterLeader = role === 'LEADING' && vote.leader === from && vote.peerEpoch > (state.served?.epoch ?? 0);
   if (isLaterLeader && vote.zxid >= 0) noteHistoryEnd(state, from, vote.zxid);
@@ -63,10 +65,10 @@ export function lostTxnsReason({ lastDelivered }: PeerState): string {
 
 /** Returns true if Apache servers do not keep `candidate` from being elected. */
 export function allowsCandidate({ config, sid, state }: RoleHost, candidate: Sid): boolean {
-  const { apaches, offersHistory } = state;
+  const { apaches, absent, offersHistory } = state;
   // Trust other Quorate servers: each votes for itself only if it is a candidate.
   if (apaches.size === 0 || apaches.has(candidate) || candidate !== sid) return true;
-  return offersHistory || hasQuorum(config, (voter) => !apaches.has(voter));
+  return offersHistory || hasQuorum(config, (voter) => !apaches.has(voter) && !absent.has(voter));
 }
 
 /** Returns false for an Apache voter if this server would need it as a follower. */
@@ -107,6 +109,15 @@ export function isSupportedInAnyRound({ state }: RoleHost, leader: Sid): boolean
 export function shouldOfferHistory({ sid, state }: RoleHost, vote: Vote, resends: number): boolean {
   const hasLeader = vote.peerEpoch >= 0 && vote.leader !== sid;
   return state.apaches.size > 0 && !state.offersHistory && !hasLeader && resends >= RESENDS_BEFORE_OFFER;
+}
+
+/**
+ * Offers this server's history, and stops counting on the voters that this election has not heard.
+ * Otherwise it would stand again after it has stepped down, and could outvote Apache's for ever.
+ */
+export function offerHistory({ config, sid, state }: RoleHost, heard: ReadonlyMap<Sid, unknown>): void {
+  state.offersHistory = true;
+  for (const voter of config.voters) if (voter !== sid && !heard.has(voter)) state.absent.add(voter);
 }
 
 /**

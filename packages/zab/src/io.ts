@@ -31,6 +31,8 @@ export type Input =
   | { readonly type: 'learnerClosed'; readonly channel: ChannelId }
   /** Transport: the leader's message, in order, on the channel that `openToLeader` named. */
   | { readonly type: 'leaderMessage'; readonly channel: ChannelId; readonly message: Message }
+  /** Transport: a part of the next message on that channel has arrived. */
+  | { readonly type: 'leaderProgress'; readonly channel: ChannelId }
   /** Transport: the channel to the leader has closed, or could not be opened. */
   | { readonly type: 'leaderClosed'; readonly channel: ChannelId }
   /** Storage: the oldest `count` writes on the log lane are now durable. */

@@ -70,6 +70,8 @@ export interface PeerState {
   setbacks: Setbacks;
   /** The peers known to be Apache servers. */
   readonly apaches: Set<Sid>;
+  /** The voters that were silent when this server last offered its history, and have been since. */
+  readonly absent: Set<Sid>;
   /**
    * True if this server stands for election although it needs Apache servers for a quorum. It sends
    * them the txns that they lack, and then steps down.
@@ -175,6 +177,7 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     suspects: new Map(),
     setbacks: noSetbacks(),
     apaches: new Set(),
+    absent: new Set(),
     offersHistory: false,
     served: undefined,
     sawLossIn: undefined,

@@ -230,6 +230,9 @@ export class Peer implements RoleHost {
       case 'leaderMessage':
         this.role.onLeaderMessage(input.channel, input.message);
         return;
+      case 'leaderProgress':
+        this.role.onLeaderProgress(input.channel);
+        return;
       case 'leaderClosed':
         this.role.onLeaderClosed(input.channel);
         return;

@@ -30,6 +30,7 @@ export interface Role {
   onLearnerMessage(channel: ChannelId, message: Message): void;
   onLearnerClosed(channel: ChannelId): void;
   onLeaderMessage(channel: ChannelId, message: Message): void;
+  onLeaderProgress(channel: ChannelId): void;
   onLeaderClosed(channel: ChannelId): void;
   /** Handles the completion of `count` writes on the log lane. */
   onDurable(count: number): void;

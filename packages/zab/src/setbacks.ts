@@ -34,7 +34,7 @@ export function noteFailure({ failures }: Setbacks, leader: Sid): void {
   failures.set(leader, (failures.get(leader) ?? 0) + 1);
 }
 
-/** Leaves the next elections to the others, because no quorum has joined this server. */
+/** Leaves the next elections to the others: this server has failed to lead, or has handed over. */
 export function standBack({ config, sid, state, timing }: Host): void {
   // Two faulty servers would be elected in turn, unless each outwaits the other's attempt.
   const mayAlternate = config.voters.length >= VOTERS_FOR_TWO_FAULTS;

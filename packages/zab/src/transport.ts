@@ -70,5 +70,7 @@ export interface Channel {
 /** The callbacks of a channel. None runs after `onClose`, or after this end has called `close`. */
 export interface ChannelHandler {
   onMessage(message: Message): void;
+  /** @internal Reports bytes that complete no message, so that a long one is not a silence. */
+  onProgress?(): void;
   onClose(): void;
 }

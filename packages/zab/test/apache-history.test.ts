@@ -60,6 +60,33 @@ describe('an Apache follower', () => {
   });
 });
 
+describe('Rule 9: beside one Apache voter, the server with the greatest sid', () => {
+  const vote = { leader: 2, zxid: makeZxid(1, 1), peerEpoch: 1 };
+
+  /** Lets server 3 win an election that server 1 misses, and begins the next one. */
+  function afterOffer(between: (ensemble: TestEnsemble) => void = () => {}): number {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    ensemble.start(3, image(1, run(1, 1, 'a')));
+    notify(ensemble, 3, 2, { state: 'LOOKING', vote });
+    for (let times = 0; times < 4; times++) ensemble.fire(3, 'election');
+    notify(ensemble, 3, 2, { state: 'LOOKING', vote: { ...vote, leader: 3 } });
+    ensemble.fire(3, 'finalize');
+    between(ensemble);
+    ensemble.fire(3, 'init');
+    notify(ensemble, 3, 2, { state: 'LOOKING', vote });
+    return ensemble.peer(3).role.vote.leader;
+  }
+
+  test('votes for that one if the third voter is down', () => {
+    expect(afterOffer()).toBe(2);
+  });
+
+  test("stands again once the third voter turns out to be Quorate's", () => {
+    const notification = { state: 'LOOKING', electionEpoch: 1, vote } as const;
+    expect(afterOffer((ensemble) => ensemble.step(3, { type: 'notification', from: 1, notification }))).toBe(3);
+  });
+});
+
 describe('under Apache leaders', () => {
   const [FIRST, LAST, LATER] = [makeZxid(1, 1), makeZxid(1, 2), makeZxid(2, 9)];
   const snapshot = (zxid: Zxid): Message[] => [

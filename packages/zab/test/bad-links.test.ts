@@ -44,15 +44,20 @@ test('Rule 3: a voter follows its candidate once that leads, although it hears n
   expect(peer.status.leader).toBe(5);
 });
 
-test('Rule 5: a voter returns to a leader that it has followed in vain only after the suspicion', () => {
+test('Rule 5: a voter returns to a leader whose history did not arrive only after the suspicion', () => {
   const { ensemble, peer, hear, wait } = lone();
   const ask = (): Sid | undefined => {
-    for (const from of [3, 4]) hear(from, 5, 'FOLLOWING');
-    hear(5, 5, 'LEADING');
+    for (const from of [3, 4]) hear(from, 5, 'FOLLOWING', 3);
+    hear(5, 5, 'LEADING', 3);
     return peer.status.leader;
   };
   expect(ask()).toBe(5);
-  ensemble.fire(1, 'init');
+  ensemble.step(1, {
+    type: 'leaderMessage',
+    channel: peer.state.channelsOpened,
+    message: { type: 'LEADERINFO', epoch: 3, ensembleId: '' },
+  });
+  while (peer.status.state === 'FOLLOWING') ensemble.fire(1, 'tick');
   expect(ask()).toBeUndefined();
   wait(5);
   expect(ask()).toBe(5);
@@ -140,8 +145,42 @@ test('Rule 22: a hand-over to a voter that takes no connections costs less than 
   delayDials(ensemble, [2], HANGS);
   ensemble.replica(3).handOver(2);
   ensemble.clock.advance(2 * TICK_MS);
-  expect(ensemble.elected).toEqual([2, 3]);
+  expect(ensemble.elected).toEqual([2, 1]);
   expect(ensemble.serving).toEqual([1, 2, 3]);
+});
+
+test.each([1, 2])('Rule 56: a leader that stops after a failed hand-over to server %d is not elected', (successor) => {
+  const ensemble = new TimedEnsemble();
+  delayDials(ensemble, [successor, 3], HANGS);
+  ensemble.drops = ({ state }, from) => {
+    if (state === 'LOOKING' && from === 3) ensemble.clock.setTimer(1, () => ensemble.replica(3).stop());
+    return false;
+  };
+  ensemble.replica(3).handOver(successor);
+  ensemble.clock.advance(1.7 * TICK_MS);
+  expect(ensemble.elected).not.toContain(3);
+  expect(ensemble.serving).toEqual([1, 2]);
+});
+
+test('Rule 56: a voter does not stand again while a quorum agrees on another', () => {
+  const { ensemble, peer, hear, wait, failAsLeader } = lone([1, 2, 3]);
+  failAsLeader();
+  wait(3);
+  hear(2, 2);
+  wait(1);
+  expect(ensemble.hasTimer(1, 'finalize')).toBe(true);
+  expect(peer.role.vote.leader).toBe(2);
+});
+
+test('Rule 5: a follower returns within a tick once its blocked port is repaired', () => {
+  for (let blockedMs = 4_000; blockedMs < 60_000; blockedMs += 3_700) {
+    const ensemble = new TimedEnsemble();
+    const repairedAtMs = ensemble.clock.now() + blockedMs;
+    ensemble.delayMs = (_message, from) => (from === 1 ? Math.max(0, repairedAtMs - ensemble.clock.now()) : 0);
+    restart(ensemble, [1]);
+    ensemble.clock.advance(blockedMs + TICK_MS);
+    expect(ensemble.serving, `after ${blockedMs} ms`).toEqual([1, 2, 3]);
+  }
 });
 
 test.each([

@@ -1630,6 +1630,14 @@ describe('Rule 31', () => {
     expect(ensemble.image(1).mark).toEqual({ ensembleId: 'test' });
   });
 
+  test('Rule 31: the wait for an answer restarts with each part of it', () => {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    ensemble.start(1, damaged(whole, 'b'));
+    const peer = ensemble.peer(1);
+    peer.step({ type: 'leaderProgress', channel: peer.state.channelsOpened });
+    expect(peer.effects).toMatchObject([{ type: 'setTimer', name: 'mend' }]);
+  });
+
   test('Rule 31: a late MEND does not replace the channel on which its sender follows', () => {
     const ensemble = new TestEnsemble([1, 2, 3]);
     for (const sid of [1, 2, 3]) ensemble.start(sid);

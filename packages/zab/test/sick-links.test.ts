@@ -104,6 +104,17 @@ describe('Rule 55: a learner behind a narrow link is sick', () => {
     });
   });
 
+  test.each([
+    { agoMs: 50, ageMsMax: 15_000 },
+    { agoMs: 10_000, ageMsMax: 7_000 },
+  ])('before its data is $ageMsMax ms old, if it has sent large requests $agoMs ms ago', ({ agoMs, ageMsMax }) => {
+    const ensemble = new TimedEnsemble();
+    ensemble.replica(1).request(new Uint8Array(10_000_000));
+    ensemble.write(agoMs);
+    ensemble.server(1).txnMs = 2_000;
+    expect(stalestMs(ensemble, 1, 30_000)).toBeLessThan(ageMsMax);
+  });
+
   test('also after it has rejoined', () => {
     const ensemble = new TimedEnsemble();
     ensemble.server(1).txnMs = 1_000;

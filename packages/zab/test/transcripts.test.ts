@@ -279,7 +279,7 @@ test('hand-over: if the successor fails, an ordinary election follows', async ()
   ensemble.crash(1);
   ensemble.elect();
   ensemble.run();
-  expect(ensemble.leader()).toBe(3);
+  expect(ensemble.leader()).toBe(2);
   expect(ensemble.delivered(2)).toEqual(ensemble.delivered(3));
   await expectTranscript(ensemble, 'hand-over-to-the-dead');
 });

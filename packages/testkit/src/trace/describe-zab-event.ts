@@ -21,6 +21,8 @@ export function describeInput(input: Input, all: boolean, nameOf: LearnerName): 
       return `<- ${nameOf(input.channel)} closed`;
     case 'leaderMessage':
       return isHidden(input.message, all) ? undefined : `<- leader ${describeMessage(input.message)}`;
+    case 'leaderProgress':
+      return all ? '<- leader, a part of a message' : undefined;
     case 'leaderClosed':
       return '<- leader closed';
     case 'completed':

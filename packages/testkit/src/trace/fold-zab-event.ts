@@ -19,6 +19,8 @@ export function foldInput(hash: TraceHash, input: Input): void {
     case 'leaderMessage':
       hash.foldEvent(6);
       return foldMessage(hash, input.message);
+    case 'leaderProgress':
+      return hash.foldEvent(6, input.channel);
     case 'leaderClosed':
       return hash.foldEvent(7, input.channel);
     case 'completed':

@@ -48,6 +48,7 @@ export class Channels {
   openToLeader(to: Sid, id: ChannelId): void {
     const channel = this.#transport.open(to, {
       onMessage: (message) => this.#enqueue({ type: 'leaderMessage', channel: id, message }),
+      onProgress: () => this.#enqueue({ type: 'leaderProgress', channel: id }),
       onClose: () => this.#enqueue({ type: 'leaderClosed', channel: id }),
     });
     this.#leader = { id, peer: to, channel, outbox: new LeaderOutbox(channel, this.#wake) };
@@ -57,7 +58,7 @@ export class Channels {
     if (this.#leader?.id === id) this.#leader.outbox.send(message);
   }
 
-  /** True if messages of the application wait for room on the channel to the leader. */
+  /** True if a window of the application's messages waits for room on the channel to the leader. */
   get isBlocked(): boolean {
     return this.#leader?.outbox.isBlocked === true;
   }

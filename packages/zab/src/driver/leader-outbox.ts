@@ -7,12 +7,16 @@ import { PAYLOAD_OVERHEAD_BYTES, WINDOW_BYTES } from './proposal-window.js';
 
 type ApplicationMessage = Message & { readonly type: 'REQUEST' | 'REVALIDATE' | 'SYNC' };
 
+/** The cost that is sent each time the channel has room. ACKs and heartbeats queue behind it. */
+const BURST_BYTES = 1024 * 1024;
+
 export class LeaderOutbox {
   readonly #channel: Channel;
   readonly #onRoom: () => void;
   readonly #waiting = new Fifo<ApplicationMessage>();
   /** The cost of the messages that were sent since the channel last had room. */
   #sentCost = 0;
+  #waitingCost = 0;
 
   /** @param onRoom called when `flush` can send more. */
   constructor(channel: Channel, onRoom: () => void) {
@@ -21,22 +25,24 @@ export class LeaderOutbox {
   }
 
   get isBlocked(): boolean {
-    return this.#waiting.length > 0;
+    return this.#sentCost + this.#waitingCost >= WINDOW_BYTES;
   }
 
   /** Sends a message. ACKs and heartbeats overtake those that wait, or commits would wait too. */
   send(message: Message): void {
     if (!isFromApplication(message)) return this.#channel.send(message);
     this.#waiting.push(message);
+    this.#waitingCost += costOf(message);
     this.flush();
   }
 
   flush(): void {
-    while (this.#waiting.length > 0 && this.#sentCost < WINDOW_BYTES) {
+    while (this.#waiting.length > 0 && this.#sentCost < BURST_BYTES) {
       const message = this.#waiting.shift() as ApplicationMessage;
       this.#channel.send(message);
-      this.#sentCost += (message.type === 'SYNC' ? 0 : message.payload.length) + PAYLOAD_OVERHEAD_BYTES;
-      if (this.#sentCost >= WINDOW_BYTES) this.#awaitRoom();
+      this.#sentCost += costOf(message);
+      this.#waitingCost -= costOf(message);
+      if (this.#sentCost >= BURST_BYTES) this.#awaitRoom();
     }
   }
 
@@ -46,6 +52,10 @@ export class LeaderOutbox {
       this.#onRoom();
     });
   }
+}
+
+function costOf(message: ApplicationMessage): number {
+  return (message.type === 'SYNC' ? 0 : message.payload.length) + PAYLOAD_OVERHEAD_BYTES;
 }
 
 function isFromApplication(message: Message): message is ApplicationMessage {

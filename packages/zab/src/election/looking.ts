@@ -287,18 +287,28 @@ export class Looking implements Role {
     // its current round.
     if (leader === sid && !isInRound) return false;
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
-    // The followers of a suspect may be waiting in vain, as this server has. If they all left and
-    // came back in turn, they would never meet in an election.
-    if (state.suspects.has(leader) && state.setbacks.failures.has(leader) && apache.mayRefuseBestVote(this.#peer)) return false;
-    // This server's candidate has counted a quorum, of which this server may not hear everybody.
-    if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
+    if (state.suspects.has(leader) && state.setbacks.failures.has(leader) && apache.mayRefuseBestVote(this.#peer))
+      return this.#mayReturnTo(vote, supporters);
+    // This server's candidate has counted a quorum, of which this server may not hear everybody.
+    if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
     // This server counts too, if it would vote for that leader in this round.
     const maySupport = this.#votes && (isInRound || apache.isSupportedInAnyRound(this.#peer, leader));
     const own = this.state.vote;
     if (maySupport && (leader === own.leader || this.#isBetter(vote, own))) supporters.add(sid);
     return hasElectionQuorum(this.#peer, leader, supporters);
+  }
+
+  /**
+   * Returns true if a suspect that this server has followed in vain is worth another try. If its
+   * history has failed to arrive, its followers may be waiting in vain too. If they all left and
+   * came back in turn, they would never meet in an election.
+   */
+  #mayReturnTo({ leader, peerEpoch }: Vote, others: ReadonlySet<Sid>): boolean {
+    const { acceptedEpoch, currentEpoch } = this.#peer.state;
+    const hasAwaitedHistory = acceptedEpoch >= peerEpoch && currentEpoch < acceptedEpoch;
+    return !hasAwaitedHistory && hasElectionQuorum(this.#peer, leader, others);
   }
 
   /** Ends the round if the votes allow it. */
@@ -421,6 +431,8 @@ export class Looking implements Role {
     const { state } = this.#peer;
     const standsBack = shouldStandBack(this.#peer, this.state.attendance);
     if (standsBack === this.state.standsBack) return false;
+    // The candidate of a quorum is about to lead, and would wait for this server in vain.
+    if (!standsBack && this.state.finalizing) return false;
     this.state.standsBack = standsBack;
     if (!this.#votes) return false;
     // Only a new round makes the others forget the former vote.
@@ -463,7 +475,7 @@ export class Looking implements Role {
   /** Stands for election among Apache servers, if they need this server's history. */
   #offerHistory(): void {
     if (!apache.shouldOfferHistory(this.#peer, this.state.vote, this.state.resends)) return;
-    this.#peer.state.offersHistory = true;
+    apache.offerHistory(this.#peer, this.state.attendance.heard);
     this.state.vote = this.#ownVote;
     this.#countOwn();
   }
@@ -541,6 +553,10 @@ export class Looking implements Role {
   onLeaderMessage(channel: ChannelId, message: Message): void {
     this.#mending.onMessage(channel, message);
     this.#founding.onMessage(channel, message);
+  }
+
+  onLeaderProgress(channel: ChannelId): void {
+    this.#mending.onProgress(channel);
   }
 
   onLeaderClosed(channel: ChannelId): void {

@@ -287,6 +287,7 @@ export class Leading implements Role {
 
   #onAck(learner: Learner, zxid: Zxid): void {
     const { epoch } = this.state;
+    const { lastCommitted } = this.#peer.state;
     // The learner sent this before it heard of this leader's next epoch.
     if (learner.serves && epochOf(zxid) < epoch) return;
     if (!isForwarded(learner)) return this.#rejectOutOfOrder(learner, 'ACK');
@@ -295,6 +296,8 @@ export class Leading implements Role {
     if (learner.stage === 'SYNCHRONIZING') {
       this.#onNewLeaderAck(learner, zxid);
     } else if (this.#broadcast.onAck(learner, zxid)) {
+      // A backlog may take any time to drain while it gets shorter.
+      if (this.state.stage === 'DRAINING' && this.#peer.state.lastCommitted > lastCommitted) this.#succession.awaitStage();
       this.#deliver();
     } else {
       this.#reject(learner, `ACK names ${formatZxid(zxid)}, which was never proposed`);
@@ -401,8 +404,8 @@ export class Leading implements Role {
     if (this.state.stage === 'PROMISING' && !this.state.established) return this.#keepLearnersWaiting();
     for (const learner of this.#term.learners.all) {
       learner.silentHalfTicks++;
-      // A learner may stall while its application restores a snapshot. An Apache learner answers no
-      // heartbeats until it serves.
+      // A learner may stall while its application restores a snapshot. An Apache learner is heard
+      // only while it reads the history.
       const isBusy = !learner.serves && (learner.restores || !apache.canServeAsLearner(this.#peer, learner.sid));
       const limit = isBusy ? timing.initLimit : timing.syncLimit;
       if (learner.silentHalfTicks > limit * 2) this.#term.dismiss(learner);
@@ -466,6 +469,7 @@ export class Leading implements Role {
   // The leader follows nobody.
 
   onLeaderMessage(): void {}
+  onLeaderProgress(): void {}
   onLeaderClosed(): void {}
   revalidate(): void {}
   heartbeat(): void {}

@@ -47,6 +47,8 @@ export interface FollowingState {
   hasSeenHeartbeat: boolean;
   /** Half ticks since the leader's last message. */
   silentHalfTicks: number;
+  /** True if no heartbeat has arrived since the last half tick. */
+  missesHeartbeat: boolean;
   /** The servers that no longer hear the leader. Undefined while this server still hears it. */
   doubters: Set<Sid> | undefined;
   /** SYNC replies that wait until the txns committed before them are delivered. */
@@ -83,6 +85,7 @@ export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserv
     lastAcked: 0 as Zxid,
     hasSeenHeartbeat: false,
     silentHalfTicks: 0,
+    missesHeartbeat: false,
     doubters: undefined,
     syncs: [],
     link: beginLinkState(),

@@ -111,9 +111,7 @@ export class Following implements Role {
 
   onLeaderMessage(channel: ChannelId, message: Message): void {
     if (channel !== this.state.channel) return;
-    this.state.silentHalfTicks = 0;
-    this.state.doubters = undefined;
-    if (message.type === 'PING') this.state.hasSeenHeartbeat = true;
+    this.#noteHeard();
     switch (message.type) {
       case 'LEADERINFO':
         this.#onLeaderInfo(message);
@@ -144,6 +142,8 @@ export class Following implements Role {
         this.#onUpToDate();
         return;
       case 'PING':
+        this.state.hasSeenHeartbeat = true;
+        this.state.missesHeartbeat = false;
         // A heartbeat lists the members only if they have changed.
         if (message.payload.length > 0) this.state.members = [...message.payload];
         this.#peer.effects.push({ type: 'heartbeat', round: message.round });
@@ -169,6 +169,16 @@ export class Following implements Role {
       default:
         unreachable(message);
     }
+  }
+
+  /** Lets a message take any time until this server serves. From then on its data would age. */
+  onLeaderProgress(channel: ChannelId): void {
+    if (channel === this.state.channel && !this.state.serving) this.#noteHeard();
+  }
+
+  #noteHeard(): void {
+    this.state.silentHalfTicks = 0;
+    this.state.doubters = undefined;
   }
 
   #onLeaderInfo(message: Message & { readonly type: 'LEADERINFO' }): void {
@@ -455,7 +465,9 @@ export class Following implements Role {
   }
 
   request(payload: Uint8Array): void {
-    if (this.state.serving) this.#send({ type: 'REQUEST', payload });
+    if (!this.state.serving) return;
+    this.#link.onRequest(payload.length);
+    this.#send({ type: 'REQUEST', payload });
   }
 
   revalidate(payload: Uint8Array): void {
@@ -491,10 +503,21 @@ export class Following implements Role {
     }
     if (silence > this.#silentTicksMax * 2) return this.#leaveSilentLeader();
     this.#peer.setTimer('tick', silenceStepMs(timing, silence));
+    this.#answerLateHeartbeat();
     if (!this.state.serving) return;
     if (silence >= cutOffHalfTicks(timing)) this.#setBadLink(this.#othersCanServe);
     this.#link.onHalfTick();
     this.#probeLink();
+  }
+
+  /**
+   * Replies unasked if the leader's heartbeat waits behind data that keeps arriving. The leader
+   * would else drop this server, and expire its sessions. Round 0 confirms no sync.
+   */
+  #answerLateHeartbeat(): void {
+    const { hasSeenHeartbeat, missesHeartbeat, silentHalfTicks } = this.state;
+    if (missesHeartbeat && silentHalfTicks === 1) this.#peer.effects.push({ type: 'heartbeat', round: 0 });
+    this.state.missesHeartbeat = hasSeenHeartbeat;
   }
 
   /** Sends a SYNC of this server's own, if one is due. An Apache leader's link is not judged. */

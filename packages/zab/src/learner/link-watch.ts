@@ -6,6 +6,9 @@
  * before the commit of any later txn. If a txn arrives long after the SYNC was sent, and even its
  * commit precedes the reply, then the time was spent on the link.
  *
+ * The SYNC may also have waited behind the learner's own requests, which makes no data old. So
+ * those earn it more time.
+ *
  * Times are in checks, as for disks. Safety does not depend on the verdict.
  */
 import type { Zxid } from '@quorate/protocol';
@@ -18,6 +21,9 @@ const OVERDUE_CHECKS_MAX = 10;
 /** The time between the probes of a learner that receives txns. */
 const PROBE_EVERY_CHECKS = 2 * STALL_CHECKS;
 
+/** The bytes of requests that earn a probe one more check: 1 Mbit/s at the usual tick. */
+const REQUEST_BYTES_PER_CHECK = 12_500;
+
 /**
  * The tag of the SYNC that is timed. A driver lets it overtake the proposals and requests that wait
  * in memory, because that wait is not the link's fault. The value fits any codec of 32 bits.
@@ -27,7 +33,9 @@ export const PROBE_TAG = 0x7fff_ffff;
 /** The probe that is under way. */
 interface Trip {
   age: number;
-  /** The end of the log when the age reached the stall limit; undefined before. */
+  /** The size of the requests that may be ahead of it. */
+  readonly requestBytes: number;
+  /** The end of the log when the probe stalled; undefined before. */
   stalledAt: Zxid | undefined;
   /** The time since a txn above `stalledAt` was committed. */
   overdue: number;
@@ -39,10 +47,12 @@ export interface LinkState {
   hasNewTxns: boolean;
   /** The half ticks for which that has been so. */
   untimedHalfTicks: number;
+  /** The size of the requests that may be ahead of the next probe. */
+  requestBytes: number;
 }
 
 export function beginLinkState(): LinkState {
-  return { trip: undefined, hasNewTxns: false, untimedHalfTicks: 0 };
+  return { trip: undefined, hasNewTxns: false, untimedHalfTicks: 0, requestBytes: 0 };
 }
 
 export class LinkWatch {
@@ -69,8 +79,14 @@ export class LinkWatch {
     if (this.#state.hasNewTxns) this.#state.untimedHalfTicks++;
   }
 
+  onRequest(bytes: number): void {
+    this.#state.requestBytes += bytes;
+  }
+
   onProbeSent(): void {
-    this.#state.trip = { age: 0, stalledAt: undefined, overdue: 0 };
+    const { requestBytes } = this.#state;
+    this.#state.requestBytes = 0;
+    this.#state.trip = { age: 0, requestBytes, stalledAt: undefined, overdue: 0 };
   }
 
   /**
@@ -84,6 +100,8 @@ export class LinkWatch {
     state.trip = undefined;
     // A link that was nearly too slow is probed again without a pause.
     if (trip.overdue > 0) return trip;
+    // A probe overtakes the requests in memory. If it was slow, they may still be leaving.
+    if (trip.age >= OVERDUE_CHECKS_MAX) state.requestBytes = Math.max(state.requestBytes, trip.requestBytes);
     state.hasNewTxns = false;
     state.untimedHalfTicks = 0;
     return trip;
@@ -95,7 +113,7 @@ export class LinkWatch {
     const { trip } = this.#state;
     if (trip === undefined) return false;
     disk.wake();
-    if (++trip.age === STALL_CHECKS) trip.stalledAt = state.log.lastZxid;
+    if (++trip.age === stallAgeOf(trip)) trip.stalledAt = state.log.lastZxid;
     if (trip.stalledAt !== undefined && state.lastCommitted > trip.stalledAt) trip.overdue++;
     return trip.overdue >= OVERDUE_CHECKS_MAX && trip.age > this.#excusedAge;
   }
@@ -108,4 +126,9 @@ export class LinkWatch {
     const { disk, participates } = this.#peer;
     return participates ? Math.min(disk.commits.excusedWait, HANG_CHECKS) : HANG_CHECKS;
   }
+}
+
+/** Returns the age at which a probe stalls. Requests delay the verdict to `HANG_CHECKS` at most. */
+function stallAgeOf({ requestBytes }: Trip): number {
+  return Math.min(STALL_CHECKS + Math.floor(requestBytes / REQUEST_BYTES_PER_CHECK), HANG_CHECKS - OVERDUE_CHECKS_MAX);
 }

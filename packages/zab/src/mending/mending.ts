@@ -62,6 +62,10 @@ export class Mending {
     if (state?.channel === channel) this.#askNext(state);
   }
 
+  onProgress(channel: ChannelId): void {
+    if (this.#state?.channel === channel) this.#awaitAnswer();
+  }
+
   onMessage(channel: ChannelId, message: Message): void {
     const state = this.#state;
     if (state === undefined || state.channel !== channel) return;
@@ -141,6 +145,10 @@ export class Mending {
     if (channel === undefined) return;
     const before = salvage.gaps[gap]?.before ?? ((after + 1) as Zxid);
     this.#peer.effects.push({ type: 'sendToLeader', channel, message: { type: 'MEND', ensembleId, after, before } });
+    this.#awaitAnswer();
+  }
+
+  #awaitAnswer(): void {
     this.#peer.setTimer('mend', this.#peer.timing.tickTimeMs);
   }
 

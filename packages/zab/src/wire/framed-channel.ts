@@ -40,6 +40,10 @@ export class FramedChannel implements Channel, LinkHandler {
     if (message !== undefined) this.#handler?.onMessage(message);
   }
 
+  onProgress(): void {
+    this.#handler?.onProgress?.();
+  }
+
   onClose(): void {
     this.#handler?.onClose();
   }

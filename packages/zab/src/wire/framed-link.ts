@@ -17,6 +17,8 @@ export interface LinkHandler {
   /** Reports that the handshake is complete. Called only on the end that opened the link. */
   onOpen?(): void;
   onBody(body: Uint8Array): void;
+  /** Reports bytes that complete no body. */
+  onProgress?(): void;
   onClose?(): void;
 }
 
@@ -172,11 +174,13 @@ export class FramedLink implements ByteChannelHandler {
       return;
     }
     this.#reader.push(bytes);
-    for (let body = this.#reader.next(); body !== undefined; body = this.#reader.next()) {
+    const first = this.#reader.next();
+    for (let body = first; body !== undefined; body = this.#reader.next()) {
       this.#dispatchBody(body);
       if (this.isClosed) return;
     }
     if (this.#reader.fault !== undefined) this.fail(this.#reader.fault);
+    else if (first === undefined) this.#handler?.onProgress?.();
   }
 
   /** Handles a close. A partial frame was never delivered, so dropping it is not a fault. */

@@ -109,10 +109,11 @@ test('every txn after a snapshot is committed before NEWLEADER, and the follower
     'COMMIT 400000003',
     'NEWLEADER 500000000',
   ]);
+  meeting.heard.length = 0;
   meeting.say('ACK', makeZxid(4, 3));
-  expect(meeting.heard).toHaveLength(2);
+  expect(meeting.heard).toEqual([]);
   meeting.say('ACK', makeZxid(5, 0));
-  expect(meeting.heard.slice(2)).toEqual([{ type: 'ACK', zxid: makeZxid(5, 0) }]);
+  expect(meeting.heard).toEqual([{ type: 'ACK', zxid: makeZxid(5, 0) }]);
   expect(meeting.takePackets()).toEqual([]);
 });
 
@@ -137,6 +138,18 @@ test("a snapshot is sent in Apache's format, and later messages wait for it", ()
     return toHex(writer.finish());
   });
   expect(bytes).toBe(`${snap}bb01bb020000000a${toHex(new TextEncoder().encode('BenWasHere'))}${newLeader}`);
+});
+
+test('Rule 33: each piece that an Apache follower takes is a heartbeat, and the log waits for the snapshot', () => {
+  const meeting = following();
+  meeting.heard.length = 0;
+  meeting.lead({ type: 'SNAP', zxid: makeZxid(4, 9) });
+  for (const last of [false, false, true]) meeting.leader?.send({ type: 'PIECE', bytes: hex('01'), last });
+  const heardAtRoom: number[] = [];
+  meeting.leader?.awaitRoom(() => heardAtRoom.push(meeting.heard.length));
+  meeting.clock.advance(0);
+  expect(heardAtRoom).toEqual([3]);
+  expect(meeting.heard).toEqual(new Array(4).fill({ type: 'PING', round: 0, payload: hex() }));
 });
 
 test('an Apache follower is disconnected before broadcast, and the reason is reported', () => {

@@ -27,6 +27,7 @@ export interface ApacheLearnerOptions {
 
 const NONE = -1 as Zxid;
 const CANNOT_FOLLOW = 'cannot follow this server, which leads without it';
+const HEARTBEAT: Message = { type: 'PING', round: 0, payload: new Uint8Array(0) };
 
 export class ApacheLearner {
   readonly #options: ApacheLearnerOptions;
@@ -35,8 +36,8 @@ export class ApacheLearner {
   #hasSentSnapshot = false;
   /** The pieces of this server's snapshot collected so far. */
   #snapshot: { readonly zxid: Zxid; readonly pieces: Uint8Array[] } | undefined;
-  /** The messages queued behind the snapshot being sent. */
-  #waiting: Message[] | undefined;
+  /** The calls that wait for the end of the snapshot being sent. */
+  #waiting: (() => void)[] | undefined;
 
   constructor(options: ApacheLearnerOptions) {
     this.#options = options;
@@ -44,7 +45,7 @@ export class ApacheLearner {
 
   send(message: Message): void {
     if (this.#waiting !== undefined) {
-      this.#waiting.push(message);
+      this.#waiting.push(() => this.send(message));
       return;
     }
     switch (message.type) {
@@ -70,6 +71,20 @@ export class ApacheLearner {
         // An Apache follower fails on a heartbeat before its history. It needs no other message.
         return;
     }
+  }
+
+  /** Works like `Channel.awaitRoom`. There is no room until the whole snapshot is sent. */
+  awaitRoom(ready: () => void): void {
+    if (this.#waiting === undefined) this.#awaitReading(ready);
+    else this.#waiting.push(() => this.#awaitReading(ready));
+  }
+
+  /** Waits for room. The follower sends nothing while it reads, so room counts as its heartbeat. */
+  #awaitReading(ready: () => void): void {
+    this.#options.link.awaitRoom(() => {
+      ready();
+      if (!this.#options.link.isClosed) this.#options.onMessage(HEARTBEAT);
+    });
   }
 
   #sendTxns({ zxid, payloads }: Run): void {
@@ -99,14 +114,14 @@ export class ApacheLearner {
     const piece = pieces.next();
     if (piece.done !== true) {
       link.sendRaw(piece.value);
-      return link.awaitRoom(() => this.#sendSnapshot(pieces));
+      return this.#awaitReading(() => this.#sendSnapshot(pieces));
     }
     const writer = new JuteWriter();
     writer.string(SNAPSHOT_SIGNATURE);
     link.sendRaw(writer.finish());
     const waiting = this.#waiting ?? [];
     this.#waiting = undefined;
-    for (const message of waiting) this.send(message);
+    for (const call of waiting) call();
   }
 
   onPacket({ type, zxid, data }: QuorumPacket): void {

@@ -19,6 +19,8 @@ export interface PacketHandler {
   takeOther?(queue: ByteQueue): boolean;
   /** Reports that every complete packet received so far has been handled. */
   onTaken?(): void;
+  /** Reports bytes that complete no packet. */
+  onProgress?(): void;
   onClose(): void;
 }
 
@@ -116,9 +118,11 @@ export class PacketLink implements ByteChannelHandler {
   onBytes(bytes: Uint8Array): void {
     if (this.#closed) return;
     this.#queue.push(bytes);
+    const { length } = this.#queue;
     try {
       while (!this.#closed && this.#takeNext());
       if (!this.#closed) this.#handler.onTaken?.();
+      if (!this.#closed && this.#queue.length === length) this.#handler.onProgress?.();
     } catch (error) {
       if (!isProtocolError(error)) throw error;
       const rule = error.code === 'FRAME_TOO_LONG' ? 'FRAME_TOO_LARGE' : 'BAD_MESSAGE';

@@ -49,7 +49,7 @@ export class LeaderEnd implements Channel, PacketHandler {
   }
 
   awaitRoom(ready: () => void): void {
-    this.link.awaitRoom(ready);
+    (this.#apache ?? this.link).awaitRoom(ready);
   }
 
   close(): void {

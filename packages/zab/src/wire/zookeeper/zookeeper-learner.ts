@@ -69,6 +69,10 @@ export class LearnerEnd implements Channel, PacketHandler {
     if (this.#leader instanceof ApacheLeader) this.#leader.flush();
   }
 
+  onProgress(): void {
+    this.#handler.onProgress?.();
+  }
+
   onClose(): void {
     this.#handler.onClose();
   }

@@ -11,6 +11,14 @@ export interface Ensemble {
   /** The other Apache servers. */
   readonly followers: readonly [ServerProcess, ...ServerProcess[]];
   readonly all: readonly ServerProcess[];
+  /** The file of the command `quorate`. */
+  readonly program: string;
+}
+
+export interface Shape {
+  readonly voters: number;
+  /** The place of the Quorate server; by default it is the voter with the lowest sid. */
+  readonly ours?: 'greatest' | 'observer' | undefined;
 }
 
 const SETTINGS = ['tickTime=1000', 'initLimit=15', 'syncLimit=10', 'admin.enableServer=false'];
@@ -22,12 +30,14 @@ const JAVA = [
 ];
 
 /** Runs a trial on a new ensemble, and returns Apache's version. */
-export function withEnsemble(program: string, voters: number, play: (ensemble: Ensemble) => Promise<void>): Promise<string | undefined> {
+export function withEnsemble(program: string, shape: Shape, play: (ensemble: Ensemble) => Promise<void>): Promise<string | undefined> {
   return inTemporaryFolder(async (folder) => {
-    const places = await choosePlaces(voters, folder);
+    const places = await choosePlaces(shape.voters + Number(shape.ours === 'observer'), folder);
+    if (shape.ours !== undefined) places.reverse();
+    const lines = places.map((place, index) => serverLine(place) + (index === 0 && shape.ours === 'observer' ? ':observer' : ''));
     const all = places.map((place) => {
-      const file = writeZooCfg(place, [...SETTINGS, ...clientLines(place), ...places.map(serverLine)]);
-      return new ServerProcess(place, place.sid === 1 ? [process.execPath, program, 'serve', file] : apacheCommand(file, JAVA));
+      const file = writeZooCfg(place, [...SETTINGS, ...clientLines(place), ...lines]);
+      return new ServerProcess(place, place === places[0] ? [process.execPath, program, 'serve', file] : apacheCommand(file, JAVA));
     });
     const [ours, ...theirs] = all as [ServerProcess, ...ServerProcess[]];
     try {
@@ -35,7 +45,7 @@ export function withEnsemble(program: string, voters: number, play: (ensemble: E
       const followers = theirs.filter((server) => server !== leader) as [ServerProcess, ...ServerProcess[]];
       const version = /version: ([\d.]+)/.exec(await ask(leader.address, 'srvr'))?.[1];
       await ours.start();
-      await play({ ours, leader, followers, all });
+      await play({ ours, leader, followers, all, program });
       return version;
     } catch (error) {
       console.error(ours.logTail);

@@ -6,6 +6,8 @@
  *     --only interrupted   all servers die as soon as such a follower raises its epoch
  *     --only straggler     one more server returns later; always with five voters
  *     --only lost          Apache's servers have gone back to older data; always with three voters
+ *     --only observed      the same, but the Quorate server is an observer of two voters
+ *     --only restarted     the Quorate server restarts while one of three voters is down
  *     --voters 3           only this number of voters; 3 and 5 by default
  *
  * Both options may be repeated. ZOOKEEPER_CLASSPATH chooses Apache's version.
@@ -26,9 +28,9 @@ await command(async () => {
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(PROGRAM, { folder });
     for (const name of names) {
-      const { play, voters: only } = TRIALS[name];
+      const { play, voters: only, ours } = TRIALS[name];
       for (const voters of only === undefined ? sizes : [only]) {
-        const version = await withEnsemble(program, voters, play);
+        const version = await withEnsemble(program, { voters, ours }, play);
         console.log(`${name}: no write is lost among ${voters} voters, beside Apache ${version}`);
       }
     }

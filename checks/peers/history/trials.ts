@@ -1,5 +1,6 @@
 /** The trials. Each throws if a server lacks an acknowledged write. */
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { on } from 'node:events';
 import { cpSync, readdirSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
@@ -7,19 +8,21 @@ import type { Client } from '@quorate/client';
 import { connect, formatStore, startServer } from '@quorate/node';
 import type { ServerProcess } from '../../harness/server-process.ts';
 import { until, WAIT_MS } from '../../harness/until.ts';
-import { type Ensemble, kill, start } from './ensemble.ts';
+import { type Ensemble, kill, type Shape, start } from './ensemble.ts';
 
-interface Trial {
+interface Trial extends Pick<Shape, 'ours'> {
   readonly play: (ensemble: Ensemble) => Promise<void>;
   /** The number of voters, if the trial needs a certain one. */
   readonly voters?: number;
 }
 
-export const TRIALS: Readonly<Record<'behind' | 'interrupted' | 'straggler' | 'lost', Trial>> = {
+export const TRIALS: Readonly<Record<'behind' | 'interrupted' | 'straggler' | 'lost' | 'observed' | 'restarted', Trial>> = {
   behind: { play: behind },
   interrupted: { play: interrupted },
   straggler: { play: straggler, voters: 5 },
   lost: { play: lost, voters: 3 },
+  observed: { play: observed, voters: 2, ours: 'observer' },
+  restarted: { play: restarted, voters: 3, ours: 'greatest' },
 };
 
 const ORDERS = 200;
@@ -61,8 +64,16 @@ async function straggler({ ours, leader, followers }: Ensemble): Promise<void> {
   await expectOrders([late]);
 }
 
-/** Follows "If Apache's servers lose writes" in docs/operating/from-apache.md. */
-async function lost({ ours, leader, followers: [follower], all }: Ensemble): Promise<void> {
+/** After its restart, the server cannot know that the silent voter is Apache's. */
+async function restarted({ ours, leader, followers }: Ensemble): Promise<void> {
+  await writeOrders(ours);
+  await kill(followers);
+  await ours.stop();
+  await expectOrders([ours, leader]);
+}
+
+/** Lets Apache's servers lose the orders. Once ours has noticed, stops them and empties them. */
+async function loseOrders({ ours, leader, followers: [follower] }: Ensemble): Promise<void> {
   const theirs = [leader, follower];
   await writeMark(follower);
   const restores = theirs.map(saveFiles);
@@ -79,7 +90,24 @@ async function lost({ ours, leader, followers: [follower], all }: Ensemble): Pro
 
   await kill(theirs);
   for (const server of theirs) rmSync(filesOf(server), { recursive: true });
-  await expectOrders([ours, follower]);
+}
+
+/** Follows "If Apache's servers lose writes" in docs/operating/from-apache.md, for an observer. */
+async function observed(ensemble: Ensemble): Promise<void> {
+  const { ours, leader, followers, all, program } = ensemble;
+  await loseOrders(ensemble);
+  await ours.stop();
+  const exported = join(ours.home, 'exported');
+  execFileSync(process.execPath, [program, 'export', '--data', join(ours.home, 'data'), exported]);
+  for (const server of [leader, ...followers]) cpSync(exported, join(server.home, 'data'), { recursive: true });
+  await expectOrders(all);
+}
+
+/** Follows the same section for a voter. */
+async function lost(ensemble: Ensemble): Promise<void> {
+  const { ours, followers, all } = ensemble;
+  await loseOrders(ensemble);
+  await expectOrders([ours, ...followers]);
   await expectOrders(all);
 
   await ours.stop();

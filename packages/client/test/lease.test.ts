@@ -4,6 +4,7 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OpCode, Xid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
+import { VirtualLoop } from '../../../checks/harness/virtual-loop.ts';
 import { Client, type ClientOptions } from '../src/index.js';
 import { FakeEnsemble } from './fake-ensemble.js';
 import { LateClock } from './late-clock.js';
@@ -314,5 +315,29 @@ describe('a lease that guards something', () => {
     abortOf(clock, client.leaseSignal);
     clock.advance(1999);
     expect(client.state).toBe('CONNECTED');
+  });
+});
+
+describe.each([true, false])('if a renewal is under way (%s), the end of a lease', (isUnderWay) => {
+  test.each([
+    [0, 'no leader has answered'],
+    [500, 'no leader has answered'],
+    [1_900, 'this process was blocked'],
+    [2_100, 'this process was blocked'],
+    [2_900, 'this process was blocked'],
+  ])('after a stall of %d ms says: %s', (stallMs, cause) => {
+    const clock = new VirtualClock();
+    const loop = new VirtualLoop(clock);
+    const connector = new FakeEnsemble(clock, 1);
+    const { client } = setUp({ connector, clock: loop }, clock);
+    connector.handshake();
+    const signal = client.leaseSignal;
+    abortOf(clock, signal);
+    clock.advance(10);
+    if (isUnderWay) connector.last.event('nodeCreated', '/a', 1);
+    else connector.last.reply(1);
+    loop.block(stallMs);
+    clock.advance(2_950);
+    expect(signal.reason.message).toContain(cause);
   });
 });

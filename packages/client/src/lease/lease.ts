@@ -81,6 +81,8 @@ export class Lease {
   #pingsUnanswered = 0;
   #timer: Timer | undefined;
   #timerDueAt = Infinity;
+  /** The end of the last stall that has taken half of a lease. */
+  #stalledUntil = -Infinity;
 
   constructor(options: LeaseOptions) {
     this.#options = options;
@@ -161,7 +163,8 @@ export class Lease {
     if (!this.#isReliedOn || this.#isOverTold || this.#holds) return;
     this.#isOverTold = true;
     this.#isGuarding = false;
-    this.#options.onOver(this.#connected && this.#options.clock.now() - this.#timerDueAt > this.#timeoutMs / 10);
+    const isStalled = this.#options.clock.now() - this.#timerDueAt > this.#timeoutMs / 10;
+    this.#options.onOver(this.#connected && (isStalled || this.#stalledUntil > this.#renewedAt));
   }
 
   /**
@@ -247,7 +250,9 @@ export class Lease {
   }
 
   get #nextAt(): number {
-    return Math.min(this.#isOverTold ? Infinity : this.#endsAt, this.#mayAsk ? this.#dueAt : this.#moveAt);
+    // Only a late timer shows a stall, so the timer is set even while an answer is owed.
+    const awaitsDue = this.#mayAsk || this.#options.clock.now() < this.#dueAt;
+    return Math.min(this.#isOverTold ? Infinity : this.#endsAt, awaitsDue ? this.#dueAt : Infinity, this.#moveAt);
   }
 
   get #mayAsk(): boolean {
@@ -257,10 +262,12 @@ export class Lease {
   #arm(): void {
     if (!this.#isReliedOn || this.#ended) return;
     this.#timer?.cancel();
+    const now = this.#options.clock.now();
+    if (now - this.#timerDueAt > this.#lengthMs / 2) this.#stalledUntil = now;
     const at = this.#nextAt;
     this.#timerDueAt = at;
     if (at === Infinity) return;
-    this.#timer = this.#options.clock.setTimer(Math.max(0, at - this.#options.clock.now()), () => this.#onTimer());
+    this.#timer = this.#options.clock.setTimer(Math.max(0, at - now), () => this.#onTimer());
     this.#timer.unref?.();
   }
 

@@ -1,7 +1,7 @@
 /** The operating system of one instance: a clock that can be wrong, and a process that can stop. */
 import type { Connection, Connector } from '@quorate/client';
 import { oneIn } from '@quorate/ports/internal';
-import type { Request } from '@quorate/protocol';
+import { OpCode, type Request } from '@quorate/protocol';
 import type { World } from './leaping-world.ts';
 import { VirtualLoop } from './virtual-loop.ts';
 import { CALL } from './work-meter.ts';
@@ -22,6 +22,8 @@ export class Process extends VirtualLoop {
   readonly #world: World;
   readonly #connections = new Set<Connection>();
   readonly #messageMs: number;
+  /** The work for which reads do not count. They may take as long as the process has blocked. */
+  #readCredit = 0;
 
   /** @param hardware makes it pace its work and count its memory, as a real process does. */
   constructor(world: World, hardware?: Hardware) {
@@ -38,6 +40,11 @@ export class Process extends VirtualLoop {
 
   override wallNow(): number {
     return this.trueMs + this.skewMs;
+  }
+
+  override block(ms: number): void {
+    super.block(ms);
+    this.#readCredit += 1_000 * ms;
   }
 
   override kill(): void {
@@ -68,9 +75,11 @@ export class Process extends VirtualLoop {
         this.#connections.delete(connection);
       };
       const send: Connection['send'] = (message) => {
-        meter.add(CALL);
-        if (!isOpen) return;
         const request = 'request' in message && 'type' in message.request ? message.request : undefined;
+        const isRead = request?.type === OpCode.getData || request?.type === OpCode.exists;
+        if (isRead && this.#readCredit >= CALL) this.#readCredit -= CALL;
+        else meter.add(CALL);
+        if (!isOpen) return;
         if (request !== undefined) this.onRequest?.(request);
         const isCut = request !== undefined && cutsAt.includes(request.type) && oneIn(random, cutsOneIn);
         if (!isCut || oneIn(random, 2)) this.run(() => connection.send(message));

@@ -13,6 +13,7 @@ const TIMEOUT_SHARE = 1 / 10;
 /** The number of reads in one turn of the event loop, and the time that they are taken to need. */
 export const TURN_READS = 64;
 const TURN_MS = 4;
+const TURN_READS_MAX = 4_096;
 
 /** The time from a request to its reply, and all that the connection has carried in it. */
 export interface RoundTrip {
@@ -32,5 +33,5 @@ export function resizedWindow(windowBytes: number, { ms, bytes }: RoundTrip, ses
  * the process has just had, because a log grows with the time and not with the number of turns.
  */
 export function readsInTurn(waitedMs: number): number {
-  return TURN_READS * Math.max(1, Math.floor(waitedMs / TURN_MS));
+  return Math.min(TURN_READS_MAX, TURN_READS * Math.max(1, Math.floor(waitedMs / TURN_MS)));
 }

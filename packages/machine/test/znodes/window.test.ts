@@ -39,6 +39,7 @@ test.each([
   [0, 1],
   [40, 10],
   [160, 40],
+  [5_000, 64],
 ])('after the rest of the process has taken %d ms, a turn sends %d loads of reads', (busyMs, expected) =>
   atSite(async ({ access }) => {
     const { clock } = access.client;

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { defineMachine } from '@quorate/machine';
-import { type Coordinator, openCoordinator, type QueueOptions, type TaskCounts } from '@quorate/service';
+import { type Coordinator, openCoordinator, type QueueOptions, type QueueWorker, type TaskCounts } from '@quorate/service';
 import { Registry } from 'prom-client';
 import { collectGarbage } from '../../harness/garbage.ts';
 import { serve } from '../../harness/remote.ts';
@@ -22,6 +22,7 @@ const notes = defineMachine({
 const registry = new Registry();
 const warnings: string[] = [];
 let coordinator: Coordinator;
+let idleWorker: QueueWorker | undefined;
 let emptyHeapMib = 0;
 let hasOutgrown = false;
 
@@ -127,6 +128,16 @@ const orders = {
     }
     return { count: numbers.size, sum: [...numbers].reduce((sum, number) => sum + number, 0) };
   },
+
+  /** Holds the queue by a worker that gets no task, until `letGo`. */
+  async hold() {
+    const queue = await coordinator.queue('q');
+    await queue.pause();
+    idleWorker = queue.work(() => {});
+  },
+
+  letGo: async () => idleWorker?.stop(),
+  resume: async () => (await coordinator.queue('q')).resume(),
 
   /** Sends tasks that a full queue refuses. They pass through its log and its server anyway. */
   async press(mib: number) {

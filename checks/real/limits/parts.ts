@@ -216,9 +216,11 @@ async function tryJoin(site: Site): Promise<void> {
     where: { join: { name: 'shop', dataDir: join(site.folder, `member-${at}`), listen, members } },
   }));
   const [first, ...others] = (await Promise.all(starts.map((start) => site.start(start)))) as [Instance, ...Instance[]];
-  for (const other of others) await other.call('drain', ONE);
+  for (const other of others) await other.call('hold');
   const added = refused(await first.call('fill', ONE, 'large'));
-  await checkCost('full', first);
+  for (const each of [first, ...others]) await checkCost('full', each);
+  for (const other of others) await other.call('letGo');
+  await first.call('resume');
   await drain(await site.restart(first, starts[0]), added);
   for (const other of others) await checkCost('another member', other);
 }

@@ -337,6 +337,7 @@ const NOT_CUT_OFF = 'a history has neither local sessions nor a server that has 
 
 /** The rows that no generated history can reach, each with the reason. */
 export const NOT_GENERATED: ReadonlyMap<string, string> = new Map([
+  ['a sync with the xid of a ping', 'a generated sync has a positive xid'],
   ['a server that has lost its leader', 'no server is lost while a history is played'],
   ['createContainer with the flag of another mode', 'a generated createContainer has the flag CONTAINER'],
   ['createTTL, within a multi, with a flag without TTL', 'a generated createTTL has a flag with TTL'],

@@ -134,7 +134,7 @@ export class MachineReplica<State = unknown, C = unknown> {
     );
     const core = this.#core;
     // Observers hear of the end first.
-    void this.ended.then((failure) => failure && clock.defer(() => core.discard()));
+    void this.ended.then(() => clock.defer(() => core.discard()));
     observations.set(this, {
       names: log,
       get state() {

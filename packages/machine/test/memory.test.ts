@@ -199,3 +199,13 @@ test.each([
     expect(log.handlerOf('a').toleratedLogBytes).toBe(logMib * MIB);
   },
 );
+
+test('a trusted machine frees its state when it closes, whoever still refers to the replica', async () => {
+  const log = new MemoryLog();
+  const options = within(new MemoryBudget(), () => 1);
+  const replica = log.open(notes, 'a', options);
+  await settled(log.clock, replica.submit('add', TEXT));
+  await settled(log.clock, replica.close());
+  await log.pass(1);
+  expect(observe(replica).state.all).toHaveLength(0);
+});

@@ -227,7 +227,7 @@ export class MachineCore implements LogHandler {
     this.dispatcher.abort(error);
   }
 
-  /** Frees a single copy for the replica that follows this one. An error may still refer to it. */
+  /** Frees a single copy after its end. An error or a stopped worker may still refer to it. */
   discard(): void {
     if (this.#copies.isSingle) this.#copies.live.discard();
   }

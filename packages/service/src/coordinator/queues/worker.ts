@@ -149,6 +149,8 @@ export class Worker implements QueueWorker {
     });
     this.#joining = joining;
     const session = await joining;
+    // The session holds the whole queue, and the application may keep a worker that has stopped.
+    this.#joining = undefined;
     await untilAborted(member.ended);
     void session.idle().then(() => this.#sessions.delete(session));
   }

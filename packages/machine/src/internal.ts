@@ -7,7 +7,7 @@ export type { Query } from './core/callers/questions.js';
 export { QUERY_PAUSE_MS, WaitingQueries } from './core/callers/waiting-queries.js';
 export { checkMachine, takesPending } from './core/definition.js';
 export { limitsOf, MACHINE_OPTIONS } from './core/machine-options.js';
-export { type MemoryBudget, mibOf, STRETCH } from './core/memory-budget.js';
+export { MemoryBudget, mibOf, STRETCH } from './core/memory-budget.js';
 export { LOG_BYTES } from './core/replica/state-copies.js';
 export { lagText } from './core/replica/troubles.js';
 export { MIGRATOR, type Migrator } from './core/state/versions.js';

@@ -1,4 +1,5 @@
 /** The queues of a process share one account of memory, also if they load or fill at once. */
+import { MemoryBudget } from '@quorate/machine/internal';
 import { describe, expect, test, vi } from 'vitest';
 import { SlowWorld } from './support/slow-world.js';
 
@@ -59,6 +60,30 @@ describe('a web process stands in only for as many queues as fit', () => {
     expect(web.memory.use.loads.count).toBe(0);
   });
 
+  test.each([
+    ['busy', false],
+    ['away', true],
+  ])('if its application fills memoryBytes, and the worker is %s: %s', async (absence, standsIn) => {
+    const world = await SlowWorld.open();
+    const worker = await join(world, 1, {});
+    await worker.work();
+    await world.settle(worker.add(60)).then(() => world.pass(2_000));
+    const web = await join(world, 1, { memoryBytes: 256 * MIB });
+    const measure = () => ({ heapBytes: 0, residentBytes: 300 * MIB });
+    const measured = new MemoryBudget({
+      heapBytes: 256 * MIB,
+      containerBytes: 512 * MIB,
+      statedBytes: 256 * MIB,
+      hasServer: true,
+      measure,
+    });
+    vi.spyOn(web.memory, 'measureFree').mockImplementation((how) => measured.measureFree(how));
+    if (absence === 'busy') worker.process.block(2_000);
+    else await worker.close();
+    await world.settle(web.add(1));
+    expect(web.peakBytes() > 0).toBe(standsIn);
+  });
+
   test('also if they have grown since their summaries', async () => {
     const world = await SlowWorld.open();
     const worker = await join(world, 3, options);
@@ -75,14 +100,39 @@ describe('a web process stands in only for as many queues as fit', () => {
 describe('queues that fill at the same time share the memory limit', () => {
   const options = { memoryBytes: 256 * MIB };
 
-  test.each(['has their workers', 'stands in for its equal', 'has created them'])('in a process that %s', async (role) => {
+  test.each(['has their workers', 'has created them'])('in a process that %s', async (role) => {
     const world = await SlowWorld.open();
-    let instance = await join(world, 5, options);
+    const instance = await join(world, 5, options);
     if (role !== 'has created them') await instance.work();
-    if (role === 'stands in for its equal') instance = await instance.close().then(() => join(world, 5, options));
     expect(await world.settle(instance.add(12))).toBe(0);
     expect(await world.settle(instance.add(30))).toBeGreaterThan(0);
     expect(instance.peakBytes()).toBeLessThan(1.1 * instance.memory.roomBytes);
     expect(instance.memory.use.arrivingBytes).toBe(0);
+  });
+
+  test('but not in a stand-in for workers that have a process each', async () => {
+    const world = await SlowWorld.open();
+    for (const name of ['q0', 'q1', 'q2']) {
+      const { coordinator } = await world.join(options);
+      const queue = await world.settle(coordinator.queue(name));
+      queue.work(() => {});
+      await world.pass(500);
+      await world.settle(Promise.all(Array.from({ length: 45 }, () => queue.add(TEXT, LATER))).then(() => coordinator.close()));
+    }
+    const web = await join(world, 3, options);
+    await world.settle(web.add(1));
+    expect(await world.settle(web.add(1))).toBe(0);
+  });
+
+  test('and tasks whose ids are known take none of it', async () => {
+    const world = await SlowWorld.open();
+    const { coordinator } = await world.join(options);
+    const [one, other] = await world.settle(Promise.all([coordinator.queue('one'), coordinator.queue('other')]));
+    for (const queue of [one, other]) queue.work(() => {});
+    await world.pass(500);
+    const fill = (queue: typeof one) => Promise.all(Array.from({ length: 42 }, (_, at) => queue.add(TEXT, { ...LATER, id: `${at}` })));
+    await world.settle(Promise.all([fill(one), fill(other)])).then(() => world.pass(1_000));
+    const [, added] = await world.settle(Promise.all([fill(one), other.add(TEXT, LATER)]));
+    expect(added.isNew).toBe(true);
   });
 });

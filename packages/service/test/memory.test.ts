@@ -140,6 +140,15 @@ test('the calls of all limiters count together, until they have ended', async ()
   expect(coordinator.inspection.memory.use.permitCalls).toBe(0);
 });
 
+test('a flood at one limiter leaves each other one 40 calls', async () => {
+  const world = await World.start();
+  const { coordinator } = await join(world, 0.5);
+  const calls = (name: string, length: number) =>
+    Promise.allSettled(Array.from({ length }, async () => coordinator.limiter(name, { atOnce: 100 }).run(() => {})));
+  const [, outcomes] = await world.settled(Promise.all([calls('flooded', 300), calls('other', 41)]));
+  expect(outcomes.findIndex(({ status }) => status === 'rejected')).toBe(40);
+});
+
 describe('what a full queue has accepted stays within its memory', () => {
   const ROOM = 200_000;
   const failure = { error: '語'.repeat(300), stack: 'x'.repeat(2_000) };

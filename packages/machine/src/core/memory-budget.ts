@@ -96,18 +96,26 @@ export class MemoryBudget {
    * within the memory that was stated.
    */
   hasFree(bytes: number): boolean {
-    const { containerBytes, statedBytes = containerBytes } = this.#memory;
-    const free = this.#measureWithin(statedBytes);
+    const free = this.measureFree({ withinStated: true });
     return free !== undefined && bytes <= Math.min(free.heapBytes, free.residentBytes);
   }
 
   /**
-   * Returns the memory that the process can still take; undefined if it cannot be measured. It goes
-   * by the container, because a stated figure may leave out the application, which is measured too.
+   * Returns the memory that the process can still take; undefined if it cannot be measured. Garbage
+   * counts as used.
+   *
+   * @param withinStated false to go by the container. A stated figure may leave out the
+   * application, which is measured too.
    */
-  measureFree(): MemoryUsage | undefined {
-    const { containerBytes, statedBytes = 0 } = this.#memory;
-    return this.#measureWithin(Math.max(containerBytes, statedBytes));
+  measureFree({ withinStated = false } = {}): MemoryUsage | undefined {
+    const { heapBytes, containerBytes, statedBytes = containerBytes, measure } = this.#memory;
+    if (measure === undefined) return undefined;
+    const used = measure();
+    const wholeBytes = withinStated ? statedBytes : Math.max(containerBytes, statedBytes);
+    return {
+      heapBytes: FULL_HEAP_SHARE * heapBytes - used.heapBytes,
+      residentBytes: FULL_CONTAINER_SHARE * wholeBytes - used.residentBytes,
+    };
   }
 
   /** Returns the error for a state that does not fit beside the others. */
@@ -119,16 +127,6 @@ export class MemoryBudget {
     const fact = `its state needs at least ${mibOf(bytes)} MiB of memory, and this process has ${left} MiB for it`;
     const step = `start the process with --max-old-space-size=${needed(HEAP)}, and give its container ${needed(this.#container)} MiB`;
     return new MachineError('STATE_TOO_LARGE', `${fact}. Nothing is lost: ${step}`);
-  }
-
-  /** Returns the free memory. Garbage counts as used. */
-  #measureWithin(containerBytes: number): MemoryUsage | undefined {
-    const used = this.#memory.measure?.();
-    if (used === undefined) return undefined;
-    return {
-      heapBytes: FULL_HEAP_SHARE * this.#memory.heapBytes - used.heapBytes,
-      residentBytes: FULL_CONTAINER_SHARE * containerBytes - used.residentBytes,
-    };
   }
 
   #roomFor(ownBytes: number, stretch: number, counted: (sum: Footprints) => number): number {

@@ -1,7 +1,7 @@
 /** Work that returns after it has blocked its process for longer than the lease. */
 import { describe, expect, test } from 'vitest';
-import { type Coordinator, NonRetriableError } from '../../src/index.js';
-import { NOTHING, startBlockable } from '../support/queues.js';
+import { type Coordinator, type CoordinatorOptions, NonRetriableError } from '../../src/index.js';
+import { NOTHING, openQueue, startBlockable } from '../support/queues.js';
 import { World } from '../support/world.js';
 
 interface Signalled {
@@ -24,9 +24,9 @@ const LEFTOVERS: [string, (signal: AbortSignal) => unknown][] = [
 ];
 
 /** Returns an instance, and work that blocks it in each run. */
-async function setUp(leave: (signal: AbortSignal) => unknown = leaveListener) {
+async function setUp(leave: (signal: AbortSignal) => unknown = leaveListener, options: CoordinatorOptions = {}) {
   const world = await World.start();
-  const instance = await startBlockable(world);
+  const instance = await startBlockable(world, options);
   const leftovers: unknown[] = [];
   const compute: Work = async ({ signal }) => {
     leftovers.push(leave(signal));
@@ -73,6 +73,18 @@ describe.each(SIGNALS)('with %s', (_, within) => {
     await world.pass(60_000);
     expect(await world.settled(result)).toBe('whole');
   });
+});
+
+test('a listener costs one repeat in a queue that is over its memory limit', async () => {
+  const { world, queue, compute, runs } = await setUp(leaveListener, { memoryBytes: 16 * 2 ** 20 });
+  const large = await openQueue(world);
+  const worker = large.queue.work(() => {});
+  await world.pass(30_000);
+  for (let count = 0; count < 15; count++) await world.settled(large.queue.add('x'.repeat(100_000), { delayMs: 1e9 }));
+  await world.settled(large.queue.add('a', { delayMs: 5_000 }).then(() => worker.stop()));
+  queue.work(compute);
+  await world.pass(20_000);
+  expect(runs()).toBe(2);
 });
 
 test('the repeat may run in another instance', async () => {

@@ -16,7 +16,7 @@ export async function openQueue(
 }
 
 /** Starts an instance that can block for longer than its lease, and keeps its session. */
-export async function startBlockable(world: World) {
+export async function startBlockable(world: World, options: MemberOptions = {}) {
   let blockedMs = 0;
   const clock: Clock = {
     now: () => world.clock.now() + blockedMs,
@@ -24,5 +24,5 @@ export async function startBlockable(world: World) {
     setTimer: (delayMs, task) => world.clock.setTimer(delayMs, task),
     defer: (task) => world.clock.defer(task),
   };
-  return { ...(await openQueue(world, {}, { client: { clock } })), block: () => (blockedMs += 3_200) };
+  return { ...(await openQueue(world, {}, { ...options, client: { clock } })), block: () => (blockedMs += 3_200) };
 }

@@ -7,7 +7,7 @@ import { quoted } from '../names.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { type Cost, endOf, type StopCause } from '../runs/ends.js';
 import { failureOf, textOf } from '../runs/failure.js';
-import { LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
+import { isLateReturn, LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
 import { inTurn } from '../turns.js';
@@ -64,7 +64,7 @@ export class Run {
     this.#context = context;
     this.#options = options;
     const { record, previous, task, retries, guard } = options;
-    const repeatsLateReturn = record.attempt > 1 && previous?.cause === LATE_RETURN;
+    const repeatsLateReturn = record.attempt > 1 && isLateReturn(previous?.cause);
     this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, repeatsLateReturn, onSignal: guard });
   }
 

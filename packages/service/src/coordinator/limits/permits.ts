@@ -69,10 +69,13 @@ export class Permits implements Registered {
   /** @throws RecipeError FULL or DISPOSED. */
   ask(call: PermitCall): void {
     if (this.#refusal !== undefined) throw this.#refusal;
-    if (this.#waiting.size + this.#running.size >= CALLS_MAX)
+    const calls = this.#waiting.size + this.#running.size;
+    if (calls >= CALLS_MAX)
       throw new RecipeError('FULL', `${CALLS_MAX} calls of ${this.group.spec.subject} wait or run here: await some, or use a queue`);
     const { memory } = this.#context;
-    checkHoldings(memory, memory.use.permitCalls * BYTES_OF.permitCall, 'calls of limiters');
+    // A limiter keeps a small part, so that a flood at one does not close the others.
+    if (calls * BYTES_OF.permitCall >= BYTES_OF.replica)
+      checkHoldings(memory, memory.use.permitCalls * BYTES_OF.permitCall, 'calls of limiters');
     memory.use.permitCalls++;
     const ticket = ++this.#lastTicket;
     this.#lastBounds = call.bounds;

@@ -149,13 +149,11 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     return isStandIn() ? memory.roomForStandIn(ownBytes) : memory.roomFor(ownBytes);
   }
 
-  /** Returns false for a stand-in beside members, or for a room that a larger process has set. */
+  /** Returns false for a stand-in beside members, or under a room that another has set. */
   #isLimiting({ isStandIn, state, names }: OpenReplica<State, C>): boolean {
     if (!isStandIn()) return true;
-    const { memory } = this.#context;
-    const wholeBytes = memory.roomForStandIn(memory.use.footprints.bytes + memory.use.reserves.bytes);
     const stored: Reading['stored'] = this.#spec.memory.storedRoomOf(state);
-    return state.members.size === 0 && (!stored || stored.standIn === names.replica || stored.bytes <= wholeBytes);
+    return state.members.size === 0 && (!stored || stored.standIn === names.replica);
   }
 
   #roomOf({ names }: OpenReplica<State, C>, bytes: number): Room {

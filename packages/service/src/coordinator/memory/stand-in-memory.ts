@@ -38,7 +38,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
   readonly #host: StandInHost<State, C>;
   #reported: ReportedSize = { footprintBytes: 0, bytesMax: 0, mzxid: 0 };
   /** The load that is under way: the size that it has reserved, and its footprint so far. */
-  #load: { readonly bytes: number; readonly canWait: boolean; takenBytes: number } | undefined;
+  #load: { readonly bytes: number; readonly hasOthers: boolean; takenBytes: number } | undefined;
   /** The summary by which the state has last seemed to fit. */
   #trustedZxid: number | undefined;
   /** The size at which the state has last outgrown this process; 0 if it never has. */
@@ -66,7 +66,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
     const bytes = this.#declines(facts) ? undefined : this.#sizeIfFitting(facts);
     if (bytes === undefined) return false;
     this.#trustedZxid = this.#reported.mzxid;
-    this.#load = { bytes, canWait: this.#canWait(this.#reported.bytesMax, facts.hasReplicas), takenBytes: 0 };
+    this.#load = { bytes, hasOthers: facts.hasReplicas, takenBytes: 0 };
     this.#context.memory.use.loads.set(this, bytes);
     return true;
   }
@@ -83,7 +83,8 @@ export class StandInMemory<State, C> implements StandInPolicy {
     const moreBytes = bytes - load.takenBytes;
     load.takenBytes = bytes;
     this.#context.memory.use.loads.set(this, Math.max(0, load.bytes - bytes));
-    return bytes <= load.bytes || !load.canWait || this.#isHarmless(bytes, moreBytes) || unbuiltBytes <= this.#measuredBytes();
+    if (bytes <= load.bytes || !this.#canWait(this.#reported.bytesMax, load.hasOthers)) return true;
+    return this.#isHarmless(bytes, moreBytes) || unbuiltBytes <= this.#measuredBytes(load.hasOthers);
   }
 
   watch(onOutgrown: () => void): void {
@@ -100,7 +101,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
       const bytesMax = this.#spec.memory.storedRoomOf(opened.state)?.bytes ?? 0;
       const { stateBytes } = opened.replica.status;
       const isLast = opened.names.replicas.length === 1;
-      const measuredBytes = this.#canWait(bytesMax, !isLast) && !this.#isHarmless(stateBytes, 0) ? this.#measuredBytes() : Infinity;
+      const measuredBytes = this.#canWait(bytesMax, !isLast) && !this.#isHarmless(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;
       const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
       if (freeBytes >= 0) return;
       // The measurement may be garbage, which must not lead to one load after the other.
@@ -149,7 +150,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
     const estimatedBytes = (mayOutgrow ? LOADING_SHARE : 1) * (this.#freeBytes(bytesMax) - loads.bytes);
     // Node keeps resident memory that it has freed. That must not lock stored data away.
     const unusedBytes = this.#canWait(bytesMax, hasReplicas)
-      ? LOADING_SHARE * this.#measuredBytes()
+      ? LOADING_SHARE * this.#measuredBytes(hasReplicas)
       : (memory.measureFree()?.heapBytes ?? Infinity);
     const freeBytes = Math.min(estimatedBytes, this.#isHarmless(bytes, bytes) ? Infinity : unusedBytes - loads.bytes - unbuilt.bytes);
     if (bytes <= freeBytes) return bytes;
@@ -195,8 +196,8 @@ export class StandInMemory<State, C> implements StandInPolicy {
   }
 
   /** Returns the size of a state for which the application leaves the memory. */
-  #measuredBytes(): number {
-    const free = this.#context.memory.measureFree();
+  #measuredBytes(hasOthers: boolean): number {
+    const free = this.#context.memory.measureFree({ withinStated: hasOthers });
     return free === undefined ? Infinity : Math.min(free.heapBytes, free.residentBytes / RESIDENT_COST);
   }
 

@@ -9,6 +9,7 @@ import { bytesOfContents } from './machine/footprint.js';
 import { OWN_ID_PREFIX } from './machine/ids.js';
 import type { QueueGroup } from './open-queue.js';
 import { TurnBatch } from './turn-batch.js';
+import type { AnyQueue } from './view.js';
 
 /** The size of the tasks that share a command. */
 const BATCH_BYTES = 32 * 1024;
@@ -96,7 +97,7 @@ export class TaskSubmitter {
       const { refusal } = memory;
       const capacity = { tasksMax: refusal === undefined ? tasksMax : 0, bytesMax };
       const adding = replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
-      const results = await adding.finally(memory.reserve(refusal === undefined ? claimOf(batch) : 0));
+      const results = await adding.finally(memory.reserve(refusal === undefined ? claimOf(batch, replica.current?.state) : 0));
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
       await new Promise<void>(this.#inNextTurn);
       for (const [at, pending] of batch.entries()) this.#settle(pending, admissionOf(results[at] as AddResult, refusal));
@@ -127,11 +128,14 @@ export class TaskSubmitter {
   }
 }
 
-/** Returns about the room that tasks will claim, and rather less. */
-function claimOf(batch: readonly PendingAdd[]): number {
+/** Returns about the room that tasks will claim, and rather less. One with a known id claims none. */
+function claimOf(batch: readonly PendingAdd[], state: AnyQueue | undefined): number {
   let bytes = 0;
-  for (const { task } of batch)
+  for (const { task } of batch) {
+    const id = typeof task === 'string' ? undefined : task.id;
+    if (id !== undefined && (state?.ids.has(id) || state?.usedIds.has(id))) continue;
     bytes += Math.max(CLAIM_BYTES_MIN, typeof task === 'string' ? bytesOfContents(task, null) : bytesOfContents(task.data, task));
+  }
   return bytes;
 }
 

@@ -7,7 +7,7 @@ import { existing } from '../members/chain.js';
 import { quoted } from '../names.js';
 import type { Attempt, AttemptResult } from '../runs/attempt.js';
 import type { StopCause } from '../runs/ends.js';
-import { LATE_RETURN } from '../runs/late-return.js';
+import { isLateReturn } from '../runs/late-return.js';
 import type { RetryRules } from '../runs/retries.js';
 import { startInTurn } from '../turns.js';
 import { FailureNotifier } from './failure-notifier.js';
@@ -149,7 +149,7 @@ export class WorkerSession {
       attempt,
       rules: backoff === undefined && attempts === config.rules.attempts ? config.rules : { ...config.rules, ...backoff, attempts },
       hasPermit,
-      repeatsLateReturn: failure?.error === LATE_RETURN,
+      repeatsLateReturn: isLateReturn(failure?.error),
       postponements,
       stage: 'assigned',
       withdrawn: undefined,

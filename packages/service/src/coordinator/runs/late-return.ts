@@ -7,8 +7,16 @@
 const STALL = 'this process was blocked or frozen';
 const CURE = 'Raise sessionTimeoutMs to three times the longest block, or compute in a worker thread';
 
-/** The text that is stored with such a run. The next run finds it there, so it must not change. */
-export const LATE_RETURN = `it has returned after its signal aborted, because ${STALL}. ${CURE}`;
+/** The words by which the next run knows of it. They must not change. */
+const MARK = `it has returned after its signal aborted, because ${STALL}`;
+
+/** The text that is stored with such a run. */
+export const LATE_RETURN = `${MARK}. ${CURE}`;
 
 /** The warning about a repeat that has met a stall too, and has succeeded. */
 export const LATE_SUCCESS = `has returned without reading its aborted signal, and is not repeated again, although ${STALL}. ${CURE}`;
+
+/** Recognises the stored text, of which a full queue keeps only the beginning. */
+export function isLateReturn(stored: unknown): boolean {
+  return typeof stored === 'string' && stored.startsWith(MARK);
+}

@@ -102,6 +102,7 @@ describe('a backup', () => {
     expect(inOrder).toEqual(names.map((_, i) => (turn < 0 || i < turn ? first : first - 1)));
     await other.create('/new', '');
     await until(() => restored.every(({ status }) => status.serving));
+    for (const each of restored) await (await connected(each)).sync();
     const digests = await Promise.all(restored.map(digestOf));
     expect(Math.min(...digests.map((digest) => digest.zxid))).toBeGreaterThan(zxid);
   });

@@ -18,6 +18,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     sentence: 'while the workers compute, if its memory allows',
   },
   {
+    kind: 'queues',
+    figure: 'request beside a busy worker, ms',
+    since: '0.6.0',
+    sentence: 'On a narrow link, that load can delay its calls',
+  },
+  {
     kind: 'listener',
     figure: 'repeats',
     since: '0.6.0',

@@ -65,7 +65,7 @@ describe('a web process stands in only for as many queues as fit', () => {
     ['away', true],
   ])('if its application fills memoryBytes, and the worker is %s: %s', async (absence, standsIn) => {
     const world = await SlowWorld.open();
-    const worker = await join(world, 1, {});
+    const worker = await join(world, 1, { hardware: { heapBytes: 1_024 * MIB } });
     await worker.work();
     await world.settle(worker.add(60)).then(() => world.pass(2_000));
     const web = await join(world, 1, { memoryBytes: 256 * MIB });
@@ -94,6 +94,7 @@ describe('a web process stands in only for as many queues as fit', () => {
     worker.process.block(2_000);
     expect(await world.settle(web.add(1))).toBe(0);
     expect(web.peakBytes()).toBeLessThan(4 * MIB);
+    expect(world.linesWith(/stops standing in/)).not.toEqual([]);
   });
 });
 

@@ -1,5 +1,4 @@
 /** No task holds up a queue for ever, and no deployment or reboot fails or isolates a sound one. */
-import type { Clock } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { type Coordinator, type FailedTask, NonRetriableError, PostponeError, type TaskRun } from '../../src/index.js';

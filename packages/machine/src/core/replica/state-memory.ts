@@ -1,6 +1,7 @@
 /** Counts the state of one replica in the budget of its process. */
 import type { Steps } from '@quorate/protocol/internal';
-import { MemoryBudget, STRETCH } from '../memory-budget.js';
+import { MachineError } from '../machine-error.js';
+import { MemoryBudget, mibOf, STRETCH } from '../memory-budget.js';
 import { type Contents, measureSnapshot } from '../state/snapshot-contents.js';
 import type { Measure } from '../values/state-codec.js';
 import { SMALL_BYTES_MAX, sizeOfPieces } from './dormant-copy.js';
@@ -169,8 +170,10 @@ export class StateMemory {
 
   /** @param unbuiltBytes the heap that must be free besides what the process uses now. */
   #checkFit(bytes: number, { unbuiltBytes }: { readonly unbuiltBytes: number }): void {
-    const fits = this.#fits(bytes) || this.#budget.hasFree(unbuiltBytes);
-    if (!fits || this.#mayTake?.(bytes, unbuiltBytes) === false) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
+    if (!this.#fits(bytes) && !this.#budget.hasFree(unbuiltBytes)) throw this.#budget.shortage({ bytes, othersBytes: this.#othersBytes });
+    if (this.#mayTake?.(bytes, unbuiltBytes) !== false) return;
+    const fact = `this process stops standing in, because it cannot spare ${mibOf(bytes)} MiB of memory for the state`;
+    throw new MachineError('STATE_TOO_LARGE', `${fact}. Nothing is lost, and its calls wait: give it more memory, or set standIn: false`);
   }
 
   #set(bytes: number, overheadBytes = 0): void {

@@ -1,7 +1,7 @@
 /**
  * A task that returns after a stall has aborted its signal. It may have stopped early, so it runs
- * again. If the abort has reached only listeners, it does so once: a call such as `fetch` leaves its
- * listener behind, and a task that computes meets the same stall in every run.
+ * again. If the abort has reached only listeners, it does so once: a call such as `fetch` leaves
+ * its listener behind, and a task that computes meets the same stall in every run.
  */
 
 const STALL = 'this process was blocked or frozen';

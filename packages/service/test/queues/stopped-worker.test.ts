@@ -1,4 +1,4 @@
-/** What a stopped worker keeps alive, if the application keeps the worker. */
+/** The memory of a stopped worker, if the application keeps the worker. */
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { collectGarbage } from '../../../../checks/harness/garbage.ts';

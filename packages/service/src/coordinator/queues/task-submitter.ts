@@ -128,7 +128,7 @@ export class TaskSubmitter {
   }
 }
 
-/** Returns about the room that tasks will claim, and rather less. One with a known id claims none. */
+/** Returns about the room that tasks will claim, and rather less. A known id claims none. */
 function claimOf(batch: readonly PendingAdd[], state: AnyQueue | undefined): number {
   let bytes = 0;
   for (const { task } of batch) {

@@ -117,6 +117,13 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     edits: [{ file: 'packages/zab/src/learner/following.ts', find: '    this.#link.onRequest(payload.length);\n', replace: '' }],
   },
   {
+    id: 'upload-excuses-link',
+    title: 'requests that have left long ago keep a stale learner serving',
+    origin: 'this code',
+    rule: 55,
+    edits: [{ file: 'packages/zab/src/learner/link-watch.ts', find: 'state.requestBytes === 0', replace: 'true' }],
+  },
+  {
     id: 'rejoining-clears-link',
     title: 'a learner behind a narrow link serves again once it has rejoined',
     origin: 'this code',

@@ -146,7 +146,13 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'a server returns at once to a leader that it has followed in vain',
     origin: 'this code',
     rule: 5,
-    edits: [{ file: LOOKING, find: 'state.setbacks.failures.has(leader)', replace: 'state.setbacks.failures.has(0)' }],
+    edits: [
+      {
+        file: 'packages/zab/src/election/candidates.ts',
+        find: 'state.setbacks.failures.has(leader)',
+        replace: 'state.setbacks.failures.has(0)',
+      },
+    ],
   },
   {
     id: 'shuns-sound-leader',
@@ -156,11 +162,27 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [{ file: 'packages/zab/src/election/looking.ts', find: 'this.#mayReturnTo(vote, supporters)', replace: 'false' }],
   },
   {
+    id: 'trusts-suspect',
+    title: 'a follower that waits for a suspect misses the election after its death',
+    origin: 'this code',
+    rule: 5,
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'isFailedSuspect(this.#peer, this.#leader)', replace: 'false' }],
+  },
+  {
     id: 'leaver-stands',
     title: 'a leader that has handed over wins the next election, and stops',
     origin: 'this code',
     rule: 56,
-    edits: [{ file: 'packages/zab/src/leader/succession.ts', find: '    standBack(peer);\n', replace: '' }],
+    edits: [{ file: 'packages/zab/src/leader/succession.ts', find: '    standBackBriefly(peer);\n', replace: '' }],
+  },
+  {
+    id: 'leaver-waits-long',
+    title: 'a leader that has handed over stands back as long as a faulty one',
+    origin: 'this code',
+    rule: 56,
+    edits: [
+      { file: 'packages/zab/src/setbacks.ts', find: 'suspicionLength(timing, 0)', replace: 'suspicionLength(timing, timing.syncLimit)' },
+    ],
   },
   {
     id: 'counts-on-absent',

@@ -34,11 +34,16 @@ export function noteFailure({ failures }: Setbacks, leader: Sid): void {
   failures.set(leader, (failures.get(leader) ?? 0) + 1);
 }
 
-/** Leaves the next elections to the others: this server has failed to lead, or has handed over. */
+/** Leaves the next elections to the others, because no quorum has joined this server. */
 export function standBack({ config, sid, state, timing }: Host): void {
   // Two faulty servers would be elected in turn, unless each outwaits the other's attempt.
   const mayAlternate = config.voters.length >= VOTERS_FOR_TWO_FAULTS;
   // Over slow links, the followers may not even have left this server within the short pause.
   const hasFailedBefore = state.setbacks.failures.has(sid);
   state.setbacks.standsBackFor = suspicionLength(timing, mayAlternate || hasFailedBefore ? timing.syncLimit : 0);
+}
+
+/** Leaves one election to the others, although this server is sound. */
+export function standBackBriefly({ state, timing }: Host): void {
+  state.setbacks.standsBackFor = suspicionLength(timing, 0);
 }

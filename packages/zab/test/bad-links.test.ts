@@ -172,6 +172,45 @@ test('Rule 56: a voter does not stand again while a quorum agrees on another', (
   expect(peer.role.vote.leader).toBe(2);
 });
 
+test('Rule 56: a leader of five that has handed over in vain soon stands again', () => {
+  const ensemble = new TimedEnsemble({ config: { version: 0, voters: FIVE } });
+  for (const sid of [1, 2]) ensemble.replica(sid).stop();
+  ensemble.deliveredWithin(100);
+  delayDials(ensemble, [4], HANGS);
+  ensemble.replica(5).handOver(4);
+  ensemble.clock.advance(10);
+  for (const sid of [3, 4]) ensemble.replica(sid).stop();
+  for (const sid of [1, 2]) ensemble.start(sid);
+  ensemble.clock.advance(2 * TICK_MS);
+  expect(ensemble.serving).toEqual([1, 2, 5]);
+});
+
+test.each([
+  { fate: 'dies', withinMs: 500 },
+  { fate: 'falls silent', withinMs: 3 * TICK_MS },
+])('Rule 5: a follower whose port is blocked joins the election if the leader $fate', ({ fate, withinMs }) => {
+  for (let blockedMs = 60_000; blockedMs < 80_000; blockedMs += 3_700) {
+    const ensemble = new TimedEnsemble();
+    ensemble.delayMs = (_message, from, to) => (from === 1 && to === 3 ? HANGS : 0);
+    restart(ensemble, [1]);
+    ensemble.clock.advance(blockedMs);
+    if (fate === 'dies') ensemble.replica(3).stop();
+    else ensemble.network.partition([[1, 2], [3]]);
+    ensemble.clock.advance(withinMs);
+    expect(ensemble.serving, `after ${blockedMs} ms`).toContain(1);
+  }
+});
+
+test('Rule 5: a late answer does not drive a follower from the suspect to which it has returned', () => {
+  const { ensemble, peer, hear } = lone([1, 2, 3]);
+  hear(2, 3, 'FOLLOWING', 3);
+  hear(3, 3, 'LEADING', 3);
+  ensemble.fire(1, 'init');
+  hear(3, 3, 'LEADING', 3);
+  for (let answers = 0; answers < 2; answers++) hear(2, 3, 'FOLLOWING', 3);
+  expect(peer.status.leader).toBe(3);
+});
+
 test('Rule 5: a follower returns within a tick once its blocked port is repaired', () => {
   for (let blockedMs = 4_000; blockedMs < 60_000; blockedMs += 3_700) {
     const ensemble = new TimedEnsemble();

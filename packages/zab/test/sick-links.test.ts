@@ -115,6 +115,16 @@ describe('Rule 55: a learner behind a narrow link is sick', () => {
     expect(stalestMs(ensemble, 1, 30_000)).toBeLessThan(ageMsMax);
   });
 
+  test('as soon as ever, if more bytes arrive than it sends', () => {
+    const ensemble = new TimedEnsemble();
+    ensemble.server(1).txnMs = 200;
+    for (let second = 0; second < 10; second++) {
+      ensemble.replica(1).request(new Uint8Array(500_000));
+      ensemble.write(1_000, { payload: new Uint8Array(200_000) });
+    }
+    expect(ensemble.replica(1).status.sick).toBe(true);
+  });
+
   test('also after it has rejoined', () => {
     const ensemble = new TimedEnsemble();
     ensemble.server(1).txnMs = 1_000;

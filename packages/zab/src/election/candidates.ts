@@ -66,3 +66,9 @@ export function isPowerless(peer: RoleHost, sid: Sid): boolean {
   if (config.voters.includes(sid) && !peer.membership.mayLead(sid, [config])) return true;
   return peer.membership.isVoter(sid) && !isCandidate(peer, sid);
 }
+
+/** Returns true for a suspect that this server has followed in vain. */
+export function isFailedSuspect(peer: RoleHost, leader: Sid): boolean {
+  const { state } = peer;
+  return state.suspects.has(leader) && state.setbacks.failures.has(leader) && apache.mayRefuseBestVote(peer);
+}

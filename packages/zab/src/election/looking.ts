@@ -29,7 +29,16 @@ import {
   TIMEOUTS_TO_HEAR,
   withFailedElections,
 } from './attendance.js';
-import { canElect, hasElectionQuorum, isCandidate, isPowerless, ownVote, shouldAbstain, shouldStandBack } from './candidates.js';
+import {
+  canElect,
+  hasElectionQuorum,
+  isCandidate,
+  isFailedSuspect,
+  isPowerless,
+  ownVote,
+  shouldAbstain,
+  shouldStandBack,
+} from './candidates.js';
 import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } from './vote.js';
 
 /** The number of timeouts, about a tick and a half, that a slow server leaves to the sound ones. */
@@ -289,8 +298,7 @@ export class Looking implements Role {
     if (leader !== sid && this.state.decided.get(leader)?.state !== 'LEADING') return false;
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
-    if (state.suspects.has(leader) && state.setbacks.failures.has(leader) && apache.mayRefuseBestVote(this.#peer))
-      return this.#mayReturnTo(vote, supporters);
+    if (isFailedSuspect(this.#peer, leader)) return this.#mayReturnTo(vote, supporters);
     // This server's candidate has counted a quorum, of which this server may not hear everybody.
     if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
     // This server counts too, if it would vote for that leader in this round.

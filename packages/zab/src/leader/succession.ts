@@ -15,7 +15,7 @@
  */
 import { assert, type Zxid } from '@quorate/protocol';
 import type { Sid } from '../membership/config.js';
-import { standBack } from '../setbacks.js';
+import { standBackBriefly } from '../setbacks.js';
 import type { Establishment } from './establishment.js';
 import { isJoining, type Learner } from './learners.js';
 import type { Term } from './term.js';
@@ -151,7 +151,7 @@ export class Succession {
     if (state.stage !== 'HANDOVER' || sid !== leader) return false;
     for (const learner of learners.all) if (learner.serves) this.#term.send(learner, { type: 'HANDOVER', leader });
     // If the successor fails, this server must not win the election: it may be about to stop.
-    standBack(peer);
+    standBackBriefly(peer);
     peer.acceptSuccessor(leader);
     return true;
   }

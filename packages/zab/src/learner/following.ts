@@ -19,6 +19,7 @@
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { DiskDuty } from '../disk/disk-watch.js';
+import { isFailedSuspect } from '../election/candidates.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { grantsVote } from '../founding/founding-plan.js';
@@ -95,6 +96,13 @@ export class Following implements Role {
     const { acceptedEpoch, ensembleId } = state;
     this.#send({ type: participates ? 'FOLLOWERINFO' : 'OBSERVERINFO', acceptedEpoch, ensembleId });
     this.#awaitLeader();
+    if (this.#peer.votes && isFailedSuspect(this.#peer, this.#leader)) this.#doubtFromStart();
+  }
+
+  /** Doubts a suspect until it answers. If it dies, the election may need this server. */
+  #doubtFromStart(): void {
+    this.state.doubters = new Set([this.#peer.sid]);
+    this.#peer.setTimer('tick', this.#peer.timing.tickTimeMs / 2);
   }
 
   #awaitLeader(): void {
@@ -125,11 +133,11 @@ export class Following implements Role {
         this.#onPiece(message.bytes, message.last);
         return;
       case 'PROPOSAL':
-        this.#link.onTxns();
+        this.#link.onTxns(message.run);
         this.#onProposal(message.run);
         return;
       case 'INFORM':
-        this.#link.onTxns();
+        this.#link.onTxns(message.run);
         this.#onInform(message.run);
         return;
       case 'NEWLEADER':
@@ -479,9 +487,15 @@ export class Following implements Role {
   }
 
   onTimer(name: TimerName): void {
-    if (name === 'init') this.#leaveSilentLeader();
+    if (name === 'init') this.#onNoAnswer();
     else if (name === 'disk') this.#onCheck();
     else if (name === 'tick') this.#onHalfTick();
+  }
+
+  #onNoAnswer(): void {
+    // The back-off before the next vote keeps this server silent for up to a tick.
+    if (this.state.doubters !== undefined) this.#doubt();
+    this.#leaveSilentLeader();
   }
 
   #onCheck(): void {
@@ -491,6 +505,10 @@ export class Following implements Role {
 
   #onHalfTick(): void {
     const { timing, votes, sid } = this.#peer;
+    if (this.state.stage === 'DISCOVERY') {
+      this.#doubt();
+      return this.#peer.setTimer('tick', timing.tickTimeMs / 2);
+    }
     const silence = ++this.state.silentHalfTicks;
     if (this.state.hasSeenHeartbeat && apache.mayDoubtLeader(this.state)) {
       const untilDoubt = doubtHalfTicks(timing) - silence;
@@ -582,7 +600,9 @@ export class Following implements Role {
 
   onNotification(from: Sid, notification: Notification): void {
     const { doubters, stage } = this.state;
-    if (doubters !== undefined && from !== this.#leader) {
+    // During discovery, a follower's notification may be a late answer to this server's vote.
+    const isDoubt = stage !== 'DISCOVERY' || notification.state === 'LOOKING';
+    if (doubters !== undefined && from !== this.#leader && isDoubt) {
       doubters.add(from);
       // The leader can commit nothing without these servers, and they can elect another. This
       // server leaves without an answer, which would send the asker back to that leader.

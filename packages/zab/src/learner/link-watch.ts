@@ -6,13 +6,14 @@
  * before the commit of any later txn. If a txn arrives long after the SYNC was sent, and even its
  * commit precedes the reply, then the time was spent on the link.
  *
- * The SYNC may also have waited behind the learner's own requests, which makes no data old. So
- * those earn it more time.
+ * The SYNC may also have waited behind the learner's own requests, which makes no data old. So it
+ * is not late until as many bytes have come back in txns.
  *
  * Times are in checks, as for disks. Safety does not depend on the verdict.
  */
 import type { Zxid } from '@quorate/protocol';
 import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';
+import type { Run } from '../log.js';
 import type { RoleHost } from '../role.js';
 
 /** The time for which a reply may stay overdue. After a pause, a leader needs a moment for it. */
@@ -20,9 +21,6 @@ const OVERDUE_CHECKS_MAX = 10;
 
 /** The time between the probes of a learner that receives txns. */
 const PROBE_EVERY_CHECKS = 2 * STALL_CHECKS;
-
-/** The bytes of requests that earn a probe one more check: 1 Mbit/s at the usual tick. */
-const REQUEST_BYTES_PER_CHECK = 12_500;
 
 /**
  * The tag of the SYNC that is timed. A driver lets it overtake the proposals and requests that wait
@@ -34,7 +32,7 @@ export const PROBE_TAG = 0x7fff_ffff;
 interface Trip {
   age: number;
   /** The size of the requests that may be ahead of it. */
-  readonly requestBytes: number;
+  requestBytes: number;
   /** The end of the log when the probe stalled; undefined before. */
   stalledAt: Zxid | undefined;
   /** The time since a txn above `stalledAt` was committed. */
@@ -71,8 +69,13 @@ export class LinkWatch {
     return trip === undefined && (state.hasBadLink || untimedMs >= PROBE_EVERY_CHECKS * disk.checkMs);
   }
 
-  onTxns(): void {
-    this.#state.hasNewTxns = true;
+  onTxns({ payloads }: Run): void {
+    const state = this.#state;
+    state.hasNewTxns = true;
+    if (state.requestBytes === 0) return;
+    const bytes = payloads.reduce((sum, { length }) => sum + length, 0);
+    state.requestBytes = Math.max(0, state.requestBytes - bytes);
+    if (state.trip !== undefined) state.trip.requestBytes = Math.max(0, state.trip.requestBytes - bytes);
   }
 
   onHalfTick(): void {
@@ -85,7 +88,6 @@ export class LinkWatch {
 
   onProbeSent(): void {
     const { requestBytes } = this.#state;
-    this.#state.requestBytes = 0;
     this.#state.trip = { age: 0, requestBytes, stalledAt: undefined, overdue: 0 };
   }
 
@@ -100,8 +102,8 @@ export class LinkWatch {
     state.trip = undefined;
     // A link that was nearly too slow is probed again without a pause.
     if (trip.overdue > 0) return trip;
-    // A probe overtakes the requests in memory. If it was slow, they may still be leaving.
-    if (trip.age >= OVERDUE_CHECKS_MAX) state.requestBytes = Math.max(state.requestBytes, trip.requestBytes);
+    // Not every request becomes a txn. A quick probe shows that those before it have left.
+    if (trip.age < OVERDUE_CHECKS_MAX) state.requestBytes -= trip.requestBytes;
     state.hasNewTxns = false;
     state.untimedHalfTicks = 0;
     return trip;
@@ -113,7 +115,8 @@ export class LinkWatch {
     const { trip } = this.#state;
     if (trip === undefined) return false;
     disk.wake();
-    if (++trip.age === stallAgeOf(trip)) trip.stalledAt = state.log.lastZxid;
+    const stallAge = trip.requestBytes > 0 ? HANG_CHECKS - OVERDUE_CHECKS_MAX : STALL_CHECKS;
+    if (++trip.age >= stallAge) trip.stalledAt ??= state.log.lastZxid;
     if (trip.stalledAt !== undefined && state.lastCommitted > trip.stalledAt) trip.overdue++;
     return trip.overdue >= OVERDUE_CHECKS_MAX && trip.age > this.#excusedAge;
   }
@@ -126,9 +129,4 @@ export class LinkWatch {
     const { disk, participates } = this.#peer;
     return participates ? Math.min(disk.commits.excusedWait, HANG_CHECKS) : HANG_CHECKS;
   }
-}
-
-/** Returns the age at which a probe stalls. Requests delay the verdict to `HANG_CHECKS` at most. */
-function stallAgeOf({ requestBytes }: Trip): number {
-  return Math.min(STALL_CHECKS + Math.floor(requestBytes / REQUEST_BYTES_PER_CHECK), HANG_CHECKS - OVERDUE_CHECKS_MAX);
 }

@@ -620,7 +620,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
       },
       {
         file: FOLLOWING,
-        find: "    if (name === 'init') this.#leaveSilentLeader();\n    else if",
+        find: "    if (name === 'init') this.#onNoAnswer();\n    else if",
         replace: '    if',
       },
     ],

@@ -15,8 +15,31 @@ const TRAILING_MS_MAX = 1_500;
 /** The time that requests may wait for a link. Heartbeats wait behind them, for up to syncLimit. */
 const BACKLOG_MS_MAX = 3.5 * TICK_MS;
 
+/** Clients write large values, at the pace of a link or of the disks. */
+export function upload(world: World): Promise<void> {
+  return oneIn(world.random, 4) ? uploadToSlowDisks(world) : uploadOverNarrowLink(world);
+}
+
+/** The holders of locks write at one server. The network is fast, and all disks are slow. */
+async function uploadToSlowDisks(world: World): Promise<void> {
+  const { random } = world;
+  const servers = new Servers(world, 3);
+  const { sid, flushMs, writers, valueBytes } = world.plan({
+    sid: pick(random, servers.sids),
+    flushMs: spread(random, 100, 800),
+    writers: spread(random, 4, 12),
+    valueBytes: spread(random, 50_000, 500_000),
+  });
+  await servers.start();
+  const clients = await Promise.all(times(writers, () => connect(world, servers.at(sid))));
+  for (const client of clients) await hold(world, client);
+  for (const disk of servers.disks) disk.setFlushMs(flushMs);
+  const uploads = Promise.all(clients.map((client) => client.setData('/', new Uint8Array(valueBytes))));
+  world.measure('longest upload, ms', await world.timed('the uploads', uploads), flushMs);
+}
+
 /** Clients write through the remote follower as fast as its link allows, beside a lock's holder. */
-export async function upload(world: World): Promise<void> {
+async function uploadOverNarrowLink(world: World): Promise<void> {
   const { random } = world;
   const { servers, upBytesPerMs, downBytesPerMs, roundTripMs } = drawSite(world, 2_500);
   const sessionTimeoutMs = pick(random, [1, 3, 4]) * SESSION_MS;
@@ -32,6 +55,11 @@ export async function upload(world: World): Promise<void> {
   const arrive = (): Promise<Client> => connect(world, servers.at(REMOTE), { sessionTimeoutMs });
   const [central, ...clients] = await Promise.all([connect(world, servers.at(servers.leader)), ...times(writers, arrive)]);
   await hold(world, holder);
+  const batcher = await arrive();
+  await hold(world, batcher);
+  // The batch takes at most a tenth of a second of the link.
+  const { batch } = world.plan({ batch: spread(random, 1, Math.min(upBytesPerMs, downBytesPerMs) / 3) });
+  const writeBatch = () => Promise.all(times(batch, () => batcher.setData('/', new Uint8Array(200))));
   const value = new Uint8Array(valueBytes);
   const uploads = Promise.all(
     clients.map(async (client) => {
@@ -39,10 +67,12 @@ export async function upload(world: World): Promise<void> {
         world.measure('longest upload, ms', await world.timed('an upload', client.setData('/', value)), backlogMs + roundTripMs);
     }),
   );
-  const [writes] = await Promise.all([
+  const [batchMs, writes] = await Promise.all([
+    world.timed('a batch of small writes', writeBatch()),
     repeat(world, uploads, 200, () => world.timed('a write at the leader', central.setData('/', ''))),
     repeat(world, uploads, 200, () => world.timed('a read', holder.exists('/'))),
   ]);
+  world.measure('batch of small writes, ms', batchMs, backlogMs / 2 + 2 * roundTripMs);
   world.measure('mean write at the leader, ms', mean(writes), 5);
 }
 

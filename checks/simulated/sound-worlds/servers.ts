@@ -1,6 +1,6 @@
-/** The servers of a world. They speak the shipped protocol, and their stores take no time. */
+/** The servers of a world. They speak the shipped protocol, and their stores are in memory. */
 import { Server, zookeeperPayloads } from '@quorate/server/internal';
-import { MemoryStorage, type Sid, zookeeperWire } from '@quorate/zab';
+import { MemoryStorage, type Sid, StallableStorage, zookeeperWire } from '@quorate/zab/internal';
 import { Network } from './network.ts';
 import { times, type World } from './world.ts';
 
@@ -9,6 +9,8 @@ export const TICK_MS = 2_000;
 export class Servers {
   readonly sids: readonly Sid[];
   readonly network: Network;
+  /** They take no time, unless a story slows them down. */
+  readonly disks: StallableStorage[] = [];
   readonly #world: World;
   readonly #servers = new Map<Sid, Server>();
 
@@ -36,13 +38,15 @@ export class Servers {
     const { clock, random } = world;
     for (const sid of sids) {
       const wire = { sid, peers: this.sids, electionAddress: `server-${sid}:3888`, clock, random, payloads: zookeeperPayloads };
+      const storage = new StallableStorage(new MemoryStorage({ clock }).format({ ensembleId: 'sound' }), clock);
+      this.disks.push(storage);
       const server = new Server({
         sid,
         config: { version: 0, voters: this.sids, observers: [] },
         tickTimeMs: TICK_MS,
         clock,
         transport: zookeeperWire(this.network.streamsOf(sid), wire),
-        storage: new MemoryStorage({ clock }).format({ ensembleId: 'sound' }),
+        storage,
         onFailure: (error) => world.fail('NoCrash', `server ${sid}: ${error}`),
         onStatus: (status) => world.note(`server ${sid}: ${JSON.stringify(status)}`),
       });

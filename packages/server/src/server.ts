@@ -158,7 +158,6 @@ export class Server {
       ids: new SessionIds({ sid, wallMs: clock.wallNow() }),
       tickTimeMs: this.#tickTimeMs,
       isAlone,
-      hasSlowDisk: () => this.#replica.diskTrouble?.operation === 'write',
       onActivity: () => this.#ticker.wake(),
       // The deciding vote may have arrived while this server still served.
       hearsQuorum: () => this.status.leader !== undefined || hasQuorum(this.config, (peer) => peer === sid || this.#heard.has(peer)),
@@ -243,6 +242,7 @@ export class Server {
       onEffect,
       onRejection: options.onRejection,
       onDiskTrouble: options.onDiskTrouble,
+      onTransmitted: (payloads) => this.#member.front.onTransmitted(payloads),
       onFailure,
     });
     const safeMs = safeSessionTimeoutMs({ tickTimeMs: this.#tickTimeMs, initLimit, syncLimit });

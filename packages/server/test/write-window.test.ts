@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { WriteWindow } from '../src/connections/write-window.js';
 import type { PendingRequest } from '../src/messages/pending-request.js';
 
-/** Lets each port ask for its number of large writes. The first write fills the window. */
+/** Lets each port ask for its number of writes. Each fills the window, except those of port s. */
 function start(left: Record<string, number>) {
   const clock = new VirtualClock();
   const scene = { order: '', isLifted: false, writes: [] as PendingRequest[] };
   const wake = (port: string): void => {
-    for (; left[port] !== 0 && (window.isOpen || window.takeTurn(port)); (left[port] as number)--) {
-      const write = { bytes: 1_000_000 } as PendingRequest;
+    const bytes = port === 's' ? 100_000 : 1_000_000;
+    for (; left[port] !== 0 && (window.isOpen || window.takeTurn(port, bytes)); (left[port] as number)--) {
+      const write = { bytes } as PendingRequest;
       window.onForwarded(write);
       scene.writes.push(write);
       scene.order += port;
@@ -24,10 +25,30 @@ test('ports that wait take turns', () => {
   const { clock, scene, window } = start({ a: 4, b: 2, c: 2 });
   for (const write of scene.writes) {
     clock.advance(1_000);
-    window.onAnswered(write);
+    window.onPassed(write);
     clock.advance(0);
   }
   expect(scene.order).toBe('aabcabca');
+});
+
+test('a turn is measured in bytes', () => {
+  const { clock, scene, window } = start({ a: 1, s: 4, b: 1 });
+  window.remove('a', scene.writes);
+  clock.advance(0);
+  expect(scene.order).toBe('asss');
+});
+
+test('two large writes may go, also after a smaller one has passed', () => {
+  const { clock, scene, window } = start({ a: 1, b: 1, c: 1, d: 1 });
+  const small = { bytes: 1 } as PendingRequest;
+  window.onForwarded(small);
+  clock.advance(5_000);
+  window.onPassed(scene.writes[0] as PendingRequest);
+  clock.advance(1_000);
+  window.onPassed(small);
+  window.remove('b', scene.writes.slice(1, 2));
+  clock.advance(0);
+  expect(scene.order).toBe('abcd');
 });
 
 test('a port that closes gives up its room and its turn', () => {

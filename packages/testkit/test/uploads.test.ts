@@ -18,19 +18,27 @@ const LINKS = {
 } satisfies Record<string, (from: Sid, to: Sid, sid: Sid) => boolean>;
 
 /** Starts three servers. One of them has the uploaders, and a client that holds a lease. */
-function start({ uploaders = 0, atLeader = false, links = LINKS.all as typeof LINKS.up, defect = {} as LinkDefect }) {
-  const knobs = { ...steadyKnobs([], {}), tickTimeMs: 2_000, syncLimit: 5, sessionTimeoutTicks: 20, seed: 1 };
+function start({ uploaders = 0, atLeader = false, flushMs = 1, links = LINKS.all as typeof LINKS.up, defect = {} as LinkDefect }) {
+  const knobs = {
+    ...steadyKnobs([], {}),
+    tickTimeMs: 2_000,
+    syncLimit: 5,
+    sessionTimeoutTicks: 20,
+    flushMinMs: flushMs,
+    flushMaxMs: flushMs,
+    seed: 1,
+  };
   const world = new ScenarioSimulator({ knobs, eventsKept: 1, record: false });
   const { clock, ensemble, network } = world;
   for (const sid of SIDS) ensemble.start(sid);
-  clock.advance(6_000);
+  clock.advance(6_000 + 20 * flushMs);
   const sid = SIDS.find((each) => (each === ensemble.leader) === atLeader) as Sid;
   const random = new SeededRandom(1);
   const connect = (sessionTimeoutMs: number): Client =>
     new Client({ connector: simulatedConnector(world, 'clients'), clock, random, sessionTimeoutMs, firstServer: sid - 1 });
   const holder = connect(10_000);
   const clients = Array.from({ length: uploaders }, () => connect(40_000));
-  clock.advance(1_000);
+  clock.advance(1_000 + 3 * flushMs);
   const losses: string[] = [];
   holder.leaseSignal.addEventListener('abort', () => losses.push('the lease'));
   holder.onState((state) => losses.push(state));
@@ -73,4 +81,23 @@ test.each([
 test('a distant link that is wide is filled within a few round trips', async () => {
   const { clients, timeOf } = start({ uploaders: 100, defect: { delayMs: 75 } });
   expect(await timeOf(...upload(clients, 100_000))).toBeLessThan(6 * 300);
+});
+
+test('a batch of small writes does not wait for the end of the uploads', async () => {
+  const { holder, clients, losses, timeOf } = start({ uploaders: 20, defect: { bytesPerMs: 2_500 } });
+  const uploads = upload(clients, 100_000, 12);
+  expect(await timeOf(...upload([holder], 1_000, 100))).toBeLessThan(4_000);
+  await timeOf(...uploads);
+  expect(losses).toEqual([]);
+});
+
+test.each([false, true])('slow disks hold no write back (at the leader: %s)', async (atLeader) => {
+  const { clients, timeOf } = start({ uploaders: 16, atLeader, flushMs: 600 });
+  expect(await timeOf(...upload(clients, 400_000))).toBeLessThan(3 * 600);
+});
+
+test('the largest writes cost no lease if all links are narrow', async () => {
+  const { clients, losses, timeOf } = start({ uploaders: 8, defect: { bytesPerMs: 1_250 } });
+  await timeOf(...upload(clients, 1_000_000, 3));
+  expect(losses).toEqual([]);
 });

@@ -184,6 +184,11 @@ export class Peer implements RoleHost {
     return this.#role instanceof Looking ? this.#role.noLeaderReasons : withFailedElections(undefined, this);
   }
 
+  /** @internal The last txn known to have reached this learner, or a quorum of this leader. */
+  get lastTransmitted(): Zxid {
+    return this.#role instanceof Leading ? this.#role.state.lastTransmitted : this.state.log.lastZxid;
+  }
+
   /** @deprecated Use `noLeaderReasons`. */
   get hindrance(): NoLeaderReasons | undefined {
     return this.noLeaderReasons;

@@ -12,6 +12,7 @@ import {
   assert,
   ErrorCode,
   epochOf,
+  JuteReader,
   makeZxid,
   OpCode,
   type Request,
@@ -72,8 +73,6 @@ export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
   readonly tickTimeMs: number;
   /** Returns true for the only server of an ensemble. */
   readonly isAlone: () => boolean;
-  /** Returns true if this server's disk is slow. */
-  readonly hasSlowDisk: () => boolean;
   /** Returns true if this server has heard votes from a quorum since it lost its leader. */
   readonly hearsQuorum: () => boolean;
   readonly minSessionTimeoutMs: number;
@@ -126,7 +125,8 @@ export class ClientFront {
     this.load = new Load(options.requestThrottle);
     this.#writes = new WriteWindow({
       clock,
-      isLifted: () => isAlone() || options.hasSlowDisk(),
+      // An observer sees its writes again only once they are committed.
+      isLifted: () => isAlone() || host.status.state === 'OBSERVING',
       wake: (port) => this.#clients.later(port),
     });
     this.#portHost = this.#makePortHost();
@@ -280,6 +280,17 @@ export class ClientFront {
 
   // Results of requests
 
+  /** Frees the window of the writes whose txns have crossed the links, and now wait for disks. */
+  onTransmitted(payloads: readonly Uint8Array[]): void {
+    if (!this.#writes.isInUse) return;
+    for (const payload of payloads.toReversed()) {
+      // The header of a txn begins with the session and the xid.
+      const header = JuteReader.sharing(payload);
+      const [session, xid] = [this.#clients.session(header.long()), header.int()];
+      for (const write of session?.forwarded ?? []) if (write.xid === xid) return this.#writes.onPassed(write);
+    }
+  }
+
   /** Replies to the request that produced an applied txn, if its client is connected here. */
   onApplied(header: TxnHeader, txn: Txn, result: TxnResult): void {
     const { clientId, zxid } = header;
@@ -299,7 +310,7 @@ export class ClientFront {
       return;
     }
     session.forwarded.shift();
-    this.#writes.onAnswered(first);
+    this.#writes.onPassed(first);
     const response = responseTo(first.request, txn, result);
     session.port.finish(first, zxid, result.err, response);
     this.#onWrite(clientId, first, { zxid, err: errorOf(result.err, response) });

@@ -233,7 +233,8 @@ export class ClientPort implements Connection {
   #passesWindow(message: ClientMessage): boolean {
     const { writes } = this.#host;
     if (writes.isOpen || message.kind !== 'request' || !isWrite(message.request)) return true;
-    return this.#replies.bytes + requestBytes(message.request) <= FREE_BYTES || writes.takeTurn(this);
+    const bytes = requestBytes(message.request);
+    return this.#replies.bytes + bytes <= FREE_BYTES || writes.takeTurn(this, bytes);
   }
 
   /** Processes one message. An exception is a bug, so it stops the server and not the link. */

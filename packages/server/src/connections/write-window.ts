@@ -1,13 +1,13 @@
 /**
- * Limits the bytes of the writes that a server has under way (docs/decisions/write-window.md).
+ * Limits the bytes of the writes that a server has on its links (docs/decisions/write-window.md).
  * Nothing overtakes a write on a link between servers. So further writes wait in their ports, where
  * they delay no heartbeat, no ACK, and no sync that renews another client's lease.
  *
- * Each answer shows how many bytes have passed in what time. The window is what passes at that rate
- * during the trip of one write, and `QUEUE_MS` more.
+ * Each write that has crossed the links shows how many bytes have passed in what time. The window
+ * is what passes at that rate during the trip of one write, and `QUEUE_MS` more.
  */
 import type { Clock } from '@quorate/ports';
-import { assert } from '@quorate/protocol';
+import { assert, Fifo } from '@quorate/protocol/internal';
 import type { PendingRequest } from '../messages/pending-request.js';
 
 /** The time for which writes may queue on a link. */
@@ -21,7 +21,7 @@ export const FREE_BYTES = 4 * 1024;
 
 export interface WriteWindowOptions<Port> {
   readonly clock: Clock;
-  /** Returns true if no link sets the pace of the writes, so that holding them gains nothing. */
+  /** Returns true if the server has no link, or cannot tell its pace from that of the disks. */
   readonly isLifted: () => boolean;
   /** Lets a port that was refused ask again. */
   readonly wake: (port: Port) => void;
@@ -33,12 +33,18 @@ export class WriteWindow<Port> {
   readonly #waiting = new Set<Port>();
   /** The port that is being woken, until it has taken its turn. */
   #turn: Port | undefined;
+  /** The bytes that it has written in this turn. */
+  #turnBytes = 0;
   #isWaking = false;
+  /** The writes in the order of their departures. Those of closed ports no longer count. */
+  readonly #writes = new Fifo<PendingRequest>();
   #bytes = 0;
   #bytesMax = WINDOW_BYTES_MIN;
+  /** The size of the largest write that has passed since ports began to wait. */
+  #largestBytes = 0;
   /** The time that a write takes if it meets no queue. */
   #tripMs = Number.POSITIVE_INFINITY;
-  /** The time of the last answer, or of the first write after a pause. */
+  /** The time at which the last write passed, or that of the first write after a pause. */
   #movedAtMs = 0;
 
   constructor(options: WriteWindowOptions<Port>) {
@@ -50,14 +56,20 @@ export class WriteWindow<Port> {
     return this.#waiting.size === 0 && this.#hasRoom;
   }
 
+  /** False if so few bytes are under way that no port can have to wait. */
+  get isInUse(): boolean {
+    return this.#bytes >= WINDOW_BYTES_MIN;
+  }
+
   get #hasRoom(): boolean {
     return this.#bytes < this.#bytesMax || this.#options.isLifted();
   }
 
   /** Returns true if it is this port's turn to write. Otherwise the port is woken at its turn. */
-  takeTurn(port: Port): boolean {
+  takeTurn(port: Port, bytes: number): boolean {
     if (port === this.#turn) {
-      this.#turn = undefined;
+      this.#turnBytes += bytes;
+      if (this.#turnBytes >= WINDOW_BYTES_MIN) this.#turn = undefined;
       return true;
     }
     this.#waiting.add(port);
@@ -67,7 +79,7 @@ export class WriteWindow<Port> {
   /** Forgets a port that has closed, and its writes. */
   remove(port: Port, writes: Iterable<PendingRequest>): void {
     this.#waiting.delete(port);
-    for (const { bytes } of writes) this.#bytes -= bytes;
+    for (const write of writes) this.#release(write);
     this.review();
   }
 
@@ -76,21 +88,36 @@ export class WriteWindow<Port> {
     if (this.#bytes === 0) this.#movedAtMs = atMs;
     write.departure = { atMs, movedAtMs: this.#movedAtMs, bytesAhead: this.#bytes };
     this.#bytes += write.bytes;
+    this.#writes.push(write);
   }
 
-  onAnswered({ bytes, departure }: PendingRequest): void {
-    assert(departure !== undefined, 'a write is answered after it was forwarded');
-    assert(bytes <= this.#bytes, 'a write leaves the window once');
-    const { atMs, movedAtMs, bytesAhead } = departure;
-    const nowMs = this.#options.clock.now();
-    this.#bytes -= bytes;
-    this.#movedAtMs = nowMs;
-    // Later writes delay this one too, because its COMMIT follows their proposals.
-    const hasQueued = Math.max(bytesAhead, this.#bytes) >= WINDOW_BYTES_MIN;
-    this.#tripMs = hasQueued ? Math.min(this.#tripMs, nowMs - atMs) : nowMs - atMs;
-    const bytesPerMs = (bytesAhead + bytes) / Math.max(1, nowMs - movedAtMs);
-    this.#bytesMax = Math.max(WINDOW_BYTES_MIN, bytesPerMs * (this.#tripMs + QUEUE_MS));
+  /** Notes that a write has crossed the links, and so have all before it. It may be told twice. */
+  onPassed(write: PendingRequest): void {
+    if (write.departure === undefined) return;
+    this.#movedAtMs = this.#options.clock.now();
+    do this.#passOldest();
+    while (isInWindow(write));
     this.review();
+  }
+
+  #passOldest(): void {
+    const write = this.#writes.peek();
+    assert(write?.departure !== undefined, 'the oldest write is in the window');
+    const { atMs, movedAtMs, bytesAhead } = write.departure;
+    const nowMs = this.#movedAtMs;
+    this.#release(write);
+    this.#tripMs = bytesAhead > 0 ? Math.min(this.#tripMs, nowMs - atMs) : nowMs - atMs;
+    const bytesPerMs = (bytesAhead + write.bytes) / Math.max(1, nowMs - movedAtMs);
+    this.#largestBytes = Math.max(write.bytes, this.#waiting.size > 0 ? this.#largestBytes : 0);
+    // On a busy link, the next write must fit too. Two may always go, one for each direction.
+    const nextBytes = this.#bytes > 0 ? write.bytes : 0;
+    this.#bytesMax = Math.max(WINDOW_BYTES_MIN, 1.5 * this.#largestBytes, bytesPerMs * (this.#tripMs + QUEUE_MS) - nextBytes);
+  }
+
+  #release(write: PendingRequest): void {
+    if (isInWindow(write)) this.#bytes -= write.bytes;
+    write.departure = undefined;
+    while (this.#writes.length > 0 && !isInWindow(this.#writes.peek())) this.#writes.shift();
   }
 
   /** Wakes the waiting ports after this turn, if there is room. */
@@ -100,15 +127,20 @@ export class WriteWindow<Port> {
     this.#options.clock.defer(() => this.#wake());
   }
 
-  /** Gives each port one write in turn. A port that has more rejoins the set while it is walked. */
+  /** Gives each port a turn. A port that has more rejoins the set while it is walked. */
   #wake(): void {
     this.#isWaking = false;
     for (const port of this.#waiting) {
       if (!this.#hasRoom) break;
       this.#waiting.delete(port);
       this.#turn = port;
+      this.#turnBytes = 0;
       this.#options.wake(port);
     }
     this.#turn = undefined;
   }
+}
+
+function isInWindow(write: PendingRequest | undefined): boolean {
+  return write?.departure !== undefined;
 }

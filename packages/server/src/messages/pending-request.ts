@@ -37,7 +37,7 @@ export interface PendingRequest {
   readonly err: number;
   /** True until the txn of a write is applied, or a sync is done. */
   waiting: boolean;
-  /** Defined once a write has been forwarded. */
+  /** Defined while a write is in the window. */
   departure: Departure | undefined;
 }
 

@@ -14,7 +14,6 @@ export function followerOf(leader: Partial<Broadcast> = {}, options: Partial<Mem
   const member = new Member({
     sid: 2,
     isAlone: () => false,
-    hasSlowDisk: () => false,
     hearsQuorum: () => true,
     broadcast: { ...broadcast, ...leader },
     clock: new VirtualClock(),

@@ -60,6 +60,11 @@ export interface ReplicaOptions {
    * logs; it must not throw.
    */
   readonly onDiskTrouble?: ((trouble: DiskTrouble | undefined) => void) | undefined;
+  /**
+   * @internal Called with undelivered txns that have reached this learner, or a quorum of this
+   * leader. It may skip txns. For flow control only: they may never be committed.
+   */
+  readonly onTransmitted?: ((payloads: readonly Uint8Array[]) => void) | undefined;
   /** Called if a storage error or an exception stops the server. By default the error is thrown. */
   readonly onFailure?: (error: Error) => void;
 }

@@ -94,6 +94,8 @@ export class Replica {
   readonly #snapshotWatch: SnapshotWatch;
   /** The last argument of `onDiskTrouble`. */
   #reportedTrouble: DiskTrouble | undefined;
+  /** The last txn that `onTransmitted` was given. */
+  #lastTransmitted = 0;
   #peer: Peer | undefined;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   /** The leader role, for as long as the application has been told that it leads and serves. */
@@ -551,6 +553,7 @@ export class Replica {
       while (this.#performEffects() && (this.#passHeld() || this.#stepNextInput()));
       if (!this.#stopped) this.#channels.flush();
       this.#inTurn = false;
+      this.#reportTransmitted();
       this.#reportDrain();
     } catch (error) {
       this.#fail(error as Error);
@@ -559,6 +562,17 @@ export class Replica {
     }
     if (this.#isTurnOver) this.#schedule();
   };
+
+  #reportTransmitted(): void {
+    const { onTransmitted } = this.#options;
+    if (onTransmitted === undefined || this.#stopped) return;
+    const { state, status, lastTransmitted } = this.#peer as Peer;
+    const after = Math.max(this.#lastTransmitted, state.lastDelivered) as Zxid;
+    if (!status.serving || lastTransmitted <= after) return;
+    this.#lastTransmitted = lastTransmitted;
+    // A new leader may have truncated the txn that was reported last.
+    if (state.log.contains(after)) for (const { payloads } of state.log.runs(after, lastTransmitted)) onTransmitted(payloads);
+  }
 
   /** Calls those who wait for a drain, until one of them has congested this server again. */
   #reportDrain(): void {

@@ -277,6 +277,7 @@ export class Leading implements Role {
     // overflows into the epoch.
     if (!this.#broadcast.hasRoomFor(payloads.length)) return this.#peer.becomeLooking();
     this.#broadcast.propose(payloads);
+    this.#barrier.onProposed(payloads);
     if (this.#broadcast.txns >= this.#peer.limits.epochTxnsMax) this.#succession.pause();
   }
 

@@ -35,7 +35,16 @@ export interface ReadBarrierState {
   readonly syncs: PendingSync[];
   /** The syncs of the leader's own application that wait only for delivery, oldest first. */
   readonly ownSyncs: PendingSync[];
+  /** The size of the proposals since the last mark. */
+  unmarkedBytes: number;
+  /** The unconfirmed rounds that were begun behind proposals, oldest first. */
+  readonly marks: { readonly round: number; readonly zxid: Zxid }[];
+  /** The zxid of the last mark that a quorum has answered. Only for flow control. */
+  lastTransmitted: Zxid;
 }
+
+/** The size of proposals behind which a round begins. It is half of a server's least window. */
+const MARK_EVERY_BYTES = 128 * 1024;
 
 const NOTHING = new Uint8Array();
 
@@ -69,6 +78,24 @@ export class ReadBarrier {
     }
   }
 
+  /** Begins a round behind many bytes. Unlike an ACK, its replies wait for the links alone. */
+  onProposed(payloads: readonly Uint8Array[]): void {
+    const state = this.#state;
+    for (const { length } of payloads) state.unmarkedBytes += length;
+    if (state.unmarkedBytes < MARK_EVERY_BYTES) return;
+    state.unmarkedBytes = 0;
+    this.beginRound();
+    state.marks.push({ round: state.round, zxid: this.#peer.state.log.lastZxid });
+  }
+
+  #confirmMarks(): void {
+    const { marks } = this.#state;
+    while (marks[0] !== undefined && marks[0].round <= this.#confirmedRound()) {
+      this.#state.lastTransmitted = marks[0].zxid;
+      marks.shift();
+    }
+  }
+
   /** Sends the current heartbeat to a learner that has just connected. */
   repeatRound({ channel }: Learner): void {
     const { round } = this.#state;
@@ -87,6 +114,7 @@ export class ReadBarrier {
 
   /** Answers the completed syncs. Called after every commit, delivery and heartbeat reply. */
   answer(): void {
+    this.#confirmMarks();
     this.#answerConfirmed();
     const { ownSyncs } = this.#state;
     while (ownSyncs.length > 0 && (ownSyncs[0] as PendingSync).zxid <= this.#peer.state.lastDelivered)

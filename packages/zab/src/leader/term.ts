@@ -1,5 +1,6 @@
 /** The state and the learners that all parts of a leader share. */
 
+import type { Zxid } from '@quorate/protocol';
 import type { ChannelId } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message, Vote } from '../messages.js';
@@ -65,6 +66,9 @@ export function newTermState(elected: Vote): TermState {
     round: 0,
     syncs: [],
     ownSyncs: [],
+    unmarkedBytes: 0,
+    marks: [],
+    lastTransmitted: 0 as Zxid,
   };
 }
 

@@ -84,9 +84,10 @@ test('a distant link that is wide is filled within a few round trips', async () 
 });
 
 test('a batch of small writes does not wait for the end of the uploads', async () => {
-  const { holder, clients, losses, timeOf } = start({ uploaders: 20, defect: { bytesPerMs: 2_500 } });
+  const { clock, holder, clients, losses, timeOf } = start({ uploaders: 20, defect: { bytesPerMs: 2_500 } });
   const uploads = upload(clients, 100_000, 12);
-  expect(await timeOf(...upload([holder], 1_000, 100))).toBeLessThan(4_000);
+  clock.advance(1_000);
+  expect(await timeOf(...upload([holder], 5_000, 40))).toBeLessThan(4_000);
   await timeOf(...uploads);
   expect(losses).toEqual([]);
 });
@@ -97,7 +98,10 @@ test.each([false, true])('slow disks hold no write back (at the leader: %s)', as
 });
 
 test('the largest writes cost no lease if all links are narrow', async () => {
-  const { clients, losses, timeOf } = start({ uploaders: 8, defect: { bytesPerMs: 1_250 } });
-  await timeOf(...upload(clients, 1_000_000, 3));
+  const { clock, holder, clients, losses, timeOf } = start({ uploaders: 8, defect: { bytesPerMs: 1_250 } });
+  const uploads = upload(clients, 1_000_000, 3);
+  clock.advance(8_000);
+  for (let i = 0; i < 3; i++) expect(await timeOf(holder.sync('/')), 'a renewal').toBeLessThan(3_000);
+  await timeOf(...uploads);
   expect(losses).toEqual([]);
 });

@@ -4,7 +4,7 @@
  * default-jre-headless.
  *
  *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
- *                       Default: writes memory start
+ *                       Default: writes memory lists start
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
@@ -30,7 +30,7 @@
  *     --queues file       some of bullmq, graphile, no-flush, file and three
  *     --waiting 1000000   the size of the backlog
  *
- * For other loads, name workloads instead of parts: read, write, create, mixed or syncRead.
+ * For other loads, name workloads instead of parts: read, write, create, list, mixed or syncRead.
  *
  *     --load 8x16       sessions × outstanding requests; 8x16@leader or @follower for one server
  *     --durable         three servers on disk instead of one in memory
@@ -76,6 +76,7 @@ const RATES: Parts = {
   cloud: (contest) => compareOnSlowDisks(contest, rowsOf(['write'], ['8x100', '1x1@leader', '1x1@follower'])),
   stores: compareStores,
   memory: (contest) => compareRates(contest, ONE_IN_MEMORY, rowsOf(['read', 'write', 'create'], ['8x100'])),
+  lists: (contest) => compareRates(contest, ONE_IN_MEMORY, rowsOf(['list'], ['8x16'])),
   shapes: (contest) =>
     compareRates(contest, THREE_DURABLE, [
       ...rowsOf(['read'], ['8x100']),
@@ -132,7 +133,7 @@ async function compare(): Promise<boolean> {
   const { quick, rounds = quick ? '2' : '10', ms = quick ? '500' : '1000', 'warmup-ms': warmupMs = quick ? '1000' : '10000' } = values;
   if (values.node !== undefined && Number.parseInt(process.versions.node, 10) !== whole('node', values.node, 20))
     return runOnNode(values.node);
-  const chosen = positionals.length > 0 ? positionals : ['writes', 'memory', 'start'];
+  const chosen = positionals.length > 0 ? positionals : ['writes', 'memory', 'lists', 'start'];
   const names = chosen.flatMap((name) => (name === 'rates' ? MAIN_RATES : name));
   const known = ['rates', ...WITH_OWN_PEERS, ...Object.keys({ ...RATES, ...EVENTS, ...works })];
   const unknown = names.find((name) => !known.includes(name));

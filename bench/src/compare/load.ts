@@ -3,7 +3,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdSession, type EtcdWork } from './etcd.js';
 import { Latencies } from './latencies.js';
 import { LoadSession } from './load-session.js';
-import { createFolder, FOLDER, type LoadOrder, type LoadResult, type Protocol, SESSIONS_MAX, ZNODES, znode } from './order.js';
+import {
+  createFolder,
+  DIRECTORIES,
+  directory,
+  FOLDER,
+  type LoadOrder,
+  type LoadResult,
+  type Protocol,
+  SESSIONS_MAX,
+  ZNODES,
+  znode,
+} from './order.js';
 import { processorMs } from './processes.js';
 import { create, deletesOf, requestsOf } from './requests.js';
 import { dial, frameOf } from './session.js';
@@ -22,7 +33,19 @@ export async function prepare(protocol: Protocol, port: number): Promise<void> {
   if (protocol === 'etcd') return new EtcdSession(dial(port), 'write').run(BULK, undefined, ZNODES);
   const znodes = Array.from({ length: ZNODES }, (_, index) => znode(index));
   const folders = Array.from({ length: SESSIONS_MAX }, (_, session) => createFolder(session));
-  const frames = [FOLDER, ...znodes, ...folders].map((path) => frameOf(create(path)));
+  await createAll(port, [FOLDER, ...znodes, ...folders]);
+}
+
+/** Creates the directories of the workload `list` in a prepared server. */
+export async function prepareLists(port: number): Promise<void> {
+  for (let index = 0; index < DIRECTORIES; index++) {
+    const children = Array.from({ length: ZNODES }, (_, child) => `${directory(index)}/node-${String(child).padStart(10, '0')}`);
+    await createAll(port, [directory(index), ...children]);
+  }
+}
+
+async function createAll(port: number, paths: readonly string[]): Promise<void> {
+  const frames = paths.map((path) => frameOf(create(path)));
   const session = await LoadSession.open(port);
   await session.run({ next: (count) => frames.splice(0, count) }, BULK, undefined, frames.length);
   await session.close();

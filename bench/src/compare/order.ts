@@ -9,6 +9,7 @@ export const works = {
   create: 'create',
   mixed: '70 % getData, 30 % setData',
   syncRead: 'sync and getData',
+  list: 'getChildren2 of 1,000 children among 300 directories',
 } as const;
 export type Work = keyof typeof works;
 
@@ -55,4 +56,11 @@ export function znode(index: number): string {
 
 export function createFolder(session: number): string {
   return `${FOLDER}/s-${session}`;
+}
+
+/** The number of directories that are listed. Each has `ZNODES` children. */
+export const DIRECTORIES = 300;
+
+export function directory(index: number): string {
+  return `${FOLDER}/d-${index % DIRECTORIES}`;
 }

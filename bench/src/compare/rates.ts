@@ -5,7 +5,7 @@ import { type Cluster, type Setup, THREE_DURABLE } from './cluster.js';
 import { type Contest, type Results, withClusters } from './contest.js';
 import type { Contestant } from './contestants.js';
 import { etcdDoes } from './etcd.js';
-import { load } from './load.js';
+import { load, prepareLists } from './load.js';
 import { type Load, type LoadResult, type Work, works } from './order.js';
 
 /** The time that is added to each flush, which then takes as long as on a cloud volume. */
@@ -49,6 +49,8 @@ interface Table {
 
 async function printTables(contest: Contest, { head, all, rows }: Table, clusterOf: ClusterOf): Promise<void> {
   const measured = new Map<string, Results<LoadResult>>();
+  if (rows.some(({ work }) => work === 'list'))
+    for (const contestant of contest.zookeepers) await prepareLists(clusterOf(contestant).ports[0] as number);
   contest.printHead(head);
   for (const row of rows) {
     const entrants = etcdDoes(row.work) ? all : contest.zookeepers;

@@ -1,6 +1,6 @@
 /** Pre-encodes requests, so that the load generator takes little CPU away from the server. */
 import { encodeClientMessage, OPEN_ACL_UNSAFE, OpCode, type Request } from '@quorate/protocol';
-import { createFolder, DATA_BYTES, type Work, ZNODES, znode } from './order.js';
+import { createFolder, DATA_BYTES, directory, type Work, ZNODES, znode } from './order.js';
 
 /** An endless stream of requests. */
 export interface Requests {
@@ -24,6 +24,8 @@ export function requestsOf(work: Work, session: number): Requests {
       return new Circle(session, (path, index) => (index % 10 < READS_OF_TEN ? getData(path) : setData(path)));
     case 'syncRead':
       return new Circle(session, (path, index) => (index % 2 === 0 ? { type: OpCode.sync, path } : getData(path)));
+    case 'list':
+      return new Circle(session, (_, index) => ({ type: OpCode.getChildren2, path: directory(index * 7 + session * 131), watch: false }));
     case 'create':
       return new Numbered((path) => create(path), session);
   }

@@ -5,6 +5,7 @@
  */
 import { idCodec, readAclList, writeAclList } from './acl.js';
 import { unreachable } from './assert.js';
+import { EncodedList } from './encoded-list.js';
 import { ErrorCode } from './errors.js';
 import type { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
@@ -96,9 +97,9 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
       writeAclList(writer, response.acl);
       return statCodec.write(writer, response.stat);
     case OpCode.getChildren:
-      return writer.strings(response.children);
+      return writeChildren(writer, response);
     case OpCode.getChildren2:
-      writer.strings(response.children);
+      writeChildren(writer, response);
       return statCodec.write(writer, response.stat);
     case OpCode.multi:
     case OpCode.multiRead:
@@ -121,6 +122,11 @@ export function writeResponse(writer: JuteWriter, response: Response): void {
     default:
       return unreachable(response);
   }
+}
+
+function writeChildren(writer: JuteWriter, list: { readonly children: readonly string[] }): void {
+  if (list instanceof EncodedList) list.write(writer);
+  else writer.strings(list.children);
 }
 
 function readOpResult(reader: JuteReader, type: number): OpResult {

@@ -1,10 +1,20 @@
 import assert from 'node:assert/strict';
-import { ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type ServerMessage } from '@quorate/protocol';
+import {
+  EncodedList,
+  encodeServerMessage,
+  finish,
+  NO_ZXID,
+  OPEN_ACL_UNSAFE,
+  OpCode,
+  type ReplyMessage,
+  type Request,
+  type ServerMessage,
+} from '@quorate/protocol/internal';
 import { describe, expect, it } from 'vitest';
 import { Outbox, WAITING_BYTES_MAX } from '../src/connections/outbox.ts';
 import { REPLY_BYTES_MAX } from '../src/messages/sizes.ts';
-import { type LongList, LongLists, NAMES_PER_STEP, SHORT_LIST_MAX } from '../src/requests/long-lists.ts';
-import type { LocalAnswer } from '../src/requests/reads.ts';
+import { collectNames, collectPieces, NAMES_PER_STEP } from '../src/requests/lists.ts';
+import { type LongList, SHORT_LIST_MAX } from '../src/requests/long-lists.ts';
 import type { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
@@ -30,10 +40,6 @@ function childrenOf(client: RecordedClient, xid: number): string {
   const response = client.reply(xid)?.response;
   assert(response?.type === OpCode.getChildren2 || response?.type === OpCode.getChildren);
   return response.children.join();
-}
-
-function listOf(names: readonly string[]): LongList {
-  return { count: names.length, names: names.values(), respond: (children) => ({ type: OpCode.getChildren, children }) };
 }
 
 describe('a long list of children', () => {
@@ -99,24 +105,65 @@ describe('a long list of children', () => {
     ensemble.settle();
     expect(client.err(xid)).toBe('NO_AUTH');
   });
+});
 
-  it.each([
-    [REPLY_BYTES_MAX / 1024, ErrorCode.OK],
-    [REPLY_BYTES_MAX / 1024 + 1, ErrorCode.BAD_ARGUMENTS],
-  ])('of %i entries of 1 KiB has the error code %i', (count, err) => {
-    const answers: LocalAnswer[] = [];
+describe.each([
+  [REPLY_BYTES_MAX / 1024, true],
+  [REPLY_BYTES_MAX / 1024 + 1, false],
+])('a list of %i entries of 1 KiB fits into a reply: %s', (count, fits) => {
+  it('as strings', () => {
     const names = Array.from({ length: count }, (_, index) => (index === 0 ? 'é'.repeat(510) : 'x'.repeat(1020)));
-    new LongLists(ensemble.clock, assert.ifError).build(listOf(names), { isClosed: false, onListed: (answer) => answers.push(answer) });
-    ensemble.settle();
-    expect(answers.map((answer) => answer.err)).toEqual([err]);
+    expect(finish(collectNames(names)) !== undefined).toBe(fits);
+  });
+
+  it('as bytes', () => {
+    expect(finish(collectPieces(count, new Array(count).fill(new Uint8Array(1024)))) !== undefined).toBe(fits);
   });
 });
 
 it('an outbox takes no message after one that had no room', () => {
   const outbox = new Outbox();
   const reply: ServerMessage = { kind: 'reply', xid: 1, zxid: NO_ZXID, err: 0, response: undefined };
-  const huge = { ...listOf([]), count: WAITING_BYTES_MAX };
+  const huge = { count: WAITING_BYTES_MAX } as LongList;
   expect([outbox.tryPush(reply, huge), outbox.tryPush(reply), outbox.hasOverflown]).toEqual([true, false, true]);
   outbox.complete({ err: 0, response: undefined }, () => {});
   expect(outbox.tryPush(reply)).toBe(false);
+});
+
+describe('a link that takes encoded lists', () => {
+  const ensemble = filled();
+  const plain = ensemble.client(ensemble.leader);
+  const encoding = ensemble.client(ensemble.leader, {}, { takesEncodedLists: true });
+  const lengths = [1, 2, 3, 4, 5, 63, 64, 255, 256, 257, 20_000, 65_532, 65_533, 300_000, 7];
+  const names = lengths.flatMap((length) => ['0123456789', 'é€a'].map((letters) => ''.padEnd(length, letters)));
+  plain.create('/mixed');
+  for (const [index, name] of names.entries()) plain.create(`/mixed/${name}`, { data: 'x'.repeat(4 ** (index % 9) - 1) });
+  ensemble.settle();
+
+  const frameOf = (client: RecordedClient, request: Request): Uint8Array => {
+    const xid = client.send(request);
+    ensemble.settle();
+    return encodeServerMessage({ ...(client.reply(xid) as ReplyMessage), xid: 0 });
+  };
+
+  it.each(['/long', '/mixed', '/mixed/0'])('gets the same bytes for %s as another link', (path) => {
+    const read = { type: OpCode.getChildren, path, watch: false } as const;
+    for (const request of [read, { ...LIST, path }, { type: OpCode.multiRead, ops: [read, read] }])
+      expect(Buffer.compare(frameOf(encoding, request), frameOf(plain, request))).toBe(0);
+  });
+
+  it('gets no strings, but can still read the names', () => {
+    const xid = encoding.send({ ...LIST, path: '/mixed' });
+    expect(encoding.reply(xid)?.response).toBeInstanceOf(EncodedList);
+    expect(childrenOf(encoding, xid) === names.join()).toBe(true);
+  });
+
+  it('gets a long list as it was at the moment of the read', () => {
+    const xid = encoding.send(LIST);
+    const deletion = plain.delete(`/long/${NAMES.at(-1)}`);
+    while (plain.err(deletion) === undefined) ensemble.clock.step();
+    expect(encoding.reply(xid)).toBeUndefined();
+    ensemble.settle();
+    expect(childrenOf(encoding, xid)).toBe(NAMES.join());
+  });
 });

@@ -48,6 +48,9 @@ const FIRST_OWN_PLACE = NO_BLOB - OWN_MAX;
 const CHUNKS_MAX = (2 ** 32 - 2 ** 28) >>> PLACE_BITS;
 
 const OWNER_BYTES = 4;
+const WORD_BYTES = 4;
+/** The length above which `set` copies a name faster than a loop does, in bytes. */
+const LOOP_BYTES_MAX = 256;
 const SLASH = 0x2f;
 
 /** The znodes, as far as the arena needs them to move their blobs. */
@@ -62,6 +65,7 @@ export interface BlobOwners {
 
 interface Chunk {
   readonly bytes: Uint8Array;
+  readonly view: DataView;
   /** The offset of the next blob, in bytes. */
   end: number;
   /** The size of its blobs that are in use, in bytes. */
@@ -167,6 +171,31 @@ export class BlobArena {
     return this.bytes.subarray(this.nameAt, this.dataAt);
   }
 
+  /**
+   * Writes the name after its length, as jute does, and returns the offset of its end. Writes
+   * nothing if that is beyond the end of `target`.
+   *
+   * @param view a view of `target`.
+   */
+  writeName(blob: number, target: Uint8Array, view: DataView, at: number): number {
+    this.locate(blob);
+    const { nameAt, dataAt } = this;
+    const length = dataAt - nameAt;
+    const end = at + WORD_BYTES + length;
+    if (end > target.length) return end;
+    if (isOwn(blob) || length > LOOP_BYTES_MAX) {
+      target.set(this.bytes.subarray(nameAt, dataAt), at + WORD_BYTES);
+    } else {
+      // The copy runs backwards in words. Its last word may begin in the head of the blob, and the
+      // length overwrites those bytes.
+      const source = this.chunk(blob >>> PLACE_BITS).view;
+      for (let left = length; left > 0; left -= WORD_BYTES)
+        view.setInt32(at + left, source.getInt32(nameAt + left - WORD_BYTES, true), true);
+    }
+    view.setInt32(at, length);
+    return end;
+  }
+
   /** Returns the hash of the name. It makes no string of a name in ASCII. */
   hashOfName(blob: number, parent: number, hash: NameHash): number {
     this.locate(blob);
@@ -241,7 +270,7 @@ export class BlobArena {
   adopt(bytes: Uint8Array): boolean {
     const number = this.chunks.length;
     const isChunk = bytes.length <= this.chunkBytes && number < this.chunksMax;
-    if (isChunk) this.chunks.push({ bytes, end: bytes.length, live: bytes.length });
+    if (isChunk) this.chunks.push(chunkOf(bytes, bytes.length));
     for (let at = 0; at < bytes.length; ) {
       const owner = this.locateIn(bytes, at);
       const end = at + this.sizeFrom(at);
@@ -355,7 +384,7 @@ export class BlobArena {
 
   private newChunk(size: number): number {
     const number = this.freeNumbers.pop() ?? this.chunks.length;
-    this.chunks[number] = { bytes: new Uint8Array(size), end: 0, live: 0 };
+    this.chunks[number] = chunkOf(new Uint8Array(size), 0);
     return number;
   }
 
@@ -379,6 +408,10 @@ export class BlobArena {
       at += size;
     }
   }
+}
+
+function chunkOf(bytes: Uint8Array, used: number): Chunk {
+  return { bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length), end: used, live: used };
 }
 
 function isOwn(blob: number): boolean {

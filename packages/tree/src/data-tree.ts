@@ -24,6 +24,7 @@ import {
 import { readApacheTree } from './apache-snapshot.js';
 import { builtInZnodes } from './built-in-znodes.js';
 import { DigestUpkeep } from './digest-upkeep.js';
+import { NameEncoder } from './name-encoder.js';
 import { PageLoader } from './page-loader.js';
 import { encodePages } from './page-snapshot.js';
 import type { PieceReader } from './piece-reader.js';
@@ -88,6 +89,7 @@ export class DataTree {
   private readonly guard = new TxnGuard();
   /** The znode `/zookeeper/quota`. It has a child if there are quotas. */
   private readonly quotaRoot: NodeHandle;
+  private encoder: NameEncoder | undefined;
 
   /**
    * @param store the znodes of the tree; the built-in znodes when absent. It is given for a tree
@@ -208,6 +210,16 @@ export class DataTree {
   /** Returns the present names of a znode's children one by one, while the tree may change. */
   frozenChildren(node: NodeHandle): Generator<string, void> {
     return namesFrom(this.liveInt(node, Int.firstChild) as NodeHandle, this.store.rows.freeze());
+  }
+
+  /**
+   * @internal Returns the present names of a znode's children as a reply has them, in pieces.
+   * Unless they are `frozen`, the pieces must be read before the next txn.
+   */
+  encodedChildren(node: NodeHandle, { frozen = false } = {}): Generator<Uint8Array, void> {
+    const { rows } = this.store;
+    this.encoder ??= new NameEncoder();
+    return this.encoder.pieces(frozen ? rows.freeze() : rows, this.liveInt(node, Int.firstChild) as NodeHandle);
   }
 
   childCount(node: NodeHandle): number {

@@ -10,12 +10,10 @@ import { type Acl, assert } from '@quorate/protocol';
 import { AclCache, type NumberedAcl } from './acl-cache.js';
 import { ChildIndex } from './child-index.js';
 import { EphemeralIndex, NO_OWNER, type Owned } from './ephemeral-index.js';
+import { ListCache } from './list-cache.js';
 import { type NameHash, nameHash } from './name-hash.js';
 import type { StatSlot } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT, ZnodePages } from './znode-pages.js';
-
-/** The maximum total number of names in the cached lists of children. */
-const LISTED_NAMES_MAX = 64 * 1024;
 
 /** Options for the layout of a store. They have no visible effect. */
 export interface StoreLayout {
@@ -45,12 +43,7 @@ export class ZnodeStore {
    */
   pathAndDataLength = 0;
   readonly index: ChildIndex;
-  /**
-   * The lists of children that were read and have not changed since. After a change, many clients
-   * read the same list.
-   */
-  private readonly lists = new Map<NodeHandle, readonly string[]>();
-  private listedNames = 0;
+  private readonly lists = new ListCache();
   /**
    * The path of the parent that was looked up last, with a slash at the end. The next lookup is
    * often for another child of it.
@@ -120,7 +113,7 @@ export class ZnodeStore {
     rows.setInt(node, Int.previousSibling, last);
     rows.setInt(node, Int.acl, this.acls.acquire(child.acl));
     this.index.add(node, place);
-    this.forgetList(parent);
+    this.lists.delete(parent);
     this.pathAndDataLength += child.pathLength + (data?.length ?? 0);
     return node;
   }
@@ -153,7 +146,7 @@ export class ZnodeStore {
     this.acls.release(rows.int(node, Int.acl));
     this.pathAndDataLength -= rows.pathLength(node) + rows.dataLength(node);
     this.index.delete(node);
-    this.forgetList(parent);
+    this.lists.delete(parent);
     if (node === this.knownParentNode) {
       this.knownParent = '/';
       this.knownParentNode = ROOT;
@@ -205,7 +198,7 @@ export class ZnodeStore {
       names.push(rows.name(child));
       child = rows.int(child, Int.nextSibling) as NodeHandle;
     }
-    this.keepList(parent, names);
+    this.lists.add(parent, names);
     return names;
   }
 
@@ -219,23 +212,6 @@ export class ZnodeStore {
    */
   freeze(): StoreImage {
     return { rows: this.rows.freeze(), acls: this.acls.snapshot(), owners: this.ephemerals.snapshot() };
-  }
-
-  private keepList(parent: NodeHandle, names: readonly string[]): void {
-    if (names.length === 0 || names.length > LISTED_NAMES_MAX) return;
-    if (this.listedNames + names.length > LISTED_NAMES_MAX) {
-      this.lists.clear();
-      this.listedNames = 0;
-    }
-    this.lists.set(parent, names);
-    this.listedNames += names.length;
-  }
-
-  private forgetList(parent: NodeHandle): void {
-    const names = this.lists.get(parent);
-    if (names === undefined) return;
-    this.lists.delete(parent);
-    this.listedNames -= names.length;
   }
 
   /**

@@ -90,6 +90,11 @@ export class ClientPort implements Connection {
     return this.#link.isLocal === true;
   }
 
+  /** @internal */
+  get takesEncodedLists(): boolean {
+    return this.#link.takesEncodedLists === true;
+  }
+
   /** The ids that the connection has authenticated so far. */
   get authIds(): AuthIds {
     return this.#credentials.ids;

@@ -5,6 +5,7 @@
 import {
   type Acl,
   type ClientMessage,
+  EncodedList,
   type MultiOp,
   OpCode,
   type Request,
@@ -122,6 +123,11 @@ function listBytes(paths: readonly string[]): number {
   return bytes;
 }
 
+/** Returns what `listBytes` does for the same names in ASCII. */
+function encodedListBytes({ count, bytes }: EncodedList): number {
+  return bytes + count * (PART_BYTES_MIN - Int32Array.BYTES_PER_ELEMENT);
+}
+
 /** Estimates the size of a reply body. */
 export function responseBytes(response: Response | undefined): number {
   switch (response?.type) {
@@ -131,7 +137,7 @@ export function responseBytes(response: Response | undefined): number {
     case OpCode.getChildren:
     case OpCode.getChildren2:
     case OpCode.getChildrenPage:
-      return listBytes(response.children);
+      return response instanceof EncodedList ? encodedListBytes(response) : listBytes(response.children);
     case OpCode.getEphemerals:
       return listBytes(response.ephemerals);
     case OpCode.getACL:

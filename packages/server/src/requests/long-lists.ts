@@ -4,21 +4,18 @@
  * bounds the memory for names.
  */
 import type { Clock } from '@quorate/ports';
-import { ErrorCode, Fifo, type Response } from '@quorate/protocol/internal';
-import { listEntryBytes, REPLY_BYTES_MAX } from '../messages/sizes.js';
+import { Fifo, type Steps } from '@quorate/protocol/internal';
+import type { Listing } from './lists.js';
 import type { LocalAnswer } from './reads.js';
 
 /** The most children that are listed at once. The tree caches lists of up to this length. */
 export const SHORT_LIST_MAX = 64 * 1024;
 
-/** The names of one step, which takes about a millisecond. */
-export const NAMES_PER_STEP = 2048;
-
 /** The children of a znode at one moment. */
 export interface LongList {
   readonly count: number;
-  readonly names: Iterator<string, void>;
-  respond(children: readonly string[]): Response;
+  readonly steps: Steps<Listing | undefined>;
+  answer(listing: Listing | undefined): LocalAnswer;
 }
 
 /** The connection that waits for a list. */
@@ -31,8 +28,6 @@ export interface ListReceiver {
 interface Job {
   readonly list: LongList;
   readonly receiver: ListReceiver;
-  readonly children: string[];
-  bytes: number;
 }
 
 export class LongLists {
@@ -48,7 +43,7 @@ export class LongLists {
 
   /** Calls the receiver in a later turn, in the order of these calls. */
   build(list: LongList, receiver: ListReceiver): void {
-    this.#jobs.push({ list, receiver, children: [], bytes: 0 });
+    this.#jobs.push({ list, receiver });
     if (this.#jobs.length === 1) this.#clock.defer(this.#step);
   }
 
@@ -66,14 +61,7 @@ export class LongLists {
 }
 
 /** Adds the next names. Returns the answer once it is known. */
-function advance(job: Job): LocalAnswer | undefined {
-  const { list, children } = job;
-  for (let i = 0; i < NAMES_PER_STEP; i++) {
-    const name = list.names.next();
-    if (name.done === true) return { err: ErrorCode.OK, response: list.respond(children) };
-    children.push(name.value);
-    job.bytes += listEntryBytes(name.value);
-    if (job.bytes > REPLY_BYTES_MAX) return { err: ErrorCode.BAD_ARGUMENTS, response: undefined };
-  }
-  return undefined;
+function advance({ list }: Job): LocalAnswer | undefined {
+  const step = list.steps.next();
+  return step.done === true ? list.answer(step.value) : undefined;
 }

@@ -20,6 +20,7 @@ import {
   type ReadResult,
   type Request,
   type Response,
+  type Stat,
   unreachable,
   type WatcherRequest,
   WatcherType,
@@ -32,6 +33,7 @@ import { responseBytes } from '../messages/message-bytes.js';
 import type { PendingRequest } from '../messages/pending-request.js';
 import { fitsReply, REPLY_BYTES_MAX } from '../messages/sizes.js';
 import type { WatchEvents } from '../state/watch-events.js';
+import { type Listing, listAtOnce, listInSteps } from './lists.js';
 import { type LongList, SHORT_LIST_MAX } from './long-lists.js';
 import { ephemeralsWith, whoAmI } from './self-reads.js';
 
@@ -105,8 +107,6 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
   // exists requires READ since 3.9.2 (ZOOKEEPER-2590).
   if (!permits(tree.acl(node), Permission.READ, authIds)) return refused(ErrorCode.NO_AUTH);
   const stat = tree.stat(node);
-  const isList = type === OpCode.getChildren || type === OpCode.getChildren2;
-  if (isList && !fitsReply(tree.sharedChildren(node))) return refused(ErrorCode.BAD_ARGUMENTS);
   switch (type) {
     case OpCode.exists:
       if (watch) watches.add('exist', path, port);
@@ -115,12 +115,18 @@ function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: Pen
       if (watch) watches.add('data', path, port);
       return { err: ErrorCode.OK, response: { type, data: tree.data(node), stat } };
     case OpCode.getChildren:
-      if (watch) watches.add('child', path, port);
-      return { err: ErrorCode.OK, response: { type, children: tree.sharedChildren(node) } };
-    case OpCode.getChildren2:
-      if (watch) watches.add('child', path, port);
-      return { err: ErrorCode.OK, response: { type, children: tree.sharedChildren(node), stat } };
+    case OpCode.getChildren2: {
+      const listing = listAtOnce(tree, node, port);
+      if (watch && listing !== undefined) watches.add('child', path, port);
+      return answerList(type, listing, stat);
+    }
   }
+}
+
+function answerList(type: ReadRequest['type'], listing: Listing | undefined, stat: Stat): LocalAnswer {
+  if (listing === undefined) return refused(ErrorCode.BAD_ARGUMENTS);
+  const fields = type === OpCode.getChildren2 ? { type, stat } : { type: OpCode.getChildren };
+  return { err: ErrorCode.OK, response: Object.assign(listing, fields) };
 }
 
 /**
@@ -139,9 +145,8 @@ function answerLongList(
   if ((watch && watches.isFull(port)) || !permits(tree.acl(node), Permission.READ, authIds)) return undefined;
   if (watch) watches.add('child', path, port);
   const stat = tree.stat(node);
-  const respond = (children: readonly string[]): Response =>
-    type === OpCode.getChildren2 ? { type, children, stat } : { type: OpCode.getChildren, children };
-  return { ...DONE, list: { count: stat.numChildren, names: tree.frozenChildren(node), respond } };
+  const steps = listInSteps(tree, node, port);
+  return { ...DONE, list: { count: stat.numChildren, steps, answer: (listing) => answerList(type, listing, stat) } };
 }
 
 /** Requires READ or ADMIN. Digests are masked without ADMIN (CVE-2019-0201). */

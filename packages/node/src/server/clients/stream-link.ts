@@ -136,6 +136,11 @@ export class StreamLink implements ClientLink {
     socket.on('close', () => this.#onClose());
   }
 
+  /** A getter, so that a user's link that spreads this one does not inherit it. */
+  get takesEncodedLists(): boolean {
+    return true;
+  }
+
   send(message: ServerMessage): void {
     if (this.#ended) return;
     const { frames } = this.#writer;

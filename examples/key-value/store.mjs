@@ -40,6 +40,7 @@ export class Store {
       config: configOf(founders),
       application: {
         deliver: (run) => this.#deliver(run),
+        lazySnapshots: true,
         snapshot: () => this.#state.snapshot(),
         restore: (pieces) => {
           this.#state = State.restore(pieces);

@@ -88,13 +88,13 @@ export const MUTANTS: readonly StoreMutant[] = [
     'faults',
     'flushed-again',
     'a start flushes the log again and does not write it again',
-    edit('segment-writer', `  yield* wait<void>((done) => file.write(start, bytes, done));\n  yield*`, '  yield*'),
+    edit('segment-writer', `  yield* wait<void>((done) => file.write(start, handOutTo(file)(bytes), done));\n  yield*`, '  yield*'),
   ),
   mutant(
     'faults',
     'manifest-flushed-again',
     'a start flushes the manifest again and does not write it again',
-    edit('manifest-store', `      yield* wait<void>((done) => newest.write(0, bytes, done));\n`, ''),
+    edit('manifest-store', `      yield* wait<void>((done) => newest.write(0, handOutTo(newest)(bytes), done));\n`, ''),
   ),
   mutant(
     'faults',

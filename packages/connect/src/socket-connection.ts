@@ -1,7 +1,7 @@
 /** A client's connection over one socket: TCP, TLS or local. */
 import type { Duplex } from 'node:stream';
 import { type Connection, type ConnectionHandler, type Connector, RESPONSE_BYTES_MAX, ServerMessageReader } from '@quorate/client/internal';
-import { type ClientMessage, encodeClientMessage, writeClientMessage } from '@quorate/protocol/internal';
+import { borrowing, type ClientMessage, encodeClientMessage, writeClientMessage } from '@quorate/protocol/internal';
 import { FrameWriter } from './frame-writer.js';
 
 export class SocketConnection implements Connection {
@@ -16,6 +16,7 @@ export class SocketConnection implements Connection {
   constructor(handler: ConnectionHandler, responseBytesMax: number) {
     this.#handler = handler;
     this.#reader = new ServerMessageReader(responseBytesMax);
+    borrowing(this);
   }
 
   get isClosed(): boolean {

@@ -6,7 +6,7 @@
  * share only the manifest with it, and each side updates the manifest within a single turn.
  */
 import { type Clock, type Disk, DiskError } from '@quorate/ports';
-import { assert, type Zxid } from '@quorate/protocol';
+import { assert, borrowing, type Zxid } from '@quorate/protocol/internal';
 import {
   type Completion,
   follows,
@@ -95,6 +95,7 @@ export class LogStorage implements Storage {
   #resume: (() => void) | undefined;
 
   constructor({ disk, clock, segmentBytes, intervalBytesMin, roomWaitMs = 0, onNotice = () => {} }: LogStorageOptions) {
+    if (new.target === LogStorage) borrowing(this);
     this.#disk = disk;
     this.#clock = clock;
     this.#roomWaitMs = roomWaitMs;

@@ -3,6 +3,7 @@
  * touched. So a crash spoils at most one, and the other can restore it.
  */
 import type { Disk, DiskError, DiskFile } from '@quorate/ports';
+import { handOutTo } from '@quorate/protocol/internal';
 import { MANIFEST_NAMES } from './file-names.js';
 import { MANIFEST_BYTES_MAX, MANIFEST_ROOM_BYTES, MANIFEST_SPARE_BYTES } from './limits.js';
 import { decodeManifest, EMPTY_MANIFEST, encodeManifest, type Manifest } from './manifest.js';
@@ -76,7 +77,7 @@ export class ManifestStore {
   *settle(change: Change = (manifest) => manifest): Steps<void> {
     const [newest, bytes] = [this.#files[this.#last], this.#found[this.#last]];
     if (newest !== undefined && bytes !== undefined) {
-      yield* wait<void>((done) => newest.write(0, bytes, done));
+      yield* wait<void>((done) => newest.write(0, handOutTo(newest)(bytes), done));
       yield* wait<void>((done) => newest.flush(done));
     }
     yield* this.#write(change(this.#manifest));
@@ -111,7 +112,7 @@ export class ManifestStore {
       const file = known ?? (yield* wait<DiskFile>((done) => this.#disk.create(name, done)));
       this.#files[copy] = file;
       yield* this.#makeRoom(file, bytes.length);
-      yield* wait<void>((done) => file.write(0, bytes, done));
+      yield* wait<void>((done) => file.write(0, handOutTo(file)(bytes), done));
       yield* wait<void>((done) => file.flush(done));
       if (known === undefined) yield* wait<void>((done) => this.#disk.flushDirectory(done));
     }

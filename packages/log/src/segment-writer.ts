@@ -1,6 +1,6 @@
 /** Writes the last segment of the log, which grows. */
 import type { Disk, DiskFile } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { handOutTo, type Zxid } from '@quorate/protocol/internal';
 import { cutRun, lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
@@ -78,7 +78,7 @@ export class SegmentWriter {
       last = lastZxidOf({ zxid, payloads });
       place = writeRecord(bytes, start, segment.id, place, { zxid, payloads, durableTo: this.#flushed.offset });
     }
-    yield* wait<void>((done) => this.#file.write(start, bytes, done));
+    yield* wait<void>((done) => this.#file.write(start, handOutTo(this.#file)(bytes), done));
     segment.end = { offset: place.offset, chain: place.chain, zxid: last };
   }
 
@@ -131,7 +131,7 @@ export function* rewrite(disk: Disk, id: number, reads: readonly Read[]): Steps<
     writeRecord(bytes, start, id, { offset, chain }, { zxid, payloads, durableTo });
   }
   const file = yield* wait<DiskFile>((done) => disk.open(fileName('segment', id), done));
-  yield* wait<void>((done) => file.write(start, bytes, done));
+  yield* wait<void>((done) => file.write(start, handOutTo(file)(bytes), done));
   yield* wait<void>((done) => file.flush(done));
   file.close();
 }

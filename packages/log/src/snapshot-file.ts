@@ -3,7 +3,17 @@
  * chunk covers the number of the file, the place of the chunk, and the chunks before it.
  */
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
-import { CRC32_START, counterOf, crc32Of, crc32OfBytes, crc32OfInt, epochOf, hasSameItems, type Zxid } from '@quorate/protocol/internal';
+import {
+  CRC32_START,
+  counterOf,
+  crc32Of,
+  crc32OfBytes,
+  crc32OfInt,
+  epochOf,
+  handOutTo,
+  hasSameItems,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { encodeWords } from './checked-words.js';
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES, READ_BYTES } from './limits.js';
@@ -50,7 +60,7 @@ export function* writeSnapshot(
     let at = HEADER_BYTES;
     let flushed = 0;
     for (const bytes of pace.gather(encodeChunks(id, pieces))) {
-      yield* withRoom<void>((done) => file.write(at, bytes, done), makeRoom);
+      yield* withRoom<void>((done) => file.write(at, handOutTo(file)(bytes), done), makeRoom);
       onWritten?.(bytes.length);
       at += bytes.length;
       if (at - flushed < BACKGROUND_FLUSH_BYTES) continue;

@@ -49,7 +49,7 @@ export interface DiskFile {
   read(offset: number, length: number, done: Answered<Uint8Array>): void;
   /**
    * Writes all of the bytes. Nobody may change them until that is done. A gap before them reads as
-   * zeros. After an error, a part of them may have been written.
+   * zeros. After an error, a part of them may have been written. `LogStorage` passes a copy.
    */
   write(offset: number, bytes: Uint8Array, done: Finished): void;
   /**

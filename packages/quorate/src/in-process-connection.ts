@@ -14,13 +14,14 @@
 import type { Connection, ConnectionHandler } from '@quorate/client';
 import type { Clock } from '@quorate/ports';
 import {
+  borrowing,
   type ClientMessage,
   type GetChildren2Response,
   type GetChildrenResponse,
   type GetDataResponse,
   OpCode,
   type ServerMessage,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { type ClientLink, type ClientPort, serverMessageBytes } from '@quorate/server/internal';
 import type { ProcessHold } from './process-hold.js';
 
@@ -62,11 +63,12 @@ export class InProcessConnection implements Connection {
     this.#clock = clock;
     this.#handler = handler;
     this.#hold = hold;
+    borrowing(this);
   }
 
   /** Connects to the server to which `accept` belongs. */
   open(accept: (link: ClientLink) => ServerEnd): void {
-    this.#port = accept({
+    const link: ClientLink = {
       isLocal: true,
       send: (message) => this.#sendToClient(message),
       close: () => this.#closeByServer(),
@@ -77,7 +79,8 @@ export class InProcessConnection implements Connection {
         this.#paused = false;
         this.#scheduleRequests();
       },
-    });
+    };
+    this.#port = accept(borrowing(link));
     this.#scheduleReplies();
   }
 

@@ -49,6 +49,7 @@ export interface MemberOptions
 }
 
 export class Member implements Application, QuickRestart {
+  readonly lazySnapshots = true;
   readonly counts = new ServerCounts();
   /** The number of changes that were applied beyond one for each txn. */
   extraChanges = 0;

@@ -22,12 +22,15 @@ export interface Application {
    * Returns the whole state as of the last delivered txn, in pieces of any size. Pieces of about
    * 64 KiB keep the pauses short.
    *
-   * The driver reads an array, a built-in collection or a generator method at once. For a large
-   * state, let a plain method fix the state and return an iterator. The driver takes its first
-   * piece at once, and the others while it delivers more txns. Every piece must still show the
-   * state at the time of this call. If the driver stops early, it calls `return` on the iterator.
+   * The driver reads all pieces at once, unless `lazySnapshots` is true.
    */
   snapshot(): Iterable<Uint8Array>;
+  /**
+   * True if `snapshot` and `QuickRestart.localSnapshot` fix the state before their first piece, so
+   * that no later txn shows in any piece. The driver then takes the first piece at once, and the
+   * others while it delivers more txns. If it stops early, it calls `return` on the iterator.
+   */
+  readonly lazySnapshots?: boolean | undefined;
   /**
    * Replaces the whole state with a snapshot taken on this or another server. The bytes are those
    * that `snapshot` returned, but they may be split differently. An Apache leader sends its own
@@ -80,7 +83,7 @@ export interface Reconfiguration extends ConfigReader {
 export interface QuickRestart {
   /**
    * Returns the state like `Application.snapshot`, for this server's own storage. No peer gets
-   * these bytes, so they may have another format. They are not copied.
+   * these bytes, so they may have another format. With `lazySnapshots` they are not copied.
    */
   localSnapshot(): Iterable<Uint8Array>;
   /**

@@ -18,7 +18,8 @@ import type { Run } from './log.js';
  *
  * Never call a callback before its method has returned. Passing an error to a callback means that
  * the store can no longer be trusted: the server stops and retries nothing. A callback may
- * call the store. Never change a run or a snapshot: the server keeps using them.
+ * call the store. A store gets copies of all bytes, each with an `ArrayBuffer` of its own. It must
+ * not change what it has returned: the server keeps using that.
  */
 export interface Storage {
   /** Reads the stored state. Called once, before any other method. */

@@ -15,7 +15,8 @@ import type { Message, Notification } from './messages.js';
  * OBSERVERINFO and the leader answers with LEADERINFO, or MEND and FOUND alternate.
  *
  * Messages are immutable plain data: numbers, strings, booleans, arrays and `Uint8Array`. Pass them
- * by reference, through `structuredClone`, or through any codec that preserves these types.
+ * by reference, through `structuredClone`, or through any codec that preserves these types. Each
+ * array that `send` gets is a copy with an `ArrayBuffer` of its own, so you may transfer it.
  */
 export interface Transport {
   /**

@@ -13,6 +13,11 @@ function* copyingFirst(server: Texts): Generator<Uint8Array> {
   for (const byte of encode(server.state)) yield Uint8Array.of(byte);
 }
 
+function* readingLate(server: Texts): Generator<Uint8Array> {
+  yield Buffer.from(' ');
+  yield encode(server.state);
+}
+
 describe('a snapshot', () => {
   function textsAfterRestart(ensemble: TextsEnsemble): string[] {
     ensemble.start(1);
@@ -28,6 +33,9 @@ describe('a snapshot', () => {
     *'a generator method that reads the live state'() {
       yield Buffer.from(' ');
       yield encode(this.state);
+    },
+    'a plain method whose generator reads the live state'() {
+      return readingLate(this);
     },
   };
 
@@ -68,7 +76,7 @@ describe('a snapshot', () => {
     expect(restored).toEqual([6]);
   });
 
-  test('from a plain method stays lazy, and is released if the store does not read it', () => {
+  test('that is declared lazy is released if the store does not read it', () => {
     const events: string[] = [];
     function* pieces(): Generator<Uint8Array> {
       try {
@@ -83,7 +91,7 @@ describe('a snapshot', () => {
       done();
     };
     const change: TextsOptions['change'] = ({ storage }) => ({ snapshotEvery: 1, storage: { ...storage, saveSnapshot } });
-    const ensemble = new TextsEnsemble({ voters: [1], methods: { snapshot: () => pieces() }, change });
+    const ensemble = new TextsEnsemble({ voters: [1], methods: { lazySnapshots: true, snapshot: pieces }, change });
     ensemble.write(1);
     expect(events).toEqual(['piece', 'released']);
     expect(() => [...unread]).toThrow('read too late');
@@ -206,6 +214,7 @@ describe('a change of members', () => {
       'lazily',
       {
         ...forgetful,
+        lazySnapshots: true,
         snapshot() {
           return copyingFirst(this);
         },

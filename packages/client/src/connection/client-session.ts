@@ -2,7 +2,7 @@
  * The state of a session that a client takes from server to server (ZooKeeper: the fields of
  * `ClientCnxn` that `primeConnection` sends).
  */
-import { type ConnectRequest, type ConnectResponse, NO_ZXID, type Zxid } from '@quorate/protocol';
+import { type ConnectRequest, type ConnectResponse, copyOfBytes, NO_ZXID, type Zxid } from '@quorate/protocol/internal';
 
 /** The id and the password of a session. A client proves with them that the session is its own. */
 export interface SessionIdentity {
@@ -55,7 +55,7 @@ export class ClientSession {
       lastZxidSeen: this.lastZxidSeen,
       timeOut: this.#requestedTimeoutMs,
       sessionId: this.isShared ? this.id : 0n,
-      passwd: this.isShared ? this.password : NO_PASSWORD,
+      passwd: copyOfBytes(this.isShared ? this.password : NO_PASSWORD),
       readOnly,
     };
   }

@@ -3,7 +3,8 @@
  * direction.
  *
  * Within one process the messages are passed as they are. Over TCP (`quorate/node`) they are
- * encoded. Messages are immutable: after a message was sent, nobody changes the bytes in it.
+ * encoded. A connection may keep or transfer the bytes that it gets, and the client keeps those of
+ * the replies.
  */
 import type { Clock, SaslMechanism } from '@quorate/ports';
 import type { ClientMessage, EnsembleConfig, ServerMessage } from '@quorate/protocol';

@@ -4,7 +4,7 @@
  * The bytes are those of ZooKeeper's client port. On the way to the server each WebSocket message
  * has one frame. On the way back the frames may be cut anywhere.
  */
-import { type ClientMessage, checkOptions, checkWhole, encodeClientMessage } from '@quorate/protocol/internal';
+import { borrowing, type ClientMessage, checkOptions, checkWhole, encodeClientMessage } from '@quorate/protocol/internal';
 import type { Connection, ConnectionHandler, Connector } from './connection.js';
 import { ServerMessageReader } from './server-message-reader.js';
 
@@ -92,6 +92,7 @@ class WebsocketConnection implements Connection {
     this.#socket = socket;
     this.#handler = handler;
     this.#reader = new ServerMessageReader(responseBytesMax);
+    borrowing(this);
     socket.binaryType = 'arraybuffer';
     socket.addEventListener('open', () => this.#onOpen());
     socket.addEventListener('message', (event) => this.#onData(event));

@@ -6,7 +6,7 @@
  * The link never gives up a connection by itself. It reports the reason, and its owner decides.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { assert, type ConnectResponse, type Request, type ServerMessage } from '@quorate/protocol';
+import { assert, type ConnectResponse, handOutTo, type Request, type ServerMessage } from '@quorate/protocol/internal';
 import type { ClientSession } from '../connection/client-session.js';
 import type { FinalState } from '../connection/client-state.js';
 import type { Connection, ConnectionHandler, Connector } from '../connection/connection.js';
@@ -111,7 +111,7 @@ export class ServerLink {
   }
 
   send(xid: number, request: Request): void {
-    this.#connection?.send({ kind: 'request', xid, request });
+    this.#connection?.send({ kind: 'request', xid, request: handOutTo(this.#connection)(request) });
   }
 
   /** Begins an attempt at the next server. */

@@ -4,7 +4,7 @@
  */
 import { waitFor } from '@quorate/client/internal';
 import { type Clock, type Random, realClock, realRandom, type Timer } from '@quorate/ports';
-import { makeZxid, type Zxid } from '@quorate/protocol';
+import { borrowing, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import {
   type Application,
   CheckedStorage,
@@ -116,7 +116,8 @@ export class ZabLog implements ClosableLog {
       copyBytes: false,
       trustsSnapshots: true,
       snapshotEvery,
-      storage: this.#storage,
+      // The `CheckedStorage` inside it makes the copies.
+      storage: borrowing(this.#storage),
       founding: { id: foundingIdOf(random), fromNothing: autocreate },
       application: this.#application(),
       reconfiguration: {
@@ -202,6 +203,7 @@ export class ZabLog implements ClosableLog {
     const handler = this.#handler;
     return {
       deliver: (run) => this.#deliver(run),
+      lazySnapshots: true,
       snapshot: () => {
         this.#useOutdated();
         return encodeSnapshot(this.#config, handler.snapshot());

@@ -1,4 +1,5 @@
 import type { Disk, DiskFile } from '@quorate/ports';
+import { borrowingLike } from '@quorate/protocol/internal';
 
 export interface DiskMeter {
   /** Called with the number of bytes of each read. */
@@ -39,8 +40,8 @@ export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
   return {
     lock: (done) => disk.lock(done),
     list: (done) => disk.list(done),
-    create: (name, done) => disk.create(name, (result) => done(result instanceof Error ? result : metered(result))),
-    open: (name, done) => disk.open(name, (result) => done(result instanceof Error ? result : metered(result))),
+    create: (name, done) => disk.create(name, (result) => done(result instanceof Error ? result : borrowingLike(result, metered(result)))),
+    open: (name, done) => disk.open(name, (result) => done(result instanceof Error ? result : borrowingLike(result, metered(result)))),
     remove: (name, done) => disk.remove(name, done),
     flushDirectory: (done) => disk.flushDirectory(done),
     freeBytes: (done) => disk.freeBytes(done),

@@ -1,5 +1,6 @@
 /** An open file of a `FileDisk`. */
 import { type Answered, type DiskError, type DiskFile, type Finished, nextTick } from '@quorate/ports/internal';
+import { borrowing } from '@quorate/protocol/internal';
 import type { DiskCalls } from './disk-calls.js';
 import type { Callback, FileCall } from './file-call.js';
 
@@ -50,6 +51,7 @@ export class OrderedFile implements DiskFile {
   #ended = false;
 
   constructor(descriptor: number, owner: FileOwner) {
+    borrowing(this);
     this.#descriptor = descriptor;
     this.#owner = owner;
   }

@@ -13,6 +13,7 @@ import {
   type ClientMessage,
   type ConnectRequest,
   type ConnectResponse,
+  copyOfBytes,
   ErrorCode,
   type EventMessage,
   type MalformedMessage,
@@ -21,7 +22,7 @@ import {
   type Response,
   type SyncRequest,
   type Zxid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { SESSION_PASSWORD_BYTES, sessionPassword } from '@quorate/session/internal';
 import type { AuthIds } from '../messages/auth-ids.js';
 import { isWrite } from '../messages/forwarded-request.js';
@@ -351,7 +352,7 @@ export class ClientPort implements Connection {
 
   #logIn(xid: number, token: Uint8Array): void {
     this.#phase = 'authenticating';
-    this.#credentials.logIn(token, ({ err, response }) => {
+    this.#credentials.logIn(copyOfBytes(token), ({ err, response }) => {
       // The callback for failed logins may have stopped the server.
       if (this.#phase === 'closed') return;
       assert(this.#phase === 'authenticating', 'an outcome answers a token');

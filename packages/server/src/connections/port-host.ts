@@ -12,8 +12,8 @@ import type { Load } from './load.js';
 import type { WriteWindow } from './write-window.js';
 
 /**
- * The server's channel to one client. Messages are immutable and passed by reference. An in-process
- * link must copy their bytes in both directions, as a network would.
+ * The server's channel to one client. `send` gets a copy of each message, which the link may keep
+ * or transfer. The server keeps the messages that its port receives, so they must not change.
  */
 export interface ClientLink {
   send(message: ServerMessage): void;

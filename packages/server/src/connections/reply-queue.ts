@@ -14,6 +14,8 @@ import {
   type ClientMessage,
   ErrorCode,
   Fifo,
+  type HandOut,
+  handOutTo,
   OpCode,
   type ReplyMessage,
   type Response,
@@ -41,6 +43,7 @@ export class ReplyQueue {
   readonly #port: Connection & ListReceiver;
   readonly #host: PortHost;
   readonly #link: ClientLink;
+  readonly #handOut: HandOut;
   readonly #traffic: ConnectionTraffic;
   /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
@@ -58,6 +61,7 @@ export class ReplyQueue {
     this.#port = port;
     this.#host = host;
     this.#link = link;
+    this.#handOut = handOutTo(link);
     this.#traffic = traffic;
   }
 
@@ -133,7 +137,7 @@ export class ReplyQueue {
     const outbox = this.#outbox;
     assert(outbox !== undefined, 'a list is built for a reply in the outbox');
     outbox.complete(answer, (message) => {
-      if (!this.#port.isClosed) this.#link.send(message);
+      if (!this.#port.isClosed) this.#link.send(this.#handOut(message));
     });
     if (outbox.hasOverflown) this.#port.close();
     if (outbox.hasOverflown || !outbox.isEmpty) return false;
@@ -143,7 +147,7 @@ export class ReplyQueue {
 
   /** Sends a message behind the replies that have been made. */
   send(message: ServerMessage): void {
-    if (this.#outbox === undefined) this.#link.send(message);
+    if (this.#outbox === undefined) this.#link.send(this.#handOut(message));
     else this.#outbox.tryPush(message);
   }
 

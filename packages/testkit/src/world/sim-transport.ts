@@ -1,3 +1,4 @@
+import { borrowing } from '@quorate/protocol/internal';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
 import { getOrAdd } from '../get-or-add.js';
 import type { Link } from './link.js';
@@ -19,6 +20,7 @@ export class SimTransport implements Transport {
 
   constructor(options: SimTransportOptions) {
     this.#options = options;
+    borrowing(this);
   }
 
   start(handler: TransportHandler): void {

@@ -1,5 +1,6 @@
 /** Maps the core's channel ids to the open channels of a transport. */
 
+import { type HandOut, handOutTo } from '@quorate/protocol/internal';
 import type { ChannelId, Input } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
@@ -25,6 +26,7 @@ interface LearnerChannel {
 
 export class Channels {
   readonly #transport: Transport;
+  readonly #handOut: HandOut;
   readonly #enqueue: (input: Input) => void;
   readonly #wake: () => void;
   readonly #onRejection: ((rejection: Rejection) => void) | undefined;
@@ -38,6 +40,7 @@ export class Channels {
    */
   constructor(transport: Transport, enqueue: (input: Input) => void, wake: () => void, onRejection?: (rejection: Rejection) => void) {
     this.#transport = transport;
+    this.#handOut = handOutTo(transport);
     this.#enqueue = enqueue;
     this.#wake = wake;
     this.#onRejection = onRejection;
@@ -55,7 +58,7 @@ export class Channels {
   }
 
   sendToLeader(id: ChannelId, message: Message): void {
-    if (this.#leader?.id === id) this.#leader.outbox.send(message);
+    if (this.#leader?.id === id) this.#leader.outbox.send(this.#handOut(message));
   }
 
   /** True if a window of the application's messages waits for room on the channel to the leader. */
@@ -90,7 +93,7 @@ export class Channels {
   }
 
   sendToLearner(id: ChannelId, message: Message): void {
-    this.#learners.get(id)?.channel.send(message);
+    this.#learners.get(id)?.channel.send(this.#handOut(message));
   }
 
   closeToLearner(id: ChannelId, reason: string | undefined): void {

@@ -2,7 +2,7 @@
  * A store that may be the user's own, held to the rules of `Storage` that its answers reveal. A
  * mistake reaches the caller as an error of the store, and so stops the server.
  */
-import { describeValue, type Zxid } from '@quorate/protocol/internal';
+import { describeValue, type HandOut, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import type { Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
 import { checkMethods, isPromise, typeName } from './arguments.js';
@@ -24,6 +24,7 @@ const METHODS = [
 
 export class CheckedStorage implements Storage {
   readonly #store: Storage;
+  readonly #handOut: HandOut;
   /** The number of calls on the log lane, and how many of them have completed. */
   #ordered = 0;
   #completed = 0;
@@ -32,6 +33,7 @@ export class CheckedStorage implements Storage {
   constructor(store: Storage) {
     checkMethods('the storage', store, METHODS);
     this.#store = store;
+    this.#handOut = handOutTo(store);
   }
 
   recover(done: (result: StoredImage | Error) => void): void {
@@ -52,8 +54,8 @@ export class CheckedStorage implements Storage {
 
   append(run: Run, done: Completion, isVolatile?: boolean): void {
     // A user's store may take its last argument for the callback.
-    if (isVolatile === true) this.#store.append(run, this.#inOrder('append', done), true);
-    else this.#store.append(run, this.#inOrder('append', done));
+    if (isVolatile === true) this.#store.append(this.#handOut(run), this.#inOrder('append', done), true);
+    else this.#store.append(this.#handOut(run), this.#inOrder('append', done));
   }
 
   truncate(zxid: Zxid, done: Completion): void {
@@ -69,11 +71,11 @@ export class CheckedStorage implements Storage {
   }
 
   installSnapshot(snapshot: Snapshot, runs: readonly Run[], done: Completion): void {
-    this.#store.installSnapshot(snapshot, runs, this.#inOrder('installSnapshot', done));
+    this.#store.installSnapshot(this.#handOut(snapshot), this.#handOut(runs), this.#inOrder('installSnapshot', done));
   }
 
   mend(runs: readonly Run[], done: Completion): void {
-    this.#store.mend(runs, this.#inOrder('mend', done));
+    this.#store.mend(this.#handOut(runs), this.#inOrder('mend', done));
   }
 
   saveMark(mark: Mark | undefined, done: Completion): void {
@@ -82,7 +84,7 @@ export class CheckedStorage implements Storage {
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     const completion = answering<Error | undefined>('saveSnapshot', done, (result) => errorOf('saveSnapshot', result));
-    this.#store.saveSnapshot(zxid, readableOnce(pieces), completion);
+    this.#store.saveSnapshot(zxid, readableOnce(pieces, this.#handOut), completion);
   }
 
   wantsSnapshot(zxid: Zxid): boolean {
@@ -114,7 +116,7 @@ export class CheckedStorage implements Storage {
 }
 
 /** Refuses a second pass over the pieces, which would find none and save an empty state. */
-function readableOnce(pieces: Iterable<Uint8Array>): IterableIterator<Uint8Array> {
+function readableOnce(pieces: Iterable<Uint8Array>, handOut: HandOut): IterableIterator<Uint8Array> {
   const source = pieces[Symbol.iterator]();
   let stage: 'READING' | 'ENDED' | 'RESTARTED' = 'READING';
   return {
@@ -125,7 +127,8 @@ function readableOnce(pieces: Iterable<Uint8Array>): IterableIterator<Uint8Array
     next() {
       if (stage === 'RESTARTED') throw mistake('saveSnapshot', 'it read the pieces twice. Collect them in an array first');
       const result = source.next();
-      if (result.done === true) stage = 'ENDED';
+      if (result.done !== true) return { done: false, value: handOut(result.value) };
+      stage = 'ENDED';
       return result;
     },
     return: () => source.return?.() ?? { done: true, value: undefined },

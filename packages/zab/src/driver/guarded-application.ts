@@ -7,6 +7,7 @@ import type { Application, QuickRestart } from '../application.js';
 import type { Run } from '../log.js';
 import type { Config } from '../membership/config.js';
 import type { Snapshot } from '../storage.js';
+import { type ApplicationBytes, applicationBytes } from './application-bytes.js';
 import { checkBytes, checkFinished, checkMethods, checkSynchronous, isBytes, isGeneratorMethod, typeName } from './arguments.js';
 import type { GuardedReconfiguration } from './guarded-reconfiguration.js';
 import { LazyPieces } from './lazy-pieces.js';
@@ -14,13 +15,11 @@ import type { ReplicaOptions } from './replica-options.js';
 
 type SnapshotMethod = 'snapshot' | 'localSnapshot';
 
-/** The built-in collections and their iterators. They show every later change of the state. */
-const LIVE_VIEW = /^(Array|Set|Map)( Iterator)?$/;
-
 export class GuardedApplication {
   readonly #application: Application;
   readonly #quickRestart: QuickRestart | undefined;
   readonly #copies: boolean;
+  readonly #bytes: ApplicationBytes;
   /** Defined if snapshots are searched for their configuration. */
   readonly #reconfiguration: GuardedReconfiguration | undefined;
   /** The configuration that was last found in a snapshot of each method, since the last restore. */
@@ -44,6 +43,7 @@ export class GuardedApplication {
     this.#application = application;
     this.#quickRestart = quickRestart;
     this.#copies = copyBytes;
+    this.#bytes = applicationBytes(options);
     this.#reconfiguration = trustsSnapshots ? undefined : reconfiguration;
     this.#onError = onError;
   }
@@ -52,7 +52,7 @@ export class GuardedApplication {
   deliver(run: Run, committed: Config | undefined): void {
     this.#reconfiguration?.onDelivered(run, committed);
     // A store or a channel may still hold the run's own array.
-    const own = this.#copies ? { zxid: run.zxid, payloads: run.payloads.slice() } : run;
+    const own = this.#copies ? { zxid: run.zxid, payloads: run.payloads.map(this.#bytes.exact) } : run;
     checkFinished('deliver', this.#application.deliver(own));
   }
 
@@ -61,8 +61,8 @@ export class GuardedApplication {
     const { pieces, zxid } = snapshot;
     this.#reconfiguration?.onRestored(snapshot);
     this.#found.clear();
-    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(pieces, zxid);
-    const own = pieces.map((piece) => this.copy(piece));
+    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(pieces.map(this.#bytes.exactPiece), zxid);
+    const own = pieces.map(this.#bytes.copy);
     checkFinished('restore', this.#application.restore(own, zxid));
     return undefined;
   }
@@ -77,20 +77,11 @@ export class GuardedApplication {
     return this.#quickRestart === undefined ? this.snapshot(zxid) : this.#capture(this.#quickRestart, 'localSnapshot', zxid);
   }
 
-  /** Returns bytes that the application's later changes do not reach. */
-  copy(bytes: Uint8Array): Uint8Array {
-    // The `slice` of Node's Buffer makes no copy.
-    return this.#copies ? Uint8Array.prototype.slice.call(bytes) : bytes;
-  }
-
-  /**
-   * Fixes the state as it is now. Only a plain method that returns an iterator of its own has had
-   * the chance to do that itself, so all other pieces are read at once.
-   */
+  /** Reads all pieces now, unless the application declares that it has fixed its state. */
   #capture<M extends SnapshotMethod>(owner: Record<M, () => Iterable<Uint8Array>>, method: M, zxid: Zxid): Iterable<Uint8Array> {
     const pieces = owner[method]();
     checkPieces(method, pieces);
-    const isLazy = !isGeneratorMethod(owner, method) && !LIVE_VIEW.test(typeName(pieces));
+    const isLazy = this.#application.lazySnapshots === true;
     const config = this.#reconfiguration?.delivered;
     // The search needs all pieces in memory. A large state pays that once for each configuration.
     const isSearched = config !== undefined && !(isLazy && this.#found.get(method) === config);
@@ -98,7 +89,7 @@ export class GuardedApplication {
     const guarded = new LazyPieces(pieces, {
       onPiece: (piece) => {
         checkBytes('each piece of a snapshot', piece);
-        const own = method === 'snapshot' ? this.copy(piece) : piece;
+        const own = isLazy && method === 'localSnapshot' ? piece : this.#bytes.copy(piece);
         if (isSearched) kept.push(own);
         return own;
       },

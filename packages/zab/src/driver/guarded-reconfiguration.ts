@@ -8,6 +8,7 @@ import type { Run } from '../log.js';
 import { type Config, checkConfig, hasSameQuorums, type Sid } from '../membership/config.js';
 import { afterAppend, type ConfigReader } from '../membership/config-history.js';
 import type { Snapshot } from '../storage.js';
+import type { ApplicationBytes } from './application-bytes.js';
 import { checkMethods, checkSynchronous } from './arguments.js';
 
 /** The knowledge of a serving leader when a change is proposed. */
@@ -40,14 +41,16 @@ export function checkChange(next: Config, facts: ChangeFacts): void {
 
 export class GuardedReconfiguration implements ConfigReader {
   readonly #given: Reconfiguration;
+  readonly #bytes: ApplicationBytes;
   /** The last configuration that the application was given, which its snapshots must keep. */
   delivered: Config | undefined;
 
   /** @throws TypeError if a method is missing, or returns before its work is done. */
-  constructor(given: Reconfiguration) {
+  constructor(given: Reconfiguration, bytes: ApplicationBytes) {
     checkMethods('reconfiguration', given, ['inTxn', 'inSnapshot', 'proposeNoOp']);
     checkSynchronous(given, ['inTxn', 'inSnapshot']);
     this.#given = given;
+    this.#bytes = bytes;
   }
 
   get mayBeginWithChange(): boolean | undefined {
@@ -56,11 +59,11 @@ export class GuardedReconfiguration implements ConfigReader {
 
   /** Takes null and false for undefined, like `inSnapshot`. */
   inTxn(payload: Uint8Array): Config | undefined {
-    return this.#given.inTxn(payload) || undefined;
+    return this.#given.inTxn(this.#bytes.exact(payload)) || undefined;
   }
 
-  inSnapshot(snapshot: Snapshot): Config | undefined {
-    return this.#given.inSnapshot(snapshot) || undefined;
+  inSnapshot({ zxid, pieces }: Snapshot): Config | undefined {
+    return this.#given.inSnapshot({ zxid, pieces: pieces.map(this.#bytes.exactPiece) }) || undefined;
   }
 
   /** @param committed the newest committed configuration. Later runs need not be searched. */

@@ -39,9 +39,10 @@ export class LeaderOutbox {
   flush(): void {
     while (this.#waiting.length > 0 && this.#sentCost < BURST_BYTES) {
       const message = this.#waiting.shift() as ApplicationMessage;
-      this.#channel.send(message);
       this.#sentCost += costOf(message);
       this.#waitingCost -= costOf(message);
+      // This comes last, because a transfer empties the payload.
+      this.#channel.send(message);
       if (this.#sentCost >= BURST_BYTES) this.#awaitRoom();
     }
   }

@@ -1,4 +1,5 @@
 import type { Clock } from '@quorate/ports';
+import { borrowing } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import type { Sid } from '../membership/config.js';
 import type { Message, Notification } from '../messages.js';
@@ -47,7 +48,7 @@ export class MemoryNetwork {
 
   /** Returns a new transport for server `sid`. Call it again when the server restarts. */
   transport(sid: Sid): Transport {
-    return new MemoryTransport(sid, this.#links);
+    return borrowing(new MemoryTransport(sid, this.#links));
   }
 
   /** Splits the network. A server reaches only its own group; an unlisted server is isolated. */

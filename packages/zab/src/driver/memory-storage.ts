@@ -1,5 +1,5 @@
 import type { Clock } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { borrowing, type Zxid } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import { Log, type Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
@@ -35,6 +35,7 @@ export class MemoryStorage implements Storage {
 
   constructor(options: { readonly clock: Clock }) {
     this.#clock = options.clock;
+    if (new.target === MemoryStorage) borrowing(this);
   }
 
   /**

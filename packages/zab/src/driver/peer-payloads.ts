@@ -2,17 +2,20 @@
 import { Fifo } from '@quorate/protocol/internal';
 import type { Status } from '../application.js';
 import type { Effect } from '../io.js';
+import { type ApplicationBytes, applicationBytes } from './application-bytes.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 type PeerPayload = Effect & { readonly type: 'request' | 'revalidate' };
 
 export class PeerPayloads {
   readonly #options: ReplicaOptions;
+  readonly #bytes: ApplicationBytes;
   readonly #held = new Fifo<PeerPayload>();
   #lastRefusal: unknown;
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
+    this.#bytes = applicationBytes(options);
   }
 
   get isHolding(): boolean {
@@ -45,7 +48,7 @@ export class PeerPayloads {
     const { application } = this.#options;
     const callback = type === 'request' ? 'onRequest' : 'onRevalidate';
     try {
-      if (application[callback] !== undefined) application[callback](from, payload);
+      if (application[callback] !== undefined) application[callback](from, this.#bytes.exact(payload));
       else this.#options.onRejection?.({ peer: from, reason: `a payload was dropped: the application has no method ${callback}` });
     } catch (error) {
       // A refusal has changed nothing here, and the sender's retries would stop every leader.

@@ -44,7 +44,8 @@ export interface ReplicaOptions {
   readonly trustsSnapshots?: boolean | undefined;
   /**
    * True if payloads and pieces of snapshots are copied, so that the application may reuse its
-   * buffers. Set it to false if the application never changes such bytes. Default: true.
+   * buffers, and gets no views of larger arrays. Set it to false if the application never changes
+   * such bytes, and never clones them or uses their `buffer`. Default: true.
    */
   readonly copyBytes?: boolean;
   /** Overrides of the default limits, for tests. */

@@ -25,6 +25,7 @@ import { type Config, hasQuorum, type Sid } from '../membership/config.js';
 import { Peer } from '../peer.js';
 import type { Snapshot, Storage, StoredImage } from '../storage.js';
 import type { Timing } from '../timing.js';
+import { type ApplicationBytes, applicationBytes } from './application-bytes.js';
 import { checkedTiming, checkPayload, checkTag } from './arguments.js';
 import { Channels } from './channels.js';
 import { CheckedStorage } from './checked-storage.js';
@@ -80,6 +81,7 @@ export class Replica {
   readonly #clock: Clock;
   readonly #storage: Storage;
   readonly #application: Application;
+  readonly #bytes: ApplicationBytes;
   readonly #guarded: GuardedApplication;
   readonly #reconfiguration: GuardedReconfiguration | undefined;
   /** The zxid of the last configuration that was proposed in this leadership; else 0. */
@@ -125,7 +127,8 @@ export class Replica {
     this.#clock = options.clock;
     this.#storage = new CheckedStorage(options.storage);
     this.#application = options.application;
-    this.#reconfiguration = options.reconfiguration && new GuardedReconfiguration(options.reconfiguration);
+    this.#bytes = applicationBytes(options);
+    this.#reconfiguration = options.reconfiguration && new GuardedReconfiguration(options.reconfiguration, this.#bytes);
     const failLater = (error: Error): void => this.#clock.defer(() => this.#fail(error));
     this.#guarded = new GuardedApplication(options, this.#reconfiguration, failLater);
     this.#payloads = new PeerPayloads(options);
@@ -515,7 +518,7 @@ export class Replica {
   /** Checks a payload of the application, and returns bytes that this server may keep. */
   #take(payload: Uint8Array): Uint8Array {
     checkPayload(payload, this.#options.transport);
-    return this.#guarded.copy(payload);
+    return this.#bytes.copy(payload);
   }
 
   #require(callback: 'onRequest' | 'onSynced'): void {
@@ -697,7 +700,7 @@ export class Replica {
         this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
         return;
       case 'heartbeatReceived':
-        this.#application.onHeartbeat?.(effect.from, effect.payload);
+        this.#application.onHeartbeat?.(effect.from, this.#bytes.copy(effect.payload));
         return;
       case 'synced':
         this.#syncs.remove(effect.tag);

@@ -1,6 +1,6 @@
 /** A store that a test can slow down or stop, like a failing disk. */
 import type { Clock, Timer } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { borrowingLike, type Zxid } from '@quorate/protocol/internal';
 import type { Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage } from '../storage.js';
 
@@ -16,6 +16,7 @@ export class StallableStorage implements Storage {
   constructor(store: Storage, clock: Clock) {
     this.#store = store;
     this.#clock = clock;
+    borrowingLike(store, this);
   }
 
   /** Sets the time of a flush: 0 for a sound disk, and Infinity for one that hangs. */

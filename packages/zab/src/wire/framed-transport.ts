@@ -1,5 +1,5 @@
 import type { Clock, Random } from '@quorate/ports';
-import { JuteWriter } from '@quorate/protocol';
+import { borrowing, JuteWriter } from '@quorate/protocol/internal';
 import { type Config, checkSid, type Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
@@ -58,7 +58,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
  */
 export function framed(bytes: ByteTransport, options: FramedOptions): Transport {
   checkSid(options.sid);
-  return new FramedTransport(bytes, options);
+  return borrowing(new FramedTransport(bytes, options));
 }
 
 class FramedTransport implements Transport {

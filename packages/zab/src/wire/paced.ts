@@ -11,6 +11,7 @@
  * Nothing is dropped or reordered, so to Zab this is a network that is at most `HOLD_MS` slower.
  */
 import type { Clock, Timer } from '@quorate/ports';
+import { borrowingLike } from '@quorate/protocol/internal';
 import type { Message } from '../messages.js';
 import type { Channel, ChannelHandler, Transport } from '../transport.js';
 
@@ -29,7 +30,7 @@ export const HELD_TXNS_MAX = 64;
 /** Returns a transport that paces the channels which learners open. */
 export function paced(transport: Transport, clock: Clock, streakMin = STREAK_MIN): Transport {
   const open = new Set<PacedChannel>();
-  return {
+  return borrowingLike<Transport>(transport, {
     payloadBytesMax: transport.payloadBytesMax,
     notify: (to, notification) => transport.notify(to, notification),
     open: (to, handler) => transport.open(to, handler),
@@ -47,7 +48,7 @@ export function paced(transport: Transport, clock: Clock, streakMin = STREAK_MIN
       for (const channel of open) channel.end();
       transport.stop();
     },
-  };
+  });
 }
 
 class PacedChannel implements Channel {

@@ -6,7 +6,7 @@
  * Until the first query, and while the state is small, the trailing copy is dormant, and the live
  * one speaks for the replica. For a trusted machine it stays so: the live copy itself stands still.
  */
-import { assert, finish, type Steps } from '@quorate/protocol/internal';
+import { assert, copyOfBytes, finish, type Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { isMachineError, MachineError } from '../machine-error.js';
 import type { Invocation } from '../state/command-runner.js';
@@ -213,7 +213,7 @@ export class StateCopies {
         if (value === undefined && job.isComplete) return end;
         if (value === undefined) checkRunning();
         else job.pieces[taken++] = NOT_READY;
-        return { done: false, value: value ?? NOT_READY };
+        return { done: false, value: copyOfBytes(value ?? NOT_READY) };
       },
       return: () => {
         job.isAbandoned = true;

@@ -2,6 +2,7 @@
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
 import { streamConnector } from '@quorate/connect/internal';
 import { realClock, type Timer } from '@quorate/ports';
+import { borrowing } from '@quorate/protocol/internal';
 import type { Outlook } from '@quorate/server/internal';
 import { connectLocal } from '../../net/local/local-socket.js';
 import { SocketDirectory, type SocketOptions } from '../directory/socket-directory.js';
@@ -16,7 +17,7 @@ const BLIND_DIAL_EVERY = 20;
 
 /** @param outlook returns what this process knows of the server, if it follows its reports. */
 export function localConnector(directory: string, outlook?: () => Outlook, options?: SocketOptions): Connector {
-  return { servers: 1, connect: (_index, handler) => new RedialingConnection(directory, handler, options, outlook), outlook };
+  return { servers: 1, connect: (_index, handler) => borrowing(new RedialingConnection(directory, handler, options, outlook)), outlook };
 }
 
 /** A connection that waits briefly for a server that is starting. */

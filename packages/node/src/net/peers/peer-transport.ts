@@ -1,4 +1,4 @@
-import { hostPort } from '@quorate/protocol/internal';
+import { borrowing, hostPort } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
 import { AuthenticatedStreams, paced, type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab/internal';
 import { loggerOf } from '../../logging/logger.js';
@@ -44,7 +44,7 @@ export async function peerTransport(options: PeerTransportOptions): Promise<Tran
   const bound = await bindPeerStreams(options);
   const streams = logins === undefined ? bound : new AuthenticatedStreams(bound, { ...logins, hosts, clock });
   const own = servers.get(sid) as { readonly host: string; readonly electionPort: number };
-  const wire = zookeeperWire(streams, {
+  const wire = zookeeperWire(borrowing(streams), {
     sid,
     peers: [...config.voters, ...(config.observers ?? [])],
     electionAddress: hostPort(own.host, own.electionPort),

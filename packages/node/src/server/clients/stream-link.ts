@@ -9,6 +9,7 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
 import {
+  borrowing,
   type ConnectResponse,
   decodeConnectRequest,
   encodeConnectResponse,
@@ -275,7 +276,7 @@ export class StreamLink implements ClientLink {
     clearTimeout(this.#handshakeTimer);
     this.#splitter.bytesMax = FRAME_BYTES_MAX;
     this.#withReadOnly = hasReadOnly;
-    this.#port = this.#accept(this);
+    this.#port = this.#accept(borrowing(this));
     this.#port.receive(request);
     return true;
   }

@@ -3,7 +3,7 @@
  * (docs/decisions/joining-servers.md).
  */
 import { realClock } from '@quorate/ports';
-import { epochOf, membersOf } from '@quorate/protocol/internal';
+import { epochOf, handOutTo, membersOf } from '@quorate/protocol/internal';
 import { type Config, configReader, epochAfterLoss, type Snapshot, type Storage, type StoredImage } from '@quorate/server/internal';
 import { configsOf, nameOf } from '@quorate/zab/internal';
 import { silent } from '../../logging/logger.js';
@@ -69,7 +69,7 @@ async function leaveEnsemble(storage: Storage, image: StoredImage): Promise<Stor
   const { snapshot, mark, acceptedEpoch } = detachedImage(image, realClock.wallNow());
   await completed((done) => storage.saveMark(mark, done));
   await completed((done) => storage.saveAcceptedEpoch(acceptedEpoch, done));
-  await completed((done) => storage.installSnapshot(snapshot, [], done));
+  await completed((done) => storage.installSnapshot(handOutTo(storage)(snapshot), [], done));
   return { ...image, mark, acceptedEpoch, snapshot, runs: [] };
 }
 

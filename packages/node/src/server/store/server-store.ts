@@ -3,7 +3,7 @@
  * reports timings.
  */
 import { type Clock, type Disk, realClock } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { borrowingLike, type Zxid } from '@quorate/protocol/internal';
 import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
 import { openDirectoryStore } from '../../store/directory-store.js';
@@ -89,6 +89,7 @@ export class ServerStore {
         this.#closed = true;
       },
     };
+    for (const wrapper of [this.#metered, this.storage]) borrowingLike(storage, wrapper);
   }
 
   /** Recovers the store. A server that starts after this call gets the same image. */

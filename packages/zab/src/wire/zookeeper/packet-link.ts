@@ -2,7 +2,7 @@
  * One end of a learner channel in ZooKeeper's wire format. It delivers packets in order. The first
  * fault closes the channel and is reported once.
  */
-import { isProtocolError, type JuteWriter, NO_ZXID, ProtocolError } from '@quorate/protocol';
+import { type HandOut, isProtocolError, type JuteWriter, NO_ZXID, ProtocolError } from '@quorate/protocol/internal';
 import type { Sid } from '../../membership/config.js';
 import type { Message } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
@@ -28,6 +28,7 @@ export interface PacketHandler {
 export interface PacketContext {
   readonly writer: JuteWriter;
   readonly encoder: MessageEncoder;
+  readonly handOut: HandOut;
   /** Links that are not closed. */
   readonly links: Set<PacketLink>;
   onViolation(violation: WireViolation): void;
@@ -64,12 +65,12 @@ export class PacketLink implements ByteChannelHandler {
     const { writer } = this.#context;
     writer.clear();
     writePacket(writer, packet);
-    this.#stream?.send(writer.cut());
+    this.sendRaw(writer.cut());
   }
 
-  /** Sends raw snapshot bytes between packets. */
+  /** Sends bytes as they are, such as those of a snapshot between two packets. */
   sendRaw(bytes: Uint8Array): void {
-    if (!this.#closed) this.#stream?.send(bytes);
+    if (!this.#closed) this.#stream?.send(this.#context.handOut(bytes));
   }
 
   /**

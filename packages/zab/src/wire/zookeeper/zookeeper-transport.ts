@@ -1,5 +1,5 @@
 import type { Clock, Random, Timer } from '@quorate/ports';
-import { encodeUtf8, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol/internal';
+import { borrowing, encodeUtf8, handOutTo, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol/internal';
 import type { Config, Sid } from '../../membership/config.js';
 import type { Notification } from '../../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../../transport.js';
@@ -63,7 +63,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5_000;
  * TLS and `AuthenticatedStreams` for that.
  */
 export function zookeeperWire(streams: PeerStreams, options: ZookeeperWireOptions): Transport {
-  return new ZookeeperTransport(streams, options);
+  return borrowing(new ZookeeperTransport(streams, options));
 }
 
 class ZookeeperTransport implements Transport {
@@ -98,6 +98,7 @@ class ZookeeperTransport implements Transport {
       payloads,
       writer: new JuteWriter(),
       encoder: new MessageEncoder(),
+      handOut: handOutTo(streams),
       links: new Set<PacketLink>(),
       admits: (peer) => peer !== sid && (this.#isDynamic || this.#members.has(peer)),
       acceptLearner: (from, channel) => (this.#handler as TransportHandler).onChannel(from, channel),

@@ -1,4 +1,6 @@
 /** One run of a server under one sid: its channels, and its autopilot if it leads. */
+
+import { borrowing } from '@quorate/protocol/internal';
 import type { Completion, Config, Server } from '@quorate/server';
 import { framed, paced } from '@quorate/zab/internal';
 import { Autopilot } from './autopilot.js';
@@ -71,7 +73,7 @@ export class LocalMember {
     const onViolation = (violation: object): void => host.log.warn({ sid, violation }, 'a peer was cut off');
     const setConfigs = ([committed]: readonly Config[]): void => onConfig(committed as Config);
     const wire = framed(this.channels, { sid, clock: host.clock, random: host.random, onViolation });
-    const transport = { ...paced(wire, host.clock), setConfigs };
+    const transport = borrowing({ ...paced(wire, host.clock), setConfigs });
     const options: LocalServerOptions = {
       ...server,
       transport,

@@ -6,7 +6,7 @@
  */
 import dns, { type LookupAddress, type LookupOptions, type SrvRecord } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
-import { type Clock, nextTick, realClock } from '@quorate/ports/internal';
+import { type Clock, nextTick, realClock, warnOfUnknown } from '@quorate/ports/internal';
 import { findService } from './service-records.js';
 
 /** The time that a lookup gets before the last answer is used instead, in milliseconds. */
@@ -47,6 +47,7 @@ export class HostResolver {
   readonly #results = new Map<string, Promise<readonly unknown[]>>();
 
   constructor(options: HostResolverOptions = {}) {
+    warnOfUnknown('HostResolver', options, { forgetsRemovedNames: true, onStale: true, clock: true });
     this.#options = options;
   }
 

@@ -12,6 +12,6 @@ export { JaasFile, readJaas } from './sasl/jaas-file.js';
 export { defaultRealm } from './sasl/kerberos-settings.js';
 export { CLIENT_PORT_NAMES, saslAcceptor, saslInitiator } from './sasl/mechanisms.js';
 export { streamConnector } from './socket-connection.js';
-export { connectBy } from './tcp-connector.js';
+export { connectBy, TCP_OPTION_NAMES } from './tcp-connector.js';
 export { identityOf, renewed, type TlsPart, withCurrentTls } from './tls-files.js';
-export { tlsOptionsOf } from './tls-options.js';
+export { TLS_NAMES, tlsOptionsOf } from './tls-options.js';

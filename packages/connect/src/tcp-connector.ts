@@ -18,7 +18,7 @@ import {
   RESPONSE_BYTES_MAX,
   type ServerAddress,
 } from '@quorate/client/internal';
-import { realRandom, type SaslMechanism } from '@quorate/ports';
+import { type OptionNames, realRandom, type SaslMechanism, warnOfUnknown } from '@quorate/ports/internal';
 import { checkSignal, checkWhole, hostPort } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { HostAddresses } from './host-addresses.js';
@@ -26,7 +26,7 @@ import { HostResolver } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
 import { clientMechanism, type SaslLogin } from './sasl/client-login.js';
 import { SocketConnection } from './socket-connection.js';
-import { type ConnectorTls, tlsOptionsOf } from './tls-options.js';
+import { type ConnectorTls, TLS_NAMES, tlsOptionsOf } from './tls-options.js';
 
 export interface TcpConnectorOptions {
   /**
@@ -39,6 +39,8 @@ export interface TcpConnectorOptions {
   /** The login by Kerberos or DIGEST-MD5 on each connection. By default there is none. */
   readonly sasl?: SaslLogin | undefined;
 }
+
+export const TCP_OPTION_NAMES: OptionNames<TcpConnectorOptions> = { responseBytesMax: true, tls: TLS_NAMES, sasl: true };
 
 /** The prefix of a connect string whose servers come from DNS SRV records. */
 const DNS_SRV = 'dns-srv://';
@@ -56,6 +58,7 @@ const FRAME_BYTES_LIMIT = 0x7fff_ffff;
  * @throws Error if the `jaas.conf` of the option `sasl` cannot be read, or has a mistake.
  */
 export function tcpConnector(hosts: string, options: TcpConnectorOptions = {}): Connector {
+  warnOfUnknown('tcpConnector', options, TCP_OPTION_NAMES);
   return connectorTo(targetOf(hosts, options));
 }
 
@@ -76,6 +79,7 @@ export async function connect(
   options: Omit<ClientOptions, 'connector'> & CallOptions & TcpConnectorOptions = {},
 ): Promise<Client> {
   const { responseBytesMax, tls, sasl, ...clientOptions } = options;
+  warnOfUnknown('connect', { tls, logger: options.logger }, { tls: TLS_NAMES, logger: true });
   return connectBy(tcpConnector(hosts, { responseBytesMax, tls, sasl }), clientOptions);
 }
 

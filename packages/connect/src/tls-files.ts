@@ -6,6 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import type { SecureContextOptions, Server } from 'node:tls';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { fileText } from './file-text.js';
 import { lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';
 
@@ -37,6 +38,7 @@ export interface TlsFiles {
  * const client = await connect('zk1:2281', { tls });
  */
 export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name in keyof Files & keyof TlsFiles]: string } & RenewableTls {
+  warnOfUnknown<TlsFiles>('tlsFiles', files, { key: true, cert: true, ca: true });
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
   const parts = names.map((name) => renewed(files[name] as string, (bytes) => ({ [name]: fileText(bytes) }), readFileSync));
   return identityOf(parts, names.map((name) => files[name]).join(', ')) as ReturnType<typeof tlsFiles<Files>>;

@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { isIPv6 } from 'node:net';
 import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls';
+import type { OptionNames } from '@quorate/ports/internal';
 import type { RenewableTls } from './tls-files.js';
 import { trustOptions } from './trust-anchors.js';
 import { checkPair, lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';
@@ -32,6 +33,17 @@ export interface ConnectorTls extends RenewableTls, TlsProtocols {
   readonly cert?: string | Uint8Array | undefined;
   readonly passphrase?: string | undefined;
 }
+
+export const TLS_NAMES: OptionNames<ConnectorTls> = {
+  key: true,
+  cert: true,
+  ca: true,
+  passphrase: true,
+  current: true,
+  minVersion: true,
+  maxVersion: true,
+  ciphers: true,
+};
 
 interface TlsOptions extends TlsIdentity, TlsProtocols {
   readonly passphrase: string | undefined;

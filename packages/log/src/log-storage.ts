@@ -5,7 +5,7 @@
  * Writes to the log run in the `Lane`. Snapshots and file removal run concurrently with it. They
  * share only the manifest with it, and each side updates the manifest within a single turn.
  */
-import { type Clock, type Disk, DiskError } from '@quorate/ports';
+import { type Clock, type Disk, DiskError, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, borrowing, type Zxid } from '@quorate/protocol/internal';
 import {
   type Completion,
@@ -94,7 +94,16 @@ export class LogStorage implements Storage {
   /** Resumes the lane, if it waits for a snapshot to begin or to end. */
   #resume: (() => void) | undefined;
 
-  constructor({ disk, clock, segmentBytes, intervalBytesMin, roomWaitMs = 0, onNotice = () => {} }: LogStorageOptions) {
+  constructor(options: LogStorageOptions) {
+    warnOfUnknown('LogStorage', options, {
+      disk: true,
+      clock: true,
+      segmentBytes: true,
+      intervalBytesMin: true,
+      roomWaitMs: true,
+      onNotice: true,
+    });
+    const { disk, clock, segmentBytes, intervalBytesMin, roomWaitMs = 0, onNotice = () => {} } = options;
     if (new.target === LogStorage) borrowing(this);
     this.#disk = disk;
     this.#clock = clock;

@@ -21,6 +21,7 @@ export { type MachineHistory, replay } from './operating/replay.js';
 export { BACKUP_MAGIC as MACHINE_BACKUP_MAGIC, hasMachineHistory, machineOfMark } from './operating/signatures.js';
 export { budgetOfProcess } from './process-budget.js';
 export type { MemberHost } from './zab/member-options.js';
+export { MEMBER_OPTION_NAMES } from './zab/member-options.js';
 export { examineMachine, historyOf } from './zab/stored-machine.js';
 export { hasLostLog, machineDeletion } from './znodes/deletion.js';
 export { openZnodeReplica, type ZnodeReplica } from './znodes/open-machine.js';

@@ -1,7 +1,6 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
 import { endsWithin } from '@quorate/client/internal';
-import { type Clock, realClock, realRandom } from '@quorate/ports';
-import { paced, platformWarning } from '@quorate/ports/internal';
+import { type Clock, paced, platformWarning, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
@@ -19,7 +18,15 @@ import { checkBackupFile, writeBackup } from './operating/backup-file.js';
 import { checkRegistry, ReplicaMetrics } from './operating/replica-metrics.js';
 import { StatusListeners } from './operating/status-listeners.js';
 import { memoryOptionsOf } from './process-budget.js';
-import type { ClosableLog, MachineReplicaOptions, MachineStatus, ReadOptions, SubmitOptions, WaitOptions } from './replica-options.js';
+import {
+  type ClosableLog,
+  type MachineReplicaOptions,
+  type MachineStatus,
+  REPLICA_OPTION_NAMES,
+  type ReadOptions,
+  type SubmitOptions,
+  type WaitOptions,
+} from './replica-options.js';
 
 /** The parameters of `submit` after the name. The argument is optional if it may be undefined. */
 type SubmitParameters<Args> = undefined extends Args ? [args?: Args, options?: SubmitOptions] : [args: Args, options?: SubmitOptions];
@@ -62,6 +69,7 @@ export class MachineReplica<State = unknown, C = unknown> {
   readonly #log: ClosableLog;
   readonly #clock: Clock;
   readonly #warn: (fields: object, message: string) => void;
+  readonly #logger: MachineReplicaOptions['logger'];
   readonly #listeners: StatusListeners<MachineStatus>;
   readonly #metrics: ReplicaMetrics | undefined;
   /** The calls that wait for the next change of the state, or only for the end. */
@@ -84,8 +92,10 @@ export class MachineReplica<State = unknown, C = unknown> {
     if (logger !== undefined && typeof logger?.warn !== 'function')
       throw new TypeError('logger must have the method warn, like a logger of pino');
     checkRegistry(registry);
+    warnOfUnknown('MachineReplica', options, REPLICA_OPTION_NAMES);
     this.#log = log;
     this.#clock = clock;
+    this.#logger = logger;
     this.#warn = (fields, message) => {
       try {
         if (logger === undefined) platformWarning(message);
@@ -216,6 +226,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    * @throws MachineError
    */
   resetNow(options: WaitOptions = NO_OPTIONS): Promise<number> {
+    this.warnOfWaitOptions('resetNow', options);
     return new Promise<unknown>((resolve, reject) => {
       const deadlineMs = this.#deadlineOf(options);
       this.#core.calls.checkRoom();
@@ -273,6 +284,7 @@ export class MachineReplica<State = unknown, C = unknown> {
    * @throws MachineError
    */
   ready(options: WaitOptions = NO_OPTIONS): Promise<void> {
+    this.warnOfWaitOptions('ready', options);
     return this.#paced(this.synced(options));
   }
 
@@ -368,6 +380,11 @@ export class MachineReplica<State = unknown, C = unknown> {
   protected remainderOf(options: WaitOptions): () => WaitOptions {
     const deadlineMs = this.#deadlineOf(options);
     return () => ({ signal: options.signal, timeoutMs: Math.max(1, deadlineMs - this.#clock.now()) });
+  }
+
+  /** @internal */
+  protected warnOfWaitOptions(call: string, options: WaitOptions): void {
+    warnOfUnknown(call, options, { signal: true, timeoutMs: true }, this.#logger);
   }
 
   #paced<T>(call: Promise<T>): Promise<T> {

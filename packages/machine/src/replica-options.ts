@@ -1,8 +1,8 @@
 /** The log, the options and the status of a replica, and the options of its calls. */
 import type { ClientLogger } from '@quorate/client';
-import type { Clock, Random } from '@quorate/ports';
+import type { Clock, OptionNames, Random } from '@quorate/ports/internal';
 import type { MachineError } from './core/machine-error.js';
-import type { MachineOptions } from './core/machine-options.js';
+import { MACHINE_OPTION_NAMES, type MachineOptions } from './core/machine-options.js';
 import type { OrderedLog } from './core/ordered-log.js';
 import type { Labels, MetricsRegistry } from './operating/shared-metric.js';
 import type { SnapshotMeter } from './operating/snapshot-meter.js';
@@ -36,6 +36,14 @@ export interface MachineReplicaOptions extends MachineOptions {
   /** A registry of prom-client that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
 }
+
+export const REPLICA_OPTION_NAMES: OptionNames<MachineReplicaOptions> = {
+  clock: true,
+  random: true,
+  logger: true,
+  registry: true,
+  ...MACHINE_OPTION_NAMES,
+};
 
 export interface WaitOptions {
   /** Ends the wait with the error ABORTED. */

@@ -1,3 +1,5 @@
+import { warnOfUnknown } from './platform/unknown-options.js';
+
 /**
  * A directory of files, as a port: a store writes to it. Implement it to keep a store on something
  * other than the files of an operating system.
@@ -92,6 +94,7 @@ export class DiskError extends Error {
 
   constructor(code: DiskErrorCode, message: string, options: { readonly file?: string; readonly cause?: unknown } = {}) {
     super(message, 'cause' in options ? { cause: options.cause } : {});
+    warnOfUnknown('DiskError', options, { file: true, cause: true });
     this.code = code;
     this.file = options.file;
   }

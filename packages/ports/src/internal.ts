@@ -14,5 +14,6 @@ export { platformWarning } from './platform/platform-warning.js';
 export { type MemoryLimits, type MemoryUsage, memoryLimits } from './platform/process-memory.js';
 export { atEndOfTurn, macrotask } from './platform/real-clock.js';
 export { pace, paced, type Runtime, runtimeOf, withRuntime } from './platform/runtime.js';
+export { knownOf, namesOf, type OptionNames, warnOfUnknown } from './platform/unknown-options.js';
 export { oneIn, pick, shuffled } from './random.js';
 export { setTick, TickClock } from './tick-clock.js';

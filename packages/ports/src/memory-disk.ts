@@ -1,5 +1,6 @@
 import type { Clock } from './clock.js';
 import { type Answered, type Disk, DiskError, type DiskFile, type Finished } from './disk.js';
+import { warnOfUnknown } from './platform/unknown-options.js';
 import { oneIn, type Random, randomBelow } from './random.js';
 
 /**
@@ -52,6 +53,7 @@ export class MemoryDisk implements Disk {
   #closed = false;
 
   constructor(options: MemoryDiskOptions) {
+    warnOfUnknown('MemoryDisk', options, { clock: true, capacityBytes: true, sectorBytes: true, onCall: true });
     this.#options = options;
   }
 

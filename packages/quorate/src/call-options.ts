@@ -1,5 +1,6 @@
 /** The options of the calls on an ensemble. */
-import type { CallOptions, ClientOptions } from '@quorate/client';
+import { CALL_OPTION_NAMES, type CallOptions, type ClientOptions } from '@quorate/client/internal';
+import type { OptionNames } from '@quorate/ports/internal';
 import type { Sid } from '@quorate/server';
 
 /** The options of `connect`. */
@@ -26,6 +27,22 @@ export interface ConnectOptions
    */
   readonly server?: Sid | undefined;
 }
+
+export const CONNECT_OPTION_NAMES: OptionNames<ConnectOptions> = {
+  server: true,
+  chroot: true,
+  sessionTimeoutMs: true,
+  connectTimeoutMs: true,
+  session: true,
+  canBeReadOnly: true,
+  requestBytesMax: true,
+  callsMax: true,
+  callBytesMax: true,
+  logger: true,
+  followEnsemble: true,
+  rebalance: true,
+  ...CALL_OPTION_NAMES,
+};
 
 /** The options of `ready`. */
 export interface ReadyOptions extends CallOptions {

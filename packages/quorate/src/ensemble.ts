@@ -1,8 +1,9 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
-import { type CallOptions, Client, type Connector, onEnd } from '@quorate/client/internal';
+import { CALL_OPTION_NAMES, type CallOptions, Client, type Connector, onEnd } from '@quorate/client/internal';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { checkMs, checkOption, checkOptions, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
-import type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
+import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';
 import { InProcessConnection } from './in-process-connection.js';
@@ -98,6 +99,7 @@ export class Ensemble {
    * @throws the signal's reason; EnsembleError UNKNOWN_SERVER, CLOSED.
    */
   async ready(options: ReadyOptions = {}): Promise<Sid> {
+    warnOfUnknown('Ensemble.ready', options, { server: true, ...CALL_OPTION_NAMES });
     const { server: sid, signal } = options;
     const isGone = (): boolean => sid !== undefined && this.#group.find(sid) === undefined;
     const isReady = (): boolean => this.leader !== undefined && (sid === undefined || this.#group.place(sid).status.serving);
@@ -133,6 +135,8 @@ export class Ensemble {
       abandon(client);
       throw closedError();
     }
+    // The client has refused all unknown options but those that are replaced above.
+    warnOfUnknown('Ensemble.connect', options, CONNECT_OPTION_NAMES);
     this.#clients.add(client);
     this.#uplinks.assign(client, uplink);
     onEnd(client, () => this.#clients.delete(client));
@@ -186,6 +190,22 @@ export class Ensemble {
     const choice = serving.length > 0 ? serving : up;
     const server = choice[this.#turn++ % choice.length];
     if (server !== undefined) return server.accept(link);
+    return this.#turnAway(link);
+  }
+
+  /** @internal Returns what a port for one server listens to. That server may be removed later. */
+  acceptorOf(sid: Sid): Pick<Ensemble, 'accept' | 'reportingServer'> {
+    const group = this.#group;
+    group.place(sid);
+    return {
+      accept: (link) => (group.find(sid) === undefined ? this.#turnAway(link) : this.accept(link, sid)),
+      get reportingServer() {
+        return group.find(sid)?.server;
+      },
+    };
+  }
+
+  #turnAway(link: ClientLink): Pick<ClientPort, 'receive' | 'heard' | 'closed'> {
     this.#group.clock.defer(() => link.close());
     return { receive() {}, heard() {}, closed() {} };
   }
@@ -271,6 +291,7 @@ export class Ensemble {
    * CLOSED.
    */
   async handOver(options: HandOverOptions = {}): Promise<Sid> {
+    warnOfUnknown('Ensemble.handOver', options, { to: true, ...CALL_OPTION_NAMES });
     const { to, signal } = options;
     signal?.throwIfAborted();
     if (this.#group.isClosed) throw closedError();

@@ -1,4 +1,3 @@
-export { pause } from '@quorate/client/internal';
 export { Barrier } from './barriers/barrier.js';
 export { DoubleBarrier, type DoubleBarrierOptions } from './barriers/double-barrier.js';
 export type { DecisionOptions } from './decisions/ballot.js';
@@ -23,8 +22,8 @@ export { Lock, type LockOptions, ReadWriteLock } from './locks/lock.js';
 export { MultiHold, MultiLock, type SingleLock } from './locks/multi-lock.js';
 export { Semaphore, type SemaphoreOptions } from './locks/semaphore.js';
 export type { WaitOptions } from './parts/deadline.js';
+export { pause, persevere } from './parts/own-recipes.js';
 export type { ZnodeOptions } from './parts/parents.js';
-export { persevere } from './parts/persevere.js';
 export { type Holder, isRecipeError, RecipeError, type RecipeErrorCode, type TimeoutReason } from './parts/recipe-error.js';
 export type { UpgradeOptions } from './parts/rolling-upgrade.js';
 export { AckQueue } from './queues/ack-queue.js';

@@ -2,17 +2,20 @@
  * One server of an ensemble: a Zab replica, the state machine on top of it, and a tick timer. It
  * does no I/O itself; the clock, transport and storage are passed in.
  */
-import type { Clock } from '@quorate/ports';
+import { type Clock, namesOf, type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
 import {
+  CONFIG_NAMES,
   type Config,
   type DiskTrouble,
   type Effect,
+  FOUNDING_NAMES,
   type FoundingOptions,
   hasQuorum,
   type Input,
+  LIMIT_NAMES,
   type Limits,
   type NoLeaderReasons,
   type Rejection,
@@ -23,6 +26,7 @@ import {
   safeSessionTimeoutMs,
   type Transport,
 } from '@quorate/zab/internal';
+import { SASL_OPTION_NAMES } from './access/sasl-options.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
 import type { ClientLink } from './connections/port-host.js';
@@ -34,6 +38,7 @@ import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
 import type { ServerCounts } from './monitoring/server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
 import type { ChosenOptions } from './options/chosen-options.js';
+import { CHOSEN_OPTION_RULES } from './options/option-rules.js';
 import { Reporter, withoutSessionIds } from './reporter.js';
 import { configReader } from './state/config-reader.js';
 import type { WatchEntry, WatchSummary } from './state/watch-events.js';
@@ -102,6 +107,43 @@ export interface ServerOptions extends ChosenOptions {
 
 const DEFAULT_TICK_TIME_MS = 2_000;
 
+const OPTION_NAMES: OptionNames<ServerOptions> = {
+  sid: true,
+  transport: true,
+  storage: true,
+  clock: true,
+  config: CONFIG_NAMES,
+  founding: FOUNDING_NAMES,
+  limits: LIMIT_NAMES,
+  ...namesOf(CHOSEN_OPTION_RULES),
+  requestThrottle: { bytesMax: true, requestsMax: true, waitMsMax: true, largeRequestBytes: true, largeRequestsBytesMax: true },
+  connectionThrottle: {
+    tokensMax: true,
+    tokensPerSecond: true,
+    newSessionTokens: true,
+    localSessionTokens: true,
+    renewTokens: true,
+    random: true,
+  },
+  sasl: SASL_OPTION_NAMES,
+  tokens: { beginsAtClock: true, hasPlainUsers: true },
+  hasVolatileTxns: true,
+  trustsRootOwners: true,
+  members: true,
+  hashSeed: true,
+  onStatus: true,
+  onConfig: true,
+  onReadOnly: true,
+  onWrite: true,
+  onSessionEnd: true,
+  onPassedOver: true,
+  onInput: true,
+  onEffect: true,
+  onRejection: true,
+  onDiskTrouble: true,
+  onFailure: true,
+};
+
 /** A server. It accepts connections at any time, and answers them while it serves. */
 export class Server {
   readonly sid: Sid;
@@ -118,6 +160,7 @@ export class Server {
 
   /** @throws TypeError unless 0 < minSessionTimeoutMs <= maxSessionTimeoutMs. */
   constructor(options: ServerOptions) {
+    warnOfUnknown('Server', options, OPTION_NAMES);
     this.sid = options.sid;
     this.#options = options;
     this.#tickTimeMs = options.tickTimeMs ?? DEFAULT_TICK_TIME_MS;

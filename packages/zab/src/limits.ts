@@ -1,3 +1,5 @@
+import type { OptionNames } from '@quorate/ports/internal';
+
 /** Limits that seldom change. Tests lower them, so that they can reach them quickly. */
 export interface Limits {
   /**
@@ -20,6 +22,15 @@ export interface Limits {
   /** The least age at which a write has stalled, in milliseconds; 1,500 when absent. */
   readonly stallMsMin?: number;
 }
+
+export const LIMIT_NAMES: OptionNames<Limits> = {
+  committedLogTxns: true,
+  epochTxnsMax: true,
+  logMemoryBytes: true,
+  earlySnapshotChangesMin: true,
+  restoreStepsPerTurn: true,
+  stallMsMin: true,
+};
 
 export const DEFAULT_LIMITS: Limits = { committedLogTxns: 500, epochTxnsMax: 0xff00_0000 };
 

@@ -7,6 +7,7 @@
  * LearnerHandler and Learner.
  */
 
+import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from './apache-policy.js';
 import type { Status } from './application.js';
@@ -16,13 +17,13 @@ import { ownVote } from './election/candidates.js';
 import { Looking } from './election/looking.js';
 import { empty } from './empty.js';
 import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
-import { type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
+import { FOUNDING_NAMES, type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leader/leading.js';
 import { Following } from './learner/following.js';
-import { COMMITTED_LOG_BYTES_MAX, type Limits } from './limits.js';
+import { COMMITTED_LOG_BYTES_MAX, LIMIT_NAMES, type Limits } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
-import { type Config, checkConfig, type Sid } from './membership/config.js';
+import { CONFIG_NAMES, type Config, checkConfig, type Sid } from './membership/config.js';
 import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf, initialConfig } from './membership/config-history.js';
 import { Membership } from './membership/membership.js';
 import { Answering } from './mending/answering.js';
@@ -52,6 +53,17 @@ export interface PeerOptions {
   /** @internal An epoch that every epoch of this server as the leader exceeds. */
   readonly afterEpoch?: number | undefined;
 }
+
+const PEER_OPTION_NAMES: OptionNames<PeerOptions> = {
+  sid: true,
+  config: CONFIG_NAMES,
+  founding: FOUNDING_NAMES,
+  limits: LIMIT_NAMES,
+  configReader: true,
+  timing: { tickTimeMs: true, initLimit: true, syncLimit: true },
+  image: true,
+  afterEpoch: true,
+};
 
 /**
  * Zab without a clock or I/O: the same inputs always give the same effects. `Replica` is the driver
@@ -105,6 +117,7 @@ export class Peer implements RoleHost {
    * @throws VotersAbandonedError if the config drops too many of the voters recorded in the store.
    */
   static recover(options: PeerOptions): Peer {
+    warnOfUnknown('Peer.recover', options, PEER_OPTION_NAMES);
     const { sid, config, configReader, image, founding } = options;
     checkConfig(config);
     const configs = configsOf(configReader, image.snapshot, image.runs);

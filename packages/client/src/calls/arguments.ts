@@ -5,6 +5,8 @@
  * `ZooKeeperError` that a server would answer. If a value has a wrong type, the error is a
  * `TypeError`. The message of both names the rule.
  */
+
+import type { OptionNames } from '@quorate/ports/internal';
 import {
   type Acl,
   type CreateMode,
@@ -49,6 +51,8 @@ export interface CallOptions {
    */
   readonly idempotent?: boolean | undefined;
 }
+
+export const CALL_OPTION_NAMES: OptionNames<CallOptions> = { signal: true, retry: true, idempotent: true };
 
 /** The options of a read. */
 export interface WatchOptions extends CallOptions {

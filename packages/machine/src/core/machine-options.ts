@@ -1,3 +1,5 @@
+import { namesOf } from '@quorate/ports/internal';
+
 /** The options of a replica that do not depend on its log. */
 export interface MachineOptions {
   /** The size of the largest command. Default: 512 KiB, or what the log carries if that is less. */
@@ -60,6 +62,7 @@ const DEFAULTS: Limits = {
 
 /** The names of the options. */
 export const MACHINE_OPTIONS = Object.keys(DEFAULTS) as readonly (keyof MachineOptions)[];
+export const MACHINE_OPTION_NAMES = namesOf(DEFAULTS);
 
 /** @throws TypeError that names an invalid option. */
 export function limitsOf(options: MachineOptions): Limits {

@@ -1,11 +1,12 @@
+import { knownOf, warnOfUnknown } from '@quorate/ports/internal';
 import type { Replica, Sid } from '@quorate/zab';
 import { checkMachine, type Machine } from '../core/definition.js';
 import { MachineError } from '../core/machine-error.js';
 import { type PendingCall, rejectCall, resolveCall } from '../core/replica/call.js';
 import { MachineReplica } from '../machine-replica.js';
-import type { MachineStatus, WaitOptions } from '../replica-options.js';
+import { type MachineStatus, REPLICA_OPTION_NAMES, type WaitOptions } from '../replica-options.js';
 import { checkedChange, type MemberChange } from './member-changes.js';
-import { checkMemberOptions, type MachineMemberOptions } from './member-options.js';
+import { checkMemberOptions, type MachineMemberOptions, MEMBER_OPTION_NAMES } from './member-options.js';
 import { ZabLog } from './zab-log.js';
 
 export interface MemberStatus extends MachineStatus {
@@ -39,8 +40,9 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
   constructor(machine: Machine<State, C>, options: MachineMemberOptions) {
     checkMachine(machine);
     checkMemberOptions(options);
+    warnOfUnknown('MachineMember', options, MEMBER_OPTION_NAMES);
     const log = new ZabLog(machine, options);
-    super(machine, log, options);
+    super(machine, log, knownOf(options, REPLICA_OPTION_NAMES));
     this.#log = log;
     log.watch(() => this.lookAtStatus());
   }
@@ -81,6 +83,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
    * @throws MachineError
    */
   override async ready(options: WaitOptions = {}): Promise<void> {
+    this.warnOfWaitOptions('ready', options);
     const { zab } = this.#log;
     const remaining = this.remainderOf(options);
     await this.synced(options);
@@ -94,6 +97,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
    * @throws MachineError TIMEOUT, which says what the leader waits for.
    */
   async changeMembers(change: MemberChange, options: WaitOptions = {}): Promise<readonly Sid[]> {
+    this.warnOfWaitOptions('changeMembers', options);
     const checked = checkedChange(change);
     const remaining = this.remainderOf(options);
     await this.synced(options);

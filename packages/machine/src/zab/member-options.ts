@@ -1,7 +1,8 @@
+import type { OptionNames } from '@quorate/ports/internal';
 import { checkBoolean, checkWhole, type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
 import type { DiskTrouble, Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import { checkBackupFile } from '../operating/backup-file.js';
-import type { MachineReplicaOptions } from '../replica-options.js';
+import { type MachineReplicaOptions, REPLICA_OPTION_NAMES } from '../replica-options.js';
 import { isSids } from './member-changes.js';
 
 /** The options of Zab that every way to start a member has. */
@@ -33,6 +34,22 @@ export interface MachineMemberOptions extends MachineReplicaOptions, MemberSetti
   /** Options of the `Replica` below, for tests and traces. */
   readonly zab?: Pick<ReplicaOptions, 'limits' | 'onInput' | 'onEffect'> | undefined;
 }
+
+export const MEMBER_OPTION_NAMES: OptionNames<MachineMemberOptions> = {
+  sid: true,
+  voters: true,
+  transport: true,
+  storage: true,
+  autocreate: true,
+  restore: true,
+  tickTimeMs: true,
+  initLimit: true,
+  syncLimit: true,
+  snapshotEvery: true,
+  host: true,
+  zab: true,
+  ...REPLICA_OPTION_NAMES,
+};
 
 /** The additions of a platform to a member. No method may throw. */
 export interface MemberHost {

@@ -3,7 +3,7 @@
 import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeDamage } from '@quorate/log';
-import { DiskError } from '@quorate/ports';
+import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import { sync } from '../store/locked-directory.js';
 import { readStore } from '../store/read-store.js';
@@ -44,7 +44,9 @@ export interface Exported {
  * @example
  * await exportApache({ dataDir: 'data', directory: '/var/lib/zookeeper' });
  */
-export async function exportApache({ dataDir, directory, onProgress = () => {} }: ExportOptions): Promise<Exported> {
+export async function exportApache(options: ExportOptions): Promise<Exported> {
+  warnOfUnknown('exportApache', options, { dataDir: true, directory: true, onProgress: true });
+  const { dataDir, directory, onProgress = () => {} } = options;
   const folder = join(directory, 'version-2');
   await stat(dataDir);
   await mkdir(directory, { recursive: true });

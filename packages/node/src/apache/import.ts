@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Notice } from '@quorate/log';
-import { DiskError } from '@quorate/ports';
+import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import type { Storage } from '@quorate/server';
 import { saveFormerVoters } from '../store/former-voters.js';
@@ -44,6 +44,14 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
  * await importApache({ directory: '/var/lib/zookeeper', dataDir: 'data', ensembleId: 'shop' });
  */
 export async function importApache(options: ImportOptions): Promise<Imported> {
+  warnOfUnknown('importApache', options, {
+    dataDir: true,
+    ensembleId: true,
+    directory: true,
+    logDirectory: true,
+    ignoreDigest: true,
+    onProgress: true,
+  });
   const { dataDir, ensembleId } = options;
   if (ensembleId === '') throw new RangeError('an ensemble has a name: ensembleId must not be empty');
   if (resolve(dataDir) === resolve(options.directory)) await checkNotImported(dataDir);

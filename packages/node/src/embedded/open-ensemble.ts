@@ -1,12 +1,21 @@
 /** Opens an ensemble by a setting, so that one program works in process and over the network. */
-import { type CallOptions, type Client, type ClientOptions, type Connector, onEnd, parseConnectString } from '@quorate/client/internal';
-import type { TcpConnectorOptions } from '@quorate/connect';
+import {
+  CALL_OPTION_NAMES,
+  type CallOptions,
+  type Client,
+  type ClientOptions,
+  type Connector,
+  onEnd,
+  parseConnectString,
+} from '@quorate/client/internal';
+import { TCP_OPTION_NAMES, type TcpConnectorOptions } from '@quorate/connect/internal';
+import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
 import { ignoringErrors } from '../ignoring-errors.js';
 import type { Logger } from '../logging/logger.js';
 import { placeLogger } from './places/host-logger.js';
 import { openPlace } from './places/open-place.js';
-import type { Place } from './places/place.js';
+import type { Place, PlaceOptions } from './places/place.js';
 import { type ParsedWhere, parseWhere, type Where } from './places/where.js';
 
 /** The options of `openEnsemble`. A place ignores those that it has no use for. */
@@ -16,6 +25,17 @@ export interface OpenEnsembleOptions extends TcpConnectorOptions, CallOptions {
   /** The logger of the server of `file:` or `join`. By default, warnings go to the console. */
   readonly logger?: Logger | undefined;
 }
+
+/** The names include three settings of a coordinator, which reach the place from here too. */
+const OPTION_NAMES: OptionNames<OpenEnsembleOptions & Pick<PlaceOptions, 'minFencingToken' | 'memoryBytes' | 'exitTimeoutMs'>> = {
+  ensemble: true,
+  logger: true,
+  ...TCP_OPTION_NAMES,
+  ...CALL_OPTION_NAMES,
+  minFencingToken: true,
+  memoryBytes: true,
+  exitTimeoutMs: true,
+};
 
 /**
  * Opens the servers at any place that `openCoordinator` takes. `memory:3` starts three servers in
@@ -30,9 +50,10 @@ export interface OpenEnsembleOptions extends TcpConnectorOptions, CallOptions {
  * await using place = await openEnsemble(process.env.QUORATE ?? 'memory:3/app');
  * const client = await place.connect();
  */
-export async function openEnsemble(where: Where, { logger, ...options }: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
+export async function openEnsemble(where: Where, options: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
+  warnOfUnknown('openEnsemble', options, OPTION_NAMES);
   const parsed = parse(where);
-  return new OpenedEnsemble(await openPlace(parsed, { ...options, logger: placeLogger(parsed, logger) }));
+  return new OpenedEnsemble(await openPlace(parsed, { ...options, logger: placeLogger(parsed, options.logger) }));
 }
 
 /** Unlike a coordinator, this takes `file:2181` for a host, and does not prefer the leader. */

@@ -1,6 +1,8 @@
 /** Runs a replica of a machine in this process, over TCP and files. */
-import { LOG_BYTES, type Machine, MachineMember, type MemberHost } from '@quorate/machine/internal';
-import { realClock, realRandom } from '@quorate/ports';
+
+import { TLS_NAMES } from '@quorate/connect/internal';
+import { LOG_BYTES, type Machine, MachineMember, MEMBER_OPTION_NAMES, type MemberHost } from '@quorate/machine/internal';
+import { knownOf, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { framed, paced } from '@quorate/zab/internal';
 import { loggerOf, silent } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
@@ -29,6 +31,7 @@ const ROOM_WAIT_MS = 60_000;
  */
 export async function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {
   const addresses = checkedPeers(options);
+  warnOfUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES }, options.log ?? options.logger);
   const { sid } = options;
   const log = loggerOf(options);
   const name = String(Object(machine).name).slice(0, 64);
@@ -52,7 +55,7 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
     const wire = framed(peers, { sid, ensembleId: name, clock: realClock, random: realRandom, onViolation });
     await peers.listen();
     member = new MachineMember(machine, {
-      ...options,
+      ...knownOf(options, MEMBER_OPTION_NAMES),
       logger: log === silent ? undefined : log,
       voters: [...addresses.keys()],
       transport: paced(wire, realClock),

@@ -1,6 +1,6 @@
 /** A server that runs in this process: the life of its core, its store and its ports. */
 import { endsWithin, waitFor, withDeadline } from '@quorate/client/internal';
-import { type Clock, realClock, realRandom, TickClock } from '@quorate/ports/internal';
+import { type Clock, realClock, realRandom, TickClock, warnOfUnknown } from '@quorate/ports/internal';
 import { ErrorCode, formatConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
 import {
   type ClientLink,
@@ -250,6 +250,7 @@ export class RunningServer {
    * @throws the signal's reason, or the error that stopped the server.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
+    warnOfUnknown('RunningServer.ready', options, { signal: true }, this.#config.log ?? this.#config.logger);
     await this.#waitUntil(() => this.#view.isReady(), options.signal);
   }
 

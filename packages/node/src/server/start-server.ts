@@ -6,6 +6,7 @@ import type { Transport } from '@quorate/server/internal';
 import { checkImported } from '../apache/unimported-data.js';
 import { loggerOf } from '../logging/logger.js';
 import { awaitRelease } from '../store/hung-disk.js';
+import { warnOfInnerOptions } from './config/inner-options.js';
 import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
@@ -40,6 +41,7 @@ export async function startWatchedServer(
   libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
   const config = await withLogins(checkedServerConfig(given));
+  warnOfInnerOptions('startServer', config, config.log ?? config.logger);
   if (config.createDataDir === false && config.dataDir !== undefined && !existsSync(config.dataDir))
     throw new Error(`there is no directory ${config.dataDir}, and createDataDir (datadir.autocreate) is false: mount it, or make it`);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);

@@ -2,8 +2,16 @@
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
 import { callbackify, promisify } from 'node:util';
-import type { Answered, Disk, DiskError, DiskFile, Finished } from '@quorate/ports';
-import { mayBeOpenElsewhere, onceClosed } from '@quorate/ports/internal';
+import {
+  type Answered,
+  type Disk,
+  type DiskError,
+  type DiskFile,
+  type Finished,
+  mayBeOpenElsewhere,
+  onceClosed,
+  warnOfUnknown,
+} from '@quorate/ports/internal';
 import { fileIdOf, system } from '../system.js';
 import { DirectoryGuard } from './directory-guard.js';
 import { DiskCalls } from './disk-calls.js';
@@ -67,6 +75,7 @@ export class FileDisk implements Disk {
    * A flush is an fdatasync, so it is as reliable as the file system and the device.
    */
   static open(directory: string, options: FileDiskOptions = {}): FileDisk {
+    warnOfUnknown('FileDisk.open', options, { blockingFlush: true, ownsLoop: true });
     return new FileDisk(directory, options);
   }
 

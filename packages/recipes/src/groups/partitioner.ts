@@ -2,7 +2,8 @@
  * Partitions that are divided among the members of a group. Each partition has one owner at a time,
  * and few partitions move when members come and go.
  */
-import { type CallOptions, type Client, EventStream, forwardAbort, untilAborted } from '@quorate/client/internal';
+import { CALL_OPTION_NAMES, type CallOptions, type Client, EventStream, forwardAbort, untilAborted } from '@quorate/client/internal';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { checkFunction, checkOptions, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { type Hold, runHolding } from '../locks/hold.js';
 import { Lock } from '../locks/lock.js';
@@ -117,7 +118,9 @@ export class Partitioner {
    * under its id.
    * @throws RecipeError CONFLICT if this was called before.
    */
-  async run({ signal }: CallOptions = {}): Promise<void> {
+  async run(options: CallOptions = {}): Promise<void> {
+    warnOfUnknown('Partitioner.run', options, CALL_OPTION_NAMES, this.#client.logger);
+    const { signal } = options;
     if (this.#hasRun) throw new RecipeError('CONFLICT', `this member has taken part in ${this.path} already: make another Partitioner`);
     signal?.throwIfAborted();
     this.#hasRun = true;

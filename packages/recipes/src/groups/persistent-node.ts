@@ -1,5 +1,6 @@
 /** An ephemeral znode that exists for as long as its owner wants it. */
-import { type CallOptions, type Client, type Data, isFinal, unless, type WatchOptions } from '@quorate/client/internal';
+import { CALL_OPTION_NAMES, type CallOptions, type Client, type Data, isFinal, unless, type WatchOptions } from '@quorate/client/internal';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { CreateMode, checkOptions, hasSameItems, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
 import { bytesOf, ownData } from '../parts/arguments.js';
 import { Background } from '../parts/background.js';
@@ -83,6 +84,7 @@ export class PersistentNode implements AsyncDisposable {
    * @throws any error of a create, or of the function that connects.
    */
   async created(options?: CallOptions): Promise<void> {
+    warnOfUnknown('PersistentNode.created', options, CALL_OPTION_NAMES, this.#client?.logger);
     await this.#background.until(() => this.isThere || undefined, options);
   }
 
@@ -95,6 +97,7 @@ export class PersistentNode implements AsyncDisposable {
    * @throws any ZooKeeperError of the write.
    */
   async setData(data: Data, options?: CallOptions): Promise<void> {
+    warnOfUnknown('PersistentNode.setData', options, CALL_OPTION_NAMES, this.#client?.logger);
     if (this.#background.signal.aborted) throw this.#background.signal.reason;
     this.#data = ownData('data', data);
     const owner = this.#owner;

@@ -1,6 +1,6 @@
 /** The instances of a service, as one caller sees and uses them. */
 import type { Client, StandardSchema } from '@quorate/client';
-import { bindContext } from '@quorate/ports/internal';
+import { bindContext, warnOfUnknown } from '@quorate/ports/internal';
 import { checkFunction, checkOptions, checkWhole, joinPath, type Zxid } from '@quorate/protocol/internal';
 import { RecipeError } from '../parts/recipe-error.js';
 import { decodeValue } from '../values/schema.js';
@@ -97,7 +97,9 @@ export class ServiceView<T> implements AsyncDisposable {
    *
    * @throws RecipeError NO_INSTANCE if the service has no instance.
    */
-  pick({ key, except }: PickOptions = {}): Instance<T> {
+  pick(options: PickOptions = {}): Instance<T> {
+    warnOfUnknown('pick', options, { key: true, except: true }, this.#client.logger);
+    const { key, except } = options;
     const now = this.#client.clock.now();
     const all = [...this.#entries.values()];
     const wanted = all.filter(({ id }) => except?.has(id) !== true);

@@ -1,8 +1,9 @@
 /** The common part of all locks: a client waits in line until no earlier member blocks it. */
 import type { CallOptions, Client, Data } from '@quorate/client';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { obstacleOf } from '../formats/lock-entries.js';
 import { ownData } from '../parts/arguments.js';
-import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
+import { beforeDeadline, WAIT_OPTION_NAMES, type WaitOptions } from '../parts/deadline.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import type { Line, OwnMember } from './line.js';
@@ -56,7 +57,10 @@ export class LineLock<Kind extends string = string> {
    * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
    */
   async acquire(options: AcquireOptions = {}): Promise<Hold> {
-    if (options?.within !== undefined) return this.#acquireWithin(options.within);
+    if (options?.within !== undefined) {
+      warnOfUnknown('acquire', options, { within: true, ...WAIT_OPTION_NAMES }, this.client.logger);
+      return this.#acquireWithin(options.within);
+    }
     const { line } = this.#options;
     const wait = (bounds: CallOptions): Promise<Hold> =>
       this.#standInLine(async (place) => {

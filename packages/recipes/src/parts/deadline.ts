@@ -1,6 +1,7 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 
-import type { CallOptions, Client } from '@quorate/client/internal';
+import { CALL_OPTION_NAMES, type CallOptions, type Client } from '@quorate/client/internal';
+import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { checkMs, checkOptions } from '@quorate/protocol/internal';
 import { type FindHolders, inquiryOf, withInquiry } from './timeout-inquiry.js';
 
@@ -13,7 +14,9 @@ export interface WaitOptions extends CallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** The options of a call that waits. `within` belongs to the calls of a lock. */
+export const WAIT_OPTION_NAMES: OptionNames<WaitOptions> = { timeoutMs: true, ...CALL_OPTION_NAMES };
+
+/** The options that are not refused. Only a lock takes `within`, and the other calls warn of it. */
 const WAIT_OPTIONS: readonly string[] = ['signal', 'timeoutMs', 'within', 'retry', 'idempotent'];
 
 /**
@@ -30,6 +33,7 @@ export async function beforeDeadline<T>(
   findHolders?: FindHolders,
 ): Promise<T> {
   checkOptions('a call that waits', options, WAIT_OPTIONS);
+  warnOfUnknown('a call that waits', options, WAIT_OPTION_NAMES, client.logger);
   const { signal, timeoutMs } = options ?? {};
   if (timeoutMs !== undefined) checkMs('timeoutMs', timeoutMs);
   signal?.throwIfAborted();

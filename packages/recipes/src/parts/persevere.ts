@@ -2,17 +2,7 @@
 import { backOff, type CallOptions, type Client, isTransient, unless } from '@quorate/client/internal';
 import { isRecipeError } from './recipe-error.js';
 
-/**
- * Repeats a call for as long as the connection is lost or the server is too busy. The call must be
- * a read, or a write that may be performed twice.
- *
- * The pauses between the attempts grow, and they are random, so that a thousand clients do not come
- * back at the same time.
- *
- * @throws any other error of the call. This is SESSION_EXPIRED or AUTH_FAILED if the client has
- * ended meanwhile.
- * @throws the signal's reason.
- */
+/** Repeats a call for as long as the connection is lost or the server is too busy. */
 export function persevere<T>(client: Client, call: () => Promise<T>, options?: CallOptions): Promise<T> {
   return retry(client, call, isTransient, options);
 }

@@ -78,7 +78,8 @@ export function inquiryOf(client: Client, findHolders: FindHolders | undefined):
 }
 
 function timeoutError(prefix: string, findings: Findings): RecipeError {
-  if ('reason' in findings) return new RecipeError('TIMEOUT', `${prefix}, and ${findings.why}`, findings);
+  if ('reason' in findings)
+    return new RecipeError('TIMEOUT', `${prefix}, and ${findings.why}`, { reason: findings.reason, cause: findings.cause });
   const { holders } = findings;
   if (holders.length === 0) return new RecipeError('TIMEOUT', `${prefix}, although the ensemble answers`, { reason: 'WAITING' });
   return new RecipeError('TIMEOUT', `${prefix}, and it is held by ${holders.map(describe).join(', ')}`, { reason: 'HELD', holders });

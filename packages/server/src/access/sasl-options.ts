@@ -1,5 +1,5 @@
 /** The options for logins at the client port, and their validation. */
-import type { SaslMechanism } from '@quorate/ports';
+import { namesOf, type SaslMechanism } from '@quorate/ports/internal';
 import { checkBoolean, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
 import { parseAuthToLocal } from './auth-to-local.js';
 
@@ -50,6 +50,8 @@ const RULES: Readonly<Record<keyof SaslServerOptions, (name: string, value: unkn
   anyUser: checkString,
   inAcls: checkBoolean,
 };
+
+export const SASL_OPTION_NAMES = namesOf(RULES);
 
 /** @throws TypeError that names an unknown or invalid field. */
 export function checkSaslOptions(name: string, options: unknown): void {

@@ -1,4 +1,6 @@
 /** The replicated state of one server (tree and sessions) and its snapshots (`ZKDatabase`). */
+
+import { warnOfUnknown } from '@quorate/ports/internal';
 import {
   CONFIG_LENGTH_MAX,
   CONFIG_PATH,
@@ -192,6 +194,7 @@ export class Database {
    * @throws ProtocolError if the bytes are in neither format.
    */
   static deserialize(bytes: Uint8Array, zxid: Zxid, options?: DataTreeOptions): Database {
+    warnOfUnknown('Database.deserialize', options, { digest: true, hashSeed: true });
     return finish(Database.load({ pieces: [bytes], zxid }, options));
   }
 
@@ -247,6 +250,7 @@ export class Database {
    * @throws ProtocolError if the bytes are not an Apache snapshot.
    */
   static readApache(reader: JuteReader, zxid: Zxid, options?: DataTreeOptions): Database {
+    warnOfUnknown('Database.readApache', options, { digest: true, hashSeed: true });
     reader.acceptSurrogates();
     if (reader.int() !== APACHE_MAGIC) throw new ProtocolError('BAD_VALUE', 'an Apache snapshot must begin with ZKSN');
     const version = reader.int();

@@ -1,4 +1,6 @@
 /** Arbitraries of the messages between servers. The tests of Zab's codecs use them too. */
+
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Message, Notification, Run } from '@quorate/zab';
 import * as fc from 'fast-check';
@@ -69,7 +71,8 @@ const configText = fc.oneof(fc.constant(''), fc.record({ version: zxid, voters: 
 const configs = fc.record({ ensembleId, committed: configText, pending: configText });
 
 /** Returns an arbitrary of election notifications. With `reconfigures`, some have `configs`. */
-export function notifications({ reconfigures = false } = {}): fc.Arbitrary<Notification> {
-  if (!reconfigures) return notification;
+export function notifications(options: { readonly reconfigures?: boolean | undefined } = {}): fc.Arbitrary<Notification> {
+  warnOfUnknown('notifications', options, { reconfigures: true });
+  if (!options.reconfigures) return notification;
   return fc.tuple(notification, fc.record({ configs }, { requiredKeys: [] })).map(([required, optional]) => ({ ...required, ...optional }));
 }

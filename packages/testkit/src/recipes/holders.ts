@@ -8,6 +8,7 @@
  * aborted.
  */
 import { onAbort } from '@quorate/client/internal';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import type { Hold } from '@quorate/recipes';
 import type { Actor, Stage } from '../scenario/scenario.js';
 import { millis } from '../world/random-streams.js';
@@ -51,6 +52,7 @@ export class Holders {
    * @param options `release` replaces the release of the hold.
    */
   async keep(actor: Actor, held: Held, options: KeepOptions): Promise<void> {
+    warnOfUnknown('keep', options, { kind: true, forMs: true, release: true });
     const { kind = 'holder', forMs, release = () => held.release() } = options;
     const entry = this.#begin(actor, held, kind);
     actor.inviteFault();

@@ -1,7 +1,7 @@
 /** One program of a scenario, which runs in one process after another until it returns. */
 
 import { Client, GoneBackError, isFinal, onAbort, waitFor } from '@quorate/client/internal';
-import type { Timer } from '@quorate/ports';
+import { type Timer, warnOfUnknown } from '@quorate/ports/internal';
 import { isZooKeeperError, unreachable } from '@quorate/protocol/internal';
 import type { ProgramFault } from '../faults/schedule.js';
 import { millis } from '../world/random-streams.js';
@@ -234,7 +234,10 @@ export class ProgramRunner {
     this.#clients = [];
     this.#over = new AbortController();
     if (this.#run.isOver) this.#over.abort(OVER);
-    const connect: ProcessActor['connect'] = (options) => this.#connect(id, process, connector, options?.sessionTimeoutMs);
+    const connect: ProcessActor['connect'] = (options) => {
+      warnOfUnknown('Actor.connect', options, { sessionTimeoutMs: true });
+      return this.#connect(id, process, connector, options?.sessionTimeoutMs);
+    };
     const actions = { connect, inviteFault: () => this.#run.onFaultInvited?.(this) };
     const identity = { id, name: this.name, random: streams.stream(`actor ${id}`) };
     void this.#runProgram(actorOf(process, { ...identity, ...actions, finishSignal: this.#over.signal }));

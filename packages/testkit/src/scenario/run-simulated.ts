@@ -3,6 +3,7 @@
  * virtual time, and everything follows from one seed.
  */
 
+import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import type { Condition } from '../check/sometimes.js';
 import type { Violation } from '../check/verdict.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
@@ -32,6 +33,17 @@ export interface SimulatedRunOptions {
   /** True to record the run for `story` and `picture`; false if absent. */
   readonly record?: boolean | undefined;
 }
+
+export const RUN_OPTION_NAMES: OptionNames<SimulatedRunOptions> = {
+  seed: true,
+  turn: true,
+  servers: true,
+  runMs: true,
+  interruption: { part: true, request: true, fate: true, expires: true },
+  calm: true,
+  eventsKept: true,
+  record: true,
+};
 
 export interface SimulatedRun {
   readonly seed: number;
@@ -65,6 +77,7 @@ const SERVER_FAULTS: readonly Condition[] = [
 
 /** Runs a scenario once. */
 export async function runSimulated(scenario: Scenario, options: SimulatedRunOptions): Promise<SimulatedRun> {
+  warnOfUnknown('runSimulated', options, RUN_OPTION_NAMES);
   const { seed, turn, eventsKept = 256, record = false } = options;
   const knobs = scenarioKnobs(options);
   const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => serverFaults.onEffect(sid, effect) });

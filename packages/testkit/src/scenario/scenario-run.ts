@@ -1,7 +1,7 @@
 /** One run of a scenario: its programs, its failures, and the record of it. */
 
 import type { Client, Connector } from '@quorate/client';
-import type { Clock, Random } from '@quorate/ports';
+import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
 import { type Fault, nameFault, type ProgramFault, type ServerFault } from '../faults/schedule.js';
@@ -97,6 +97,7 @@ export class ScenarioRun implements Stage {
   readonly now = (): number => this.#environment.clock.now();
 
   readonly spawn = (name: string, program: Program, options: SpawnOptions = {}): Promise<void> => {
+    warnOfUnknown('spawn', options, { unharmed: true, client: true });
     const runner = new ProgramRunner({ name, program, options, environment: this.#environment, run: this });
     this.#runners.push(runner);
     return runner.run();

@@ -3,6 +3,8 @@
  * fewer faults, fewer clients and less time, as long as the same property fails. Removing a fault
  * or client does not change the random numbers of the others, so the failure usually survives.
  */
+
+import { warnOfUnknown } from '@quorate/ports/internal';
 import type { Knobs } from '../world/knobs.js';
 import { type SimulationOptions, type SimulationResult, simulate } from './simulation.js';
 
@@ -22,7 +24,9 @@ export interface ShrinkOptions {
 }
 
 /** Shrinks a failing run. `first` is the result of `simulate(options)`. */
-export function shrink(options: SimulationOptions, first: SimulationResult, { runsMax, onRun }: ShrinkOptions): Shrunk {
+export function shrink(options: SimulationOptions, first: SimulationResult, shrinking: ShrinkOptions): Shrunk {
+  warnOfUnknown('shrink', shrinking, { runsMax: true, onRun: true });
+  const { runsMax, onRun } = shrinking;
   let best = { options: { ...options, onlyFaults: new Set(first.struck) } as SimulationOptions, result: first };
   let runs = 0;
   /** Tries a change. If the same property still fails, keeps the change and returns true. */

@@ -1,6 +1,7 @@
 /** Runs one seed: sets up the ensemble, the load, the faults and the checkers. */
 
-import type { Sid, Storage, Transport } from '@quorate/zab';
+import { namesOf, warnOfUnknown } from '@quorate/ports/internal';
+import { LIMIT_NAMES, type Sid, type Storage, type Transport } from '@quorate/zab/internal';
 import { ClientChecker } from '../check/client-checker.js';
 import { requiredConfigs, settledVersion } from '../check/config-timeline.js';
 import { isReplaceable, type ProposedTxn } from '../check/reference-history.js';
@@ -19,7 +20,7 @@ import { PortMonitors } from '../monitors/port-monitors.js';
 import { SimWorld } from '../sim-world.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { RunRecorder } from '../trace/run-recorder.js';
-import { configOf, drawKnobs, type Knobs, sidsOf } from '../world/knobs.js';
+import { configOf, drawKnobs, type Knobs, OPTIONAL_KNOBS, sidsOf } from '../world/knobs.js';
 import { type ServerContext, SimEnsemble, type SimServer } from '../world/sim-ensemble.js';
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
@@ -110,6 +111,18 @@ class Simulation extends SimWorld {
   constructor(options: SimulationOptions) {
     const { seed, servers, level } = options;
     const drawn = drawKnobs(seed, { servers });
+    warnOfUnknown('simulate', options, {
+      seed: true,
+      servers: true,
+      level: true,
+      knobs: { ...namesOf(drawn), ...OPTIONAL_KNOBS, limits: LIMIT_NAMES },
+      onlyFaults: true,
+      eventsKept: true,
+      record: true,
+      wrapStorage: true,
+      wrapTransport: true,
+      onLiveness: true,
+    });
     const knobs: Knobs = { ...(options.knobs?.sickens === true ? sickKnobs(drawn) : drawn), ...options.knobs };
     super(seed, knobs, options.eventsKept);
     this.#options = options;
@@ -228,7 +241,10 @@ class Simulation extends SimWorld {
       outages: this.#availability.outages,
       sometimes: this.sometimes.entries(),
       unreached: this.sometimes.unreached(conditionsOf(this.#options.level ?? 'server', this.knobs)),
-      lastEvents: (count, how) => this.trace.last(count, how),
+      lastEvents: (count, how) => {
+        warnOfUnknown('lastEvents', how, { all: true });
+        return this.trace.last(count, how);
+      },
       record: this.trace.recorder?.record({ title: `seed ${this.#options.seed}`, test: seedAsTest(this.#options) }),
     };
   }

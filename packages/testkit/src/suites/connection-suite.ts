@@ -1,9 +1,10 @@
 /** The contract of `Connection` and `Connector`, as tests against a real server. */
 import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request, type ServerMessage } from '@quorate/protocol';
 import { show } from '../check/difference.js';
 import { randomBytes } from './random-bytes.js';
-import { type Clause, type ContractClause, defineContract, registerSuite, type SuiteOptions } from './suite.js';
+import { type Clause, type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from './suite.js';
 import type { ContractWorld, SuiteWorld, Trial } from './trial.js';
 
 /** A running server with an empty tree. */
@@ -23,6 +24,7 @@ export type ConnectionClause = ContractClause<ConnectionSuiteWorld>;
 
 /** Registers the tests that every `Connector` must pass: docs/testing/your-own-transport.md. */
 export function connectionSuite(options: ConnectionSuiteOptions): void {
+  warnOfUnknown('connectionSuite', options, SUITE_OPTION_NAMES);
   registerSuite('Connection', connectionContract, options);
 }
 

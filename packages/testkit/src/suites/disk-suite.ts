@@ -2,12 +2,12 @@
  * The contract of `Disk`, as tests. Every call also goes to a `MemoryDisk`, and the results must be
  * equal. The tests cannot see whether a flush survives a power loss.
  */
-import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random } from '@quorate/ports/internal';
+import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import { show } from '../check/difference.js';
 import { between, magnitude, pick } from '../world/random-streams.js';
 import { type Place, worldOf } from './place.js';
 import { randomBytes } from './random-bytes.js';
-import { type Clause, defineContract, registerSuite, type SuiteOptions, type TestRunner } from './suite.js';
+import { type Clause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions, type TestRunner } from './suite.js';
 import type { SuiteWorld, Trial } from './trial.js';
 
 /** An empty directory. */
@@ -20,6 +20,7 @@ export type DiskSuiteOptions = SuiteOptions<DiskSuiteWorld>;
 
 /** Registers the tests that every `Disk` must pass: docs/testing/your-own-storage.md. */
 export function diskSuite(options: DiskSuiteOptions): void {
+  warnOfUnknown('diskSuite', options, SUITE_OPTION_NAMES);
   registerSuite(
     'Disk',
     defineContract((world: DiskSuiteWorld, trial) => DiskPair.open(world, trial), clauses),

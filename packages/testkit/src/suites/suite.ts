@@ -1,5 +1,5 @@
 /** The shape that all contract suites share: a list of clauses, each of which becomes a test. */
-import { platformWarning } from '@quorate/ports/internal';
+import { type OptionNames, platformWarning } from '@quorate/ports/internal';
 import { ContractError } from '../monitors/contract-error.js';
 import { nextTurn } from '../scenario/next-turn.js';
 import { type RunOptions, type SuiteWorld, Trial, type TrialOptions } from './trial.js';
@@ -25,6 +25,16 @@ export interface SuiteOptions<World> extends TrialOptions {
   /** Receives the error before a test fails with it, for example to save its `picture`. */
   readonly onFailure?: (error: ContractError) => void | Promise<void>;
 }
+
+export const SUITE_OPTION_NAMES: OptionNames<SuiteOptions<SuiteWorld>> = {
+  describe: true,
+  test: true,
+  world: true,
+  runs: true,
+  seed: true,
+  timeoutMs: true,
+  onFailure: true,
+};
 
 /** One test of a contract. */
 export interface ContractClause<World> {

@@ -1,4 +1,6 @@
 /** The parameters that vary by seed. Sizes and limits are small, to make rare paths common. */
+
+import type { OptionNames } from '@quorate/ports/internal';
 import type { Config, Limits, Sid } from '@quorate/zab';
 import { between, chance, millis, pick, RandomStreams, STREAMS } from './random-streams.js';
 
@@ -68,6 +70,15 @@ export interface Knobs {
   /** The share of chunks for which a byte channel breaks its contract, per thousand. */
   readonly spoilPermille: number;
 }
+
+/** The names of the knobs that `drawKnobs` may leave out. */
+export const OPTIONAL_KNOBS: OptionNames<{ [Name in keyof Knobs as object extends Pick<Knobs, Name> ? Name : never]: true }> = {
+  reconfigures: true,
+  founds: true,
+  sickens: true,
+  losesOnlyRestorableDisks: true,
+  paced: true,
+};
 
 /** Weights under which a majority may not be a quorum. The fourth server can never lead. */
 const WEIGHTS = [2, 1, 2, 0, 2];

@@ -31,7 +31,8 @@ export interface SimByteTransportOptions {
 export function simFramedTransport(
   options: SimByteTransportOptions & Pick<FramedOptions, 'ensembleId' | 'answerTimeoutMs' | 'onViolation'>,
 ): Transport {
-  return framed(new SimByteTransport(options), { ...options, clock: options.process });
+  const { sid, ensembleId, process, random, answerTimeoutMs, onViolation } = options;
+  return framed(new SimByteTransport(options), { sid, ensembleId, clock: process, random, answerTimeoutMs, onViolation });
 }
 
 type Stream = StreamEnd<Uint8Array, Uint8Array>;

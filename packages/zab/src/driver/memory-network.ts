@@ -1,4 +1,4 @@
-import type { Clock } from '@quorate/ports';
+import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
 import { borrowing } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import type { Sid } from '../membership/config.js';
@@ -43,6 +43,7 @@ export class MemoryNetwork {
   #scheduled = false;
 
   constructor(options: { readonly clock: Clock }) {
+    warnOfUnknown('MemoryNetwork', options, { clock: true });
     this.#clock = options.clock;
   }
 

@@ -1,4 +1,4 @@
-import type { Clock } from '@quorate/ports';
+import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
 import { borrowing, type Zxid } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import { Log, type Run } from '../log.js';
@@ -34,6 +34,7 @@ export class MemoryStorage implements Storage {
   #installs = 0;
 
   constructor(options: { readonly clock: Clock }) {
+    warnOfUnknown('MemoryStorage', options, { clock: true });
     this.#clock = options.clock;
     if (new.target === MemoryStorage) borrowing(this);
   }

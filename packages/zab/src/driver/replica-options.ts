@@ -1,12 +1,12 @@
 /** The options of a `Replica`. */
-import type { Clock } from '@quorate/ports';
+import type { Clock, OptionNames } from '@quorate/ports/internal';
 import type { Application, QuickRestart, Reconfiguration } from '../application.js';
 import type { DiskTrouble } from '../disk/disk-trouble.js';
-import type { FoundingOptions } from '../founding/founding-plan.js';
+import { FOUNDING_NAMES, type FoundingOptions } from '../founding/founding-plan.js';
 import type { Effect, Input } from '../io.js';
-import type { Limits } from '../limits.js';
+import { LIMIT_NAMES, type Limits } from '../limits.js';
 import type { Run } from '../log.js';
-import type { Config, Sid } from '../membership/config.js';
+import { CONFIG_NAMES, type Config, type Sid } from '../membership/config.js';
 import type { Storage } from '../storage.js';
 import type { Transport } from '../transport.js';
 import type { Rejection } from './channels.js';
@@ -69,3 +69,30 @@ export interface ReplicaOptions {
   /** Called if a storage error or an exception stops the server. By default the error is thrown. */
   readonly onFailure?: (error: Error) => void;
 }
+
+export const REPLICA_OPTION_NAMES: OptionNames<ReplicaOptions> = {
+  sid: true,
+  transport: true,
+  storage: true,
+  clock: true,
+  application: true,
+  config: CONFIG_NAMES,
+  founding: FOUNDING_NAMES,
+  limits: LIMIT_NAMES,
+  reconfiguration: true,
+  quickRestart: true,
+  tickTimeMs: true,
+  initLimit: true,
+  syncLimit: true,
+  snapshotEvery: true,
+  afterEpoch: true,
+  isVolatile: true,
+  trustsSnapshots: true,
+  copyBytes: true,
+  onInput: true,
+  onEffect: true,
+  onRejection: true,
+  onDiskTrouble: true,
+  onTransmitted: true,
+  onFailure: true,
+};

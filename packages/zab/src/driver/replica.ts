@@ -8,7 +8,7 @@
  * caller.
  */
 
-import type { Clock, Timer } from '@quorate/ports';
+import { type Clock, knownOf, type Timer, warnOfUnknown } from '@quorate/ports/internal';
 import { checkFunction, counterOf, Fifo, unreachable, type Zxid } from '@quorate/protocol/internal';
 import { holdsLostTxns } from '../apache-policy.js';
 import type { Application, Status } from '../application.js';
@@ -19,7 +19,7 @@ import { empty } from '../empty.js';
 import type { Effect, Input } from '../io.js';
 import { Leading } from '../leader/leading.js';
 import { Following } from '../learner/following.js';
-import { DEFAULT_LIMITS } from '../limits.js';
+import { DEFAULT_LIMITS, LIMIT_NAMES } from '../limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
 import { type Config, hasQuorum, type Sid } from '../membership/config.js';
 import { Peer } from '../peer.js';
@@ -34,7 +34,7 @@ import { checkChange, GuardedReconfiguration } from './guarded-reconfiguration.j
 import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
 import { PeerPayloads } from './peer-payloads.js';
-import type { ReplicaOptions } from './replica-options.js';
+import { REPLICA_OPTION_NAMES, type ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotWatch } from './snapshot-watch.js';
 import { Snapshotter } from './snapshotter.js';
@@ -122,6 +122,7 @@ export class Replica {
    * missing, or if `deliver`, `snapshot` or `restore` is async.
    */
   constructor(options: ReplicaOptions) {
+    warnOfUnknown('Replica', options, REPLICA_OPTION_NAMES);
     this.#timing = checkedTiming(options);
     this.#options = options;
     this.#clock = options.clock;
@@ -473,7 +474,7 @@ export class Replica {
 
   #joinEnsemble(image: StoredImage): void {
     const { sid, config, founding, afterEpoch } = this.#options;
-    const limits = { ...DEFAULT_LIMITS, ...this.#options.limits };
+    const limits = knownOf({ ...DEFAULT_LIMITS, ...this.#options.limits }, LIMIT_NAMES);
     try {
       const timing = this.#timing;
       const configReader = this.#reconfiguration;

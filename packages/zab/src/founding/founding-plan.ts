@@ -7,6 +7,7 @@
  * it has reached all voters and found all of their stores new.
  */
 
+import type { OptionNames } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import type { ChannelId } from '../io.js';
 import type { Config, Sid } from '../membership/config.js';
@@ -29,6 +30,8 @@ export interface FoundingOptions {
    */
   readonly abandonsVoters?: boolean;
 }
+
+export const FOUNDING_NAMES: OptionNames<FoundingOptions> = { id: true, fromNothing: true, abandonsVoters: true };
 
 export interface FoundingState {
   /** The answers in this round. Unreachable voters have no entry. */

@@ -1,3 +1,4 @@
+import type { OptionNames } from '@quorate/ports/internal';
 import { checkWhole, describeValue, type EnsembleConfig, formatConfig, type Group, parseConfig, SID_MAX } from '@quorate/protocol/internal';
 
 export type { Group };
@@ -16,6 +17,15 @@ export interface Config extends EnsembleConfig {
    */
   readonly neverLead?: readonly Sid[];
 }
+
+export const CONFIG_NAMES: OptionNames<Config> = {
+  version: true,
+  voters: true,
+  observers: true,
+  groups: true,
+  addresses: true,
+  neverLead: true,
+};
 
 /**
  * Returns true if the voters that satisfy `isMember` form a quorum.

@@ -1,4 +1,4 @@
-import type { Clock, Random } from '@quorate/ports';
+import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import { borrowing, JuteWriter } from '@quorate/protocol/internal';
 import { type Config, checkSid, type Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
@@ -16,7 +16,7 @@ export interface FramedOptions {
   /** This server's sid. */
   readonly sid: Sid;
   /** This server's ensemble. Peers of other ensembles are refused. If empty, all are accepted. */
-  readonly ensembleId?: string;
+  readonly ensembleId?: string | undefined;
   readonly clock: Clock;
   /** The source of connection nonces. */
   readonly random: Random;
@@ -24,9 +24,9 @@ export interface FramedOptions {
    * The timeout for a handshake and for the acknowledgement of a notification. Default: 5,000, like
    * ZooKeeper's `cnxTimeout`. Open learner channels rely on Zab's heartbeats instead.
    */
-  readonly answerTimeoutMs?: number;
+  readonly answerTimeoutMs?: number | undefined;
   /** Called when a byte channel breaks its contract. The channel is then closed. */
-  readonly onViolation?: (violation: WireViolation) => void;
+  readonly onViolation?: ((violation: WireViolation) => void) | undefined;
 }
 
 const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
@@ -57,6 +57,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
  * clock.advance(1); // → ACK
  */
 export function framed(bytes: ByteTransport, options: FramedOptions): Transport {
+  warnOfUnknown('framed', options, { sid: true, ensembleId: true, clock: true, random: true, answerTimeoutMs: true, onViolation: true });
   checkSid(options.sid);
   return borrowing(new FramedTransport(bytes, options));
 }

@@ -1,7 +1,7 @@
 /** The promises, clients and signals around the core of an instance. */
 
 import { type CallOptions, Client, CONNECT_TIMEOUT_MS, onEnd, waitFor, withSignals } from '@quorate/client/internal';
-import { realClock } from '@quorate/ports';
+import { realClock, warnOfUnknown } from '@quorate/ports/internal';
 import { membersOf } from '@quorate/protocol/internal';
 import type { ClientLink, Outlook, Presence, Sid, Surroundings } from '@quorate/server/internal';
 import { inProcessConnector } from 'quorate';
@@ -130,7 +130,9 @@ export class EnsembleMember {
    *
    * @throws the signal's reason, or an error if the member has retired or stopped.
    */
-  async ready({ signal }: Pick<CallOptions, 'signal'> = {}): Promise<void> {
+  async ready(options: Pick<CallOptions, 'signal'> = {}): Promise<void> {
+    warnOfUnknown('EnsembleMember.ready', options, { signal: true }, this.#settings.log ?? this.#settings.logger);
+    const { signal } = options;
     if (await waitFor<boolean>(signal, (resolve) => this.#instance.awaitReady(resolve))) return;
     if (this.#instance.phase === 'RUNNING') await this.ended;
     this.#stopped.signal.throwIfAborted();

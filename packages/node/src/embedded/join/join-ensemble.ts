@@ -1,5 +1,8 @@
 /** An ensemble inside the instances of a service (docs/operating/in-your-service.md). */
 import type { Client } from '@quorate/client';
+import { TLS_NAMES } from '@quorate/connect/internal';
+import { warnOfUnknown } from '@quorate/ports/internal';
+import { warnOfInnerOptions } from '../../server/config/inner-options.js';
 import { EnsembleMember } from './ensemble-member.js';
 import { InstanceFiles } from './instance-files.js';
 import { type JoinOptions, type JoinSettings, settingsOf } from './join-options.js';
@@ -35,6 +38,9 @@ export function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
 /** Joins like `joinEnsemble`, and shows the member to `watch` before it is ready. */
 export async function joinWatched(options: JoinOptions, watch: (member: EnsembleMember) => void): Promise<JoinedEnsemble> {
   const settings = settingsOf(options);
+  const logger = options.log ?? options.logger;
+  warnOfUnknown('joinEnsemble', { tls: options.tls }, { tls: TLS_NAMES }, logger);
+  warnOfInnerOptions('server of joinEnsemble', options.server ?? {}, logger);
   const { signal } = settings;
   signal?.throwIfAborted();
   const member = await startMember(settings);

@@ -1,6 +1,8 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
 import type { ClientOptions } from '@quorate/client';
+import { TLS_NAMES } from '@quorate/connect/internal';
+import type { OptionNames } from '@quorate/ports/internal';
 import {
   checkBoolean,
   checkByRules,
@@ -187,6 +189,15 @@ export interface InstanceAccess extends Pick<JoinOptions, 'name' | 'secret' | 't
   /** The `listen` address of any instance. */
   readonly address: string;
 }
+
+export const ACCESS_NAMES: OptionNames<InstanceAccess> = {
+  name: true,
+  address: true,
+  secret: true,
+  tls: TLS_NAMES,
+  insecurePeers: true,
+  signal: true,
+};
 
 /** @throws TypeError that names the option and its rule. */
 export function checkAccess(access: InstanceAccess): void {

@@ -5,7 +5,8 @@
  */
 
 import type { Server, TLSSocket, TlsOptions } from 'node:tls';
-import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
+import { type RenewableTls, TLS_NAMES, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
+import type { OptionNames } from '@quorate/ports/internal';
 import { checkBoolean, checkOption } from '@quorate/protocol/internal';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import type { PeerAddress } from './peer-address.js';
@@ -38,6 +39,8 @@ export interface QuorumTls extends PeerTls {
    */
   readonly verifyHosts?: 'ALL' | 'DIALLED' | 'NONE' | undefined;
 }
+
+export const QUORUM_TLS_NAMES: OptionNames<QuorumTls> = { ...TLS_NAMES, alsoPlain: true, dialPlain: true, verifyHosts: true };
 
 /** @throws TypeError that names the invalid option. */
 export function checkQuorumTls({ alsoPlain = false, dialPlain = false, verifyHosts = 'ALL' }: QuorumTls): void {

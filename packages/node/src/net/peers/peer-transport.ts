@@ -1,10 +1,19 @@
+import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { borrowing, hostPort } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
-import { AuthenticatedStreams, paced, type WireViolation, type ZookeeperPayloads, zookeeperWire } from '@quorate/zab/internal';
+import {
+  AuthenticatedStreams,
+  CONFIG_NAMES,
+  paced,
+  type WireViolation,
+  type ZookeeperPayloads,
+  zookeeperWire,
+} from '@quorate/zab/internal';
 import { loggerOf } from '../../logging/logger.js';
 import { configText } from './peer-address.js';
 import { peerLoginsOf } from './peer-sasl.js';
 import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
+import { QUORUM_TLS_NAMES } from './peer-tls.js';
 
 export interface PeerTransportOptions extends PeerStreamsOptions {
   readonly config: Config;
@@ -18,6 +27,26 @@ export interface PeerTransportOptions extends PeerStreamsOptions {
   /** Called after a peer was disconnected for violating the protocol. */
   readonly onViolation?: ((violation: WireViolation) => void) | undefined;
 }
+
+const OPTION_NAMES: OptionNames<PeerTransportOptions> = {
+  sid: true,
+  config: CONFIG_NAMES,
+  servers: true,
+  clock: true,
+  random: true,
+  payloads: true,
+  reconfigEnabled: true,
+  bindHost: true,
+  tls: QUORUM_TLS_NAMES,
+  sasl: { accept: true, login: true, required: true, servicePrincipal: true },
+  insecurePeers: true,
+  logger: true,
+  log: true,
+  onViolation: true,
+  onDialFailure: true,
+  onStaleName: true,
+  onListenError: true,
+};
 
 /**
  * Creates a server's transport over TCP or TLS, in ZooKeeper's wire format. The ports are bound
@@ -37,6 +66,7 @@ export interface PeerTransportOptions extends PeerStreamsOptions {
  * });
  */
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
+  warnOfUnknown('peerTransport', options, OPTION_NAMES);
   const { sid, config, servers, clock, random, payloads, onViolation } = options;
   const text = configText(config, servers);
   const logins = options.sasl && (await peerLoginsOf(options.sasl, sid, loggerOf(options)));

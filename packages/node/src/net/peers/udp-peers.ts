@@ -5,7 +5,7 @@
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
 import { HostResolver } from '@quorate/connect';
-import type { Clock, Random } from '@quorate/ports';
+import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX } from '../limits.js';
 import { listenError } from '../listen-error.js';
@@ -36,6 +36,7 @@ const FROM_OPENER = 0x80;
  * @throws ListenError if the port cannot be bound, TypeError if an option is invalid.
  */
 export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport> {
+  warnOfUnknown('udpPeers', options, { sid: true, servers: true, insecurePeers: true, clock: true, random: true });
   const { sid, servers, insecurePeers = false } = options;
   const own = servers.get(sid);
   if (own === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);

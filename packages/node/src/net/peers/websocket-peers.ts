@@ -5,7 +5,8 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { HostResolver } from '@quorate/connect';
+import { HostResolver, TLS_NAMES } from '@quorate/connect/internal';
+import { warnOfUnknown } from '@quorate/ports/internal';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, FRAME_BODY_BYTES_MAX, type Sid } from '@quorate/zab/internal';
 import { ADDRESS_ATTEMPT_SHARE, CONNECTIONS_PER_PEER_MAX, PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import { closeServer, listenAt, track } from '../listen-port.js';
@@ -47,6 +48,13 @@ export interface WebsocketPeersOptions {
  * const transport = framed(await websocketPeers({ sid: 1, servers }), options);
  */
 export async function websocketPeers(options: WebsocketPeersOptions): Promise<ByteTransport> {
+  warnOfUnknown('websocketPeers', options, {
+    sid: true,
+    servers: true,
+    bind: { host: true, port: true },
+    tls: TLS_NAMES,
+    insecurePeers: true,
+  });
   const { sid, servers, tls, insecurePeers } = options;
   const urls = new Map([...servers].map(([peer, text]) => [peer, checkedUrl(text, tls !== undefined)]));
   const own = urls.get(sid);

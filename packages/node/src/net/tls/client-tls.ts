@@ -4,7 +4,8 @@
  */
 import type { Socket } from 'node:net';
 import { type Server, TLSSocket, type TlsOptions } from 'node:tls';
-import { type RenewableTls, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
+import { type RenewableTls, TLS_NAMES, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
+import type { OptionNames } from '@quorate/ports/internal';
 import { checkBoolean, type Id } from '@quorate/protocol/internal';
 import { plainAddress } from '../plain-address.js';
 import { subjectNames } from './x500-name.js';
@@ -30,6 +31,13 @@ export interface ClientTls extends RenewableTls, TlsProtocols {
   /** True to accept plain connections too, which need no certificate; false by default. */
   readonly alsoPlain?: boolean | undefined;
 }
+
+export const CLIENT_TLS_NAMES: OptionNames<ClientTls> = {
+  ...TLS_NAMES,
+  clientCertificates: true,
+  verifyClientAddress: true,
+  alsoPlain: true,
+};
 
 /** @throws TypeError that names the invalid option. The message never contains key material. */
 export function checkClientTls({ key, cert, ca, clientCertificates = 'REQUIRED', verifyClientAddress = false }: ClientTls): void {

@@ -3,12 +3,24 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
+import { TLS_NAMES } from '@quorate/connect/internal';
+import type { OptionNames } from '@quorate/ports/internal';
 import { loggerOf } from '../../logging/logger.js';
 import { type ClientTls, certificateFault, tlsServer } from '../../net/tls/client-tls.js';
 import { TlsFailures } from '../../net/tls/tls-failures.js';
 import { ownLibraries, type ServerLibraries } from '../server-libraries.js';
 import { HANDSHAKE_TIMEOUT_MS } from './limits.js';
-import { type Acceptor, bind, checkListenOptions, type Listener, type ListenOptions, newLinks, newListenerShare } from './listen.js';
+import {
+  type Acceptor,
+  bind,
+  checkListenOptions,
+  chosenAcceptor,
+  type Listener,
+  type ListenOptions,
+  newLinks,
+  newListenerShare,
+  PORT_NAMES,
+} from './listen.js';
 import { originOf } from './stream-link.js';
 
 export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'words'> {
@@ -30,6 +42,13 @@ export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'wor
   readonly tls?: Omit<ClientTls, 'alsoPlain'> | undefined;
 }
 
+export const WEBSOCKET_NAMES: OptionNames<Omit<WebsocketListenOptions, 'server'> & Pick<ListenOptions, 'words'>> = {
+  ...PORT_NAMES,
+  origins: true,
+  words: true,
+  tls: { ...TLS_NAMES, clientCertificates: true, verifyClientAddress: true },
+};
+
 /**
  * Accepts clients over WebSocket: `websocketConnector` of `quorate/client`, or any ZooKeeper
  * client that sends its bytes in binary messages. The stream may be split anywhere into messages of
@@ -41,8 +60,9 @@ export interface WebsocketListenOptions extends Omit<ListenOptions, 'tls' | 'wor
  * const origins = ['https://app.example'];
  * const listener = await listenWebSocket(ensemble, { port: 8081, origins });
  */
-export function listenWebSocket(acceptor: Acceptor, options: WebsocketListenOptions): Promise<Listener> {
-  return listenWebSocketWith(ownLibraries, acceptor, options);
+export async function listenWebSocket(acceptor: Acceptor, options: WebsocketListenOptions): Promise<Listener> {
+  const chosen = chosenAcceptor('listenWebSocket', acceptor, options, WEBSOCKET_NAMES);
+  return await listenWebSocketWith(ownLibraries, chosen, options);
 }
 
 export async function listenWebSocketWith(

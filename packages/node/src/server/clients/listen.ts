@@ -2,13 +2,14 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { checkWhole, hostPort } from '@quorate/protocol/internal';
-import { type ClientLink, Server as QuorateServer } from '@quorate/server';
+import { type ClientLink, Server as QuorateServer, type Sid } from '@quorate/server';
 import { type Logger, loggerOf } from '../../logging/logger.js';
 import { closeServer, listenAt, track } from '../../net/listen-port.js';
 import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';
 import { plainAddress } from '../../net/plain-address.js';
-import { type ClientTls, checkClientTls } from '../../net/tls/client-tls.js';
+import { CLIENT_TLS_NAMES, type ClientTls, checkClientTls } from '../../net/tls/client-tls.js';
 import { TlsFailures } from '../../net/tls/tls-failures.js';
 import { tlsFront } from '../../net/tls/tls-front.js';
 import { answerHarmlessWord } from '../reports/harmless-words.js';
@@ -26,6 +27,8 @@ import { type LinkOrigin, type LinkPort, originOf, StreamLink } from './stream-l
 export const CLIENT_PORT = 2181;
 
 export interface ListenOptions {
+  /** The one server of an `Ensemble` to which the port leads. By default it leads to all. */
+  readonly server?: Sid | undefined;
   /**
    * The address to bind. The default, `127.0.0.1`, is reachable only from this computer. `*` binds
    * all IPv4 and IPv6 addresses.
@@ -69,27 +72,58 @@ export interface ListenOptions {
   readonly words?: ((word: string) => string | undefined) | undefined;
 }
 
+export const PORT_NAMES: OptionNames<Omit<ListenOptions, 'server' | 'words'>> = {
+  host: true,
+  port: true,
+  handshakeTimeoutMs: true,
+  outboxBytesMax: true,
+  linksBytesMax: true,
+  connectionsMax: true,
+  connectionsPerAddressMax: true,
+  tls: CLIENT_TLS_NAMES,
+  logger: true,
+  log: true,
+};
+
 /** Anything that accepts clients, such as an `Ensemble` or a `Server`. */
 export interface Acceptor {
   accept(link: ClientLink): LinkPort;
   /** @internal The server that the four-letter words describe. */
   readonly reportingServer?: QuorateServer | undefined;
+  /** @internal Returns the acceptor for one of several servers. */
+  acceptorOf?(sid: Sid): Acceptor;
 }
 
 /**
  * Opens a port on which ZooKeeper clients in any language can reach an ensemble or a server.
  *
  * One port serves a whole ensemble. Each connection belongs to one server and closes if that server
- * crashes; the client then reconnects and gets another.
+ * crashes; the client then reconnects and gets another. With `server`, the port leads only to that
+ * server, and the four-letter words describe it.
  *
  * @throws ListenError PORT_IN_USE, PORT_FORBIDDEN, ADDRESS_NOT_HERE or LISTEN_FAILED.
- * @throws TypeError if an option is invalid.
+ * @throws TypeError if an option is invalid; EnsembleError UNKNOWN_SERVER.
  *
  * @example
  * const listener = await listen(ensemble, { port: 0 });
  * console.log(`zkCli.sh -server ${listener.address}`);
  */
 export async function listen(acceptor: Acceptor, options: ListenOptions = {}): Promise<Listener> {
+  return await openClientPort(chosenAcceptor('listen', acceptor, options, { ...PORT_NAMES, words: true }), options);
+}
+
+/** Applies the option `server`, which only an ensemble takes, and warns of unknown options. */
+export function chosenAcceptor<Options extends ListenOptions>(
+  what: string,
+  acceptor: Acceptor,
+  options: Options,
+  names: NoInfer<OptionNames<Omit<Options, 'server'>>>,
+): Acceptor {
+  warnOfUnknown<object>(what, options, { ...names, ...(acceptor.acceptorOf && { server: true }) });
+  return options.server === undefined ? acceptor : (acceptor.acceptorOf?.(options.server) ?? acceptor);
+}
+
+export async function openClientPort(acceptor: Acceptor, options: ListenOptions): Promise<Listener> {
   checkListenOptions(options);
   const share = newListenerShare(options);
   const { words = (word) => answerHarmlessWord(word, acceptor instanceof QuorateServer ? acceptor : acceptor.reportingServer) } = options;

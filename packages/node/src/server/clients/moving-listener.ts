@@ -1,5 +1,5 @@
 /** A client port that a reconfiguration can move. Open connections stay, as in ZooKeeper. */
-import { type Acceptor, type Listener, type ListenOptions, listen } from './listen.js';
+import { type Acceptor, type Listener, type ListenOptions, openClientPort } from './listen.js';
 
 export class MovingListener {
   /** Every listener so far, for its connections and counters. Only the last one is bound. */
@@ -14,7 +14,7 @@ export class MovingListener {
   }
 
   static async open(acceptor: Acceptor, options: ListenOptions): Promise<MovingListener> {
-    return new MovingListener(await listen(acceptor, options), (port) => listen(acceptor, { ...options, port }));
+    return new MovingListener(await openClientPort(acceptor, options), (port) => openClientPort(acceptor, { ...options, port }));
   }
 
   get current(): Listener {

@@ -129,11 +129,11 @@ export interface ServerConfig extends ChosenOptions {
    * The client port; 127.0.0.1:2181 by default, or false for none. With `tls.alsoPlain` it accepts
    * both TLS and plain clients (`client.portUnification`).
    */
-  readonly client?: Omit<ListenOptions, 'words'> | false | undefined;
+  readonly client?: Omit<ListenOptions, 'server' | 'words'> | false | undefined;
   /** A TLS client port (`secureClientPort`); none by default. */
-  readonly secureClient?: (Omit<ListenOptions, 'words'> & { readonly tls: ClientTls }) | undefined;
+  readonly secureClient?: (Omit<ListenOptions, 'server' | 'words'> & { readonly tls: ClientTls }) | undefined;
   /** A WebSocket client port for browsers; none by default. */
-  readonly webSocket?: WebsocketListenOptions | undefined;
+  readonly webSocket?: Omit<WebsocketListenOptions, 'server'> | undefined;
   /**
    * The four-letter words to answer (`4lw.commands.whitelist`), or `['*']` for all. `srvr` is
    * always answered, and so is `isro` with `readOnlyMode`.

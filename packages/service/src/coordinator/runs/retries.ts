@@ -1,5 +1,5 @@
 /** The options and the errors that decide whether, and when, a task that has thrown runs again. */
-import type { Random } from '@quorate/ports';
+import { type Random, warnOfUnknown } from '@quorate/ports/internal';
 import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { fieldOf } from './failure.js';
 
@@ -47,6 +47,7 @@ export class NonRetriableError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
     Object.defineProperty(this, PAUSE, { value: Infinity });
+    warnOfUnknown('NonRetriableError', options, { cause: true });
   }
 }
 
@@ -58,6 +59,7 @@ export class RetryAfterError extends Error {
   constructor(message: string, delayMs: number, options?: ErrorOptions) {
     super(message, options);
     checkMs('the delay of a RetryAfterError', delayMs);
+    warnOfUnknown('RetryAfterError', options, { cause: true });
     this.delayMs = delayMs;
     Object.defineProperty(this, PAUSE, { value: delayMs });
   }

@@ -4,10 +4,10 @@
  * The suite fails a sample of the disk calls, because failing each takes longer than test runners
  * allow. `StorageFaults` has the exhaustive form.
  */
-import { MemoryDisk, VirtualClock } from '@quorate/ports';
+import { MemoryDisk, VirtualClock, warnOfUnknown } from '@quorate/ports/internal';
 import type { Storage } from '@quorate/zab';
 import { type Place, worldOf } from '../place.js';
-import { type ContractClause, defineContract, registerSuite, type SuiteOptions, type TestRunner } from '../suite.js';
+import { type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions, type TestRunner } from '../suite.js';
 import type { SuiteWorld, Trial } from '../trial.js';
 import { callClauses } from './call-clauses.js';
 import { overlapClauses } from './overlap-clauses.js';
@@ -31,6 +31,7 @@ export interface StorageSuiteOptions extends Omit<SuiteOptions<StorageSuiteWorld
  * storageSuite({ describe, test, onDisk: ({ disk, clock }) => new LogStorage({ disk, clock }) });
  */
 export function storageSuite(options: StorageSuiteOptions): void {
+  warnOfUnknown('storageSuite', options, { ...SUITE_OPTION_NAMES, onDisk: true });
   const { onDisk, world = onDisk && (() => memoryWorld(onDisk)) } = options;
   if (world === undefined) throw new TypeError('the Storage suite needs "world" or "onDisk", a function that creates the store');
   const faults = onDisk === undefined ? FAULTS_NOT_RUN : faultContract(onDisk);

@@ -1,8 +1,8 @@
 /** The contract of `Transport`, as tests. The clauses cause traffic, and a monitor checks it. */
-import { oneIn, platformWarning } from '@quorate/ports/internal';
+import { oneIn, platformWarning, warnOfUnknown } from '@quorate/ports/internal';
 import type { End } from '../../monitors/channel-end.js';
 import { pick, shuffled } from '../../world/random-streams.js';
-import { type ContractClause, defineContract, registerSuite, type SuiteOptions } from '../suite.js';
+import { type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from '../suite.js';
 import type { ContractWorld, Trial } from '../trial.js';
 import { closeClauses } from './close-clauses.js';
 import { type ChannelEnds, Driver } from './driver.js';
@@ -33,6 +33,7 @@ export type TransportClause = ContractClause<TransportSuiteWorld>;
  * });
  */
 export function transportSuite(options: TransportSuiteOptions): void {
+  warnOfUnknown('transportSuite', options, SUITE_OPTION_NAMES);
   registerSuite('Transport', transportContract, options);
 }
 

@@ -1,4 +1,4 @@
-import type { Clock, Random, Timer } from '@quorate/ports';
+import { type Clock, type Random, type Timer, warnOfUnknown } from '@quorate/ports/internal';
 import { borrowing, encodeUtf8, handOutTo, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol/internal';
 import type { Config, Sid } from '../../membership/config.js';
 import type { Notification } from '../../messages.js';
@@ -63,6 +63,18 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5_000;
  * TLS and `AuthenticatedStreams` for that.
  */
 export function zookeeperWire(streams: PeerStreams, options: ZookeeperWireOptions): Transport {
+  warnOfUnknown('zookeeperWire', options, {
+    sid: true,
+    peers: true,
+    reconfigEnabled: true,
+    electionAddress: true,
+    configText: true,
+    clock: true,
+    random: true,
+    payloads: true,
+    answerTimeoutMs: true,
+    onViolation: true,
+  });
   return borrowing(new ZookeeperTransport(streams, options));
 }
 

@@ -3,11 +3,12 @@ import { CALL_OPTION_NAMES, type CallOptions, Client, type Connector, onEnd } fr
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { checkMs, checkOption, checkOptions, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
+import { AcceptedLinks } from './accepted-links.js';
 import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';
 import { InProcessConnection } from './in-process-connection.js';
-import { type CoordinatorShape, sessionIdsOf, type Uplink, Uplinks } from './instances.js';
+import { type CoordinatorShape, type SessionOrClient, sessionIdOf, sessionIdsOf, type Uplink, Uplinks } from './instances.js';
 import type { EnsembleMembers } from './member-changes.js';
 import { infoOf, type Place, roleOf, type ServerInfo } from './place.js';
 import { Reconfigurer } from './reconfigurer.js';
@@ -29,6 +30,7 @@ export class Ensemble {
   readonly #group: ServerGroup;
   readonly #reconfigurer: Reconfigurer;
   readonly #uplinks: Uplinks;
+  readonly #accepted: AcceptedLinks;
   readonly #clients = new Set<Client>();
   #turn = 0;
 
@@ -36,6 +38,7 @@ export class Ensemble {
     this.#group = new ServerGroup(options, () => this.#reconfigurer.wake());
     this.#reconfigurer = new Reconfigurer(this.#group);
     this.#uplinks = new Uplinks(this.#group.clock);
+    this.#accepted = new AcceptedLinks(this.#group.clock);
   }
 
   /**
@@ -93,7 +96,8 @@ export class Ensemble {
   }
 
   /**
-   * Waits until a leader serves, and until `server` serves if that option is given.
+   * Waits until a leader serves, and until `server` serves if that option is given. A leader that
+   * a partition has just cut off still serves, until the servers notice the silence.
    *
    * @returns the sid of the leader.
    * @throws the signal's reason; EnsembleError UNKNOWN_SERVER, CLOSED.
@@ -188,9 +192,7 @@ export class Ensemble {
     const up = places.flatMap(({ server }) => (server === undefined ? [] : [server]));
     const serving = up.filter((server) => server.status.serving);
     const choice = serving.length > 0 ? serving : up;
-    const server = choice[this.#turn++ % choice.length];
-    if (server !== undefined) return server.accept(link);
-    return this.#turnAway(link);
+    return this.#accepted.accept(link, choice[this.#turn++ % choice.length]);
   }
 
   /** @internal Returns what a port for one server listens to. That server may be removed later. */
@@ -198,16 +200,11 @@ export class Ensemble {
     const group = this.#group;
     group.place(sid);
     return {
-      accept: (link) => (group.find(sid) === undefined ? this.#turnAway(link) : this.accept(link, sid)),
+      accept: (link) => (group.find(sid) === undefined ? this.#accepted.accept(link, undefined) : this.accept(link, sid)),
       get reportingServer() {
         return group.find(sid)?.server;
       },
     };
-  }
-
-  #turnAway(link: ClientLink): Pick<ClientPort, 'receive' | 'heard' | 'closed'> {
-    this.#group.clock.defer(() => link.close());
-    return { receive() {}, heard() {}, closed() {} };
   }
 
   /**
@@ -367,12 +364,17 @@ export class Ensemble {
    * Cuts one client or coordinator off from all servers until `heal`. Its connections fall silent,
    * and it gets no new ones. So it loses its lease first, and its sessions after their timeout.
    *
-   * @throws TypeError unless it comes from `connect`, or from `openCoordinator(ensemble)`.
+   * @throws TypeError unless it comes from `connect`, or from `openCoordinator(ensemble)`, or is a
+   * client that is connected to a listener. `heal` closes the connection of such a client.
    * @throws EnsembleError CLOSED.
    */
-  cutOff(instance: Client | CoordinatorShape): void {
+  cutOff(instance: SessionOrClient | CoordinatorShape): void {
     if (this.#group.isClosed) throw closedError();
-    this.#uplinks.cut(instance);
+    const servers = this.#group.places.flatMap(({ server }) => server ?? []);
+    if (!this.#uplinks.cut(instance) && !this.#accepted.cut(sessionIdOf(instance) ?? 0n, servers))
+      throw new TypeError(
+        "instance must come from this ensemble's connect() or from openCoordinator(ensemble), or be a client that is connected to listen(ensemble) now: cut any other off on its own network",
+      );
     this.#group.rest?.disturb();
   }
 
@@ -382,7 +384,7 @@ export class Ensemble {
    * @throws EnsembleError CLOSED; OWN_TRANSPORT, unless an instance was cut off.
    */
   heal(): void {
-    const wasCut = this.#uplinks.heal();
+    const wasCut = [this.#uplinks.heal(), this.#accepted.heal()].includes(true);
     if (!wasCut || this.#group.network !== undefined) this.#memoryNetwork().heal();
   }
 
@@ -393,7 +395,7 @@ export class Ensemble {
    * @returns false if there is no such session.
    * @throws EnsembleError CLOSED; NO_LEADER, unless the session is local to a running server.
    */
-  expireSession(session: Pick<Client, 'sessionId'> | CoordinatorShape | bigint): boolean {
+  expireSession(session: SessionOrClient | CoordinatorShape): boolean {
     if (this.#group.isClosed) throw closedError();
     const results = sessionIdsOf(session).map((id) => this.#expire(id));
     return results.includes(true);
@@ -418,6 +420,7 @@ export class Ensemble {
     this.#clients.clear();
     this.#reconfigurer.stop();
     this.#group.stopAll();
+    this.#accepted.heal();
     return Promise.resolve();
   }
 

@@ -16,10 +16,28 @@ interface Inspected {
   readonly inspection?: { readonly place?: object; sessionIds?(): readonly bigint[] };
 }
 
+/**
+ * A session: its id, or a client that has it. `getSessionId` is that of node-zookeeper-client,
+ * which returns the id as eight bytes.
+ *
+ * @inline
+ */
+export type SessionOrClient = Pick<Client, 'sessionId'> | { getSessionId(): Uint8Array } | Uint8Array | bigint;
+
+/** Returns undefined for anything but a session or a client. */
+export function sessionIdOf(session: unknown): bigint | undefined {
+  const client: { sessionId?: unknown; getSessionId?(): unknown } = Object(session);
+  const id = client.getSessionId?.() ?? client.sessionId ?? session;
+  if (ArrayBuffer.isView(id) && id.byteLength === 8) return new DataView(id.buffer, id.byteOffset).getBigInt64(0);
+  // Other clients print an id without its sign.
+  return typeof id === 'bigint' ? BigInt.asIntN(64, id) : undefined;
+}
+
 /** @throws TypeError if the value has no session. */
-export function sessionIdsOf(session: Pick<Client, 'sessionId'> | CoordinatorShape | bigint): readonly bigint[] {
-  const { sessionId = session, inspection }: Inspected & { sessionId?: unknown } = Object(session);
-  if (typeof sessionId === 'bigint') return [sessionId];
+export function sessionIdsOf(session: SessionOrClient | CoordinatorShape): readonly bigint[] {
+  const id = sessionIdOf(session);
+  if (id !== undefined) return [id];
+  const { inspection }: Inspected = Object(session);
   if (inspection?.sessionIds !== undefined) return inspection.sessionIds();
   throw new TypeError('session must be a client, the bigint of its sessionId, or a coordinator');
 }
@@ -74,16 +92,14 @@ export class Uplinks {
     this.#byOwner.set(client, uplink);
   }
 
-  /** @throws TypeError if the instance reaches the servers in another way. */
-  cut(instance: Client | CoordinatorShape): void {
+  /** Returns false if the instance reaches the servers in another way. */
+  cut(instance: unknown): boolean {
     const { inspection }: Inspected = Object(instance);
-    const uplink = this.#byOwner.get(inspection?.place ?? instance);
-    if (uplink === undefined)
-      throw new TypeError(
-        "instance must come from this ensemble's connect() or from openCoordinator(ensemble): cut any other off on its own network",
-      );
+    const uplink = this.#byOwner.get(inspection?.place ?? Object(instance));
+    if (uplink === undefined) return false;
     uplink.cut();
     this.#cut.add(uplink);
+    return true;
   }
 
   /** Returns false if no uplink was cut. */

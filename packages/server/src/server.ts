@@ -444,6 +444,11 @@ export class Server {
     return this.#member.front.connections;
   }
 
+  /** @internal Returns the connections of a session. */
+  portsOf(session: bigint): readonly ClientPort[] {
+    return this.#member.front.portsOf(session);
+  }
+
   /** Resets `traffic`. */
   resetTraffic(): void {
     this.#member.front.traffic.reset();

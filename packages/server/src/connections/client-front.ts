@@ -164,6 +164,10 @@ export class ClientFront {
     return this.#clients.ports.map(({ info }) => info);
   }
 
+  portsOf(session: bigint): readonly ClientPort[] {
+    return this.#clients.ports.filter(({ sessionId }) => sessionId === session);
+  }
+
   /** Resets the traffic counts of every connection. */
   resetConnections(): void {
     for (const port of this.#clients.ports) port.resetTraffic();

@@ -71,8 +71,8 @@ export class HostResolver {
    */
   addresses(host: string, family: LookupOptions['family'] = 0): Promise<readonly LookupAddress[]> {
     if (isIP(host) !== 0) return Promise.resolve([{ address: host, family: isIP(host) }]);
-    // These are the hints of `net.connect`.
-    const hints = family === 0 && process.platform !== 'win32' ? dns.ADDRCONFIG : 0;
+    // These are the hints of `net.connect`. They would hide a version of IP that only loopback has.
+    const hints = family === 0 && !isLocalhost(host) && process.platform !== 'win32' ? dns.ADDRCONFIG : 0;
     return this.#resolve(host, `IP${family}`, (done) => dns.lookup(host, { family, hints, all: true }, done));
   }
 
@@ -118,6 +118,11 @@ export class HostResolver {
     if (answer !== undefined) this.#answers.set(key, answer);
     if (this.#answers.size > ANSWERS_MAX) this.#answers.delete(this.#answers.keys().next().value as string);
   }
+}
+
+/** Returns true for the names of loopback: those of RFC 6761, and of the usual `/etc/hosts`. */
+export function isLocalhost(host: string): boolean {
+  return /(?:^|\.)localhost\.?$|^(?:ip6-localhost|ip6-loopback|localhost[46])$/i.test(host);
 }
 
 /** Runs a query, or joins the same one if it is in flight. */

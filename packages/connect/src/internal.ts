@@ -3,6 +3,7 @@
 export { fileText } from './file-text.js';
 export { addressAt, askWord } from './four-letter-word.js';
 export { FrameWriter } from './frame-writer.js';
+export { isLocalhost } from './host-resolver.js';
 export * from './index.js';
 export { clientMechanism } from './sasl/client-login.js';
 export { SASL_TOKEN_BYTES_MAX, type VerifiableMechanism } from './sasl/conversation.js';

@@ -22,7 +22,7 @@ import { type OptionNames, realRandom, type SaslMechanism, warnOfUnknown } from 
 import { checkSignal, checkWhole, hostPort } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { HostAddresses } from './host-addresses.js';
-import { HostResolver } from './host-resolver.js';
+import { HostResolver, isLocalhost } from './host-resolver.js';
 import { MemberAddresses } from './member-addresses.js';
 import { clientMechanism, type SaslLogin } from './sasl/client-login.js';
 import { SocketConnection } from './socket-connection.js';
@@ -174,7 +174,7 @@ function connectorTo(target: Target, onAllRejected?: (error: CertificateError) =
     },
     ...(knowsPorts && { indexOfMember: members.indexOf.bind(members) }),
     addressAt,
-    dial: (address, carrier) => connections.open(address, carrier),
+    dial: (address, carrier) => connections.open(address, carrier, true),
     connect(index, handler) {
       const connection = new SocketConnection(handler, responseBytesMax);
       const address = addressAt(index);
@@ -184,6 +184,9 @@ function connectorTo(target: Target, onAllRejected?: (error: CertificateError) =
     },
   };
 }
+
+/** The time for each address but the last. Node's 250 ms are too short for a distant server. */
+const ADDRESS_ATTEMPT_MS = 1_000;
 
 /** Opens the sockets of a connector. */
 class TcpConnections {
@@ -216,11 +219,13 @@ class TcpConnections {
       .catch((error: Error) => connection.fail(error));
   }
 
-  open({ host, port }: ServerAddress, connection: Carrier): void {
+  /** @param triesAll true to try each address of the name in turn, instead of only the next one. */
+  open({ host, port }: ServerAddress, connection: Carrier, triesAll = isLocalhost(host)): void {
     if (connection.isClosed) return;
     connection.host = host;
     const { currentTls } = this.#target;
-    const address = { host, port, lookup: this.#addresses.lookup, autoSelectFamily: false };
+    const { lookup } = triesAll ? this.#resolver : this.#addresses;
+    const address = { host, port, lookup, autoSelectFamily: triesAll, autoSelectFamilyAttemptTimeout: ADDRESS_ATTEMPT_MS };
     if (currentTls === undefined) return connection.carry(connectSocket({ ...address, noDelay: true }), 'connect');
     // SNI does not allow IP addresses. The certificate is compared with the host as given,
     // without a DNS lookup (CVE-2026-24281).

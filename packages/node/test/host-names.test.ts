@@ -2,7 +2,7 @@
 import dns from 'node:dns';
 import { once } from 'node:events';
 import { connect as connectSocket, isIP } from 'node:net';
-import { HostAddresses } from '@quorate/connect';
+import { askWord, HostAddresses, HostResolver, tcpConnector } from '@quorate/connect/internal';
 import { defineMachine } from '@quorate/machine';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import fc from 'fast-check';
@@ -25,12 +25,15 @@ beforeEach(() => {
   const notFound = (name: string): NodeJS.ErrnoException => Object.assign(new Error(`no ${name}`), { code: outage ?? 'ENOTFOUND' });
   vi.spyOn(dns, 'lookup').mockImplementation(((name: string, ...rest: readonly unknown[]) => {
     const done = rest.at(-1) as (error: Error | null, found?: unknown, family?: number) => void;
-    const found = (isIP(name) === 0 ? names.get(name) : [name])?.map((address) => ({ address, family: 4 }));
+    const found = (isIP(name) === 0 ? names.get(name) : [name])
+      ?.map((address) => ({ address, family: isIP(address) }))
+      // The computer has IPv6 only on loopback, as a container does.
+      .filter(({ family }) => family === 4 || (rest[0] as dns.LookupOptions).hints !== dns.ADDRCONFIG);
     const isForAll = (rest[0] as { readonly all?: boolean }).all === true;
     process.nextTick(() => {
       if (found === undefined || (outage !== undefined && isIP(name) === 0)) done(notFound(name));
       else if (isForAll) done(null, found);
-      else done(null, found[0]?.address, 4);
+      else done(null, found[0]?.address, found[0]?.family);
     });
   }) as never);
   vi.spyOn(dns, 'resolveSrv').mockImplementation((name, done) => {
@@ -220,4 +223,49 @@ test('a server whose name is that of a service can listen on every address', asy
   const socket = connectSocket({ host: '127.0.0.1', port: ports[0] as number });
   await once(socket, 'connect');
   socket.destroy();
+});
+
+describe.runIf(IS_LINUX)('a port on a name with several addresses', () => {
+  const BOTH = ['127.0.0.2', '127.0.0.3'];
+  const ruok = (host: string, port: number) => askWord(tcpConnector(`${host}:${port}`), 0, 'ruok');
+  beforeEach(() => void names.set('both.test', BOTH));
+
+  test('serves on each, and releases each', async () => {
+    const listener = await served('both.test');
+    const answers = () => Promise.all(BOTH.map((host) => ruok(host, listener.port)));
+    expect(await answers()).toEqual(['imok', 'imok']);
+    await listener.close();
+    expect(await answers()).toEqual(['', '']);
+  });
+
+  test('serves HTTP on each', async () => {
+    const [port] = (await freePorts(1)) as [number];
+    await using _server = await startServer({ memory: true, client: false, admin: { host: 'both.test', port } });
+    for (const host of BOTH) expect(await (await fetch(`http://${host}:${port}/commands/ruok`)).json()).toMatchObject({ error: null });
+  });
+
+  test('skips those that this computer lacks, and repeats', async () => {
+    names.set('some.test', ['2001:db8::1', '127.0.0.2', '192.0.2.1', '127.0.0.2']);
+    expect((await served('some.test')).host).toBe('127.0.0.2');
+    names.set('none.test', ['192.0.2.1']);
+    await expect(startServer({ memory: true, client: { host: 'none.test', port: 0 } })).rejects.toMatchObject({ code: 'ADDRESS_NOT_HERE' });
+  });
+
+  test('keeps none if one is in use', async () => {
+    const { port } = await served('127.0.0.3');
+    await expect(startServer({ memory: true, client: { host: 'both.test', port } })).rejects.toMatchObject({ code: 'PORT_IN_USE' });
+    expect((await served('127.0.0.2', port)).port).toBe(port);
+  });
+
+  test('gets every four-letter word if it has only one of them', async () => {
+    const { port } = await served('127.0.0.3');
+    const connector = tcpConnector(`both.test:${port}`);
+    for (const _ of BOTH) expect(await askWord(connector, 0, 'ruok')).toBe('imok');
+  });
+});
+
+test('localhost keeps a version of IP that only loopback has, and other names do not', async () => {
+  for (const name of ['localhost', 'zk.test']) names.set(name, ['::1', '127.0.0.1']);
+  expect(await new HostResolver().addresses('localhost')).toHaveLength(2);
+  expect(await new HostResolver().addresses('zk.test')).toHaveLength(1);
 });

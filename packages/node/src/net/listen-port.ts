@@ -1,5 +1,7 @@
 /** Binds and releases ports. Every TCP port of a server goes through here. */
-import type { Server, Socket } from 'node:net';
+import dns from 'node:dns';
+import { once } from 'node:events';
+import { type AddressInfo, createServer, isIP, type Server, type Socket } from 'node:net';
 import { listenError } from './listen-error.js';
 
 /**
@@ -8,21 +10,76 @@ import { listenError } from './listen-error.js';
  */
 const ALL_ADDRESSES = '*';
 
+/** The errors of an address that this computer does not have, or cannot use. */
+const NOT_HERE: readonly unknown[] = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EINVAL'];
+
+/** The number of ports that are tried for port 0. One may be free on only some of the addresses. */
+const FREE_PORT_TRIES = 8;
+
 /**
- * Binds a port for this process alone.
+ * Binds a port for this process alone. A name binds each of its addresses that this computer has,
+ * because callers differ in the one that they dial.
  *
  * @param host an address or a name of this computer; `*` for all its addresses.
+ * @returns the bound addresses. The first is that of `server.address()`.
  * @throws ListenError if the port cannot be bound.
  */
-export function listenAt(server: Server, host: string, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    // Keep this listener for the life of the server. A failed accept also emits 'error', which
-    // would otherwise crash the process.
-    server.on('error', (error) => reject(listenError(error, host, port)));
-    // Workers of node:cluster share a port unless it is exclusive. One address would then lead to
-    // different servers in turn.
-    server.listen({ port, ...(host !== ALL_ADDRESSES && { host }), exclusive: true }, () => resolve());
-  });
+export async function listenAt(server: Server, host: string, port: number): Promise<readonly AddressInfo[]> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await bindAll(server, host === ALL_ADDRESSES || isIP(host) !== 0 ? [host] : await addressesOf(host), port);
+    } catch (cause) {
+      if (server.listening) server.close();
+      const error = listenError(cause as Error, host, port);
+      if (port !== 0 || error.code !== 'PORT_IN_USE' || tries === FREE_PORT_TRIES) throw error;
+    }
+  }
+}
+
+/** Returns the addresses of a name in both versions of IP, each once. */
+export function addressesOf(name: string): Promise<readonly string[]> {
+  return new Promise((resolve, reject) =>
+    dns.lookup(name, { all: true }, (error, found) => (error ? reject(error) : resolve([...new Set(found.map(({ address }) => address))]))),
+  );
+}
+
+async function bindAll(server: Server, addresses: readonly string[], port: number): Promise<readonly AddressInfo[]> {
+  const bound: AddressInfo[] = [];
+  let firstError: unknown;
+  for (const address of addresses) {
+    const next = bound.length === 0 ? server : forwarderTo(server);
+    try {
+      await bindOne(next, address, bound[0]?.port ?? port);
+      bound.push(next.address() as AddressInfo);
+    } catch (error) {
+      if (!NOT_HERE.includes((error as NodeJS.ErrnoException).code)) throw error;
+      firstError ??= error;
+    }
+  }
+  if (bound.length === 0) throw firstError;
+  return bound;
+}
+
+/** Returns a server for a further address, which feeds `server` and closes with it. */
+function forwarderTo(server: Server): Server {
+  const forwarder = createServer({ noDelay: true }, (socket) => server.emit('connection', socket));
+  forwarder.on('drop', (dropped) => server.emit('drop', dropped));
+  forwarder.maxConnections = server.maxConnections;
+  // The event 'close' would be too late, because it waits for the last connection.
+  const close = server.close.bind(server);
+  server.close = (done) => {
+    forwarder.close();
+    return close(done);
+  };
+  return forwarder;
+}
+
+async function bindOne(server: Server, host: string, port: number): Promise<void> {
+  // Workers of node:cluster share a port unless it is exclusive. One address would then lead to
+  // different servers in turn.
+  await once(server.listen({ port, ...(host !== ALL_ADDRESSES && { host }), exclusive: true }), 'listening');
+  // A failed accept also emits 'error', which would otherwise crash the process.
+  server.on('error', () => {});
 }
 
 /** Keeps a socket in a set until it closes. Returns the socket. */

@@ -1,6 +1,5 @@
 /** Connects the core of an instance to the operating system. It decides nothing. */
 
-import { lookup } from 'node:dns/promises';
 import { hostname } from 'node:os';
 import { unlessAborted } from '@quorate/client/internal';
 import { realClock, realRandom, TickClock, type Timer } from '@quorate/ports/internal';
@@ -111,8 +110,7 @@ export class NodeHost implements Host {
 
   async #addressesOf(name: string): Promise<string[]> {
     const { listen, resolve } = this.#settings;
-    const found = await (resolve?.(name) ??
-      lookup(name, { all: true, family: this.#port.family }).then((all) => all.map(({ address }) => address)));
+    const found = await (resolve?.(name) ?? this.#port.lookUp(name));
     return found.map((entry: string) => (isAddress(entry) ? entry : hostPort(entry, parseAddress(listen).port)));
   }
 

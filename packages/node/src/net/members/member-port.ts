@@ -1,5 +1,7 @@
 /** The one port of an instance, and the connections to the ports of others. */
-import type { AddressInfo, Server, Socket } from 'node:net';
+
+import { lookup } from 'node:dns/promises';
+import { type AddressInfo, isIP, type Server, type Socket } from 'node:net';
 import { realClock } from '@quorate/ports';
 import type { ByteChannel, SocketHandler } from '@quorate/zab/internal';
 import { type LoggerOptions, loggerOf } from '../../logging/logger.js';
@@ -18,6 +20,7 @@ export class MemberPort {
   readonly #factory: MemberSockets;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
+  #bound: readonly AddressInfo[] = [];
 
   /** @param accept returns the handler of an authenticated connection. */
   constructor(options: PortOptions & LoggerOptions, accept: (channel: ByteChannel) => SocketHandler) {
@@ -40,15 +43,21 @@ export class MemberPort {
     const { host, port } = parseAddress(this.#options.listen);
     const { bindHost = host } = this.#options;
     await ownNameKnown(bindHost, realClock);
-    await listenAt(this.#server, bindHost, port);
-    warnIfLoopback(this.#server, bindHost, loggerOf(this.#options), "bindHost: '*'");
+    this.#bound = await listenAt(this.#server, bindHost, port);
+    warnIfLoopback(this.#bound, bindHost, loggerOf(this.#options), "bindHost: '*'");
   }
 
-  /** The IP version on which this port listens; 0 for both. */
-  get family(): number {
-    const { address, family } = this.#server.address() as AddressInfo;
-    if (address === '::') return 0;
-    return family === 'IPv6' ? 6 : 4;
+  /** Returns the addresses of a name in the first of this port's versions of IP that has any. */
+  async lookUp(name: string): Promise<readonly string[]> {
+    let failure: unknown;
+    for (const family of new Set(this.#bound.map(({ address }) => (address === '::' ? 0 : isIP(address))))) {
+      try {
+        return (await lookup(name, { all: true, family })).map(({ address }) => address);
+      } catch (error) {
+        failure ??= error;
+      }
+    }
+    throw failure;
   }
 
   connect(address: string, handler: SocketHandler): ByteChannel {

@@ -17,7 +17,7 @@ export interface MemberSockets {
   /** Creates a server that reports authenticated connections. */
   createServer(onSocket: (socket: Socket) => void): Server;
   /** Connects, and calls `onOpen` once the other end is authenticated. */
-  connect(address: ServerAddress & Pick<net.TcpNetConnectOpts, 'lookup'>, onOpen: () => void): Socket;
+  connect(address: ServerAddress & Pick<net.TcpNetConnectOpts, 'lookup' | 'autoSelectFamily'>, onOpen: () => void): Socket;
 }
 
 /**
@@ -33,7 +33,7 @@ const ANY_HOST = { checkServerIdentity: () => undefined };
 export function memberSockets(options: Protection): MemberSockets {
   const { createServer, connect } = authenticatedSockets(options);
   const { lookup } = new HostResolver();
-  return { createServer, connect: (address, onOpen) => connect({ ...address, lookup }, onOpen) };
+  return { createServer, connect: (address, onOpen) => connect({ ...address, lookup, autoSelectFamily: true }, onOpen) };
 }
 
 function authenticatedSockets({ tls: certificates, secret, insecurePeers = false }: Protection): MemberSockets {

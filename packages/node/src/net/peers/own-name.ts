@@ -4,8 +4,9 @@
  */
 
 import dns from 'node:dns';
-import { type AddressInfo, isIP, type Server } from 'node:net';
+import { type AddressInfo, isIP } from 'node:net';
 import { pause } from '@quorate/client/internal';
+import { isLocalhost } from '@quorate/connect/internal';
 import type { Clock } from '@quorate/ports';
 import { type Logger, silent } from '../../logging/logger.js';
 import { isLoopback } from './peer-address.js';
@@ -32,9 +33,9 @@ export async function ownNameKnown(host: string, clock: Clock): Promise<void> {
  *
  * @param bindAll the setting that binds all addresses.
  */
-export function warnIfLoopback(server: Server, host: string, log: Logger, bindAll: string): void {
-  const { address = '' } = (server.address() as AddressInfo | null) ?? {};
-  if (!isLoopback(address) || isIP(host) !== 0 || /(^|\.)localhost\.?$/i.test(host)) return;
+export function warnIfLoopback(bound: readonly AddressInfo[], host: string, log: Logger, bindAll: string): void {
+  const address = bound[0]?.address;
+  if (!bound.every((each) => isLoopback(each.address)) || isIP(host) !== 0 || isLocalhost(host)) return;
   const fact = `${host} resolves to the loopback address ${address} here, so no other computer can reach this one's peer port`;
   const message = `${fact}: give ${host} its network address in /etc/hosts, or set ${bindAll}`;
   if (log === silent) process.emitWarning(message);

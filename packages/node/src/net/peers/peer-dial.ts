@@ -57,7 +57,13 @@ export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void 
 
 function open({ address, tls, lookup }: DialOptions): Socket {
   const { host, port } = address;
-  const place = { host, port, lookup, autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE };
+  const place = {
+    host,
+    port,
+    lookup,
+    autoSelectFamily: true,
+    autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE,
+  };
   if (tls === undefined) return connect(place);
   return connectTls({ ...tls(), ...place, servername: isIP(host) === 0 ? host : '' });
 }

@@ -121,8 +121,8 @@ export class PeerPorts {
     const bound = this.#ports.get(key);
     if (bound !== undefined) return Object.assign(bound, { purpose });
     const port: Port = { server: this.#createServer(at, (socket) => this.#accept(socket, port.purpose)), purpose, wasConfigured: false };
-    await listenAt(port.server, at.host, at.port);
-    if (purpose === 'ELECTION') warnIfLoopback(port.server, at.host, loggerOf(this.#options), BIND_ALL);
+    const addresses = await listenAt(port.server, at.host, at.port);
+    if (purpose === 'ELECTION') warnIfLoopback(addresses, at.host, loggerOf(this.#options), BIND_ALL);
     if (this.#stopped) port.server.close();
     this.#ports.set(key, port);
     return port;

@@ -9,6 +9,7 @@ import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal'
 import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX } from '../limits.js';
 import { listenError } from '../listen-error.js';
+import { addressesOf } from '../listen-port.js';
 import { isLoopback } from './peer-address.js';
 import { PeerSocket } from './peer-socket.js';
 import { PAYLOAD_BYTES_MAX, type Segment, UdpStream } from './udp-stream.js';
@@ -44,7 +45,9 @@ export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport>
     throw new TypeError(
       `other computers reach ${own.host}, and any of them could impersonate a server: give { insecurePeers: true } if the network is trusted`,
     );
-  const socket = createSocket(isIPv6(own.host) ? 'udp6' : 'udp4');
+  // A socket has one version of IP, and all peers must choose the same. `bind` reports a bad name.
+  const addresses = await addressesOf(own.host).catch(() => [own.host]);
+  const socket = createSocket(addresses.every(isIPv6) ? 'udp6' : 'udp4');
   await new Promise<void>((resolve, reject) => {
     socket.once('error', (error) => reject(listenError(error, own.host, own.port)));
     socket.bind({ port: own.port, address: own.host, exclusive: true }, () => resolve());

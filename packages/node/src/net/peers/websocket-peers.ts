@@ -107,8 +107,8 @@ class WebsocketPeers implements ByteTransport {
     this.#server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => this.#acceptUpgrade(request, socket, head));
   }
 
-  bind(host: string, port: number): Promise<void> {
-    return listenAt(this.#server, host, port);
+  async bind(host: string, port: number): Promise<void> {
+    await listenAt(this.#server, host, port);
   }
 
   start(accept: (channel: ByteChannel) => ByteChannelHandler): void {
@@ -137,6 +137,7 @@ class WebsocketPeers implements ByteTransport {
       ...(this.#context?.dialOptions() as object | undefined),
       lookup: this.#resolver.lookup,
       handshakeTimeout: PEER_CONNECT_TIMEOUT_MS,
+      autoSelectFamily: true,
       autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE,
       maxPayload: MESSAGE_BYTES_MAX,
       perMessageDeflate: false,

@@ -5,6 +5,7 @@
  * file watcher, and works however the files are replaced.
  */
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { SecureContextOptions, Server } from 'node:tls';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { fileText } from './file-text.js';
@@ -40,8 +41,13 @@ export interface TlsFiles {
 export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name in keyof Files & keyof TlsFiles]: string } & RenewableTls {
   warnOfUnknown<TlsFiles>('tlsFiles', files, { key: true, cert: true, ca: true });
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
-  const parts = names.map((name) => renewed(files[name] as string, (bytes) => ({ [name]: fileText(bytes) }), readFileSync));
+  const parts = names.map((name) => renewed(absolute(files[name] as string), (bytes) => ({ [name]: fileText(bytes) }), readFileSync));
   return identityOf(parts, names.map((name) => files[name]).join(', ')) as ReturnType<typeof tlsFiles<Files>>;
+}
+
+/** Keeps the meaning of a path when the working directory changes. A URL needs no change. */
+function absolute(path: string): string {
+  return typeof path === 'string' ? resolve(path) : path;
 }
 
 /** Returns the part of an identity that one file holds; the same object until the file changes. */

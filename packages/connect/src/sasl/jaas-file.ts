@@ -106,7 +106,7 @@ export class JaasFile {
 
   #expand(section: string, [key, value]: readonly [string, string]): string {
     const expanded = expandProperties(value, (name) => {
-      const property = this.#properties?.get(name) ?? standardProperty(name);
+      const property = this.#properties?.get(name) ?? knownProperty(name);
       if (property !== undefined) return property;
       const which = ['keyTab', 'ticketCache', 'principal'].includes(key) ? name : '…';
       throw this.#mistake(section, `has \${${which}} in ${key}, but no such property is set`);
@@ -130,6 +130,15 @@ function isOn({ options }: JaasEntry, key: string): boolean {
 
 function keytabOf({ options }: JaasEntry): string | undefined {
   return options.get('keyTab')?.replace(/^file:/i, '');
+}
+
+/** Returns undefined if the system has no answer, as for a user without an entry in passwd. */
+function knownProperty(name: string): string | undefined {
+  try {
+    return standardProperty(name);
+  } catch {
+    return undefined;
+  }
 }
 
 /** Returns one of the properties that every Java program has. */

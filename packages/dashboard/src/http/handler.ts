@@ -12,6 +12,7 @@ import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
 import { exportText } from '../tree/export-subtree.js';
 import { isCrossSite, isProxiedPage } from './foreign-pages.js';
+import { FILES } from './page-files.js';
 import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from './request-body.js';
 import { type ApiCall, changes, reads } from './routes.js';
 import { Transfers, transferOf } from './transfers.js';
@@ -143,9 +144,9 @@ async function mayChange(host: Host, request: AnyRequest): Promise<boolean> {
   }
 }
 
-async function file(path: string, query: string): Promise<Answer> {
+function file(path: string, query: string): Answer {
   const name = path.slice(path.lastIndexOf('/') + 1);
-  const found = (await import('./page-files.js')).FILES.get(name);
+  const found = FILES.get(name);
   if (found !== undefined) return { status: 200, ...found };
   return { status: 307, type: 'text/plain', body: '', headers: { location: encodeURI(`./${name}/${query}`).replaceAll('%25', '%') } };
 }

@@ -1,5 +1,6 @@
 /** Starts one server in this process (ZooKeeper: `ZooKeeperServerMain`, `QuorumPeerMain`). */
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { defaultRealm, type VerifiableMechanism } from '@quorate/connect/internal';
 import { realClock } from '@quorate/ports';
 import type { Transport } from '@quorate/server/internal';
@@ -40,7 +41,9 @@ export async function startWatchedServer(
   watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'hasVolatileTxns' | 'ownsLoop' | 'memoryBytes'>,
   libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
-  const config = await withLogins(checkedServerConfig(given));
+  const checked = checkedServerConfig(given);
+  // The program may change its working directory later.
+  const config = await withLogins(checked.dataDir === undefined ? checked : { ...checked, dataDir: resolve(checked.dataDir) });
   warnOfInnerOptions('startServer', config, config.log ?? config.logger);
   if (config.createDataDir === false && config.dataDir !== undefined && !existsSync(config.dataDir))
     throw new Error(`there is no directory ${config.dataDir}, and createDataDir (datadir.autocreate) is false: mount it, or make it`);

@@ -3,8 +3,9 @@
  *
  * A call travels through shared memory, so the thread needs no event loop. The reply is a message.
  */
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import { assert } from '@quorate/protocol';
+import { startThread } from '../start-thread.js';
 import { Cell, type Message, type PackedCall, type SharedMemory, State } from './disk-thread-protocol.js';
 import type { Callback, CallError, FileCall } from './file-call.js';
 import { PROGRAM } from './generated-disk-thread.js';
@@ -43,13 +44,11 @@ export class DiskThread {
   /** @throws if the runtime or the operating system allows no further thread. */
   constructor(handler: ThreadHandler) {
     this.#handler = handler;
-    this.#worker = new Worker(PROGRAM, {
-      eval: true,
+    this.#worker = startThread(PROGRAM, {
       name: 'quorate-disk',
       workerData: { cells: this.#cells, text: this.#text, data: this.#data } satisfies SharedMemory,
       // The service's loaders and preloaded modules must not run again in this thread.
       env: {},
-      execArgv: ['--input-type=commonjs'],
       // A file stays open after the thread that has opened it has ended.
       trackUnmanagedFds: false,
     });

@@ -32,7 +32,7 @@ export function ignoreInGit(directory: string): void {
   const parts = entries.filter((entry) => entry.isDirectory() && PARTS.test(entry.name));
   const ownParts = parts.filter(({ name }) => hasOnlyOwnFiles(join(directory, name)));
   // A project may still be empty.
-  const isProject = join(process.cwd(), sep).startsWith(join(resolve(directory), sep));
+  const isProject = ignoringErrors(() => join(process.cwd(), sep).startsWith(join(resolve(directory), sep)));
   if (setIgnored(directory, !isProject && entries.every((entry) => ownParts.includes(entry) || isOwnFile(entry)))) return;
   for (const part of parts) setIgnored(join(directory, part.name), ownParts.includes(part));
 }

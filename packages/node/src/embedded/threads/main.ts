@@ -2,6 +2,7 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import type { TlsIdentity } from '@quorate/connect';
 import type { Logger } from '../../logging/logger.js';
+import { LinkMemory } from '../../server/clients/link-memory.js';
 import { diskThreads } from '../../store/disk-threads.js';
 import { hostFile } from '../host/file-host.js';
 import { HostCandidate, type HostCandidateOptions } from '../host/host-candidate.js';
@@ -32,6 +33,9 @@ const options = join && restored(join);
 const libraries = threadLibraries(installedAt, (lender) =>
   port.postMessage({ type: 'borrow', port: lender } satisfies FromThread, [lender]),
 );
+// A deployment may remove the libraries before this process takes over. A start reports a failure.
+if (options?.server?.metrics) libraries.exporter().catch(() => {});
+if (options?.server?.webSocket) libraries.upgrade(new LinkMemory(0)).catch(() => {});
 const candidate = new HostCandidate({
   directory,
   purpose: options === undefined ? FILE_PURPOSE : `the member of "${options.name}" at ${options.listen}`,

@@ -2,11 +2,12 @@
  * The service's end of the thread that runs the server, or stands by to run it. A guest of `file:`
  * has that thread only while it needs it.
  */
-import { isMainThread, Worker } from 'node:worker_threads';
+import { isMainThread, type Worker } from 'node:worker_threads';
 import type { ClientLogger } from '@quorate/client';
 import { realClock, type Timer } from '@quorate/ports';
 import type { Outlook } from '@quorate/server/internal';
 import { checkPermissions, type Scope } from '../../permissions.js';
+import { startThread } from '../../start-thread.js';
 import { awaitRelease } from '../../store/hung-disk.js';
 import { type HostStatus, STARTING } from '../host/host-monitor.js';
 import { standBy } from '../host/standby.js';
@@ -20,19 +21,10 @@ const RESTART_PAUSE_MS = 500;
 /** The longest wait for the thread of `file:` to close. It may hang in a call of the disk. */
 const FILE_CLOSE_MS_MAX = 10_000;
 
-/**
- * The time after which a guest loads the thread's code. That must not delay its start. It cannot
- * wait for a take-over either, because a deployment may have removed the file by then.
- */
-const PRELOAD_AFTER_MS = 500;
-
 export const STOPPING = 'this instance is stopping';
 
 /** The name of the thread in a debugger. */
 const NAME = 'quorate';
-
-/** Without this option, Node parses the code twice, to find out whether it is an ES module. */
-const EXEC_ARGV = 'bun' in process.versions || 'deno' in process.versions ? [] : ['--input-type=commonjs'];
 
 export interface ServerThreadOptions extends Omit<ThreadData, 'unreadLines' | 'installedAt' | 'isChildOfMain'> {
   readonly log: ClientLogger;
@@ -134,10 +126,10 @@ export class ServerThread {
     const { directory, log } = this.#options;
     if (!this.#isKept) {
       this.#standby = new AbortController();
-      this.#timer = realClock.setTimer(PRELOAD_AFTER_MS, () => void this.#loadCode().catch(() => {}));
+      // A deployment may remove the file before this guest takes over.
+      this.#loadCode().catch(() => {});
       const onSilence = (problem: string): void => log.error({ directory }, problem);
       await standBy(directory, { onStatus: (status) => this.#onStatus(status), onSilence }, this.#standby.signal);
-      this.#timer.cancel();
     }
     if (this.#closed !== undefined) return;
     try {
@@ -169,7 +161,7 @@ export class ServerThread {
     // The service's loaders and preloaded modules must not run again in this thread.
     const env = { ...process.env, NODE_OPTIONS: '' };
     // The threads of the disk would inherit the tracking, and a close would wait for one of them.
-    const worker = new Worker(code, { eval: true, name: NAME, workerData, env, execArgv: EXEC_ARGV, trackUnmanagedFds: false });
+    const worker = startThread(code, { name: NAME, workerData, env, trackUnmanagedFds: false });
     let cause: Error | undefined;
     worker.on('message', (message: FromThread) => this.#onMessage(message, worker, workerData));
     worker.on('error', (error) => {

@@ -31,8 +31,9 @@ export function threadLibraries(installedAt: string | undefined, askToLend: (por
     }
     return from(borrowed);
   };
+  let exporter: ReturnType<ServerLibraries['exporter']> | undefined;
   return {
-    exporter: () => load((libraries) => libraries.exporter()),
+    exporter: () => (exporter ??= load((libraries) => libraries.exporter())),
     upgrade: (memory) => load((libraries) => libraries.upgrade(memory)),
   };
 }

@@ -141,8 +141,8 @@ export function environmentOf(): readonly (readonly [name: string, value: string
     ['os.arch', arch()],
     ['os.version', release()],
     ['user.name', userName()],
-    ['user.home', homedir()],
-    ['user.dir', process.cwd()],
+    ['user.home', ignoringErrors(homedir) ?? '?'],
+    ['user.dir', ignoringErrors(() => process.cwd()) ?? '?'],
     ['os.memory.free', inMiB(freemem())],
     ['os.memory.total', inMiB(totalmem())],
   ];

@@ -1,0 +1,28 @@
+/** Starts a worker thread, also after a deployment has deleted the working directory. */
+import { realpathSync } from 'node:fs';
+import { Worker, type WorkerOptions } from 'node:worker_threads';
+
+/** The lines that give a module what a script expects. Threads use only absolute paths. */
+const PRELUDE = `process.cwd = () => '/'; const require = process.getBuiltinModule('node:module').createRequire(process.execPath);`;
+
+/** Runs a CommonJS script. It gets none of the options on the service's command line. */
+export function startThread(script: string, options: Omit<WorkerOptions, 'eval' | 'execArgv'>): Worker {
+  const start = (code: string, ...execArgv: string[]): Worker => new Worker(code, { ...options, eval: true, execArgv });
+  if ('bun' in process.versions || 'deno' in process.versions) return start(script);
+  // Without this option, Node parses the code twice, to find out whether it is an ES module.
+  if (hasWorkingDirectory()) return start(script, '--input-type=commonjs');
+  // Node asks for the working directory before it runs a thread's code, and dies of the error. But
+  // only the first question throws, and a preload catches that. Node does not document this.
+  // `process.chdir` would instead give the application's relative paths a new meaning.
+  return start(PRELUDE + script, '--input-type=module', '--require=node:os');
+}
+
+/** Asks the system, because `process.cwd` remembers its answer. */
+function hasWorkingDirectory(): boolean {
+  try {
+    realpathSync.native('.');
+    return true;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ENOENT';
+  }
+}

@@ -250,8 +250,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: TAKING,
-        find: "if (error instanceof MultiError && error.code === 'NO_NODE') return false;",
-        replace: "if (error instanceof MultiError && error.code === 'NO_NODE') return true;",
+        find: "if (isMultiError(error) && error.code === 'NO_NODE') return false;",
+        replace: "if (isMultiError(error) && error.code === 'NO_NODE') return true;",
       },
     ],
   },

@@ -11,7 +11,7 @@ import {
   saveBackup,
   writeBackup,
 } from '@quorate/node/internal';
-import { isZooKeeperError } from '@quorate/protocol';
+import { isError, isZooKeeperError } from '@quorate/protocol/internal';
 import { authOf, closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
 import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';
@@ -54,7 +54,7 @@ async function fromDirectory(place: DirectoryPlace, file: string, values: Backup
   const auth = authOf(values);
   const isCurrent = kind === 'file' || (kind === 'instance' && (await hasCaughtUp(directory, io)));
   const read = await readDirectory(place, { logDirectory: values.logs }).catch((error: Error) => error);
-  if (read instanceof Error) {
+  if (isError(read)) {
     if (!(await hasHost(directory))) throw read;
     // A server reads its files only at the start, so it still has what they have lost.
     io.stderr.write(`${read.message}\nthe backup is taken from the memory of the running server instead\n`);

@@ -1,6 +1,7 @@
 /** A server log with one line of JSON per event. Its reader may be slow, stall or go away. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
+import { isError } from '@quorate/protocol/internal';
 
 /** The buffer limit for a slow reader, in bytes. Lines are dropped while it is exceeded. */
 const WAITING_BYTES_MAX = 1024 * 1024;
@@ -34,5 +35,5 @@ export function isStalled(stream: Writable): boolean {
 
 /** Serializes errors, which `JSON.stringify` would otherwise print as `{}`. */
 function plain(_key: string, value: unknown): unknown {
-  return value instanceof Error ? { name: value.name, message: value.message } : value;
+  return isError(value) ? { name: value.name, message: value.message } : value;
 }

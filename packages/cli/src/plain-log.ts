@@ -1,6 +1,7 @@
 /** A server log for people: a line of text for each warning. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
+import { isError } from '@quorate/protocol/internal';
 import { isStalled } from './json-log.js';
 
 /** The fields that say which server speaks, or that a message repeats in its text. */
@@ -26,6 +27,6 @@ export function plainLog(stream: Writable): Logger {
 }
 
 function textOf(value: unknown): string {
-  if (value instanceof Error) return value.message;
+  if (isError(value)) return value.message;
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }

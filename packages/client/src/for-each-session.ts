@@ -5,7 +5,7 @@
  * may hold its locks, and code that missed the news would go on without an error. Here every call
  * of the old client fails.
  */
-import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
+import { checkFunction, isError, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
 import { clientUnlessAborted, nextClient } from './next-client.js';
@@ -69,6 +69,6 @@ export async function forEachSession<T>(
  * whose `cause` is the end of the session.
  */
 function isEndOfSession(error: unknown): boolean {
-  for (let each = error; each instanceof Error; each = each.cause) if (isZooKeeperError(each, 'SESSION_EXPIRED')) return true;
+  for (let each = error; isError(each); each = each.cause) if (isZooKeeperError(each, 'SESSION_EXPIRED')) return true;
   return false;
 }

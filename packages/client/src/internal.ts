@@ -4,6 +4,7 @@ export { CALL_OPTION_NAMES, ownBytes } from './calls/arguments.js';
 export { Call } from './calls/call.js';
 export { isTransient, retryAfterNoNode, unless } from './calls/expected-errors.js';
 export { inBatches } from './calls/in-batches.js';
+export { isMultiError } from './calls/multi.js';
 export { CONNECT_TIMEOUT_MS, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';

@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { type Blueprint, type Client, type ClientLogger, onAbort, onEnd } from '@quorate/client/internal';
-import { checkFunction, checkOption, checkOptions } from '@quorate/protocol/internal';
+import { checkFunction, checkOption, checkOptions, isError } from '@quorate/protocol/internal';
 import { ApiError } from './api-error.js';
 import { HealthMonitor } from './health/health-monitor.js';
 import { SessionProbes } from './health/session-probes.js';
@@ -106,7 +106,7 @@ export function openDashboard(
     mayInspect: () => closed === undefined,
     inspectorFor: () => inspector,
     onError(err) {
-      if (inspection.logger === undefined) process.emitWarning(err instanceof Error ? err : String(err));
+      if (inspection.logger === undefined) process.emitWarning(isError(err) ? err : String(err));
       else inspection.logger.error({ err }, 'a request to the dashboard has failed');
     },
     close,

@@ -1,4 +1,5 @@
 import type { Disk } from '@quorate/ports';
+import { isError } from '@quorate/protocol/internal';
 import type { StoredImage } from '@quorate/zab';
 import { fileName } from './file-names.js';
 import { ManifestStore } from './manifest-store.js';
@@ -26,7 +27,7 @@ export function inspect(disk: Disk, done: (result: Inspection | Error) => void):
   const store = new ManifestStore(disk);
   run(recover(disk, store), (result) => {
     store.close();
-    if (result instanceof Error) return done(result);
+    if (isError(result)) return done(result);
     const { image, damage, spared, garbage } = result;
     done({ image, damage, spared, garbage, openEnd: openEndOf(result) });
   });

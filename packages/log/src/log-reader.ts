@@ -1,5 +1,5 @@
 /** Reads entries from the middle of the log, for a learner. */
-import { type Disk, DiskError } from '@quorate/ports';
+import { type Disk, DiskError, isDiskError } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import type { Run } from '@quorate/zab';
 import { fileName } from './file-names.js';
@@ -51,7 +51,7 @@ function* readSegment(disk: Disk, segment: Segment, range: LogRange, progress: P
     return yield* withFile(disk, fileName('segment', id), (file) => readRecords(new SegmentReader(file, id), segment, range, progress));
   } catch (error) {
     // The file has since been removed, because a newer snapshot covers it.
-    if (error instanceof DiskError && error.code === 'NOT_FOUND') return false;
+    if (isDiskError(error) && error.code === 'NOT_FOUND') return false;
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 /** Reads a segment record by record. It reads a larger part of the file at a time. */
-import { DiskError, type DiskFile } from '@quorate/ports';
+import { type DiskFile, isDiskError } from '@quorate/ports/internal';
 import { decodeNote, NOTE_BYTES, type NoteSlot } from './durable-note.js';
 import { READ_BYTES } from './limits.js';
 import type { SegmentEnd } from './manifest.js';
@@ -139,7 +139,7 @@ export class SegmentReader {
         this.#bufferAt = offset;
         return this.#buffer.subarray(0, length);
       } catch (error) {
-        if (!(error instanceof DiskError && error.code === 'IO')) throw error;
+        if (!(isDiskError(error) && error.code === 'IO')) throw error;
       }
     }
     this.#failed = true;

@@ -6,7 +6,7 @@
  *
  * The data limit the log too, because a file system does not report a quota.
  */
-import { type Disk, DiskError } from '@quorate/ports';
+import { type Disk, isDiskError } from '@quorate/ports/internal';
 import { fileName, parseFileName } from './file-names.js';
 import {
   FIRST_SEGMENT_BYTES,
@@ -169,7 +169,7 @@ function* lengthOf(disk: Disk, name: string): Steps<number> {
   try {
     return yield* withFile(disk, name, (file) => wait<number>((done) => file.size(done)));
   } catch (error) {
-    if (error instanceof DiskError) return 0;
+    if (isDiskError(error)) return 0;
     throw error;
   }
 }

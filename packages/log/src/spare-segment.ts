@@ -2,7 +2,7 @@
  * Preallocates the file of the next segment, so that no append waits for it to be zero-filled.
  * While a spare file exists, appends succeed even on a full disk.
  */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import { type Disk, type DiskFile, isDiskError } from '@quorate/ports/internal';
 import { fileName } from './file-names.js';
 import { BACKGROUND_FLUSH_BYTES } from './limits.js';
 import { isNoSpace, type Steps, wait } from './steps.js';
@@ -84,7 +84,7 @@ export function* removeFile(disk: Disk, name: string): Steps<void> {
   try {
     yield* wait<void>((done) => disk.remove(name, done));
   } catch (error) {
-    if (error instanceof DiskError && error.code === 'NOT_FOUND') return;
+    if (isDiskError(error) && error.code === 'NOT_FOUND') return;
     throw error;
   }
   yield* wait<void>((done) => disk.flushDirectory(done));

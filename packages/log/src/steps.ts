@@ -4,7 +4,7 @@
  * There are no promises here, so only the disk decides the order of callbacks. A deterministic disk
  * therefore gives a deterministic run.
  */
-import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
+import { type Disk, DiskError, type DiskFile, isDiskError } from '@quorate/ports/internal';
 
 /** A call of the disk that needs only its callback. */
 type DiskCall = (done: (result: unknown) => void) => void;
@@ -18,7 +18,7 @@ export type Steps<T> = Generator<DiskCall, T, unknown>;
  */
 export function* wait<T>(call: (done: (result: T | DiskError) => void) => void): Steps<T> {
   const result = yield call as DiskCall;
-  if (result instanceof DiskError) throw result;
+  if (isDiskError(result)) throw result;
   return result as T;
 }
 
@@ -58,11 +58,11 @@ export function* withFile<T>(disk: Disk, name: string, use: (file: DiskFile) => 
 
 /** Returns true if a file is missing, or the device cannot read it. */
 export function isUnreadable(error: unknown): error is DiskError {
-  return error instanceof DiskError && (error.code === 'NOT_FOUND' || error.code === 'IO');
+  return isDiskError(error) && (error.code === 'NOT_FOUND' || error.code === 'IO');
 }
 
 export function isNoSpace(error: unknown): boolean {
-  return error instanceof DiskError && error.code === 'NO_SPACE';
+  return isDiskError(error) && error.code === 'NO_SPACE';
 }
 
 /**

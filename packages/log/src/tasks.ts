@@ -5,6 +5,7 @@
  * Every waiting and every later caller receives that error.
  */
 import type { Clock } from '@quorate/ports';
+import { isError } from '@quorate/protocol/internal';
 import { run, type Steps } from './steps.js';
 
 export interface TasksOptions {
@@ -35,7 +36,7 @@ export class Tasks {
     this.#running.add(steps);
     const finish = (result: T | Error): void => {
       this.#running.delete(steps);
-      if (result instanceof Error) this.#fail(result);
+      if (isError(result)) this.#fail(result);
       else done(result);
     };
     run(steps, finish, isOver);

@@ -99,3 +99,9 @@ export class DiskError extends Error {
     this.file = options.file;
   }
 }
+
+/** Returns true for a `DiskError` of any copy of this package. */
+export function isDiskError(value: unknown): value is DiskError {
+  const error = value as Partial<DiskError> | null | undefined;
+  return error?.name === 'DiskError' && typeof error.code === 'string';
+}

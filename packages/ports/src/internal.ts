@@ -1,5 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { isDiskError } from './disk.js';
 export * from './index.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
 export { bufferPools } from './platform/buffer-pools.js';

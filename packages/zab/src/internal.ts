@@ -2,7 +2,7 @@
 
 export { describeDiskTrouble, diskObstacleOf, linkObstacleOf } from './disk/disk-trouble.js';
 export { isSlowNotice } from './disk/disk-watch.js';
-export { typeName } from './driver/arguments.js';
+export { isPromise, typeName } from './driver/arguments.js';
 export { CheckedStorage } from './driver/checked-storage.js';
 export { StallableStorage } from './driver/stallable-storage.js';
 export { describeFailedElections } from './election/attendance.js';

@@ -7,6 +7,7 @@ import {
   ErrorCode,
   type ErrorName,
   errorName,
+  isZooKeeperError,
   type MultiOp,
   type MultiRequest,
   type MultiResponse,
@@ -67,6 +68,11 @@ export class MultiError extends ZooKeeperError {
     this.index = index;
     this.results = results;
   }
+}
+
+/** Returns true for a `MultiError` of any copy of this package. */
+export function isMultiError(error: unknown): error is MultiError {
+  return isZooKeeperError(error) && 'index' in error;
 }
 
 /** Returns the end of the message for NO_NODE. A create misses its parent. */

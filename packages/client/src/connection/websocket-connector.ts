@@ -138,7 +138,7 @@ class WebsocketConnection implements Connection {
   #onData(event: object): void {
     if (this.#handler === undefined) return;
     try {
-      if (!('data' in event && event.data instanceof ArrayBuffer)) throw new TypeError('the server has sent a message that is not binary');
+      if (!('data' in event && isArrayBuffer(event.data))) throw new TypeError('the server has sent a message that is not binary');
       this.#reader.push(new Uint8Array(event.data));
       while (this.#handler !== undefined) {
         const message = this.#reader.next();
@@ -156,4 +156,9 @@ class WebsocketConnection implements Connection {
     this.#handler = undefined;
     told?.onClose(reason);
   }
+}
+
+/** Returns true also for a buffer of another realm, such as Node's own in a test's sandbox. */
+function isArrayBuffer(value: unknown): value is ArrayBuffer {
+  return Object.prototype.toString.call(value) === '[object ArrayBuffer]';
 }

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { types } from 'node:util';
 import { ApiError, badRequest } from '../api-error.js';
 
 /** The largest body of an import. It has room for the largest export. */
@@ -18,7 +19,7 @@ export async function readBody(request: IncomingMessage, parsed: unknown, bytesM
     throw badRequest('a change needs the header "Content-Type: application/json"');
   let body = request.readableEnded ? parsed : await bytesOf(request, bytesMax);
   try {
-    if (body instanceof Uint8Array) body = new TextDecoder('utf-8', { fatal: true }).decode(body);
+    if (types.isUint8Array(body)) body = new TextDecoder('utf-8', { fatal: true }).decode(body);
     if (typeof body === 'string') body = JSON.parse(body);
   } catch (error) {
     throw badRequest(`the body must be JSON in UTF-8: ${(error as Error).message}`);

@@ -3,7 +3,7 @@
  * complete snapshots.
  */
 import type { Clock } from '@quorate/ports';
-import { COUNTER_MAX, makeZxid, type Zxid } from '@quorate/protocol/internal';
+import { COUNTER_MAX, isError, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import type { Completion, Mark, Run, Snapshot, Storage, StoredImage } from '@quorate/zab/internal';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
@@ -55,10 +55,10 @@ export class MachineStorage implements Storage {
     const finish = (result: StoredImage | Error): void => {
       if (this.#isClosed) return;
       done(result);
-      if (!(result instanceof Error)) onRecovered(result);
+      if (!isError(result)) onRecovered(result);
     };
     this.#store.recover((image) => {
-      if (image instanceof Error) return finish(image);
+      if (isError(image)) return finish(image);
       const refusal = refusalOf(image, name);
       if (refusal !== undefined || !mayFound || !isUnused(image)) return finish(refusal ?? image);
       if (backup !== undefined) void backup().then((read) => this.#prepare(image, snapshotOf(read), finish), finish);

@@ -7,7 +7,7 @@
  * A tool that deletes a subtree takes the znodes in an order of its own, and may stop halfway. No
  * new replica could read what is left. So a replica of a disposable machine completes the deletion.
  */
-import { type Client, MultiError, type Operation, unless } from '@quorate/client/internal';
+import { type Client, isMultiError, MultiError, type Operation, unless } from '@quorate/client/internal';
 import { baseNameOf, joinPath } from '@quorate/protocol/internal';
 import { onOneConnection } from '@quorate/recipes/internal';
 import { isMachineError } from '../core/machine-error.js';
@@ -175,7 +175,7 @@ async function attempt({ client, once }: Route, operations: readonly Operation[]
     await client.multi(operations, once);
     return undefined;
   } catch (error) {
-    if (error instanceof MultiError && ['NO_NODE', 'NODE_EXISTS', 'NOT_EMPTY', 'BAD_VERSION'].includes(error.code)) return error;
+    if (isMultiError(error) && ['NO_NODE', 'NODE_EXISTS', 'NOT_EMPTY', 'BAD_VERSION'].includes(error.code)) return error;
     throw error;
   }
 }

@@ -6,7 +6,7 @@
  * under names that only the backup decides. So several replicas share the work, and the next one
  * continues a restore that was interrupted.
  */
-import { MultiError, type Operation, pause, unless } from '@quorate/client/internal';
+import { isMultiError, type Operation, pause, unless } from '@quorate/client/internal';
 import { decodeUtf8, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { type Machine, versionsOf } from '../core/definition.js';
 import { encodeHead, type Head, pieceNamed, type StoredSnapshot, snapshotName } from '../core/znode-layout.js';
@@ -73,7 +73,7 @@ async function found(access: Access, founding: Founding): Promise<boolean> {
       await sweep(access, [layout.log, layout.snapshots, layout.replicas]);
       return true;
     }
-    if (!(error instanceof MultiError) || error.code !== 'NODE_EXISTS') throw error;
+    if (!isMultiError(error) || error.code !== 'NODE_EXISTS') throw error;
     if (error.index === 0) return true;
     if (operations[error.index]?.path !== layout.snapshots) throw error;
     if ((await childrenOf(access, layout.snapshots)).every((name) => pieceNamed(name)?.replica === RESTORE)) return false;

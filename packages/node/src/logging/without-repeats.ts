@@ -1,5 +1,6 @@
 /** Limits the rate of warnings, so that a lasting fault or a stranger cannot flood the log. */
 import { type Clock, realClock } from '@quorate/ports';
+import { isError } from '@quorate/protocol/internal';
 import type { Logger } from './logger.js';
 
 /** The shortest time between two equal warnings, in milliseconds. */
@@ -41,5 +42,5 @@ export function withoutRepeats(
 }
 
 function textOf(fields: object, message: string): string {
-  return message + JSON.stringify(fields, (_, value) => (value instanceof Error || typeof value === 'bigint' ? String(value) : value));
+  return message + JSON.stringify(fields, (_, value) => (isError(value) || typeof value === 'bigint' ? String(value) : value));
 }

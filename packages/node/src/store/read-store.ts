@@ -1,5 +1,6 @@
 /** Reads a store, whether its server runs or not. It changes and locks nothing of it. */
 import { type Inspection, inspect } from '@quorate/log';
+import { isError } from '@quorate/protocol/internal';
 import { isLocked } from './directory-lock.js';
 import { meteredDisk } from './metered-disk.js';
 import { PinnedDisk } from './pinned-disk.js';
@@ -33,7 +34,7 @@ async function inspectFiles(files: PinnedDisk, onProgress: OnProgress): Promise<
     },
   });
   try {
-    return await new Promise((resolve, reject) => inspect(disk, (result) => (result instanceof Error ? reject(result) : resolve(result))));
+    return await new Promise((resolve, reject) => inspect(disk, (result) => (isError(result) ? reject(result) : resolve(result))));
   } finally {
     files.close();
   }

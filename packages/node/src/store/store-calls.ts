@@ -1,7 +1,7 @@
 /** Uses a store outside a server, with promises. */
 import { LogStorage, type Notice } from '@quorate/log';
 import { realClock } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { isError, type Zxid } from '@quorate/protocol/internal';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '@quorate/server/internal';
 import { FileDisk } from './file-disk.js';
 
@@ -38,7 +38,7 @@ export async function fillStore(storage: Storage, snapshot: Snapshot, acceptedEp
 }
 
 export function recovered(storage: Storage): Promise<StoredImage> {
-  return new Promise((resolve, reject) => storage.recover((result) => (result instanceof Error ? reject(result) : resolve(result))));
+  return new Promise((resolve, reject) => storage.recover((result) => (isError(result) ? reject(result) : resolve(result))));
 }
 
 export function completed(start: (done: Completion) => void): Promise<void> {

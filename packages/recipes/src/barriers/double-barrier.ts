@@ -17,7 +17,7 @@
  * a txn that checks this version acts in the round for which it was made. Servers that have gone
  * back use versions again, so on a later connection a round is known by its keeper too.
  */
-import { type CallOptions, type Client, firstOf, MultiError, type Operation, type WatchOptions } from '@quorate/client/internal';
+import { type CallOptions, type Client, firstOf, isMultiError, type Operation, type WatchOptions } from '@quorate/client/internal';
 import { randomBelow } from '@quorate/ports';
 import {
   checkOptions,
@@ -361,7 +361,7 @@ export class DoubleBarrier {
       await persevere(this.#client, () => this.#client.multi(operations, options), options);
       return undefined;
     } catch (error) {
-      if (error instanceof MultiError && (error.code === 'NO_NODE' || error.code === 'NODE_EXISTS' || error.code === 'BAD_VERSION'))
+      if (isMultiError(error) && (error.code === 'NO_NODE' || error.code === 'NODE_EXISTS' || error.code === 'BAD_VERSION'))
         return error.code;
       throw error;
     }

@@ -53,7 +53,7 @@ export class MultiLock {
     };
     const findHolders: FindHolders = async (bounds) => {
       const awaited = this.#locks[holds.length];
-      return awaited instanceof LineLock ? awaited.holders(bounds) : [];
+      return (awaited as Partial<LineLock> | undefined)?.holders?.(bounds) ?? [];
     };
     return beforeDeadline(client, `waiting for the locks ${this.#locks.map(({ path }) => path).join(', ')}`, options, wait, findHolders);
   }

@@ -8,7 +8,7 @@
  * - The ensemble removes only 10,000 containers a minute. So a client that creates many directories
  *   removes its older ones itself. It spares the newest, which may soon be used again.
  */
-import { type Client, MultiError } from '@quorate/client';
+import { type Client, isMultiError } from '@quorate/client/internal';
 import { type Acl, CreateMode, joinPath, type Zxid } from '@quorate/protocol';
 import { persevere } from './persevere.js';
 
@@ -80,7 +80,7 @@ class Directories {
       ]);
     } catch (error) {
       // The ACL or a quota may forbid the child.
-      if (!(error instanceof MultiError) || error.index === 0) throw error;
+      if (!isMultiError(error) || error.index === 0) throw error;
       await this.#client.create(path, undefined, { mode, acl });
     }
   }

@@ -13,7 +13,7 @@
  * If the session ends before the answer comes, the receipt is gone too, and the outcome stays
  * unknown.
  */
-import { type Client, isTransient, MultiError, type Operation, retryAfterNoNode } from '@quorate/client/internal';
+import { type Client, isMultiError, isTransient, type Operation, retryAfterNoNode } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
@@ -90,7 +90,7 @@ export class Receipt {
       this.#version++;
     } catch (error) {
       if (isTransient(error) && (await this.#wasPerformed(path))) return;
-      if (!(error instanceof MultiError) || error.index !== 0) throw error;
+      if (!isMultiError(error) || error.index !== 0) throw error;
       if (error.code === 'BAD_VERSION') this.#discard(path);
       else if (error.code === 'NO_NODE') this.#path = undefined;
       else throw error;

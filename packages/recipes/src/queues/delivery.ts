@@ -1,5 +1,5 @@
 /** An item of an `AckQueue` that one consumer has. */
-import { type Client, MultiError, type Operation } from '@quorate/client';
+import { type Client, isMultiError, type Operation } from '@quorate/client/internal';
 import { isZooKeeperError, type Stat } from '@quorate/protocol';
 import { quietly } from '../parts/clean-up.js';
 import { type DerivedSignal, deriveSignal } from '../parts/derived-signal.js';
@@ -92,7 +92,7 @@ export class Delivery implements AsyncDisposable {
     try {
       if (!(await this.#deleteClaim([{ op: 'delete', path: this.id }, ...operations]))) throw this.#lostError();
     } catch (error) {
-      if (error instanceof MultiError && error.code === 'NO_NODE' && (error.path === this.#claim || error.path === this.id))
+      if (isMultiError(error) && error.code === 'NO_NODE' && (error.path === this.#claim || error.path === this.id))
         throw this.#lostError({ cause: error });
       throw error;
     }

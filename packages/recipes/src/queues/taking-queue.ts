@@ -1,5 +1,5 @@
 /** The common part of the queues whose items are removed when they are taken. */
-import { type CallOptions, type Client, firstOf, MultiError, pause } from '@quorate/client/internal';
+import { type CallOptions, type Client, firstOf, isMultiError, pause } from '@quorate/client/internal';
 import type { WaitOptions } from '../parts/deadline.js';
 import { persevere } from '../parts/persevere.js';
 import { znodeAt } from '../parts/znodes.js';
@@ -117,7 +117,7 @@ export abstract class TakingQueue implements AsyncDisposable {
       await this.backlog.receipts.commit([{ op: 'delete', path }], this.#client.connectionSignal);
       return true;
     } catch (error) {
-      if (error instanceof MultiError && error.code === 'NO_NODE') return false;
+      if (isMultiError(error) && error.code === 'NO_NODE') return false;
       throw error;
     }
   }

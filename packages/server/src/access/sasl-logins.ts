@@ -6,6 +6,7 @@
  * connection that has closed. A token after the attempt fails, and takes no id away.
  */
 import type { Clock, SaslExchange, SaslStep } from '@quorate/ports';
+import { isError } from '@quorate/protocol/internal';
 import type { AuthIds } from '../messages/auth-ids.js';
 import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../messages/sizes.js';
 import { SaslIds } from './sasl-ids.js';
@@ -76,7 +77,7 @@ export class SaslLogins {
     const done = (result: SaslStep | Error): void => {
       if (isAnswered || this.#logins.get(client) !== login) return;
       isAnswered = true;
-      if (result instanceof Error) this.#end(client, { type: 'failed', reason: result.message }, report);
+      if (isError(result)) this.#end(client, { type: 'failed', reason: result.message }, report);
       else if (result.isComplete) this.#end(client, this.#completion(client, result), report);
       else report({ type: 'accepted', token: result.token, ids: client.authIds });
     };
@@ -85,7 +86,7 @@ export class SaslLogins {
     } catch (error) {
       // A stranger's token that makes the mechanism throw must not stop the server.
       if (isAnswered) throw error;
-      done(error instanceof Error ? error : new Error(String(error)));
+      done(isError(error) ? error : new Error(String(error)));
     }
   }
 
@@ -120,7 +121,7 @@ export class SaslLogins {
       this.#logins.set(client, login);
       return login;
     } catch (error) {
-      return { type: 'failed', reason: error instanceof Error ? error.message : String(error) };
+      return { type: 'failed', reason: isError(error) ? error.message : String(error) };
     }
   }
 

@@ -11,6 +11,7 @@
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';
 import type { ClientLogger } from '@quorate/client';
+import { isError } from '@quorate/protocol/internal';
 import type { Activity, ObservedTask, Telemetry } from '../coordinator/context.js';
 import type { AddedTask } from '../coordinator/queues/task-submitter.js';
 import { fieldOf } from '../coordinator/runs/failure.js';
@@ -104,8 +105,8 @@ export class Tracing implements Telemetry {
         return result;
       } catch (error) {
         span.setAttribute('error.type', typeOf(error));
-        if (error instanceof Error) span.recordException(error);
-        span.setStatus({ code: STATUS_ERROR, ...(error instanceof Error && { message: error.message }) });
+        if (isError(error)) span.recordException(error);
+        span.setStatus({ code: STATUS_ERROR, ...(isError(error) && { message: error.message }) });
         throw error;
       } finally {
         span.end();

@@ -17,6 +17,7 @@ import {
 } from '@quorate/machine';
 import { MIGRATOR, type Migrator, takesPending } from '@quorate/machine/internal';
 import { checkOption } from '@quorate/protocol/internal';
+import { isPromise } from '@quorate/zab/internal';
 import type { Verdict } from '../check/verdict.js';
 import { EngineErrors, hasBugName } from '../platform/engine-errors.js';
 import { ActionChecker, type AnyHandler } from './action-checker.js';
@@ -352,7 +353,7 @@ export class MachineChecker {
     try {
       const result = invariant(state as never, pending);
       if (result === false) fail('returned false');
-      else if (result instanceof Promise) fail('returned a promise, but must be synchronous');
+      else if (isPromise(result)) fail('returned a promise, but must be synchronous');
     } catch (error) {
       fail(`threw: ${describeError(error)}`);
     }

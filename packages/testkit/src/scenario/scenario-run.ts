@@ -2,6 +2,7 @@
 
 import type { Client, Connector } from '@quorate/client';
 import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
+import { isPromise } from '@quorate/zab/internal';
 import { Sometimes } from '../check/sometimes.js';
 import type { Verdict } from '../check/verdict.js';
 import { type Fault, nameFault, type ProgramFault, type ServerFault } from '../faults/schedule.js';
@@ -132,7 +133,7 @@ export class ScenarioRun implements Stage {
       try {
         const result = check();
         if (result === false) this.fail(rule, 'its check returned false');
-        else if (result instanceof Promise) this.fail(rule, 'its check returned a promise, but must be synchronous');
+        else if (isPromise(result)) this.fail(rule, 'its check returned a promise, but must be synchronous');
       } catch (error) {
         this.fail(rule, (error as Error | undefined)?.message ?? String(error));
       }

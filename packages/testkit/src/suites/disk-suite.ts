@@ -2,7 +2,7 @@
  * The contract of `Disk`, as tests. Every call also goes to a `MemoryDisk`, and the results must be
  * equal. The tests cannot see whether a flush survives a power loss.
  */
-import { type Disk, DiskError, type DiskFile, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
+import { type Disk, type DiskFile, isDiskError, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import { show } from '../check/difference.js';
 import { between, magnitude, pick } from '../world/random-streams.js';
 import { type Place, worldOf } from './place.js';
@@ -100,7 +100,7 @@ class DiskPair {
   /** Creates or opens a file. Returns undefined if both disks refuse. */
   async file(method: 'create' | 'open', name: string): Promise<Twins<DiskFile> | undefined> {
     const { tested, model } = await this.onDisk(method, name);
-    return model instanceof DiskError ? undefined : { name, tested: tested as DiskFile, model: model as DiskFile };
+    return isDiskError(model) ? undefined : { name, tested: tested as DiskFile, model: model as DiskFile };
   }
 
   /** Makes the calls one after the other. */
@@ -135,7 +135,7 @@ class DiskPair {
 
 /** Reduces a result to the part that the contract determines. */
 function outcome(result: unknown): unknown {
-  if (result instanceof DiskError) return `DiskError ${result.code}`;
+  if (isDiskError(result)) return `DiskError ${result.code}`;
   if (Array.isArray(result)) return [...result].sort();
   return typeof result === 'object' && result !== null && 'flush' in result ? 'a file' : result;
 }

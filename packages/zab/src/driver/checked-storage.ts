@@ -2,10 +2,10 @@
  * A store that may be the user's own, held to the rules of `Storage` that its answers reveal. A
  * mistake reaches the caller as an error of the store, and so stops the server.
  */
-import { describeValue, type HandOut, handOutTo, type Zxid } from '@quorate/protocol/internal';
+import { describeValue, type HandOut, handOutTo, isError, type Zxid } from '@quorate/protocol/internal';
 import type { Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
-import { checkMethods, isPromise, typeName } from './arguments.js';
+import { checkMethods, isPromise } from './arguments.js';
 import { checkedImage, checkedRuns } from './stored-values.js';
 
 /** The methods that every store needs. Only one that reports a `salvage` needs `mend`. */
@@ -159,11 +159,6 @@ function errorOf(method: string, result: unknown): Error | undefined {
   if (result instanceof Error) return result;
   if (isError(result)) return new Error(result.message, { cause: result });
   return mistake(method, `it called done with ${describeValue(result)}. Pass an Error, or nothing after a success`, { cause: result });
-}
-
-/** Returns true also for an error of another realm, such as Node's own in a test's sandbox. */
-function isError(value: unknown): value is Error {
-  return value instanceof Error || typeName(value) === 'Error';
 }
 
 function calledTwice(method: string): TypeError {

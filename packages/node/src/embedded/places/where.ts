@@ -50,7 +50,7 @@ const FORMS =
 /** @throws TypeError that says what would be right. No message repeats a password. */
 export function parseWhere(where: Where): ParsedWhere {
   if (typeof where === 'string') return parseText(where.trim());
-  if (where instanceof URL) return parseText(where.href);
+  if (isUrl(where)) return parseText(where.href);
   if (typeof where !== 'object' || where === null) throw wrong(typeof where === 'function' ? 'a function' : String(where));
   if (Array.isArray(where)) throw wrong('an array');
   if ('then' in where) throw wrong('a promise: await it first');
@@ -63,6 +63,11 @@ export function parseWhere(where: Where): ParsedWhere {
   }
   if ('connect' in where) return { kind: 'servers', servers: checkServers(where as SecuredServers) };
   throw wrong(`{ ${Object.keys(where).join(', ')} }`);
+}
+
+/** Returns true also if the global `URL` is not Node's, as under jsdom. */
+function isUrl(where: Where): where is URL {
+  return Object.prototype.toString.call(where) === '[object URL]';
 }
 
 /** Returns true for the places whose server runs in a worker thread of the service. */

@@ -88,5 +88,5 @@ function textOf({ role, peer, address = 'an unknown address', reason }: PeerLogi
 }
 
 function tableOf(users: Readonly<Record<string, string>> | ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  return new Map<string, string>(users instanceof Map ? users : Object.entries(users));
+  return new Map<string, string>(Symbol.iterator in users ? users : Object.entries(users));
 }

@@ -126,7 +126,8 @@ export function chosenAcceptor<Options extends ListenOptions>(
 export async function openClientPort(acceptor: Acceptor, options: ListenOptions): Promise<Listener> {
   checkListenOptions(options);
   const share = newListenerShare(options);
-  const { words = (word) => answerHarmlessWord(word, acceptor instanceof QuorateServer ? acceptor : acceptor.reportingServer) } = options;
+  const { words = (word) => answerHarmlessWord(word, 'reporter' in acceptor ? (acceptor as QuorateServer) : acceptor.reportingServer) } =
+    options;
   return await bind(createServer(newSockets(acceptor, { ...options, words }, share)), options, share);
 }
 

@@ -34,7 +34,7 @@ export function acceptDigestMd5(passwords: Readonly<Record<string, string>> | Re
   // No message repeats a value, because it may be a password.
   if (typeof passwords !== 'object' || passwords === null || Array.isArray(passwords))
     throw new TypeError('acceptDigestMd5 needs an object with the password of each user');
-  const users = new Map<string, string>(passwords instanceof Map ? passwords : Object.entries(passwords));
+  const users = new Map<string, string>(Symbol.iterator in passwords ? passwords : Object.entries(passwords));
   for (const [user, password] of users)
     if (typeof password !== 'string') throw new TypeError(`the password of ${JSON.stringify(user)} must be a string`);
   return saslAcceptor({ mechanism: 'DIGEST-MD5', users }, CLIENT_PORT_NAMES);

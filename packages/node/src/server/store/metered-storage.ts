@@ -1,5 +1,5 @@
 import type { Clock } from '@quorate/ports';
-import type { Zxid } from '@quorate/protocol';
+import { isError, type Zxid } from '@quorate/protocol/internal';
 import type { Storage, StoredImage } from '@quorate/server';
 
 export interface StorageMeter {
@@ -18,7 +18,7 @@ export function meteredStorage(storage: Storage, clock: Pick<Clock, 'now'>, { on
     recover: (done) => {
       const atMs = clock.now();
       storage.recover((result) => {
-        if (!(result instanceof Error)) onRecovered(result, clock.now() - atMs);
+        if (!isError(result)) onRecovered(result, clock.now() - atMs);
         done(result);
       });
     },

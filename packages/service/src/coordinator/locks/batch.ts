@@ -8,7 +8,7 @@
  *
  * A loop that competes with other instances gets less: its release travels with its next entry.
  */
-import { type Client, MultiError, type Operation } from '@quorate/client';
+import { type Client, isMultiError, type Operation } from '@quorate/client/internal';
 import { NO_ZXID, type Zxid } from '@quorate/protocol';
 import type { LockMode } from '@quorate/recipes/internal';
 import type { LockDirectory, OwnEntry } from './directory.js';
@@ -61,7 +61,7 @@ export class LockBatch {
         onDone: (czxid) => resolve({ ...entry, czxid }),
         onFailed(error) {
           // Without an answer the entry may exist. Its name is unique, so deleting it is safe.
-          if (!(error instanceof MultiError)) directory.leave(entry);
+          if (!isMultiError(error)) directory.leave(entry);
           resolve(undefined);
         },
       });

@@ -3,7 +3,7 @@
  * exchange, and the limits on memory, rounds and time. A conversation ends once.
  */
 import type { Clock, SaslExchange, SaslMechanism, SaslStep, Timer } from '@quorate/ports';
-import { assert, isProtocolError } from '@quorate/protocol';
+import { assert, isError, isProtocolError } from '@quorate/protocol/internal';
 import { ByteQueue } from '../byte-queue.js';
 
 export const LOGIN_MS_MAX = 10_000;
@@ -88,7 +88,7 @@ export class LoginConversation {
     this.#exchange.step(token ?? NO_BYTES, (result) => {
       if (this.#hasEnded) return;
       this.#isStepping = false;
-      if (result instanceof Error) this.#role.onFailure(result.message);
+      if (isError(result)) this.#role.onFailure(result.message);
       else this.#role.onStep(result);
       this.#proceed();
     });

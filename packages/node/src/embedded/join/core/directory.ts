@@ -5,6 +5,8 @@
  * contacts. It never calls a stranger back. So two deployments that meet at a reused address soon
  * lose sight of each other.
  */
+
+import { isError } from '@quorate/protocol/internal';
 import { InstanceCall, NO_GREETING } from './call.js';
 import type { Survey } from './entry-plan.js';
 import { type Greeting, parseGreeting, precedes } from './greeting.js';
@@ -171,7 +173,7 @@ export class Directory {
     this.#host.resolve(members, (result) => {
       this.#resolvingSinceMs = undefined;
       this.#announcedMs = undefined;
-      if (result instanceof Error) {
+      if (isError(result)) {
         this.#lookupFailure = result.message;
         return;
       }

@@ -1,6 +1,6 @@
 /** One run of a server under one sid: its channels, and its autopilot if it leads. */
 
-import { borrowing } from '@quorate/protocol/internal';
+import { borrowing, isError } from '@quorate/protocol/internal';
 import type { Completion, Config, Server } from '@quorate/server';
 import { framed, paced } from '@quorate/zab/internal';
 import { Autopilot } from './autopilot.js';
@@ -86,7 +86,7 @@ export class LocalMember {
       },
     };
     host.startServer(options, (result) => {
-      if (result instanceof Error) return done(result);
+      if (isError(result)) return done(result);
       this.#local = result;
       done();
     });

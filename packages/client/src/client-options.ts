@@ -2,10 +2,10 @@
 
 import type { Clock, Random } from '@quorate/ports';
 import { checkBoolean, checkRequiredOptions, checkWhole } from '@quorate/protocol/internal';
+import { type AnyLogger, checkLogger } from './adapt-logger.js';
 import { ownBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
-import type { ClientLogger } from './client-log.js';
 import type { SessionIdentity } from './connection/client-session.js';
 import type { Connector } from './connection/connection.js';
 
@@ -88,7 +88,7 @@ export interface ClientOptions {
    * recipes in the background: a pino logger, or one with the same methods. Nothing is logged when
    * absent.
    */
-  readonly logger?: ClientLogger | undefined;
+  readonly logger?: AnyLogger | undefined;
   /**
    * The length of the longest request, in bytes; 1,048,575 when absent, which is the limit of
    * servers (jute.maxbuffer).
@@ -146,8 +146,7 @@ export function checkClientOptions(options: ClientOptions): void {
   if (session !== undefined) checkSession(session);
   if (connectTimeoutMs !== undefined && !(connectTimeoutMs >= 1))
     throw new TypeError(`connectTimeoutMs must be a number of milliseconds of at least 1, or Infinity, not ${String(connectTimeoutMs)}`);
-  if (logger !== undefined && ![logger?.info, logger?.warn, logger?.error].every((method) => typeof method === 'function'))
-    throw new TypeError('logger must have the methods info, warn and error, as a logger of pino has them');
+  if (logger !== undefined) checkLogger('logger', logger);
   if (canBeReadOnly !== undefined) checkBoolean('canBeReadOnly', canBeReadOnly);
   checkFollowing(options);
   if (clock !== undefined && typeof clock?.setTimer !== 'function') throw new TypeError('clock must be a Clock');

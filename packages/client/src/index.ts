@@ -1,3 +1,4 @@
+export type { AnyLogger } from './adapt-logger.js';
 export type {
   AddWatchOptions,
   CallOptions,

@@ -5,6 +5,7 @@
  */
 import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
 import { type AuthRequest, checkOptions, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { adaptLogger } from './adapt-logger.js';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
@@ -79,7 +80,7 @@ export abstract class SessionHolder {
     const { connectTimeoutMs, firstServer, followEnsemble, rebalance, canBeReadOnly, callsMax, callBytesMax } = options;
     const chroot = chrootOf(options);
     this.#connector = connector;
-    this.logger = options.logger;
+    this.logger = options.logger && adaptLogger(options.logger);
     this.requestedTimeoutMs = sessionTimeoutMs;
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;

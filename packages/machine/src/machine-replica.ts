@@ -1,5 +1,5 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
-import { endsWithin } from '@quorate/client/internal';
+import { adaptLogger, endsWithin } from '@quorate/client/internal';
 import { type Clock, paced, platformWarning, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
@@ -99,7 +99,7 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#warn = (fields, message) => {
       try {
         if (logger === undefined) platformWarning(message);
-        else logger.warn({ machine: machine.name, replica: log.replica, ...fields }, message);
+        else adaptLogger(logger).warn({ machine: machine.name, replica: log.replica, ...fields }, message);
       } catch {
         // A failing logger must not stop the replica.
         platformWarning(message);

@@ -33,7 +33,7 @@ export interface MachineReplicaOptions extends MachineOptions {
   readonly random?: Random | undefined;
   /** The receiver of warnings, like a logger of pino. Without one, they become process warnings. */
   readonly logger?: Pick<ClientLogger, 'warn'> | undefined;
-  /** A registry of prom-client that gets the metrics. */
+  /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 
 import { hostname } from 'node:os';
-import { type ClientLogger, onAbort } from '@quorate/client/internal';
+import { type AnyLogger, checkLogger, onAbort } from '@quorate/client/internal';
 import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
 import {
@@ -43,9 +43,9 @@ export interface CoordinatorOptions extends AbortOptions {
   readonly root?: string | undefined;
   /** The ACL of the znodes that it creates. By default they are open to every client. */
   readonly acl?: readonly Acl[] | undefined;
-  /** A logger like pino. By default, warnings and errors go to the console. */
-  readonly logger?: ClientLogger | undefined;
-  /** A registry of prom-client that gets the metrics. */
+  /** The service's logger. By default, warnings and errors go to the console. */
+  readonly logger?: AnyLogger | undefined;
+  /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: { registerMetric(metric: never): void; getSingleMetric(name: string): unknown } | undefined;
   /** The time after which the holds of an instance that is silent pass to others. */
   readonly sessionTimeoutMs?: number | undefined;
@@ -153,7 +153,7 @@ export async function assemble(where: Where, options: CoordinatorOptions, manner
 const OPTION_RULES = {
   root: (name, path) => checkOption(typeof path === 'string' && pathFault(path) === undefined, name, "a path like '/shop'", path),
   acl: (name, acl) => checkOption(Array.isArray(acl) && acl.length > 0, name, 'a list like CREATOR_ALL_ACL', acl),
-  logger: hasMethods(['info', 'warn', 'error'], 'an object with info, warn and error, like pino or console'),
+  logger: checkLogger,
   registry: hasMethods(['registerMetric', 'getSingleMetric'], 'a Registry of prom-client'),
   sessionTimeoutMs: (name, ms) => checkWhole(name, ms, 1, 2 ** 31 - 1),
   closeTimeoutMs: checkMs,

@@ -22,7 +22,7 @@ export interface OpenMachineOptions extends MachineOptions {
   readonly label?: string | undefined;
   /** The receiver of warnings and failures. Default: the client's logger, or process warnings. */
   readonly logger?: Pick<ClientLogger, 'warn' | 'error'> | undefined;
-  /** A registry of prom-client that gets the metrics. */
+  /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
   /** The file of a backup with which the machine begins, if the path has none. */
   readonly restore?: string | undefined;

@@ -1,5 +1,5 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
-import type { Client, ClientLogger } from '@quorate/client';
+import { adaptLogger, type Client, type ClientLogger } from '@quorate/client/internal';
 import { platformWarning } from '@quorate/ports/internal';
 import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
@@ -134,7 +134,7 @@ export class ZnodeLog implements ClosableLog {
 
   #report(failure: MachineError): void {
     const { path, logger } = this.#options;
-    if (logger !== undefined) logger.error({ err: failure, path }, failure.message);
+    if (logger !== undefined) adaptLogger(logger).error({ err: failure, path }, failure.message);
     // A failure to open is thrown to the caller.
     else if (this.isOpen) platformWarning(failure.message);
   }

@@ -1,5 +1,5 @@
 /** The logger of a coordinator. */
-import type { ClientLogger } from '@quorate/client';
+import { type AnyLogger, adaptLogger, type ClientLogger } from '@quorate/client/internal';
 
 type Level = keyof ClientLogger;
 
@@ -12,7 +12,8 @@ const toConsole =
 const CONSOLE: ClientLogger = { info: () => {}, warn: toConsole('warn'), error: toConsole('error') };
 
 /** Returns a logger that never throws. If the given one does, the console gets the line. */
-export function safeLogger(logger: ClientLogger = CONSOLE): ClientLogger {
+export function safeLogger(given: AnyLogger = CONSOLE): ClientLogger {
+  const logger = adaptLogger(given);
   const at = (level: Level) => (fields: object, message: string) => {
     try {
       logger[level](fields, message);

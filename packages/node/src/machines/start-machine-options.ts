@@ -1,4 +1,6 @@
 /** The options of `startMachine`, and their validation. */
+
+import { type AnyLogger, checkLogger } from '@quorate/client/internal';
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
 import {
   checkBoolean,
@@ -11,7 +13,6 @@ import {
   SID_MAX,
 } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
-import { checkLogger, type Logger } from '../logging/logger.js';
 import { checkProtection, PORT_RULES } from '../net/members/port-options.js';
 import { isLoopback, isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
 import type { PeerTls } from '../net/peers/peer-tls.js';
@@ -34,12 +35,12 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   readonly bindHost?: string | undefined;
   /** @deprecated It has no effect. */
   readonly blockingFlush?: boolean | undefined;
-  /** A registry of prom-client that gets the metrics. */
+  /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
   /** The logger. Without one, failures and long waits become process warnings. */
-  readonly logger?: Logger | undefined;
+  readonly logger?: AnyLogger | undefined;
   /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
+  readonly log?: AnyLogger | undefined;
 }
 
 /** The rule of an option that `MachineMember` checks, or `addressesOf`. */

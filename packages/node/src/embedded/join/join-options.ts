@@ -1,8 +1,8 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
-import type { ClientOptions } from '@quorate/client';
+import { type AnyLogger, type ClientOptions, checkLogger } from '@quorate/client/internal';
 import { TLS_NAMES } from '@quorate/connect/internal';
-import type { OptionNames } from '@quorate/ports/internal';
+import { type OptionNames } from '@quorate/ports/internal';
 import {
   checkBoolean,
   checkByRules,
@@ -15,7 +15,6 @@ import {
   type OptionRule,
   SID_MAX,
 } from '@quorate/protocol/internal';
-import { checkLogger, type Logger } from '../../logging/logger.js';
 import { isAddress, parseAddress } from '../../net/members/member-address.js';
 import { checkProtection, PORT_RULES } from '../../net/members/port-options.js';
 import { isWildcard } from '../../net/peers/peer-address.js';
@@ -109,9 +108,9 @@ export interface JoinOptions {
   /** Options of the returned client, and defaults for `member.connect`. */
   readonly client?: MemberClientOptions | undefined;
   /** The logger. By default nothing is logged. */
-  readonly logger?: Logger | undefined;
+  readonly logger?: AnyLogger | undefined;
   /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
+  readonly log?: AnyLogger | undefined;
   /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
   /** @internal True if the server's clients are coordinators, which read the spans of tokens. */

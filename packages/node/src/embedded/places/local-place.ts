@@ -43,7 +43,7 @@ export function openFile(directory: string, options: PlaceOptions): Promise<Plac
 
 export async function openJoin(join: JoinOptions, options: PlaceOptions): Promise<Place> {
   const split = await (await import('../threads/portable-join.js')).splitJoin(join);
-  const logger = join.log ?? join.logger ?? options.logger;
+  const logger = safeLogger(join.log ?? join.logger ?? options.logger);
   const place = new LocalPlace(resolve(join.dataDir), { ...options, logger }, { ...split, options: join });
   if (join.handleSigterm !== false) place.handleSignals(options.closeUser);
   return place.open([options.signal, join.signal]);
@@ -131,7 +131,7 @@ class LocalPlace implements Place {
     const endsOpening = !this.#hasTriedToConnect && !('connectTimeoutMs' in chosen);
     this.#hasTriedToConnect = true;
     const client = await (endsOpening ? this.#acrossTakeovers(attempt, options.signal) : attempt());
-    if (this.#join === undefined) await this.#showLiveness(client, options.logger);
+    if (this.#join === undefined) await this.#showLiveness(client, client.logger);
     // After a signal, the process would exit with this session open, and with all that it holds.
     if (this.#isClosing) {
       await closeWithin(client, SESSION_CLOSE_MS_MAX);

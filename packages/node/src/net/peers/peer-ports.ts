@@ -1,9 +1,10 @@
 /** A server's election and quorum ports. They follow its address in the configuration. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
+import { type AnyLogger } from '@quorate/client';
 import { hostPort } from '@quorate/protocol/internal';
 import type { ChannelPurpose } from '@quorate/zab';
-import { type Logger, loggerOf } from '../../logging/logger.js';
+import { loggerOf } from '../../logging/logger.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../first-byte.js';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import { listenAt, track } from '../listen-port.js';
@@ -26,9 +27,9 @@ export interface PeerPortsOptions {
    */
   readonly insecurePeers?: boolean | undefined;
   /** The logger for failed TLS handshakes and logins. It gets each cause at most once a minute. */
-  readonly logger?: Logger | undefined;
+  readonly logger?: AnyLogger | undefined;
   /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
+  readonly log?: AnyLogger | undefined;
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
 }

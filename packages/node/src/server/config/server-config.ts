@@ -1,5 +1,6 @@
 /** The options of `startServer`, and their validation. */
 
+import { type AnyLogger, checkLogger } from '@quorate/client/internal';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import {
   checkBoolean,
@@ -23,7 +24,6 @@ import {
   type Storage,
   type Transport,
 } from '@quorate/server/internal';
-import { checkLogger, type Logger } from '../../logging/logger.js';
 import type { HttpPort } from '../../net/http/http-port.js';
 import { isWildcard, type PeerAddress } from '../../net/peers/peer-address.js';
 import { checkPeerSasl, type PeerSasl } from '../../net/peers/peer-sasl.js';
@@ -146,9 +146,9 @@ export interface ServerConfig extends ChosenOptions {
   /** True to log every change and the client that made it (`audit.enable`); false by default. */
   readonly audit?: boolean | undefined;
   /** The logger. By default nothing is logged. */
-  readonly logger?: Logger | undefined;
+  readonly logger?: AnyLogger | undefined;
   /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
+  readonly log?: AnyLogger | undefined;
   /**
    * The address that the peer ports bind, or `'*'` for all (`quorumListenOnAllIPs`). Defaults to
    * this server's host in `servers`.

@@ -1,0 +1,123 @@
+/** The loggers and registries that services have, wherever Quorate takes one. */
+import { Console } from 'node:console';
+import { Writable } from 'node:stream';
+import { format } from 'node:util';
+import { ConsoleLogger, Logger as NestLogger } from '@nestjs/common';
+import { Registry as NewRegistry } from '@prometheus-io/client';
+import type { AnyLogger } from '@quorate/client';
+import { defineMachine, openMachine } from '@quorate/machine';
+import { startServer } from '@quorate/node';
+import { openCoordinator } from '@quorate/service';
+import { virtualEnsemble } from '@quorate/testkit';
+import bunyan from 'bunyan';
+import { createConsola } from 'consola/basic';
+import Fastify from 'fastify';
+import log4js from 'log4js';
+import loglevel from 'loglevel';
+import { pino } from 'pino';
+import { Registry } from 'prom-client';
+import { Ensemble } from 'quorate';
+import { describe, expect, test } from 'vitest';
+import winston from 'winston';
+
+const counter = defineMachine({ name: 'counter', initial: () => ({ count: 0 }), commands: { add: (state) => ++state.count } });
+
+const winstonWith = (format: winston.Logform.Format) => (stream: Writable) =>
+  winston.createLogger({ format, transports: [new winston.transports.Stream({ stream })] });
+
+const LOGGERS: Record<string, (stream: Writable) => AnyLogger> = {
+  pino: (stream) => pino(stream),
+  Fastify: (stream) => Fastify({ logger: { stream } }).log,
+  winston: winstonWith(winston.format.json()),
+  "winston's child": (stream) => winstonWith(winston.format.simple())(stream).child({ part: 'jobs' }),
+  'winston without fields': winstonWith(winston.format.printf(({ message }) => String(message))),
+  bunyan: (stream) => bunyan.createLogger({ name: 'shop', stream }),
+  'bunyan with serializers': (stream) => bunyan.createLogger({ name: 'shop', stream, serializers: bunyan.stdSerializers }),
+  console: (stream) => new Console(stream),
+  consola: (stream) => createConsola({ level: 3, stdout: stream as never, stderr: stream as never }),
+  log4js(stream) {
+    const type: log4js.AppenderModule = { configure: (_, layouts) => (event) => stream.write(layouts?.basicLayout(event)) };
+    return log4js
+      .configure({ appenders: { own: { type } }, categories: { default: { appenders: ['own'], level: 'info' } }, disableClustering: true })
+      .getLogger();
+  },
+  loglevel(stream) {
+    const logger = loglevel.getLogger(Symbol());
+    logger.methodFactory =
+      () =>
+      (...args) =>
+        stream.write(format(...args));
+    logger.setLevel('info');
+    return logger;
+  },
+  Nest(stream) {
+    NestLogger.overrideLogger(Object.assign(new ConsoleLogger(), { printMessages: (lines: unknown[]) => stream.write(lines.join()) }));
+    return new NestLogger('Quorate');
+  },
+};
+
+describe.each(Object.entries(LOGGERS))('the logger of %s', (_, create) => {
+  async function logOf(use: (logger: AnyLogger) => Promise<unknown>): Promise<string> {
+    let text = '';
+    const write = (chunk: Buffer, _: unknown, done: () => void): void => {
+      text += chunk;
+      done();
+    };
+    await use(create(new Writable({ write })));
+    expect(text).not.toContain('[object Object]');
+    return text;
+  }
+
+  test('gets the error of a job', async () => {
+    const text = await logOf(async (logger) => {
+      await using ensemble = await virtualEnsemble({ servers: 1 });
+      const coordinator = await openCoordinator(ensemble, { logger });
+      coordinator.job('report', { everyMs: 1_000 }, () => Promise.reject(new Error('the disk is 100%full')));
+      await ensemble.advance(1_500);
+      await ensemble.settle(coordinator.close());
+    });
+    expect(text).toMatch(/job \W*report/);
+    expect(text).toContain('the disk is 100%full');
+  });
+
+  test('gets the lines of a server', async () => {
+    expect(await logOf(async (logger) => (await startServer({ memory: true, client: false, logger })).close())).toContain('listening');
+  });
+
+  test('gets the lines of a client and of a machine', async () => {
+    const text = await logOf(async (logger) => {
+      await using ensemble = await Ensemble.start({ servers: 1 });
+      await using client = await ensemble.connect({ logger });
+      await using replica = await openMachine(client, '/counter', counter, { logger });
+      replica.onStatus(() => {
+        throw new Error('a bad listener');
+      });
+      await replica.submit('add');
+    });
+    expect(text).toContain('the ZooKeeper client is CONNECTED');
+    expect(text).toContain('threw: a bad listener');
+  });
+});
+
+test('another object is refused with the line that adapts it', async () => {
+  await expect(openCoordinator('memory', { logger: { log() {} } as never })).rejects.toThrow('{ info: (fields, message) =>');
+});
+
+describe.each([
+  ['prom-client', Registry],
+  ['@prometheus-io/client', NewRegistry],
+])('a registry of %s', (_, Kind) => {
+  test.each([Kind.PROMETHEUS_CONTENT_TYPE, Kind.OPENMETRICS_CONTENT_TYPE])('shows each kind of metric as %s', async (type) => {
+    const registry = new Kind();
+    registry.setContentType(type as never);
+    await using coordinator = await openCoordinator('memory', { registry });
+    await coordinator.locks.request('a', () => {});
+    await (await coordinator.queue('mails')).add('ann');
+    await (await coordinator.machine(counter)).submit('add');
+    const text = await registry.metrics();
+    expect(text).toContain('\nquorate_coordinator_ready 1\n');
+    expect(text).toContain('\nquorate_lock_hold_seconds_count{outcome="ok"} 1\n');
+    expect(text).toContain('\nquorate_queue_failures_total{name="mails"');
+    expect(text).toMatch(/^quorate_machine_\w+\{.*"counter"/m);
+  });
+});

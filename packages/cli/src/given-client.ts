@@ -2,6 +2,7 @@
 import { type Blueprint, type Client, type ClientOptions, type Connector, closeWithin } from '@quorate/client/internal';
 import {
   connectBy,
+  digestLogin,
   fileWord,
   followOutlook,
   HangUpError,
@@ -97,7 +98,7 @@ export async function openSession(reached: Reached, io: Io, options: Omit<Client
     throw new Error(`no server of ${label} answers: ${reason}${advice === undefined ? '' : `\n${advice}`}`, { cause: error });
   });
   try {
-    if (auth !== undefined) await client.addAuth('digest', auth, { signal: io.stop });
+    if (auth !== undefined) await digestLogin(client, auth, { signal: io.stop });
     return client;
   } catch (error) {
     await closeSession(client);

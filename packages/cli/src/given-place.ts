@@ -1,7 +1,7 @@
 /** Parses the place that a command is given. It may be whatever `openCoordinator` takes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DirectoryPlace, directoryOf, directoryPlace, type InstanceAccess, looksLikePath } from '@quorate/node/internal';
+import { type DirectoryPlace, directoryOf, directoryPlace, fileText, type InstanceAccess, looksLikePath } from '@quorate/node/internal';
 import { checkDirectory } from './given-directory.js';
 import { type Io, UsageError } from './io.js';
 
@@ -88,15 +88,15 @@ function isDirectory(text: string, bareName: PlaceRules['bareName']): boolean {
 function protectionOf(values: AccessValues): Pick<InstanceAccess, 'secret' | 'tls' | 'insecurePeers'> {
   const { key, cert, ca, 'secret-file': secretFile, 'insecure-peers': insecurePeers } = values;
   if (key === undefined && cert === undefined && ca === undefined)
-    return { insecurePeers, secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : read(secretFile).trim() };
+    return { insecurePeers, secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : String(read(secretFile)).trim() };
   if (key === undefined || cert === undefined || ca === undefined || secretFile !== undefined)
     throw new UsageError('give --key, --cert and --ca together, and without --secret-file');
-  return { insecurePeers, tls: { key: read(key), cert: read(cert), ca: read(ca) } };
+  return { insecurePeers, tls: { key: fileText(read(key)), cert: fileText(read(cert)), ca: fileText(read(ca)) } };
 }
 
-function read(file: string): string {
+function read(file: string): Buffer {
   try {
-    return readFileSync(file, 'utf8');
+    return readFileSync(file);
   } catch (error) {
     throw new UsageError(`${file} cannot be read: ${(error as Error).message}`, { cause: error });
   }

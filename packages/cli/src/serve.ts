@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { onAbort } from '@quorate/client/internal';
 import {
   type AdminConfig,
+  fileText,
   hasUnimportedData,
   importApache,
   isOverridden,
@@ -227,7 +228,7 @@ function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSig
     return {};
   }
   if (isSecure && secureClient === undefined) throw new UsageError('--join-tls needs secureClientPort and its ssl.* stores in zoo.cfg');
-  const auth = file === undefined ? process.env.QUORATE_JOIN_AUTH || undefined : readFileSync(file, 'utf8').trim();
+  const auth = file === undefined ? process.env.QUORATE_JOIN_AUTH || undefined : fileText(readFileSync(file)).trim();
   // The server's file need not have a section for clients, so it is not passed as one that must.
   const properties = new Map(serverProperties());
   if (values.jaas !== undefined) properties.set('java.security.auth.login.config', values.jaas);

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal, LoginError, onAbort, onEnd } from '@quorate/client/internal';
+import { fileText } from '@quorate/node/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
@@ -234,7 +235,7 @@ class Shell {
       client: this.#client,
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
-      readFile: (path) => readFile(path, 'utf8'),
+      readFile: (path) => readFile(path).then(fileText),
       onEvent: (event) => this.#showAnswer({ text: eventText(event), json: { event } }),
     });
   }

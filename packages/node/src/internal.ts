@@ -1,9 +1,10 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { connectBy, readJaas } from '@quorate/connect/internal';
+export { connectBy, fileText, readJaas } from '@quorate/connect/internal';
 export type { Outlook } from '@quorate/server/internal';
 export { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/tree/internal';
 export { hasUnimportedData } from './apache/unimported-data.js';
+export { digestLogin } from './digest-login.js';
 export { type DirectoryPlace, directoryPlace, hasSocketFolder, interruptedCommand } from './embedded/directory/directory-place.js';
 export { damageAdvice, fileWord, interruptionAdvice, restoreAdvice } from './embedded/directory/file-advice.js';
 export { hasHost } from './embedded/directory/host-lock.js';

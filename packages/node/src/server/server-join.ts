@@ -7,6 +7,7 @@ import { connect } from '@quorate/connect';
 import { realClock } from '@quorate/ports';
 import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol/internal';
 import type { Config, StoredImage } from '@quorate/server';
+import { digestLogin } from '../digest-login.js';
 import { loggerOf } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { type JoinConfig, joinOf, type ServerAddress, type ServerConfig } from './config/server-config.js';
@@ -119,7 +120,7 @@ export class ServerJoin {
       try {
         member = await connect(hosts, { tls, sasl, signal, connectTimeoutMs: CONNECT_MS_MAX });
         this.#hasLoggedIn = true;
-        if (auth !== undefined) await member.addAuth('digest', auth, { signal });
+        if (auth !== undefined) await digestLogin(member, auth, { signal });
         await member.sync(CONFIG_PATH, { signal });
         return await work(member, await member.config({ signal }));
       } catch (error) {

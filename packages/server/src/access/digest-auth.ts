@@ -26,7 +26,7 @@ export function digestId(auth: Uint8Array): string {
 /** Returns a connection's ids after a `digest` addauth. `superDigest` is the superuser's id. */
 export function addDigestAuth(ids: AuthIds, auth: Uint8Array, superDigest: string | undefined): AuthIds {
   const id = digestId(auth);
-  const added = id === superDigest ? withId(ids, { scheme: SUPER_SCHEME, id: '' }) : ids;
+  const added = id === superDigest?.trim() ? withId(ids, { scheme: SUPER_SCHEME, id: '' }) : ids;
   return withId(added, { scheme: 'digest', id });
 }
 

@@ -69,7 +69,8 @@ function wholeNumber(min: number, max: number): OptionRule {
 
 /** Checks the digest without repeating it in the message, because it is a secret. */
 function checkSuperDigest(_name: string, value: unknown): void {
-  if (typeof value !== 'string' || !value.startsWith('super:')) throw new TypeError('superDigest must be a string that starts with super:');
+  if (typeof value !== 'string' || !value.trim().startsWith('super:'))
+    throw new TypeError('superDigest must be a string that starts with super:');
 }
 
 /** Returns the rule for an object of positive numbers, of which `needed` must be present. */

@@ -4,6 +4,7 @@ import { connectBy, TLS_NAMES, tcpConnector } from '@quorate/connect/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import type { Ensemble } from 'quorate';
+import { digestLogin } from '../../digest-login.js';
 import { findLeader } from './find-leader.js';
 import type { Place, PlaceOptions, SessionOptions } from './place.js';
 import type { SecuredServers } from './where.js';
@@ -56,7 +57,7 @@ export class ConnectorPlace implements Place {
     const connectTimeoutMs = options.connectTimeoutMs ?? (this.hasSeparateServers ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY);
     const client = await connectBy(connector, { ...options, firstServer, connectTimeoutMs });
     try {
-      if (this.#auth !== undefined) await client.addAuth('digest', this.#auth, { signal: options.signal });
+      if (this.#auth !== undefined) await digestLogin(client, this.#auth, { signal: options.signal });
       await prepare(client);
       return client;
     } catch (error) {

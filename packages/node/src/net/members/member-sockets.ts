@@ -26,6 +26,13 @@ export interface MemberSockets {
  */
 const PSK_ONLY = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' } as const;
 
+/**
+ * The name of the key that ignores blanks, line ends and a byte-order mark around the secret. A
+ * server offers it as its hint (RFC 4279, section 5.2). Earlier releases neither offer nor take it,
+ * so a connection with one of them uses the exact secret.
+ */
+const TRIMMED = 'quorate trimmed';
+
 /** The addresses of instances change, so their host names prove nothing. */
 const ANY_HOST = { checkServerIdentity: () => undefined };
 
@@ -61,11 +68,17 @@ function withSecret(secret: string): MemberSockets {
     throw new TypeError(
       'secret needs TLS with pre-shared keys, which this runtime lacks (as Deno and Bun 1.3 do): give tls instead, or run on Node',
     );
-  const psk = Buffer.from(hkdfSync('sha256', secret, '', 'quorate joinEnsemble', 32));
-  const client = { secureContext: tls.createSecureContext({ ...PSK_ONLY, ca: [] }), pskCallback: () => ({ psk, identity: 'quorate' }) };
+  const exact = { psk: keyOf(secret), identity: 'quorate' };
+  const trimmed = { psk: keyOf(secret.trim()), identity: TRIMMED };
+  const choose = (offer: string | null) => (offer === TRIMMED ? trimmed : exact);
+  const client = { secureContext: tls.createSecureContext({ ...PSK_ONLY, ca: [] }), pskCallback: choose };
+  const server = { ...PSK_ONLY, pskIdentityHint: TRIMMED, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS };
   return {
-    createServer: (onSocket) =>
-      tls.createServer({ ...PSK_ONLY, pskCallback: () => psk, handshakeTimeout: PEER_CONNECT_TIMEOUT_MS }, onSocket),
+    createServer: (onSocket) => tls.createServer({ ...server, pskCallback: (_, identity) => choose(identity).psk }, onSocket),
     connect: (address, onOpen) => tls.connect({ ...address, ...client, ...ANY_HOST }, onOpen),
   };
+}
+
+function keyOf(secret: string): Buffer {
+  return Buffer.from(hkdfSync('sha256', secret, '', 'quorate joinEnsemble', 32));
 }

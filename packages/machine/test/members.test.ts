@@ -28,7 +28,14 @@ describe('founding', () => {
     world.stores.delete(1);
     world.stores.delete(2);
     const [one] = [world.start(bank, 1), world.start(bank, 2), world.start(bank, 3)];
-    await expect(world.run(one.read(balance))).rejects.toThrow('replica 1 has no vote');
+    await expect(world.run(one.read(balance))).rejects.toThrow('a majority of the voters 1, 2, 3: replica 1 has no vote');
+  });
+
+  test('is not what a restarted replica says it waits for', async () => {
+    const world = new Members();
+    const members = await world.found(bank);
+    await world.run(Promise.all(members.map((member) => member.close())));
+    await expect(world.run(world.start(bank, 1).read(balance))).rejects.toThrow('a leader needs a majority');
   });
 
   test('by one voter can be forbidden', async () => {

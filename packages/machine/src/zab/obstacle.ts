@@ -1,4 +1,4 @@
-import { describeFailedElections, diskObstacleOf, linkObstacleOf, type Replica } from '@quorate/zab/internal';
+import { describeFailedElections, diskObstacleOf, linkObstacleOf, type NoLeaderReasons, type Replica } from '@quorate/zab/internal';
 import type { MemberHost } from './member-options.js';
 
 /** Returns the reason why a member does not serve, or undefined if it does. */
@@ -16,6 +16,12 @@ export function obstacleOf(replica: Replica, host: MemberHost | undefined): stri
     ...(noLeaderReasons.slow ?? []).map((sid) => `replica ${sid} has a disk that is slow or hangs`),
   ];
   if (series !== undefined) reasons.push(series);
-  const rule = config.version === 0 ? 'the first start needs all' : 'a leader needs a majority';
+  const rule = mayBeFounding(replica, noLeaderReasons) ? 'the first start needs all' : 'a leader needs a majority';
   return `${rule} of the voters ${config.voters.join(', ')}: ${reasons.join('; ')}`;
+}
+
+/** Returns true if nothing shows that the machine has run: no log here, and nobody's vote. */
+function mayBeFounding({ config, status, lastLoggedZxid }: Replica, { unreached, foreign, voteless, slow = [] }: NoLeaderReasons): boolean {
+  const absent = [...unreached, ...foreign, ...voteless, ...slow];
+  return config.version === 0 && !status.votes && lastLoggedZxid === 0 && config.voters.every((sid) => absent.includes(sid));
 }

@@ -20,8 +20,8 @@ export function obstacleOf(replica: Replica, host: MemberHost | undefined): stri
   return `${rule} of the voters ${config.voters.join(', ')}: ${reasons.join('; ')}`;
 }
 
-/** Returns true if nothing shows that the machine has run: no log here, and nobody's vote. */
-function mayBeFounding({ config, status, lastLoggedZxid }: Replica, { unreached, foreign, voteless, slow = [] }: NoLeaderReasons): boolean {
+/** Returns true if nothing shows that the machine has run: no epoch here, and no vote. */
+function mayBeFounding({ config, status }: Replica, { unreached, foreign, voteless, slow = [] }: NoLeaderReasons): boolean {
   const absent = [...unreached, ...foreign, ...voteless, ...slow];
-  return config.version === 0 && !status.votes && lastLoggedZxid === 0 && config.voters.every((sid) => absent.includes(sid));
+  return config.version === 0 && !status.votes && status.epoch === 0 && config.voters.every((sid) => absent.includes(sid));
 }

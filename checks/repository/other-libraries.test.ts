@@ -81,7 +81,10 @@ describe.each(Object.entries(LOGGERS))('the logger of %s', (_, create) => {
   });
 
   test('gets the lines of a server', async () => {
-    expect(await logOf(async (logger) => (await startServer({ memory: true, client: false, logger })).close())).toContain('listening');
+    const client = { port: 0, misspelt: true };
+    const text = await logOf(async (logger) => (await startServer({ memory: true, client, logger })).close());
+    expect(text).toContain('listening');
+    expect(text).toContain('misspelt is not an option');
   });
 
   test('gets the lines of a client and of a machine', async () => {

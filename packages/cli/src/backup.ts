@@ -11,7 +11,8 @@ import {
   saveBackup,
   writeBackup,
 } from '@quorate/node/internal';
-import { isError, isZooKeeperError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
+import { isZooKeeperError } from '@quorate/protocol';
 import { authOf, closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
 import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';

@@ -1,7 +1,7 @@
 /** A server log with one line of JSON per event. Its reader may be slow, stall or go away. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
-import { isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
 
 /** The buffer limit for a slow reader, in bytes. Lines are dropped while it is exceeded. */
 const WAITING_BYTES_MAX = 1024 * 1024;

@@ -1,7 +1,7 @@
 /** A server log for people: a line of text for each warning. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
-import { isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
 import { isStalled } from './json-log.js';
 
 /** The fields that say which server speaks, or that a message repeats in its text. */

@@ -1,11 +1,11 @@
 /** The options of a client, and their checks. */
 
-import type { Clock, Random } from '@quorate/ports';
+import { type Clock, checkLogger, type Random } from '@quorate/ports/internal';
 import { checkBoolean, checkRequiredOptions, checkWhole } from '@quorate/protocol/internal';
-import { type AnyLogger, checkLogger } from './adapt-logger.js';
 import { ownBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
+import { type AnyLogger } from './client-log.js';
 import type { SessionIdentity } from './connection/client-session.js';
 import type { Connector } from './connection/connection.js';
 

@@ -5,7 +5,9 @@
  * may hold its locks, and code that missed the news would go on without an error. Here every call
  * of the old client fails.
  */
-import { checkFunction, isError, isZooKeeperError } from '@quorate/protocol/internal';
+
+import { isError } from '@quorate/ports/internal';
+import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
 import { clientUnlessAborted, nextClient } from './next-client.js';

@@ -1,6 +1,5 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { adaptLogger, checkLogger } from './adapt-logger.js';
 export { CALL_OPTION_NAMES, ownBytes } from './calls/arguments.js';
 export { Call } from './calls/call.js';
 export { isTransient, retryAfterNoNode, unless } from './calls/expected-errors.js';

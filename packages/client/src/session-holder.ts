@@ -3,9 +3,8 @@
  *
  * `Client` extends this class. It adds the requests to the servers.
  */
-import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
+import { adaptLogger, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
 import { type AuthRequest, checkOptions, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
-import { adaptLogger } from './adapt-logger.js';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';

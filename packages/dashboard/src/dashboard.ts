@@ -2,7 +2,8 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { type Blueprint, type Client, type ClientLogger, onAbort, onEnd } from '@quorate/client/internal';
-import { checkFunction, checkOption, checkOptions, isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
+import { checkFunction, checkOption, checkOptions } from '@quorate/protocol/internal';
 import { ApiError } from './api-error.js';
 import { HealthMonitor } from './health/health-monitor.js';
 import { SessionProbes } from './health/session-probes.js';

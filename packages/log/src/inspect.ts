@@ -1,5 +1,4 @@
-import type { Disk } from '@quorate/ports';
-import { isError } from '@quorate/protocol/internal';
+import { type Disk, isError } from '@quorate/ports/internal';
 import type { StoredImage } from '@quorate/zab';
 import { fileName } from './file-names.js';
 import { ManifestStore } from './manifest-store.js';

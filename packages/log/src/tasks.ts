@@ -4,8 +4,7 @@
  * The first failure stops all tasks, because the contents of a disk are unknown after an error.
  * Every waiting and every later caller receives that error.
  */
-import type { Clock } from '@quorate/ports';
-import { isError } from '@quorate/protocol/internal';
+import { type Clock, isError } from '@quorate/ports/internal';
 import { run, type Steps } from './steps.js';
 
 export interface TasksOptions {

@@ -1,6 +1,6 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
-import { adaptLogger, endsWithin } from '@quorate/client/internal';
-import { type Clock, paced, platformWarning, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
+import { endsWithin } from '@quorate/client/internal';
+import { adaptLogger, type Clock, paced, platformWarning, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';

@@ -1,7 +1,9 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
+export { adaptLogger, checkLogger } from './adapt-logger.js';
 export { isDiskError } from './disk.js';
 export * from './index.js';
+export { isError } from './is-error.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
 export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';

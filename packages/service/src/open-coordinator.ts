@@ -1,9 +1,10 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 
 import { hostname } from 'node:os';
-import { type AnyLogger, checkLogger, onAbort } from '@quorate/client/internal';
+import { type AnyLogger, onAbort } from '@quorate/client/internal';
 import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
+import { checkLogger } from '@quorate/ports/internal';
 import {
   type Acl,
   checkBoolean,

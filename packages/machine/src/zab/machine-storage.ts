@@ -2,8 +2,8 @@
  * A store as a machine uses it. It bears the machine's name, may begin with a backup, and gets only
  * complete snapshots.
  */
-import type { Clock } from '@quorate/ports';
-import { COUNTER_MAX, isError, makeZxid, type Zxid } from '@quorate/protocol/internal';
+import { type Clock, isError } from '@quorate/ports/internal';
+import { COUNTER_MAX, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import type { Completion, Mark, Run, Snapshot, Storage, StoredImage } from '@quorate/zab/internal';
 import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';

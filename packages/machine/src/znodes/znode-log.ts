@@ -1,6 +1,6 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
-import { adaptLogger, type Client, type ClientLogger } from '@quorate/client/internal';
-import { platformWarning } from '@quorate/ports/internal';
+import { type Client, type ClientLogger } from '@quorate/client';
+import { adaptLogger, platformWarning } from '@quorate/ports/internal';
 import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
 import type { MachineError } from '../core/machine-error.js';

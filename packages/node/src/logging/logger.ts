@@ -1,4 +1,5 @@
-import { type AnyLogger, adaptLogger } from '@quorate/client/internal';
+import { type AnyLogger } from '@quorate/client';
+import { adaptLogger } from '@quorate/ports/internal';
 
 /** A pino-style logger: fields first, then the message. */
 export interface Logger {

@@ -1,5 +1,6 @@
 /** The logger of a coordinator. */
-import { type AnyLogger, adaptLogger, type ClientLogger } from '@quorate/client/internal';
+import { type AnyLogger, type ClientLogger } from '@quorate/client';
+import { adaptLogger } from '@quorate/ports/internal';
 
 type Level = keyof ClientLogger;
 

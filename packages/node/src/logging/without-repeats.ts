@@ -1,6 +1,5 @@
 /** Limits the rate of warnings, so that a lasting fault or a stranger cannot flood the log. */
-import { type Clock, realClock } from '@quorate/ports';
-import { isError } from '@quorate/protocol/internal';
+import { type Clock, isError, realClock } from '@quorate/ports/internal';
 import type { Logger } from './logger.js';
 
 /** The shortest time between two equal warnings, in milliseconds. */

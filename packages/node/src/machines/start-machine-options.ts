@@ -1,7 +1,8 @@
 /** The options of `startMachine`, and their validation. */
 
-import { type AnyLogger, checkLogger } from '@quorate/client/internal';
+import { type AnyLogger } from '@quorate/client';
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
+import { checkLogger } from '@quorate/ports/internal';
 import {
   checkBoolean,
   checkByRules,

@@ -1,6 +1,6 @@
 /** Reads a store, whether its server runs or not. It changes and locks nothing of it. */
 import { type Inspection, inspect } from '@quorate/log';
-import { isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
 import { isLocked } from './directory-lock.js';
 import { meteredDisk } from './metered-disk.js';
 import { PinnedDisk } from './pinned-disk.js';

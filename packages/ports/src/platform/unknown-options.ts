@@ -4,6 +4,8 @@
  *
  * A core may call this file: a warning changes nothing that the core can observe.
  */
+
+import { adaptLogger } from '../adapt-logger.js';
 import { platformWarning } from './platform-warning.js';
 
 /** The most warnings to one logger. It bounds the memory for names that a program generates. */
@@ -85,7 +87,7 @@ function isFirst(owner: object, fact: string): boolean {
 
 function warn(logger: Logger, option: string, message: string): void {
   try {
-    logger.warn({ option }, message);
+    adaptLogger(logger).warn({ option }, message);
   } catch {
     platformWarning(message);
   }

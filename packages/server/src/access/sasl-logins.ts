@@ -5,8 +5,7 @@
  * wait for the outcome of a token before it presents the next. An outcome is never reported to a
  * connection that has closed. A token after the attempt fails, and takes no id away.
  */
-import type { Clock, SaslExchange, SaslStep } from '@quorate/ports';
-import { isError } from '@quorate/protocol/internal';
+import { type Clock, isError, type SaslExchange, type SaslStep } from '@quorate/ports/internal';
 import type { AuthIds } from '../messages/auth-ids.js';
 import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../messages/sizes.js';
 import { SaslIds } from './sasl-ids.js';

@@ -11,7 +11,7 @@
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';
 import type { ClientLogger } from '@quorate/client';
-import { isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
 import type { Activity, ObservedTask, Telemetry } from '../coordinator/context.js';
 import type { AddedTask } from '../coordinator/queues/task-submitter.js';
 import { fieldOf } from '../coordinator/runs/failure.js';

@@ -2,7 +2,9 @@
  * A store that may be the user's own, held to the rules of `Storage` that its answers reveal. A
  * mistake reaches the caller as an error of the store, and so stops the server.
  */
-import { describeValue, type HandOut, handOutTo, isError, type Zxid } from '@quorate/protocol/internal';
+
+import { isError } from '@quorate/ports/internal';
+import { describeValue, type HandOut, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import type { Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
 import { checkMethods, isPromise } from './arguments.js';

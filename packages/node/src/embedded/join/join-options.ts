@@ -1,8 +1,8 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
-import { type AnyLogger, type ClientOptions, checkLogger } from '@quorate/client/internal';
+import { type AnyLogger, type ClientOptions } from '@quorate/client';
 import { TLS_NAMES } from '@quorate/connect/internal';
-import { type OptionNames } from '@quorate/ports/internal';
+import { checkLogger, type OptionNames } from '@quorate/ports/internal';
 import {
   checkBoolean,
   checkByRules,

@@ -23,6 +23,6 @@ const INNER_NAMES = {
   peerTls: QUORUM_TLS_NAMES,
 } satisfies Partial<OptionNames<ServerConfig>>;
 
-export function warnOfInnerOptions(what: string, config: ServerConfig, logger: Logger | undefined): void {
+export function warnOfInnerOptions(what: string, config: ServerConfig, logger: Pick<Logger, 'warn'> | undefined): void {
   warnOfUnknown(what, knownOf(config, INNER_NAMES), INNER_NAMES, logger);
 }

@@ -1,7 +1,8 @@
 /** The options of `startServer`, and their validation. */
 
-import { type AnyLogger, checkLogger } from '@quorate/client/internal';
+import { type AnyLogger } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
+import { checkLogger } from '@quorate/ports/internal';
 import {
   checkBoolean,
   checkByRules,

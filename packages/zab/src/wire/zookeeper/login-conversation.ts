@@ -2,8 +2,8 @@
  * What both ends of a login between servers share: the bytes that have come, the mechanism's
  * exchange, and the limits on memory, rounds and time. A conversation ends once.
  */
-import type { Clock, SaslExchange, SaslMechanism, SaslStep, Timer } from '@quorate/ports';
-import { assert, isError, isProtocolError } from '@quorate/protocol/internal';
+import { type Clock, isError, type SaslExchange, type SaslMechanism, type SaslStep, type Timer } from '@quorate/ports/internal';
+import { assert, isProtocolError } from '@quorate/protocol';
 import { ByteQueue } from '../byte-queue.js';
 
 export const LOGIN_MS_MAX = 10_000;

@@ -6,7 +6,7 @@
  * lose sight of each other.
  */
 
-import { isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
 import { InstanceCall, NO_GREETING } from './call.js';
 import type { Survey } from './entry-plan.js';
 import { type Greeting, parseGreeting, precedes } from './greeting.js';

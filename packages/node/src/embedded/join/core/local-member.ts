@@ -1,6 +1,7 @@
 /** One run of a server under one sid: its channels, and its autopilot if it leads. */
 
-import { borrowing, isError } from '@quorate/protocol/internal';
+import { isError } from '@quorate/ports/internal';
+import { borrowing } from '@quorate/protocol/internal';
 import type { Completion, Config, Server } from '@quorate/server';
 import { framed, paced } from '@quorate/zab/internal';
 import { Autopilot } from './autopilot.js';

@@ -2,13 +2,10 @@
  * Fits the loggers that people use to the calls of this library, which are pino's. Those that print
  * all their arguments, like the console, need no change.
  */
-import { isError } from '@quorate/protocol/internal';
-import type { ClientLogger } from './client-log.js';
+import { isError } from './is-error.js';
 
-/** A logger of pino, winston, bunyan or Nest, or one that is like the console. */
-export type AnyLogger = ClientLogger | (Omit<ClientLogger, 'info'> & { log(message: string): void });
-
-type Level = keyof ClientLogger;
+type Level = 'info' | 'warn' | 'error';
+type Logger = Record<Level, (fields: object, message: string) => void>;
 
 /** The properties by which the libraries differ. */
 interface Library extends Record<Level | 'log', (...args: unknown[]) => void> {
@@ -32,8 +29,8 @@ export function checkLogger(name: string, value: unknown): void {
 }
 
 /** Returns a logger that takes the fields first. It is the given one if that does so already. */
-export function adaptLogger(given: AnyLogger): ClientLogger;
-export function adaptLogger<Given extends Partial<ClientLogger>>(given: Given): Given;
+export function adaptLogger(given: Logger | (Omit<Logger, 'info'> & { readonly log: unknown })): Logger;
+export function adaptLogger<Given extends Partial<Logger>>(given: Given): Given;
 export function adaptLogger(given: object): object {
   const write = writerFor(given as Library);
   if (write === undefined) return given;

@@ -152,6 +152,20 @@ describe('a link that takes encoded lists', () => {
       expect(Buffer.compare(frameOf(encoding, request), frameOf(plain, request))).toBe(0);
   });
 
+  it('sees each change of a list that it has read before', () => {
+    const read = (): string => {
+      const xid = encoding.send({ ...LIST, path: '/mixed/01' });
+      ensemble.settle();
+      return childrenOf(encoding, xid);
+    };
+    encoding.create('/mixed/01/a');
+    expect(read()).toBe('a');
+    encoding.create('/mixed/01/b');
+    expect(read()).toBe('a,b');
+    encoding.delete('/mixed/01/a');
+    expect(read()).toBe('b');
+  });
+
   it('gets no strings, but can still read the names', () => {
     const xid = encoding.send({ ...LIST, path: '/mixed' });
     expect(encoding.reply(xid)?.response).toBeInstanceOf(EncodedList);

@@ -24,7 +24,6 @@ import {
 import { readApacheTree } from './apache-snapshot.js';
 import { builtInZnodes } from './built-in-znodes.js';
 import { DigestUpkeep } from './digest-upkeep.js';
-import { NameEncoder } from './name-encoder.js';
 import { PageLoader } from './page-loader.js';
 import { encodePages } from './page-snapshot.js';
 import type { PieceReader } from './piece-reader.js';
@@ -89,7 +88,6 @@ export class DataTree {
   private readonly guard = new TxnGuard();
   /** The znode `/zookeeper/quota`. It has a child if there are quotas. */
   private readonly quotaRoot: NodeHandle;
-  private encoder: NameEncoder | undefined;
 
   /**
    * @param store the znodes of the tree; the built-in znodes when absent. It is given for a tree
@@ -217,9 +215,9 @@ export class DataTree {
    * Unless they are `frozen`, the pieces must be read before the next txn.
    */
   encodedChildren(node: NodeHandle, { frozen = false } = {}): Generator<Uint8Array, void> {
-    const { rows } = this.store;
-    this.encoder ??= new NameEncoder();
-    return this.encoder.pieces(frozen ? rows.freeze() : rows, this.liveInt(node, Int.firstChild) as NodeHandle);
+    const { store } = this;
+    this.checkHandle(node);
+    return frozen ? store.uncachedNames(store.rows.freeze(), node) : store.encodedNames(node);
   }
 
   childCount(node: NodeHandle): number {

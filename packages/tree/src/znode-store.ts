@@ -11,9 +11,13 @@ import { AclCache, type NumberedAcl } from './acl-cache.js';
 import { ChildIndex } from './child-index.js';
 import { EphemeralIndex, NO_OWNER, type Owned } from './ephemeral-index.js';
 import { ListCache } from './list-cache.js';
+import { NameEncoder } from './name-encoder.js';
 import { type NameHash, nameHash } from './name-hash.js';
 import type { StatSlot } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT, ZnodePages } from './znode-pages.js';
+
+/** The memory of a string in a list, besides its characters. */
+const STRING_BYTES = 24;
 
 /** Options for the layout of a store. They have no visible effect. */
 export interface StoreLayout {
@@ -43,7 +47,9 @@ export class ZnodeStore {
    */
   pathAndDataLength = 0;
   readonly index: ChildIndex;
-  private readonly lists = new ListCache();
+  private readonly lists = new ListCache<readonly string[]>();
+  private readonly encodedLists = new ListCache<readonly Uint8Array[]>();
+  private encoder: NameEncoder | undefined;
   /**
    * The path of the parent that was looked up last, with a slash at the end. The next lookup is
    * often for another child of it.
@@ -113,7 +119,7 @@ export class ZnodeStore {
     rows.setInt(node, Int.previousSibling, last);
     rows.setInt(node, Int.acl, this.acls.acquire(child.acl));
     this.index.add(node, place);
-    this.lists.delete(parent);
+    this.forgetLists(parent);
     this.pathAndDataLength += child.pathLength + (data?.length ?? 0);
     return node;
   }
@@ -146,7 +152,7 @@ export class ZnodeStore {
     this.acls.release(rows.int(node, Int.acl));
     this.pathAndDataLength -= rows.pathLength(node) + rows.dataLength(node);
     this.index.delete(node);
-    this.lists.delete(parent);
+    this.forgetLists(parent);
     if (node === this.knownParentNode) {
       this.knownParent = '/';
       this.knownParentNode = ROOT;
@@ -198,8 +204,32 @@ export class ZnodeStore {
       names.push(rows.name(child));
       child = rows.int(child, Int.nextSibling) as NodeHandle;
     }
-    this.lists.add(parent, names);
+    const bytes = names.reduce((sum, { length }) => sum + STRING_BYTES + length, 0);
+    this.lists.add(parent, names, bytes);
     return names;
+  }
+
+  /**
+   * Yields the names of a znode's children as a reply has them, in pieces that nobody may change.
+   * The store must not change meanwhile.
+   */
+  *encodedNames(parent: NodeHandle): Generator<Uint8Array, void> {
+    const known = this.encodedLists.get(parent);
+    if (known !== undefined) return yield* known;
+    const pieces: Uint8Array[] = [];
+    let bytes = 0;
+    for (const piece of this.uncachedNames(this.rows, parent)) {
+      pieces.push(piece);
+      bytes += piece.length;
+      yield piece;
+    }
+    this.encodedLists.add(parent, pieces, bytes);
+  }
+
+  /** Does the work of `encodedNames` without the cache, on rows that may be frozen. */
+  uncachedNames(rows: ZnodePages, parent: NodeHandle): Generator<Uint8Array, void> {
+    this.encoder ??= new NameEncoder();
+    return this.encoder.pieces(rows, rows.int(parent, Int.firstChild) as NodeHandle);
   }
 
   /**
@@ -212,6 +242,11 @@ export class ZnodeStore {
    */
   freeze(): StoreImage {
     return { rows: this.rows.freeze(), acls: this.acls.snapshot(), owners: this.ephemerals.snapshot() };
+  }
+
+  private forgetLists(parent: NodeHandle): void {
+    this.lists.delete(parent);
+    this.encodedLists.delete(parent);
   }
 
   /**

@@ -1,17 +1,16 @@
 import { expect, test } from 'vitest';
-import { LISTED_NAMES_MAX, ListCache } from '../src/list-cache.js';
+import { CACHED_BYTES_MAX, ENTRY_BYTES, ListCache } from '../src/list-cache.js';
 import type { NodeHandle } from '../src/znode-pages.js';
 
 const ROUNDS = 100;
-const NAMES: string[] = new Array(LISTED_NAMES_MAX / 64).fill('a');
 
 /** Reads some lists in turn, and returns the share of hits after the first round. */
-function hitRate(lists: number, names = NAMES): number {
-  const cache = new ListCache();
+function hitRate(lists: number, bytes = CACHED_BYTES_MAX / 64 - ENTRY_BYTES): number {
+  const cache = new ListCache<string>();
   let hits = 0;
   for (let read = 0; read < (ROUNDS + 1) * lists; read++) {
     const parent = (read % lists) as NodeHandle;
-    if (cache.get(parent) === undefined) cache.add(parent, names);
+    if (cache.get(parent) === undefined) cache.add(parent, 'list', bytes);
     else hits++;
   }
   return hits / (ROUNDS * lists);
@@ -26,6 +25,6 @@ test('one list too many costs only a few hits', () => {
   expect(hitRate(65)).toBeLessThan(1);
 });
 
-test('a few huge names are not kept', () => {
-  expect(hitRate(1, new Array(10).fill('a'.repeat(1_000_000)))).toBe(0);
+test('a list that is larger than the cache is not kept', () => {
+  expect(hitRate(1, CACHED_BYTES_MAX)).toBe(0);
 });

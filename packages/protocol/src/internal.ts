@@ -28,6 +28,7 @@ export {
   numberOf,
   parseQuota,
   QUOTA_PATH,
+  quotaOfLimits,
   quotaOfStats,
   quotaOver,
   statsAfter,
@@ -42,6 +43,8 @@ export { formatServerLine, hostPort, parseServerLine } from './server-line.js';
 export { writeServerMessage } from './server-messages.js';
 export { checkSessionId } from './session-id.js';
 export { finish, type Steps } from './steps.js';
+export { type TextKey, TextKeys, textOfKey } from './text-keys.js';
+export { TextMap, TextSet } from './text-map.js';
 export { decodeApacheTxn } from './txn-codec.js';
 export { checkTxn } from './txn-shape.js';
 export { decodeUtf8, encodeUtf8, UTF8_BYTES_PER_UNIT_MAX } from './utf8.js';

@@ -52,8 +52,17 @@ export function statsPathOf(quota: string): string {
  * has no quota.
  */
 export function quotaOfStats(path: string): string | undefined {
-  const isStats = path.startsWith(`${QUOTA_PATH}/`) && path.endsWith(STATS) && path.length > QUOTA_PATH.length + STATS.length;
-  return isStats ? path.slice(QUOTA_PATH.length, -STATS.length) : undefined;
+  return quotaOf(path, STATS);
+}
+
+/** Returns the path whose limits a znode holds; undefined for any other znode. */
+export function quotaOfLimits(path: string): string | undefined {
+  return quotaOf(path, LIMITS);
+}
+
+function quotaOf(path: string, end: string): string | undefined {
+  const isOfQuota = path.length > QUOTA_PATH.length + end.length && path.startsWith(`${QUOTA_PATH}/`) && path.endsWith(end);
+  return isOfQuota ? path.slice(QUOTA_PATH.length, -end.length) : undefined;
 }
 
 /** Returns the path of the quota in which a path counts; undefined if there is none. */

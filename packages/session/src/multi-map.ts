@@ -30,6 +30,10 @@ export class MultiMap<K, V> {
     return true;
   }
 
+  hasKey(key: K): boolean {
+    return this.entries.has(key);
+  }
+
   has(key: K, value: V): boolean {
     const held = this.entries.get(key);
     return isSeveral(held) ? held.has(value) : held !== undefined && held === value;

@@ -157,11 +157,7 @@ export class WatchTable<W> {
   private takeData(watchers: W[], path: string): void {
     gather(watchers, this.data.take(path));
     if (this.persistent.watchCount > 0) gather(watchers, this.persistent.at(path));
-    if (this.recursive.watchCount === 0) return;
-    for (let at = path; ; at = parentOf(at)) {
-      gather(watchers, this.recursive.at(at));
-      if (at === '/') return;
-    }
+    if (this.recursive.watchCount > 0) gather(watchers, this.recursive.upFrom(path));
   }
 
   private takeChild(watchers: W[], path: string): void {

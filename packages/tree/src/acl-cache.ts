@@ -5,7 +5,7 @@
  * `OPEN_ACL` is the list that nearly every znode has. Its users are not counted, and it is never
  * dropped, as ZooKeeper's −1.
  */
-import { type Acl, assert, OPEN_ACL_UNSAFE } from '@quorate/protocol';
+import { type Acl, assert, OPEN_ACL_UNSAFE, TextMap } from '@quorate/protocol/internal';
 
 /** The number of the list `OPEN_ACL_UNSAFE`. */
 export const OPEN_ACL = 0;
@@ -28,7 +28,7 @@ export class AclCache {
    * The lists by their numbers. Invariant: an entry other than `OPEN_ACL` has at least one user.
    */
   private readonly entries: (CachedAcl | undefined)[] = [{ key: keyOf(OPEN_ACL_UNSAFE), acl: OPEN_ACL_UNSAFE, users: 0 }];
-  private readonly numbers = new Map<string, number>([[keyOf(OPEN_ACL_UNSAFE), OPEN_ACL]]);
+  private readonly numbers = new TextMap<number>().set(keyOf(OPEN_ACL_UNSAFE), OPEN_ACL);
   private readonly freeNumbers: number[] = [];
 
   /**

@@ -27,7 +27,7 @@ import { DigestUpkeep } from './digest-upkeep.js';
 import { PageLoader } from './page-loader.js';
 import { encodePages } from './page-snapshot.js';
 import type { PieceReader } from './piece-reader.js';
-import { recountStats, usageBelow } from './quota-stats.js';
+import { quotasOver, recountStats, usageBelow } from './quota-stats.js';
 import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
 import { type DecodedTree, decodeTree, encodePieces } from './tree-snapshot.js';
 import { TxnApplier } from './txn-applier.js';
@@ -303,6 +303,11 @@ export class DataTree {
     const { rows } = this.store;
     this.checkHandle(node);
     return rows.dataLength(node);
+  }
+
+  /** @internal Returns the paths at and above a path that have limits, the shortest first. */
+  quotasOver(path: string): string[] {
+    return quotasOver(this.store, path);
   }
 
   /** True if any path has a quota. */

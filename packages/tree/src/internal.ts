@@ -9,7 +9,6 @@ export {
   parseQuota,
   QUOTA_PATH,
   quotaOfStats,
-  quotaOver,
   statsAfter,
   statsPathOf,
   usageOf,

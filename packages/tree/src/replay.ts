@@ -18,9 +18,10 @@ import {
   OpCode,
   type SetAclTxn,
   type SetDataTxn,
+  TextSet,
   type Txn,
   type TxnHeader,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 import { isBuiltIn } from './built-in-znodes.js';
 import { Int, Long, type NodeHandle } from './znode-pages.js';
 import type { ZnodeStore } from './znode-store.js';
@@ -53,7 +54,7 @@ export function replay(target: ReplayTarget, header: TxnHeader, txn: Txn): void 
       return replayAcl(target, header, txn);
     case OpCode.closeSession: {
       const owned = target.store.ephemerals.nodesOf(header.clientId) ?? [];
-      const paths = new Set([...(txn.paths ?? []), ...[...owned].map((node) => target.store.rows.path(node))]);
+      const paths = new TextSet([...(txn.paths ?? []), ...[...owned].map((node) => target.store.rows.path(node))]);
       for (const path of paths) replayDeletion(target, header, path);
       return;
     }

@@ -165,17 +165,18 @@ export class ZnodeStore {
     const { rows } = this;
     if (top === ROOT) return rows.count - 1;
     let count = 0;
-    for (let node = top; ; ) {
-      const child = rows.int(node, Int.firstChild) as NodeHandle;
-      if (child === NO_NODE) {
-        while (node !== top && rows.int(node, Int.nextSibling) === NO_NODE) node = rows.int(node, Int.parent) as NodeHandle;
-        if (node === top) return count;
-        node = rows.int(node, Int.nextSibling) as NodeHandle;
-      } else {
-        node = child;
-      }
-      count++;
-    }
+    for (let node = this.nextBelow(top, top); node !== NO_NODE; node = this.nextBelow(top, node)) count++;
+    return count;
+  }
+
+  /** Returns the znode after `from` in a pre-order walk below `top`; `NO_NODE` at its end. */
+  nextBelow(top: NodeHandle, from: NodeHandle): NodeHandle {
+    const { rows } = this;
+    const child = rows.int(from, Int.firstChild) as NodeHandle;
+    if (child !== NO_NODE) return child;
+    let node = from;
+    while (node !== top && rows.int(node, Int.nextSibling) === NO_NODE) node = rows.int(node, Int.parent) as NodeHandle;
+    return node === top ? NO_NODE : (rows.int(node, Int.nextSibling) as NodeHandle);
   }
 
   setData(node: NodeHandle, data: Uint8Array | null): void {

@@ -8,7 +8,7 @@
  * The znode is also read on each new connection, because no watch fires for a change that the
  * servers have lost by going back to an earlier state.
  */
-import { isZooKeeperError, type Stat } from '@quorate/protocol';
+import { isZooKeeperError, type Stat, TextSet } from '@quorate/protocol/internal';
 import { type CallOptions, checkPath, signalOf, takes, type WatchOptions } from '../calls/arguments.js';
 import { unless } from '../calls/expected-errors.js';
 import type { ZnodeData } from '../calls/readable.js';
@@ -52,7 +52,7 @@ export function followedChildren(client: Client, path: string): Followed<{ child
 }
 
 function sameNames(a: readonly string[] = [], b: readonly string[] = []): boolean {
-  const names = new Set(a);
+  const names = new TextSet(a);
   return a.length === b.length && b.every((name) => names.has(name));
 }
 

@@ -12,7 +12,7 @@
  *   the current copy.
  */
 import { bindContext } from '@quorate/ports/internal';
-import { baseNameOf, checkWhole, isZooKeeperError, joinPath, parentOf, type Stat } from '@quorate/protocol/internal';
+import { baseNameOf, checkWhole, isZooKeeperError, joinPath, parentOf, type Stat, TextMap, TextSet } from '@quorate/protocol/internal';
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
 import { WHILE_IT_LIVES } from '../calls/retries.js';
@@ -29,6 +29,8 @@ export const CACHE_NODES_MAX = 100_000;
 
 /** The number of paths that a cache reads at a time. */
 const READS_MAX = 256;
+/** The length of their paths at which no further read begins. */
+const READS_LENGTH_MAX = 1024 * 1024;
 
 /** A znode in a cache. Callers must not write to it. */
 export interface CachedNode {
@@ -72,16 +74,17 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   readonly path: string;
   readonly #client: Client;
   readonly #nodesMax: number;
-  readonly #nodes = new Map<string, CachedNode>();
+  readonly #nodes = new TextMap<CachedNode>();
   /**
    * The names of the children in the cache, by the path of their parent. The parent itself may not
    * be in the cache yet.
    */
-  readonly #names = new Map<string, Set<string>>();
+  readonly #names = new TextMap<TextSet>();
   readonly #changes: EventStream<CacheChange>;
   /** The paths that are to be read. The value is true if the children are to be compared too. */
-  readonly #due = new Map<string, boolean>();
-  readonly #reading = new Set<string>();
+  readonly #due = new TextMap<boolean>();
+  readonly #reading = new TextSet();
+  #readingLength = 0;
   readonly #waiters = new Set<() => void>();
   readonly #stopListening: () => void;
   #watch: PersistentWatch | undefined;
@@ -176,7 +179,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
 
   /** Returns every znode with its path, as they are now, in no particular order. */
   entries(): IterableIterator<[string, CachedNode]> {
-    return this.#nodes.entries();
+    return this.#nodes[Symbol.iterator]();
   }
 
   /**
@@ -248,12 +251,13 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
 
   #readMore(): void {
     for (const [path, deep] of this.#due) {
-      if (this.#reading.size >= READS_MAX) return;
+      if (this.#reading.size >= READS_MAX || this.#readingLength >= READS_LENGTH_MAX) return;
       // The answer of the read that is under way may not show the change, so the path is read again
       // after it.
       if (this.#reading.has(path)) continue;
       this.#due.delete(path);
       this.#reading.add(path);
+      this.#readingLength += path.length;
       void this.#readNow(path, deep);
     }
   }
@@ -272,13 +276,14 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
       else this.#fail(error);
     }
     this.#reading.delete(path);
+    this.#readingLength -= path.length;
     this.#readMore();
     if (this.#isIdle) this.#wakeWaiters();
   }
 
   async #compareChildren(path: string): Promise<Stat> {
     const { children, stat } = await this.#client.getChildren(path, { retry: WHILE_IT_LIVES });
-    const there = new Set(children);
+    const there = new TextSet(children);
     for (const name of there) this.#read(joinPath(path, name), true);
     for (const name of this.#names.get(path) ?? []) if (!there.has(name)) this.#read(joinPath(path, name), false);
     return stat;
@@ -302,7 +307,7 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
     if (path !== this.path) {
       const parent = parentOf(path);
       const names = this.#names.get(parent);
-      if (names === undefined) this.#names.set(parent, new Set([baseNameOf(path)]));
+      if (names === undefined) this.#names.set(parent, new TextSet([baseNameOf(path)]));
       else names.add(baseNameOf(path));
     }
     this.#changes.push({ type: 'CREATED', path, node });

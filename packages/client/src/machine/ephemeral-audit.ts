@@ -21,6 +21,7 @@ import {
   type ReplyMessage,
   type Request,
   type Response,
+  TextSet,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { type Call, OwnCall } from '../calls/call.js';
@@ -55,7 +56,7 @@ type Phase = 'OFF' | 'DUE' | 'RUNNING' | 'TRACKING';
 export class EphemeralAudit {
   readonly #options: EphemeralAuditOptions;
   #phase: Phase = 'OFF';
-  #known = new Set<string>();
+  #known = new TextSet();
   #knownUpTo: Zxid = NO_ZXID;
   /** True once the client has been asked to create an ephemeral. */
   #hasCreated = false;
@@ -130,10 +131,10 @@ export class EphemeralAudit {
     if (err === ErrorCode.UNIMPLEMENTED) this.#isPossible = false;
     if (response?.type !== OpCode.getEphemerals || response.ephemerals.length > KNOWN_MAX) return this.#giveUp();
     const { ephemerals } = response;
-    const unknown = new Set(ephemerals.filter((path) => !this.#known.has(path)));
+    const unknown = new TextSet(ephemerals.filter((path) => !this.#known.has(path)));
     const passIfDone = (): void => {
       if (unknown.size > 0) return;
-      this.#known = new Set(ephemerals);
+      this.#known = new TextSet(ephemerals);
       this.#knownUpTo = zxid;
       this.#phase = 'TRACKING';
       this.#options.onPassed();

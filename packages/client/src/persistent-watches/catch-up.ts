@@ -6,7 +6,7 @@
  * before that reply, so each difference is a missed change. A change during the comparison arrives
  * as an event and is not reported twice.
  */
-import { ErrorCode, isZooKeeperError, joinPath, NO_ZXID, OpCode, type Stat, type Zxid } from '@quorate/protocol';
+import { ErrorCode, isZooKeeperError, joinPath, NO_ZXID, OpCode, type Stat, TextMap, TextSet, type Zxid } from '@quorate/protocol/internal';
 import type { CallOptions } from '../calls/arguments.js';
 import { LenientCall } from '../calls/promise-call.js';
 import { children } from '../calls/results.js';
@@ -28,7 +28,7 @@ interface ReportedNode {
   czxid: Zxid | undefined;
   mzxid: Zxid | undefined;
   pzxid: Zxid | undefined;
-  readonly children: Map<string, ReportedNode>;
+  readonly children: TextMap<ReportedNode>;
 }
 
 /** The children of a znode and its Stat; undefined if there is no znode. */
@@ -42,7 +42,7 @@ export class CatchUp {
    * The znodes that the watch has reported, as a tree. The znode at the path of the watch has the
    * name ''.
    */
-  readonly #known = new Map<string, ReportedNode>();
+  readonly #known = new TextMap<ReportedNode>();
   #size = 0;
   /** Every event up to this zxid was delivered before the connection was lost. */
   #toldUpTo: Zxid = NO_ZXID;
@@ -127,7 +127,7 @@ export class CatchUp {
   #compareOne(path: string, listing: Listing, missedAt: Zxid, tell: Watcher): readonly string[] {
     const { siblings, name } = this.#locate(path);
     const note = (type: NodeEventType, at: string, zxid: Zxid): void => tell({ type, path: at, zxid });
-    const tellRemoved = (from: Map<string, ReportedNode> | undefined, child: string, at: string, zxid: Zxid): void => {
+    const tellRemoved = (from: TextMap<ReportedNode> | undefined, child: string, at: string, zxid: Zxid): void => {
       for (const gone of this.#remove(from, child, at)) note('NODE_DELETED', gone, zxid);
     };
     if (listing === undefined) {
@@ -149,7 +149,7 @@ export class CatchUp {
       if (!this.#recursive && this.#isUnreported(pzxid, known.pzxid)) note('NODE_CHILDREN_CHANGED', path, pzxid);
       Object.assign(known, { czxid, mzxid, pzxid });
     }
-    const there = new Set(listing.children);
+    const there = new TextSet(listing.children);
     for (const child of known?.children.keys() ?? [])
       if (!there.has(child)) tellRemoved(known?.children, child, joinPath(path, child), missedAt);
     return listing.children;
@@ -164,23 +164,23 @@ export class CatchUp {
    * Returns the place of a znode in the remembered tree. `siblings` is undefined if its parent is
    * not remembered.
    */
-  #locate(path: string): { siblings: Map<string, ReportedNode> | undefined; name: string } {
+  #locate(path: string): { siblings: TextMap<ReportedNode> | undefined; name: string } {
     const below = path.slice(this.#path === '/' ? 0 : this.#path.length);
     const names = below === '/' ? [''] : below.split('/');
     const name = names.pop() ?? '';
-    let siblings: Map<string, ReportedNode> | undefined = this.#known;
+    let siblings: TextMap<ReportedNode> | undefined = this.#known;
     for (const parent of names) siblings = siblings?.get(parent)?.children;
     return { siblings, name };
   }
 
   #add(
-    siblings: Map<string, ReportedNode> | undefined,
+    siblings: TextMap<ReportedNode> | undefined,
     name: string,
     { czxid, mzxid, pzxid }: Omit<ReportedNode, 'children'>,
   ): ReportedNode | undefined {
     // A znode that is not remembered here is reported again by the next comparison.
     if (siblings === undefined || this.#size >= CATCH_UP_NODES_MAX) return undefined;
-    const known = { czxid, mzxid, pzxid, children: new Map() };
+    const known = { czxid, mzxid, pzxid, children: new TextMap<ReportedNode>() };
     siblings.set(name, known);
     this.#size++;
     return known;
@@ -189,7 +189,7 @@ export class CatchUp {
   /**
    * Forgets a znode and everything below it. Returns their paths, children before their parents.
    */
-  #remove(siblings: Map<string, ReportedNode> | undefined, name: string, path: string): string[] {
+  #remove(siblings: TextMap<ReportedNode> | undefined, name: string, path: string): string[] {
     const known = siblings?.get(name);
     if (known === undefined) return [];
     siblings?.delete(name);

@@ -13,6 +13,7 @@ import {
   type ErrorName,
   OpCode,
   type ReplyMessage,
+  TextMap,
   type WatcherRequest,
   WatcherType,
   ZooKeeperError,
@@ -41,7 +42,7 @@ interface ServerWatch {
 export class PersistentWatches {
   readonly #dispatch: Dispatch;
   readonly #machine: ClientMachine;
-  readonly #serverWatches: Record<AddWatchMode, Map<string, ServerWatch>> = { 0: new Map(), 1: new Map() };
+  readonly #serverWatches: Record<AddWatchMode, TextMap<ServerWatch>> = { 0: new TextMap(), 1: new TextMap() };
   /** The watches that are set, with the watcher that each has registered. */
   readonly #live = new Map<PersistentWatch, Watcher>();
 

@@ -8,7 +8,7 @@
  * Invariant: no request that sets a watch at a path is unanswered when the removal is sent. The
  * server would perform the removal after that request, and its watcher would wait in vain.
  */
-import { OpCode, type Request, WatcherType } from '@quorate/protocol';
+import { OpCode, type Request, TextMap, TextSet, WatcherType } from '@quorate/protocol/internal';
 import { type Call, OwnCall } from '../calls/call.js';
 import type { WatchRegistry } from './watch-registry.js';
 
@@ -16,9 +16,9 @@ export class UnwantedWatches {
   readonly #registry: WatchRegistry;
   readonly #send: (call: Call) => void;
   /** The number of unanswered requests that set a watch, by path. */
-  readonly #setting = new Map<string, number>();
+  readonly #setting = new TextMap<number>();
   /** The paths whose removal waits for such a request, or for the end of another watch. */
-  readonly #paths = new Set<string>();
+  readonly #paths = new TextSet();
 
   /** @param send sends a call on the current connection, if there is one. */
   constructor(registry: WatchRegistry, send: (call: Call) => void) {

@@ -17,9 +17,9 @@ import {
   type EventMessage,
   EventType,
   OpCode,
-  parentOf,
   type Request,
   type SetWatches2Request,
+  TextMap,
   WatcherType,
   type Zxid,
 } from '@quorate/protocol/internal';
@@ -29,7 +29,7 @@ import { OUTER_CONFIG_PATH, shownPath } from '../connection/chroot.js';
 /** Watchers, each with the function that calls it. */
 type Watchers = Map<Watcher, Watcher>;
 
-type Table = Map<string, Watchers>;
+type Table = TextMap<Watchers>;
 
 /** The watchers of a persistent watch. */
 interface PersistentEntry {
@@ -38,7 +38,7 @@ interface PersistentEntry {
   armed: boolean;
 }
 
-type PersistentTable = Map<string, PersistentEntry>;
+type PersistentTable = TextMap<PersistentEntry>;
 
 /** A kind of watch, by its field in the request setWatches2. */
 export type WatchKind = Exclude<keyof SetWatches2Request, 'type' | 'relativeZxid'>;
@@ -50,11 +50,11 @@ export interface Notification {
 }
 
 export class WatchRegistry {
-  readonly #data: Table = new Map();
-  readonly #exist: Table = new Map();
-  readonly #child: Table = new Map();
-  readonly #persistent: PersistentTable = new Map();
-  readonly #recursive: PersistentTable = new Map();
+  readonly #data: Table = new TextMap();
+  readonly #exist: Table = new TextMap();
+  readonly #child: Table = new TextMap();
+  readonly #persistent: PersistentTable = new TextMap();
+  readonly #recursive: PersistentTable = new TextMap();
 
   /** The watched paths of each kind, in the order of registration. Persistent kinds come last. */
   get paths(): ReadonlyMap<WatchKind, Iterable<string>> {
@@ -106,15 +106,13 @@ export class WatchRegistry {
     }
     // A deleted znode fires its child watches too. The server sends one event for both tables.
     if (type === 'NODE_CHILDREN_CHANGED' || type === 'NODE_DELETED') move(this.#child, path, fired);
-    collect(this.#persistent, path, fired);
+    collect(this.#persistent.get(path), fired);
     // A recursive watch gets no events about children: such an event belongs to a watch of another
     // kind (ZOOKEEPER-4475).
     if (type === 'NODE_CHILDREN_CHANGED' || this.#recursive.size === 0) return fired.values();
     if (path === OUTER_CONFIG_PATH) return fired.values();
-    for (let at = path; ; at = parentOf(at)) {
-      collect(this.#recursive, at, fired);
-      if (at === '/') return fired.values();
-    }
+    for (const entry of this.#recursive.upFrom(path)) collect(entry, fired);
+    return fired.values();
   }
 
   /** Notes that no persistent watch is armed, because a new connection has begun. */
@@ -229,8 +227,7 @@ function movePersistent(table: PersistentTable, path: string, to: Watchers): voi
   table.delete(path);
 }
 
-function collect(table: PersistentTable, path: string, to: Watchers): void {
-  const entry = table.get(path);
+function collect(entry: PersistentEntry | undefined, to: Watchers): void {
   if (entry?.armed === true) for (const watcher of entry.watchers) to.set(watcher, watcher);
 }
 

@@ -6,12 +6,15 @@
  * `auth`, `digest` and `x509`. An `ip` id also matches a network that contains the address, and
  * `sasl:super` matches every `sasl` id.
  */
-import { type Acl, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
+import { type Acl, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission, TextMap } from '@quorate/protocol/internal';
 import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME, withoutAliases } from '../messages/auth-ids.js';
 import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from '../messages/sizes.js';
 import { isDigestId, userOf } from './digest-auth.js';
 import { isInNetwork, isIpId } from './ip-auth.js';
 import { parsePrincipal } from './principal.js';
+
+/** The most ids, or entries, for which each id is compared with each entry. */
+const UNINDEXED_MAX = 16;
 
 /**
  * Returns true if a connection with these ids has at least one of the permissions in `perms`,
@@ -20,11 +23,12 @@ import { parsePrincipal } from './principal.js';
 export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boolean {
   // An empty ACL is open, as in ZooKeeper. Only built-in znodes have one.
   if (acl === OPEN_ACL_UNSAFE || acl.length === 0) return true;
+  const idsFor = Math.min(acl.length, ids.length) > UNINDEXED_MAX ? indexOf(ids) : undefined;
   for (const entry of acl) {
     if ((entry.perms & perms) === 0) continue;
     const { scheme, id } = entry.id;
     if (scheme === 'world' && id === 'anyone') return true;
-    for (const own of ids) if (matches(own, scheme, id)) return true;
+    for (const own of idsFor?.(id) ?? ids) if (matches(own, scheme, id)) return true;
   }
   for (const own of ids) if (own.scheme === SUPER_SCHEME) return true;
   return false;
@@ -76,6 +80,14 @@ export function maskDigests(acl: readonly Acl[]): readonly Acl[] {
   });
 }
 
+/** Returns a function that gives the ids that may match an entry, by the text of its id. */
+function indexOf(ids: AuthIds): (id: string) => AuthIds {
+  const wide = ids.filter(({ scheme, id }) => scheme === 'ip' || (scheme === 'sasl' && id === 'super'));
+  const byText = new TextMap<AuthIds>();
+  for (const own of ids) byText.set(own.id, [...(byText.get(own.id) ?? wide), own]);
+  return (id) => byText.get(id) ?? wide;
+}
+
 function matches(own: Id, scheme: string, id: string): boolean {
   if (own.scheme !== scheme) return own.scheme === ANY_SASL_SCHEME && scheme === 'sasl' && own.id === id;
   return own.id === id || (scheme === 'ip' && isInNetwork(own.id, id)) || (scheme === 'sasl' && own.id === 'super');
@@ -105,7 +117,7 @@ function isOpen({ perms, id }: Acl): boolean {
 
 function withoutDuplicates(acl: readonly Acl[]): Iterable<Acl> {
   if (acl.length === 1) return acl;
-  const entries = new Map<string, Acl>();
+  const entries = new TextMap<Acl>();
   for (const entry of acl) {
     const { scheme, id } = entry.id;
     const key = `${entry.perms} ${scheme.length} ${scheme}${id}`;

@@ -12,7 +12,17 @@
  * before. Each path has one record, updated in place: objects that live as long as a txn would
  * dominate garbage collection.
  */
-import { type Acl, assert, NO_ZXID, type TxnDigest, type Zxid } from '@quorate/protocol';
+import {
+  type Acl,
+  assert,
+  limitsPathOf,
+  NO_ZXID,
+  quotaOfLimits,
+  TextMap,
+  TextSet,
+  type TxnDigest,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import {
   contentRemainder,
   type DataTree,
@@ -62,12 +72,14 @@ export class PendingChanges {
   /** The last txn in which a version has skipped −1, if any. */
   versionSkippedAt: Zxid | undefined = undefined;
   readonly #tree: DataTree;
-  #newest = new Map<string, ChangeRecord>();
+  #newest = new TextMap<ChangeRecord>();
   /**
    * The ephemerals created for each session since the last sweep. A path may be stale. Every path
    * is also in `#newest`.
    */
-  #created = new Map<bigint, Set<string>>();
+  #created = new Map<bigint, TextSet>();
+  /** The paths whose limits were created since the last sweep. Some may be stale. */
+  readonly #newQuotas = new TextMap<string>();
   /** The number of records above which the applied ones are evicted. */
   #sweepAt = RECORDS_KEPT_MAX;
   /** Evicted records, kept for reuse. */
@@ -163,6 +175,12 @@ export class PendingChanges {
     return pending === undefined ? this.#tree.hasQuotas : pending.childCount > 0;
   }
 
+  /** Returns the path of the quota in which the next txn will count a path, if there is one. */
+  quotaOver(path: string): string | undefined {
+    const candidates = [...this.#tree.quotasOver(path), ...this.#newQuotas.upFrom(path)];
+    return candidates.sort((left, right) => right.length - left.length).find((quota) => this.exists(limitsPathOf(quota)));
+  }
+
   /** Returns the quota usage of a subtree, including pending changes. */
   usageBelow(top: string): Usage {
     let { count, bytes } = this.#tree.usageBelow(top);
@@ -189,7 +207,7 @@ export class PendingChanges {
     if (this.#digest !== undefined && isDigested(change.path)) updateDigest(change, this.#digest);
     const previous = this.#newest.get(change.path);
     this.#undo?.push({ path: change.path, previous });
-    if (change.czxid === change.zxid) this.#noteOwner(change);
+    if (change.czxid === change.zxid) this.#noteCreation(change);
     if (previous === change) return;
     // Move a recreated znode to the end, because ephemerals are listed in order of creation.
     if (previous !== undefined && this.#isApplied(previous)) this.#newest.delete(change.path);
@@ -217,6 +235,8 @@ export class PendingChanges {
       const undone = this.#newest.get(path);
       if (undone !== undefined && undone.ephemeralOwner !== previous?.ephemeralOwner)
         this.#created.get(undone.ephemeralOwner)?.delete(path);
+      const quota = quotaOfLimits(path);
+      if (quota !== undefined && previous === undefined) this.#newQuotas.delete(quota);
       if (previous === undefined) this.#newest.delete(path);
       else this.#newest.set(path, previous);
     }
@@ -231,7 +251,7 @@ export class PendingChanges {
 
   /** Returns the ephemerals that a session will own after all pending changes, each once. */
   ephemeralsOf(session: bigint): string[] {
-    const paths = new Set(this.#tree.ephemeralsOf(session));
+    const paths = new TextSet(this.#tree.ephemeralsOf(session));
     for (const path of this.#created.get(session) ?? []) paths.add(path);
     return [...paths].filter((path) => {
       const change = this.#newest.get(path);
@@ -243,21 +263,24 @@ export class PendingChanges {
   onApplied(): void {
     if (this.#newest.size <= this.#sweepAt) return;
     assert(this.#undo === undefined, 'no record is evicted during a multi');
-    const pending = new Map<string, ChangeRecord>();
-    for (const [path, change] of this.#newest) {
-      if (!this.#isApplied(change)) pending.set(path, change);
+    const pending = new TextMap<ChangeRecord>();
+    for (const change of this.#newest.values()) {
+      if (!this.#isApplied(change)) pending.set(change.path, change);
       else if (this.#spare.length < RECORDS_KEPT_MAX) this.#spare.push(change);
     }
     this.#newest = pending;
     this.#created.clear();
-    for (const change of pending.values()) this.#noteOwner(change);
+    this.#newQuotas.clear();
+    for (const change of pending.values()) this.#noteCreation(change);
     this.#sweepAt = Math.max(RECORDS_KEPT_MAX, 2 * this.#newest.size);
   }
 
-  #noteOwner({ path, ephemeralOwner }: ChangeRecord): void {
+  #noteCreation({ path, ephemeralOwner }: ChangeRecord): void {
+    const quota = quotaOfLimits(path);
+    if (quota !== undefined) this.#newQuotas.set(quota, quota);
     if (ephemeralOwner === NOBODY) return;
     const paths = this.#created.get(ephemeralOwner);
-    if (paths === undefined) this.#created.set(ephemeralOwner, new Set([path]));
+    if (paths === undefined) this.#created.set(ephemeralOwner, new TextSet([path]));
     else paths.add(path);
   }
 

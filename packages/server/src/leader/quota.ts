@@ -6,17 +6,7 @@
  * limit there. It also reports soft limits only if hard limits are enforced.
  */
 import type { Zxid } from '@quorate/protocol';
-import {
-  formatQuota,
-  limitsPathOf,
-  numberOf,
-  parseQuota,
-  quotaOfStats,
-  quotaOver,
-  statsAfter,
-  statsPathOf,
-  type Usage,
-} from '@quorate/tree/internal';
+import { formatQuota, limitsPathOf, numberOf, parseQuota, quotaOfStats, statsAfter, statsPathOf, type Usage } from '@quorate/tree/internal';
 import type { PendingChanges } from './pending-changes.js';
 
 /** A change that brings a subtree above a limit. */
@@ -44,7 +34,7 @@ export interface QuotaPolicy {
 /** Reports any exceeded limit, and returns true if the change must be refused. */
 export function isRefused(changes: PendingChanges, path: string, change: Usage, policy: QuotaPolicy): boolean {
   if (!changes.hasQuotas) return false;
-  const quota = quotaOver(path, (at) => changes.exists(at));
+  const quota = changes.quotaOver(path);
   if (quota === undefined) return false;
   const limits = parseQuota(changes.data(limitsPathOf(quota)));
   const stats = parseQuota(changes.data(statsPathOf(quota)));
@@ -75,7 +65,7 @@ export function recordStatsOfNew(changes: PendingChanges, path: string, usage: U
 /** Records a change of usage in the statistics of the quota that covers the path. */
 export function recordUsage(changes: PendingChanges, path: string, change: Usage, zxid: Zxid): void {
   if (!changes.hasQuotas) return;
-  const quota = quotaOver(path, (at) => changes.exists(at));
+  const quota = changes.quotaOver(path);
   if (quota === undefined) return;
   const stats = statsPathOf(quota);
   const data = changes.exists(stats) ? statsAfter(changes.data(stats), change) : undefined;

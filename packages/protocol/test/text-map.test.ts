@@ -1,0 +1,36 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { SHORT_TEXT_MAX, TextKeys } from '../src/text-keys.js';
+import { TextMap } from '../src/text-map.js';
+
+/** Paths around the longest short text, many of which begin with each other. */
+const paths = fc
+  .tuple(fc.constantFrom('/a', '/b'), fc.array(fc.constantFrom('/a', 'a', '/b', '\0', '\uffff'), { maxLength: 4 }))
+  .map(([start, rest]) => start.padEnd(SHORT_TEXT_MAX - 2, '/a') + rest.join(''));
+const steps = fc.array(fc.tuple(fc.nat(2), paths, paths), { minLength: 80, maxLength: 120 });
+
+test('a TextMap behaves as a Map, and finds the ancestors of a path', () => {
+  const property = fc.property(steps, (all) => {
+    const map = new TextMap<string>();
+    const model = new Map<string, string>();
+    for (const [kind, path, probe] of all) {
+      if (kind === 0) expect(map.delete(path)).toBe(model.delete(path));
+      else for (const each of [map, model]) each.set(path, path);
+      expect(map.get(probe)).toBe(model.get(probe));
+      const above = [...model.keys()].filter((key) => `${probe}/`.startsWith(`${key}/`));
+      expect(map.upFrom(probe)).toEqual(above.sort().reverse());
+    }
+    expect([...map]).toEqual([...model]);
+  });
+  fc.assert(property, { numRuns: 50, seed: 1 });
+});
+
+test('a text that V8 hashes by its length is not its own key', () => {
+  expect(new TextKeys().add('a'.repeat(16_384))).toBeTypeOf('object');
+});
+
+test('the number of keys to look up does not grow with the depth of a path', () => {
+  const keys = new TextKeys();
+  for (let depth = 1; depth < 500; depth++) keys.add(`${'/a'.repeat(depth)}/b`);
+  expect(keys.upFrom('/a'.repeat(100_000))).toHaveLength(keys.upFrom('/a'.repeat(SHORT_TEXT_MAX)).length);
+});

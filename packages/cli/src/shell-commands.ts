@@ -1,6 +1,6 @@
 /** The shell's commands. Their names and options are those of zkCli.sh. */
 import type { ParseArgsConfig } from 'node:util';
-import type { Client, WatchEvent } from '@quorate/client';
+import { allChildren, type Client, pathBatches, type WatchEvent } from '@quorate/client/internal';
 import { FULL_VERSION } from '@quorate/node/internal';
 import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, WatcherType } from '@quorate/protocol/internal';
 import { numberOf } from './given-numbers.js';
@@ -144,8 +144,7 @@ async function removeAll({ client, values, args: [path = ''] }: Invocation): Pro
   if (batch === 0) throw new UsageError('-b takes a number above 0');
   const paths = (await descendants(client, path)).reverse();
   try {
-    for (let at = 0; at < paths.length; at += batch)
-      await client.multi(paths.slice(at, at + batch).map((each) => ({ op: 'delete', path: each }) as const));
+    for (const some of pathBatches(client, paths, batch)) await client.multi(some.map((each) => ({ op: 'delete', path: each }) as const));
   } catch (error) {
     if (!isZooKeeperError(error, 'NO_NODE') && !isZooKeeperError(error, 'NOT_EMPTY')) throw error;
     // The subtree is in use, and has changed since it was listed.
@@ -163,7 +162,7 @@ async function descendants(client: Client, path: string): Promise<string[]> {
   const next = [path];
   for (let at = next.pop(); at !== undefined; at = next.pop()) {
     try {
-      const { children } = await client.getChildren(at);
+      const children = await allChildren(client, at);
       paths.push(at);
       for (const child of children.sort().reverse()) next.push(joinPath(at, child));
     } catch (error) {

@@ -56,6 +56,8 @@ export abstract class SessionHolder {
   readonly logger: ClientLogger | undefined;
   /** @internal The session timeout that this client asks for. The servers may grant another. */
   readonly requestedTimeoutMs: number;
+  /** @internal */
+  readonly requestBytesMax: number;
   readonly #lease: LeaseSignal;
   readonly #connection = new ConnectionSignal();
   readonly #states = new EventStream<ClientState>();
@@ -109,6 +111,7 @@ export abstract class SessionHolder {
       onLeaseOver: (code, hasStalled) => inRootContext(() => this.#lease.abort(code, hasStalled)),
     });
     const rule = retryRule(options.retry);
+    this.requestBytesMax = requestBytesMax;
     this.dispatch = new Dispatch({ machine: this.#machine, clock: this.clock, random: this.random, requestBytesMax, chroot, rule });
     this.watches = new PersistentWatches(this.dispatch);
     this.#machine.start();

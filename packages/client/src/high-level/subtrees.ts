@@ -2,9 +2,10 @@
  * Creates a znode with its parents, and deletes a znode with everything below it (kazoo:
  * `ensure_path` and `delete(recursive=True)`).
  */
-import { isZooKeeperError, joinPath, parentOf, ZooKeeperError } from '@quorate/protocol';
+import { isZooKeeperError, joinPath, parentOf, TextSet, ZooKeeperError } from '@quorate/protocol/internal';
 import type { CallOptions, CreateOptions } from '../calls/arguments.js';
 import { retryAfterNoNode, unless } from '../calls/expected-errors.js';
+import { pathBatches } from '../calls/path-batches.js';
 import type { Client } from '../client.js';
 
 /** The number of delete requests that are under way at a time. */
@@ -31,8 +32,7 @@ export async function deleteSubtree(client: Client, path: string, options: CallO
       due.pop();
       continue;
     }
-    for await (const names of pagesOf(client, at, options)) {
-      const children = names.map((name) => joinPath(at, name));
+    for await (const children of batchesOf(client, at, options)) {
       const deleted = await Promise.all(children.map((child) => tryDelete(client, child, options)));
       due.push(...children.filter((_, index) => deleted[index] === false));
     }
@@ -51,17 +51,30 @@ async function tryDelete(client: Client, path: string, options: CallOptions): Pr
   }
 }
 
-/**
- * Reads the names of the children in groups. The members of a group are deleted at the same time.
- */
-async function* pagesOf(client: Client, path: string, options: CallOptions): AsyncGenerator<string[]> {
+/** Reads the paths of the children in batches. Those of a batch are deleted at the same time. */
+async function* batchesOf(client: Client, path: string, options: CallOptions): AsyncGenerator<string[]> {
   try {
-    const { children } = await client.getChildren(path, options);
-    for (let at = 0; at < children.length; at += DELETIONS_MAX) yield children.slice(at, at + DELETIONS_MAX);
+    for await (const names of pagesOf(client, path, options)) yield* pathBatches(client, pathsOf(path, names), DELETIONS_MAX);
   } catch (error) {
-    if (isZooKeeperError(error, 'NO_NODE')) return;
-    // The list is too long for a reply.
-    if (!isZooKeeperError(error, 'BAD_ARGUMENTS')) throw error;
-    yield* client.childrenPages(path, options);
+    if (!isZooKeeperError(error, 'NO_NODE')) throw error;
   }
+}
+
+function* pathsOf(parent: string, names: readonly string[]): Generator<string> {
+  for (const name of names) yield joinPath(parent, name);
+}
+
+/** Returns the names of the children, also if one reply has no room for them. */
+export async function allChildren(client: Client, path: string, options?: CallOptions): Promise<string[]> {
+  const pages: string[][] = [];
+  for await (const page of pagesOf(client, path, options)) pages.push(page);
+  // A name may come in two pages if the list changes meanwhile.
+  return pages.length > 1 ? [...new TextSet(pages.flat())] : (pages[0] ?? []);
+}
+
+async function* pagesOf(client: Client, path: string, options: CallOptions | undefined): AsyncGenerator<string[]> {
+  // BAD_ARGUMENTS says that the list is too long for a reply.
+  const whole = await unless('BAD_ARGUMENTS', client.getChildren(path, options));
+  if (whole === undefined) yield* client.childrenPages(path, options);
+  else yield whole.children;
 }

@@ -1,5 +1,5 @@
 /** Replaces the older part of a log with a snapshot. Several replicas may try that at once. */
-import type { Operation } from '@quorate/client';
+import { type Operation, pathBatches } from '@quorate/client/internal';
 import { baseNameOf, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { encodeHead, type Head, type StoredSnapshot } from '../core/znode-layout.js';
 import { obsoletePieces, obsoleteSegments } from '../core/znode-rules.js';
@@ -36,10 +36,11 @@ export async function compact(access: Access, head: Head, draft: Draft): Promise
     const pieces = Array.from({ length: snapshot.pieces }, (_, index) => layout.piece(snapshot.name, index));
     const publication: Operation[] = [
       { op: 'setData', path: layout.head, data: encodeHead(id, snapshot), version: generation },
-      ...(unwritten === undefined ? [] : [...roomForPiece(access, head, draft), unwritten]),
+      ...(unwritten === undefined ? [] : [unwritten]),
       ...[layout.segment(id, generation), ...pieces].map((path) => ({ op: 'check', path }) as const),
       { op: 'create', path: layout.segment(id, generation + 1), acl },
     ];
+    if (unwritten !== undefined) publication.splice(publication.indexOf(unwritten), 0, ...roomForPiece(access, head, draft, publication));
     await carry(access, { bytes: unwritten?.data.length ?? 0, send: () => client.multi(publication, once) });
     const next = { id, generation: generation + 1, snapshot };
     await trim(access, next);
@@ -83,9 +84,16 @@ async function writePieces(
  * Returns the operations by which a publication deletes entries that it covers. Quorate's servers
  * give that room to the same txn. Apache's do not, and need the room of the segment before.
  */
-function roomForPiece({ layout }: Access, { id, generation: segment }: Head, { entries }: Draft): Operation[] {
+function roomForPiece(
+  { client, layout }: Access,
+  { id, generation: segment }: Head,
+  { entries }: Draft,
+  beside: readonly Operation[],
+): Operation[] {
   const paths = Array.from({ length: Math.min(entries, DELETES_MAX) }, (_, entry) => layout.entry(id, { segment, entry }));
-  return [markEmptied(layout.segment(id, segment)), ...paths.map((path) => ({ op: 'delete', path }) as const)];
+  const mark = markEmptied(layout.segment(id, segment));
+  const [batch = []] = pathBatches(client, paths, DELETES_MAX, [mark, ...beside]);
+  return [mark, ...batch.map((path) => ({ op: 'delete', path }) as const)];
 }
 
 /** Deletes the entries that the snapshot covers, unless another replica is doing that. */
@@ -137,9 +145,10 @@ async function deleteChildren(
   parent: string,
   names: readonly string[],
 ): Promise<void> {
-  for (let at = 0; at < names.length; at += DELETES_MAX) {
+  const paths = names.map((name) => joinPath(parent, name));
+  for (const batch of pathBatches(client, paths, DELETES_MAX, [inGeneration(layout, head.generation)])) {
     signal.throwIfAborted();
-    const deletes = names.slice(at, at + DELETES_MAX).map((name) => ({ op: 'delete', path: joinPath(parent, name) }) as const);
+    const deletes = batch.map((path) => ({ op: 'delete', path }) as const);
     await client.multi([inGeneration(layout, head.generation), ...deletes], once);
   }
 }

@@ -7,7 +7,7 @@
  * A tool that deletes a subtree takes the znodes in an order of its own, and may stop halfway. No
  * new replica could read what is left. So a replica of a disposable machine completes the deletion.
  */
-import { type Client, isMultiError, MultiError, type Operation, unless } from '@quorate/client/internal';
+import { type Client, isMultiError, MultiError, type Operation, pathBatches, unless } from '@quorate/client/internal';
 import { baseNameOf, joinPath } from '@quorate/protocol/internal';
 import { onOneConnection } from '@quorate/recipes/internal';
 import { isMachineError } from '../core/machine-error.js';
@@ -83,11 +83,12 @@ async function sweepOnce(route: Route, paths: readonly string[]): Promise<boolea
   const { root, head } = route.layout;
   if (paths.includes(head)) return false;
   for (let at = 0; at < paths.length; ) {
-    const deletes = paths.slice(at, at + DELETES_MAX).map(deletionOf);
+    const [batch = []] = pathBatches(route.client, paths.slice(at, at + DELETES_MAX), DELETES_MAX, absenceOf(route, head));
+    const deletes = batch.map(deletionOf);
     // The deletes come first, because they make room below a quota.
     const refusal = await attempt(route, paths[0] === root ? deletes : [...deletes, ...absenceOf(route, head)]);
     if (refusal === undefined) {
-      at += DELETES_MAX;
+      at += batch.length;
       continue;
     }
     if (refusal.code !== 'NOT_EMPTY') return false;

@@ -15,6 +15,8 @@ const MESSAGES_MAX = 5_000;
 const MESSAGE_BYTES_MAX = 16 * 1024;
 /** The number of messages to read or delete at once. */
 const BATCH = 50;
+/** The size of the messages to read at once. */
+const BATCH_BYTES = 1024 * 1024;
 
 export interface EmbeddedBrokerOptions {
   /** The root znode, which is created if needed. */
@@ -64,14 +66,15 @@ export class EmbeddedBroker implements Broker {
   async *read(partition: Partition, after: number, { signal }: BrokerOptions = {}): AsyncGenerator<Stored> {
     const client = this.#client;
     const directory = this.#directory(partition);
+    const batch = Math.min(BATCH, Math.ceil(BATCH_BYTES / this.#messageBytesMax));
     const bell = new Bell();
     const watch = await persevere(client, () => client.addWatch(directory, { watch: () => bell.ring() }));
     try {
       let position = after;
       while (signal?.aborted !== true) {
         const names = await this.#listMessages(directory, position);
-        for (let i = 0; i < names.length; i += BATCH) {
-          for (const stored of await this.#load(directory, names.slice(i, i + BATCH))) {
+        for (let i = 0; i < names.length; i += batch) {
+          for (const stored of await this.#load(directory, names.slice(i, i + batch))) {
             if (signal?.aborted) return;
             position = stored.position;
             yield stored;
@@ -107,7 +110,8 @@ export class EmbeddedBroker implements Broker {
   async #load(directory: string, names: readonly string[]): Promise<readonly Stored[]> {
     const reads = names.map((name) => ({ op: 'getData', path: joinPath(directory, name) }) as const);
     const results = await persevere(this.#client, () => this.#client.multiRead(reads));
-    return results.flatMap(({ data }, index) => {
+    return results.flatMap(({ data, error }, index) => {
+      if (error !== undefined && error.code !== 'NO_NODE') throw error;
       if (data === undefined) return [];
       const message = JSON.parse(new TextDecoder().decode(data)) as Message;
       return [{ message, position: positionOf(names[index] as string) }];

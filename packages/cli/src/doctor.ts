@@ -17,7 +17,7 @@ import { machineAdvice, machineLines, machineTitle } from './doctor-machine.js';
 import { type Ailment, ailmentOf, askServers, healthLines } from './doctor-servers.js';
 import { REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
 import { existingDirectory, givenPlace, PLACE_HELP } from './given-place.js';
-import { ExitCode, type Io, UsageError } from './io.js';
+import { ExitCode, type Io, UsageError, writeLines } from './io.js';
 import { bytesText, ProgressLine } from './progress.js';
 
 export const DOCTOR_HELP = `quorate doctor PLACE [options]: says what is wrong with a data directory or with running servers
@@ -60,7 +60,7 @@ export async function doctor(args: readonly string[], io: Io): Promise<ExitCode>
   const report = await examining.catch((error: Error) => {
     throw new UsageError(error.message, { cause: error });
   });
-  io.stdout.write(values.json === true ? `${JSON.stringify(report.json)}\n` : report.text);
+  writeLines(io.stdout, values.json === true ? `${JSON.stringify(report.json)}\n` : report.text);
   return report.isSound ? ExitCode.OK : ExitCode.FAILED;
 }
 

@@ -1,5 +1,6 @@
 /** The input and output of a command. Tests pass their own to run a command in process. */
 import type { Readable, Writable } from 'node:stream';
+import { printable } from '@quorate/ports/internal';
 
 export interface Io {
   readonly stdin: Readable;
@@ -24,4 +25,13 @@ export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 /** The options of a command are wrong. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
+}
+
+export function isTerminal(stream: Readable | Writable): boolean {
+  return (stream as { isTTY?: boolean }).isTTY === true;
+}
+
+/** Writes lines that may hold users' text: exactly to a pipe, and printable to a terminal. */
+export function writeLines(stream: Writable, text: string): void {
+  stream.write(isTerminal(stream) ? text.replace(/[^\n\t]+/g, printable) : text);
 }

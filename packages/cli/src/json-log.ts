@@ -1,7 +1,7 @@
 /** A server log with one line of JSON per event. Its reader may be slow, stall or go away. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
-import { isError } from '@quorate/ports/internal';
+import { isError, printable } from '@quorate/ports/internal';
 
 /** The buffer limit for a slow reader, in bytes. Lines are dropped while it is exceeded. */
 const WAITING_BYTES_MAX = 1024 * 1024;
@@ -19,7 +19,7 @@ export function jsonLog(stream: Writable): Logger {
     }
     const lost = dropped === 0 ? {} : { linesLost: dropped };
     dropped = 0;
-    stream.write(`${JSON.stringify({ time: new Date().toISOString(), level, ...lost, ...fields, message }, plain)}\n`);
+    stream.write(`${printable(JSON.stringify({ time: new Date().toISOString(), level, ...lost, ...fields, message }, plain))}\n`);
   };
   return {
     info: (fields, message) => write('info', fields, message),

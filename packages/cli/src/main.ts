@@ -8,7 +8,7 @@ import { FORMAT_HELP, format, formatOptions } from './format.js';
 import { reachOptions } from './given-client.js';
 import { PLACE_HELP } from './given-place.js';
 import { IMPORT_HELP, importDirectory, importOptions } from './import.js';
-import { ExitCode, type Io, UsageError } from './io.js';
+import { ExitCode, type Io, UsageError, writeLines } from './io.js';
 import { MAY_STOP_HELP, mayStop, mayStopOptions } from './may-stop.js';
 import { RECOVER_HELP, recover, recoverOptions } from './recover.js';
 import { RESTORE_HELP, restore, restoreOptions } from './restore.js';
@@ -99,7 +99,7 @@ export async function main(args: readonly string[], io: Io): Promise<ExitCode> {
     }
   } catch (error) {
     const { message } = error as Error;
-    io.stderr.write(`quorate: ${message}\n`);
+    writeLines(io.stderr, `quorate: ${message}\n`);
     return isUsage(error) ? ExitCode.USAGE : ExitCode.FAILED;
   }
 }

@@ -1,7 +1,7 @@
 /** A server log for people: a line of text for each warning. */
 import type { Writable } from 'node:stream';
 import type { Logger } from '@quorate/node';
-import { isError } from '@quorate/ports/internal';
+import { isError, printable } from '@quorate/ports/internal';
 import { isStalled } from './json-log.js';
 
 /** The fields that say which server speaks, or that a message repeats in its text. */
@@ -19,7 +19,7 @@ export function plainLog(stream: Writable): Logger {
         .map(([name, value]) => `${name}: ${textOf(value)}`);
       const line = details.length === 0 ? message : `${message} (${details.join(', ')})`;
       // A peer chooses some of the text, and must not forge lines or steer the terminal.
-      stream.write(`${line.replaceAll(/\p{Cc}/gu, ' ')}\n`);
+      stream.write(`${printable(line)}\n`);
       dropped = 0;
     },
     error() {},

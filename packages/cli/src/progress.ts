@@ -3,7 +3,7 @@
  * prints one line per update, and only with `--progress`.
  */
 import type { OnProgress, WorkProgress } from '@quorate/node';
-import type { Io } from './io.js';
+import { type Io, isTerminal } from './io.js';
 
 /** The shortest time between two lines, in milliseconds. */
 const INTERVAL_MS = 200;
@@ -20,7 +20,7 @@ export class ProgressLine {
   /** @param asked true if `--progress` was given. A terminal always shows progress. */
   constructor(io: Io, asked = false) {
     this.#io = io;
-    this.#isTerminal = (io.stderr as { isTTY?: boolean }).isTTY === true;
+    this.#isTerminal = isTerminal(io.stderr);
     this.onProgress = this.#isTerminal || asked ? (progress) => this.#throttle(progressText(progress)) : () => {};
   }
 

@@ -23,6 +23,8 @@ export interface Invocation {
   readonly args: readonly string[];
   /** Prints a watch event when it arrives. */
   readonly onEvent: (event: WatchEvent) => void;
+  /** Returns a value or an id as the output shows it; unchanged when absent. */
+  readonly shown?: (text: string) => string;
   /** Reads a text file. Absent in the playground, which runs these commands in a browser. */
   readonly readFile?: (path: string) => Promise<string>;
 }
@@ -102,11 +104,11 @@ function createModeOf({ sequential = false, ephemeral = false, container = false
   return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
 }
 
-async function get({ client, values, args: [path = ''], onEvent }: Invocation): Promise<Answer> {
+async function get({ client, shown = String, values, args: [path = ''], onEvent }: Invocation): Promise<Answer> {
   const { data, stat } = await client.getData(path, values.watch === true ? { watch: onEvent } : {});
   if (values.hex === true) return withStat(values, hexDump(data), { base64: toBase64(data) }, stat);
   if (values.base64 === true) return withStat(values, toBase64(data), { base64: toBase64(data) }, stat);
-  return withStat(values, new TextDecoder().decode(data), dataJson(data), stat);
+  return withStat(values, shown(new TextDecoder().decode(data)), dataJson(data), stat);
 }
 
 async function set({ client, values, args: [path = '', data = ''] }: Invocation): Promise<Answer> {
@@ -172,9 +174,9 @@ async function descendants(client: Client, path: string): Promise<string[]> {
   return paths;
 }
 
-async function getAcl({ client, values, args: [path = ''] }: Invocation): Promise<Answer> {
+async function getAcl({ client, shown = String, values, args: [path = ''] }: Invocation): Promise<Answer> {
   const { acl, stat } = await client.getACL(path);
-  return withStat(values, aclText(acl), { acl: acl.map(({ perms, id }) => ({ ...id, perms: permissionLetters(perms) })) }, stat);
+  return withStat(values, aclText(acl, shown), { acl: acl.map(({ perms, id }) => ({ ...id, perms: permissionLetters(perms) })) }, stat);
 }
 
 async function setAcl({ client, values, args: [path = '', acl = ''] }: Invocation): Promise<Answer> {
@@ -215,9 +217,9 @@ async function removeWatches({ client, values, args: [path = ''] }: Invocation):
   return { text: '', json: {} };
 }
 
-async function whoAmI({ client }: Invocation): Promise<Answer> {
+async function whoAmI({ client, shown = String }: Invocation): Promise<Answer> {
   const ids = await client.whoAmI();
-  return { text: ['Auth scheme: User', ...ids.map(({ scheme, id }) => `${scheme}: ${id}`)].join('\n'), json: { ids } };
+  return { text: ['Auth scheme: User', ...ids.map(({ scheme, id }) => shown(`${scheme}: ${id}`))].join('\n'), json: { ids } };
 }
 
 function version(): Promise<Answer> {

@@ -60,8 +60,8 @@ export function parseAcl(text: string): readonly Acl[] | string {
   return entries;
 }
 
-export function aclText(acl: readonly Acl[]): string {
-  return acl.map(({ perms, id }) => `'${id.scheme},'${id.id}\n: ${permissionLetters(perms)}`).join('\n');
+export function aclText(acl: readonly Acl[], shown: (text: string) => string): string {
+  return acl.map(({ perms, id }) => `'${shown(id.scheme)},'${shown(id.id)}\n: ${permissionLetters(perms)}`).join('\n');
 }
 
 export function eventText({ type, path, zxid }: WatchEvent): string {

@@ -6,10 +6,11 @@ import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal, LoginError, onAbort, onEnd } from '@quorate/client/internal';
 import { fileText } from '@quorate/node/internal';
+import { printable } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
-import { ExitCode, type Io, UsageError } from './io.js';
+import { ExitCode, type Io, isTerminal, UsageError, writeLines } from './io.js';
 import { type Answer, type Command, commands } from './shell-commands.js';
 import { complete } from './shell-completion.js';
 import { errorText, eventText } from './shell-text.js';
@@ -156,7 +157,7 @@ class Shell {
     for (const stop of stops) stop();
     lines.close();
     // A user at a terminal has already seen the failures.
-    if (!isFinal(this.#client.state)) return (this.#io.stdin as { isTTY?: boolean }).isTTY === true ? ExitCode.OK : this.#failure;
+    if (!isFinal(this.#client.state)) return isTerminal(this.#io.stdin) ? ExitCode.OK : this.#failure;
     this.#printLine(this.#io.stderr, `the session has ended: ${this.#client.state}${this.#loginFailure}`);
     return ExitCode.FAILED;
   }
@@ -169,7 +170,7 @@ class Shell {
 
   #openLines(): Interface {
     const { stdin, stdout } = this.#io;
-    const terminal = (stdout as { isTTY?: boolean }).isTTY === true;
+    const terminal = isTerminal(stdout);
     return createInterface({
       input: stdin,
       ...(terminal && { output: stdout }),
@@ -235,6 +236,7 @@ class Shell {
       client: this.#client,
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
+      shown: isTerminal(this.#io.stdout) ? printable : String,
       readFile: (path) => readFile(path).then(fileText),
       onEvent: (event) => this.#showAnswer({ text: eventText(event), json: { event } }),
     });
@@ -253,7 +255,7 @@ class Shell {
   }
 
   #printLine(to: Io['stdout'], text: string): void {
-    to.write(`${text}\n`);
+    writeLines(to, `${text}\n`);
   }
 }
 

@@ -6,7 +6,7 @@ import type { Client } from '@quorate/client';
 import { pathFault } from '@quorate/protocol';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
-import { ExitCode, type Io, UsageError } from './io.js';
+import { ExitCode, type Io, UsageError, writeLines } from './io.js';
 
 const ZNODES_MAX = 1_000_000;
 const BYTES_MAX = 128 * 2 ** 20;
@@ -44,7 +44,7 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
   const { exportSubtree, exportText } = await import('./dashboard-parts.js');
   const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
   const subtree = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
-  for (const piece of exportText(subtree)) io.stdout.write(piece);
+  for (const piece of exportText(subtree)) writeLines(io.stdout, piece);
   const { ephemerals, unreadable } = subtree;
   if (ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${ephemerals}\n`);
   if (unreadable === undefined) return ExitCode.OK;

@@ -1,6 +1,6 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
 import { endsWithin } from '@quorate/client/internal';
-import { adaptLogger, type Clock, paced, platformWarning, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
+import { adaptLogger, type Clock, paced, platformWarning, printable, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
@@ -98,11 +98,11 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#logger = logger;
     this.#warn = (fields, message) => {
       try {
-        if (logger === undefined) platformWarning(message);
-        else adaptLogger(logger).warn({ machine: machine.name, replica: log.replica, ...fields }, message);
+        if (logger === undefined) platformWarning(printable(message));
+        else adaptLogger(logger).warn({ machine: machine.name, replica: log.replica, ...fields }, printable(message));
       } catch {
         // A failing logger must not stop the replica.
-        platformWarning(message);
+        platformWarning(printable(message));
       }
     };
     const status = (): MachineStatus => this.status;

@@ -1,8 +1,9 @@
 /** The four-letter words over a socket, compared with recorded replies of Apache ZooKeeper. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { NO_ZXID, OpCode } from '@quorate/protocol/internal';
 import { CreateMode, MemoryNetwork, realClock, WatcherType } from 'quorate';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { connect, type RunningServer, type ServerConfig, startServer } from '../src/index.js';
 
@@ -195,4 +196,15 @@ test('a long reply is truncated with a note (CVE-2017-5637)', async () => {
   const text = await ask(address, 'wchp');
   expect(text.split('\n').filter((line) => line.startsWith('/'))).toHaveLength(10_000);
   expect(text).toContain('(the first 10000 of 10052 watches)\n');
+});
+
+test.each(['wchp', 'wchc'])('%s escapes a watched path, which no server validates', async (word) => {
+  const server = await started();
+  const send = vi.fn();
+  const port = server.accept({ send, close() {} });
+  const session = { timeOut: 20_000, sessionId: 0n, passwd: new Uint8Array(16), readOnly: false };
+  port.receive({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, ...session });
+  port.receive({ kind: 'request', xid: 1, request: { type: OpCode.exists, path: '/a\n/b\u001b[2J', watch: true } });
+  await vi.waitFor(() => expect(send).toHaveBeenCalledTimes(2), 20_000);
+  expect(await ask(server.clientAddress as string, word)).toContain('/a\\n/b\\u001b[2J\n');
 });

@@ -3,6 +3,7 @@
  * all their arguments, like the console, need no change.
  */
 import { isError } from './is-error.js';
+import { printable } from './printable.js';
 
 type Level = 'info' | 'warn' | 'error';
 type Logger = Record<Level, (fields: object, message: string) => void>;
@@ -48,13 +49,14 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (logger.info !== undefined) return undefined;
   // Nest takes a second argument for a context, a stack or a further line.
   return (level, fields, message) =>
-    logger[level === 'info' ? 'log' : level](`${message} ${JSON.stringify(plainFields(fields), withBigInts)}`);
+    logger[level === 'info' ? 'log' : level](printable(`${message} ${JSON.stringify(plainFields(fields), withBigInts)}`));
 }
 
 /** Adds the cause to a message, because many formats print no fields. */
 function withCause(message: string, { err, reason }: { readonly err?: unknown; readonly reason?: unknown }): string {
   const cause = isError(err) ? err.message : (err ?? reason);
-  return typeof cause === 'string' && !message.includes(cause) ? `${message}: ${cause}` : message;
+  const text = typeof cause === 'string' ? printable(cause) : '';
+  return message.includes(text) ? message : `${message}: ${text}`;
 }
 
 function plainFields(fields: object): object {

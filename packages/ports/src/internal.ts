@@ -18,5 +18,6 @@ export { type MemoryLimits, type MemoryUsage, memoryLimits } from './platform/pr
 export { atEndOfTurn, macrotask } from './platform/real-clock.js';
 export { pace, paced, type Runtime, runtimeOf, withRuntime } from './platform/runtime.js';
 export { knownOf, namesOf, type OptionNames, warnOfUnknown } from './platform/unknown-options.js';
+export { printable } from './printable.js';
 export { oneIn, pick, shuffled } from './random.js';
 export { setTick, TickClock } from './tick-clock.js';

@@ -12,6 +12,18 @@ const IP: Id = { scheme: 'ip', id: '10.0.0.1' };
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 describe('permits', () => {
+  it('decides the same among many other ids and entries', () => {
+    const others = (user: string): Id[] => Array.from({ length: 50 }, (_, index) => ({ scheme: 'digest', id: `${user}${index}:hash` }));
+    const aclOf = (all: Id[]): Acl[] => all.map((id) => ({ perms: Permission.READ, id }));
+    const sasl = ['super', ALICE.id].map((id) => ({ scheme: 'sasl', id }));
+    const ids = [ALICE, BOB, SUPER, IP, { scheme: 'ip', id: '10.0.0.0/8' }, ...sasl];
+    for (const own of ids)
+      for (const named of ids) {
+        const alone = permits(aclOf([named]), Permission.READ, [own]);
+        expect(permits(aclOf([...others('x'), named]), Permission.READ, [own, ...others('y')])).toBe(alone);
+      }
+  });
+
   const alice: readonly Acl[] = [{ perms: Permission.READ | Permission.WRITE, id: ALICE }];
   it.each<[boolean, readonly Acl[], number, readonly Id[]]>([
     [true, OPEN_ACL_UNSAFE, Permission.ADMIN, []],

@@ -236,3 +236,21 @@ describe('the cost in map operations', () => {
     },
   );
 });
+
+test('watches on deep paths fire from the deepest up, and go without a trace', () => {
+  const table = new WatchTable<number>();
+  const depths = [20_000, 9_000, 129, 128, 1];
+  const path = '/a'.repeat(20_000);
+  for (const depth of depths) {
+    table.add('recursive', '/a'.repeat(depth), depth);
+    table.add('recursive', '/a'.repeat(depth), 20_000);
+    table.add('recursive', `${'/a'.repeat(depth)}b`, -1);
+  }
+  table.add('data', path, 0);
+  expect(table.trigger('dataChanged', path)[0]?.watchers).toEqual([0, ...depths]);
+  table.removeWatcher(20_000);
+  expect(table.remove('recursive', '/a'.repeat(129), 129)).toBe(true);
+  expect(table.trigger('dataChanged', path)[0]?.watchers).toEqual([9_000, 128, 1]);
+  for (const watcher of [-1, ...depths]) table.removeWatcher(watcher);
+  expect([...table.entries()]).toEqual([]);
+});

@@ -1,6 +1,6 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
 import { type Client, type ClientLogger } from '@quorate/client';
-import { adaptLogger, platformWarning } from '@quorate/ports/internal';
+import { adaptLogger, platformWarning, printable } from '@quorate/ports/internal';
 import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
 import type { MachineError } from '../core/machine-error.js';
@@ -134,9 +134,9 @@ export class ZnodeLog implements ClosableLog {
 
   #report(failure: MachineError): void {
     const { path, logger } = this.#options;
-    if (logger !== undefined) adaptLogger(logger).error({ err: failure, path }, failure.message);
+    if (logger !== undefined) adaptLogger(logger).error({ err: failure, path }, printable(failure.message));
     // A failure to open is thrown to the caller.
-    else if (this.isOpen) platformWarning(failure.message);
+    else if (this.isOpen) platformWarning(printable(failure.message));
   }
 
   async #serve(client: Client, signal: AbortSignal): Promise<void> {

@@ -3,6 +3,7 @@ import { ErrorCode, OPEN_ACL_UNSAFE } from '@quorate/protocol/internal';
 import { describe, expect, test, vi } from 'vitest';
 import { isEmptied } from '../../src/core/znode-layout.js';
 import { compact } from '../../src/znodes/compaction.js';
+import { sweep } from '../../src/znodes/deletion.js';
 import { LogReader } from '../../src/znodes/log-reader.js';
 import { type Access, DELETES_MAX } from '../../src/znodes/requests.js';
 import { atSite, Listener, layout, type Site, snapshotOf, TWO_PIECES } from '../support/znode-site.js';
@@ -40,6 +41,18 @@ test.each([0, 1, DELETES_MAX - 1, DELETES_MAX, 2 * DELETES_MAX + 1])('a snapshot
     expect(await readerAt(site).read()).toEqual(['snapshot', String(covered), 'late']);
   }),
 );
+
+test('a snapshot and a sweep split their deletes by the size of a request', () =>
+  atSite(async (site) => {
+    const access = { ...site.access, client: await site.ensemble.connect({ requestBytesMax: 4_000 }), once: {} };
+    await fill(site, DELETES_MAX + 1);
+    expect(await write(site, DELETES_MAX, { access })).toBe(true);
+    expect(await firstSegment(site)).toEqual({ entries: [DELETES_MAX], isEmptied: true });
+    await fill(site, DELETES_MAX);
+    await site.other.delete(layout.head);
+    await sweep(access, [layout.log]);
+    expect(await site.other.exists(layout.log)).toBeUndefined();
+  }));
 
 test.each([
   [true, [2]],

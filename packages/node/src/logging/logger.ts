@@ -1,5 +1,5 @@
 import { type AnyLogger } from '@quorate/client';
-import { adaptLogger } from '@quorate/ports/internal';
+import { adaptLogger, printable } from '@quorate/ports/internal';
 
 /** A pino-style logger: fields first, then the message. */
 export interface Logger {
@@ -16,7 +16,10 @@ export interface LoggerOptions {
   readonly log?: AnyLogger | undefined;
 }
 
-/** Returns the logger of the options. The default logs nothing. */
+/** Returns the logger of the options, with printable messages. The default logs nothing. */
 export function loggerOf({ log, logger }: LoggerOptions): Logger {
-  return adaptLogger(log ?? logger ?? silent);
+  const adapted = adaptLogger(log ?? logger ?? silent);
+  if (adapted === silent) return silent;
+  const at = (level: keyof Logger) => (fields: object, message: string) => adapted[level](fields, printable(message));
+  return { info: at('info'), warn: at('warn'), error: at('error') };
 }

@@ -1,13 +1,18 @@
 /** The logger of a coordinator. */
+import { inspect } from 'node:util';
 import { type AnyLogger, type ClientLogger } from '@quorate/client';
-import { adaptLogger } from '@quorate/ports/internal';
+import { adaptLogger, isError, printable } from '@quorate/ports/internal';
 
 type Level = keyof ClientLogger;
 
 const toConsole =
   (level: Level) =>
   ({ err, reason }: { readonly err?: unknown; readonly reason?: unknown }, message: string): void =>
-    console[level]('Quorate: %s', typeof reason === 'string' ? `${message}: ${reason}` : message, ...(err === undefined ? [] : [err]));
+    console[level](
+      'Quorate: %s',
+      printable(typeof reason === 'string' ? `${message}: ${reason}` : message),
+      ...(err === undefined ? [] : [shownError(err)]),
+    );
 
 /** The default, so that a failing job is never silent. */
 const CONSOLE: ClientLogger = { info: () => {}, warn: toConsole('warn'), error: toConsole('error') };
@@ -17,10 +22,20 @@ export function safeLogger(given: AnyLogger = CONSOLE): ClientLogger {
   const logger = adaptLogger(given);
   const at = (level: Level) => (fields: object, message: string) => {
     try {
-      logger[level](fields, message);
+      logger[level](fields, printable(message));
     } catch {
       CONSOLE[level](fields, message);
     }
   };
   return { info: at('info'), warn: at('warn'), error: at('error') };
+}
+
+/** Returns the error itself, unless the console would print a user's controls with it. */
+function shownError(err: unknown): unknown {
+  if (typeof err === 'string') return printable(err);
+  const text = inspect(err);
+  const message = isError(err) ? String(err.message) : '';
+  // The lines of a cause are indented, so they cannot pass for lines of the log.
+  const shown = text.replace(message, printable).replace(/[^\n]+/g, printable);
+  return shown === text ? err : shown;
 }

@@ -1,6 +1,6 @@
 /** Tells the operator what a replica does. Without a logger, troubles become process warnings. */
 import type { MachineError, MachineMember } from '@quorate/machine';
-import { realClock, type Timer } from '@quorate/ports';
+import { printable, realClock, type Timer } from '@quorate/ports/internal';
 import { DiskLog } from '../logging/disk-log.js';
 import { type Logger, silent } from '../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../logging/waiting-text.js';
@@ -61,14 +61,14 @@ export class MachineLog {
   #warn(trouble: string): void {
     const sid = this.#member?.status.sid;
     const message = `replica ${sid} of ${this.#name} ${trouble}`;
-    if (this.#log === silent) process.emitWarning(message);
+    if (this.#log === silent) process.emitWarning(printable(message));
     else this.#log.warn({ machine: this.#name, sid }, message);
   }
 
   #onEnd({ status: { sid } }: MachineMember, failure: MachineError | undefined): void {
     this.#timer?.cancel();
     if (failure === undefined) this.#log.info({ machine: this.#name, sid }, 'closed');
-    else if (this.#log === silent) process.emitWarning(failure.message, { code: failure.code });
+    else if (this.#log === silent) process.emitWarning(printable(failure.message), { code: failure.code });
     else this.#log.error({ machine: this.#name, sid, err: failure }, 'the replica has stopped');
   }
 }

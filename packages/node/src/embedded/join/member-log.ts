@@ -1,5 +1,5 @@
 /** The log of `joinEnsemble`. Without a logger, errors and long waits become process warnings. */
-import type { Clock } from '@quorate/ports';
+import { type Clock, printable } from '@quorate/ports/internal';
 import { type Logger, loggerOf, silent } from '../../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../../logging/waiting-text.js';
 import type { JoinSettings } from './join-options.js';
@@ -30,7 +30,7 @@ export class MemberLog implements Logger {
   }
 
   error(fields: object, message: string): void {
-    if (this.#log === silent) process.emitWarning(`joinEnsemble: ${message}`);
+    if (this.#log === silent) process.emitWarning(`joinEnsemble: ${printable(message)}`);
     else this.#log.error(fields, message);
   }
 
@@ -44,7 +44,7 @@ export class MemberLog implements Logger {
     this.#waiting ??= { sinceMs: nowMs };
     if (nowMs - this.#waiting.sinceMs < (reason === this.#waiting.reason ? WAITING_REPEAT_MS : this.#delayMs)) return;
     this.#waiting = { reason, sinceMs: nowMs };
-    if (this.#log === silent) process.emitWarning(`joinEnsemble is waiting: ${reason}`);
+    if (this.#log === silent) process.emitWarning(`joinEnsemble is waiting: ${printable(reason)}`);
     else this.#log.warn({}, `waiting: ${reason}`);
   }
 }

@@ -6,6 +6,7 @@
  * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
+import { printable } from '@quorate/ports/internal';
 import { formatConfig, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
 import type { ConnectionInfo, Server } from '@quorate/server';
 import { formatDigest } from '@quorate/tree/internal';
@@ -229,7 +230,8 @@ function grouped<T>(entries: Iterable<T>, split: (entry: T) => readonly [key: st
 
 function groupText(groups: Groups, behindKey: string): string {
   let text = '';
-  for (const [key, values] of groups) text += `${key}${behindKey}\n${[...values].map((value) => `\t${value}\n`).join('')}`;
+  for (const [key, values] of groups)
+    text += `${printable(key)}${behindKey}\n${[...values].map((value) => `\t${printable(value)}\n`).join('')}`;
   return text;
 }
 

@@ -7,8 +7,9 @@ test('a cache and deleteSubtree keep their calls within callBytesMax', async () 
   const top = `/${'a'.repeat(20_000)}`;
   await client.create(top);
   for (let index = 0; index < 100; index++) await client.create(`${top}/${index}`);
-  await using cache = await SubtreeCache.open(client, top);
+  const cache = await SubtreeCache.open(client, top);
   expect(cache.size).toBe(101);
+  await cache.close();
   await client.deleteSubtree(top);
   expect(await client.exists(top)).toBeUndefined();
 });

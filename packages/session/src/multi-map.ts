@@ -31,7 +31,7 @@ export class MultiMap<K, V> {
   }
 
   hasKey(key: K): boolean {
-    return this.entries.has(key);
+    return this.entries.get(key) !== undefined;
   }
 
   has(key: K, value: V): boolean {

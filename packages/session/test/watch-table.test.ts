@@ -221,6 +221,7 @@ describe('the cost in map operations', () => {
     };
     expect(cost(10_000, 5)).toBe(cost(1, 5));
     expect(cost(10_000, 50) - cost(10_000, 5)).toBe(45);
+    expect(cost(1, 10_000)).toBe(cost(1, 1_000));
   });
 
   test.each<WatchKind>(['data', 'child', 'persistent', 'recursive'])(

@@ -232,7 +232,9 @@ function joinOf({ secureClient }: ServerConfig, values: Parsed, signal: AbortSig
   // The server's file need not have a section for clients, so it is not passed as one that must.
   const properties = new Map(serverProperties());
   if (values.jaas !== undefined) properties.set('java.security.auth.login.config', values.jaas);
-  return { join: { hosts, auth, sasl: clientLogin(undefined, properties), tls: isSecure ? secureClient?.tls : undefined, signal } };
+  // As a client, this server uses the keys of its port, but not the port's rules for others.
+  const tls = secureClient && { ...secureClient.tls, clientCertificates: undefined, verifyClientAddress: undefined };
+  return { join: { hosts, auth, sasl: clientLogin(undefined, properties), tls: isSecure ? tls : undefined, signal } };
 }
 
 function adminOf({ admin }: ServerConfig, values: Parsed): Pick<ServerConfig, 'admin'> {

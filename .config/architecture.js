@@ -83,6 +83,7 @@ export const packages = {
  */
 export const folders = {
   'zab/src': ['membership', 'disk', 'founding', 'mending', 'election', 'leader', 'learner', 'driver', 'wire'],
+  'zab/src/wire': ['multiplexed', 'zookeeper'],
   'server/src': ['messages', 'access', 'monitoring', 'state', 'fencing', 'requests', 'leader', 'connections', 'options', 'apache'],
   'client/src': ['waiting', 'connection', 'lease', 'calls', 'watches', 'routing', 'machine', 'persistent-watches', 'high-level'],
   'recipes/src': ['formats', 'parts', 'locks', 'elections', 'barriers', 'decisions', 'queues', 'values', 'groups'],

@@ -8,6 +8,7 @@ import { tryWithoutKoffi } from './kerberos.ts';
 import { tryKeyValue } from './key-value.ts';
 import { checkManualTypes } from './manual.ts';
 import { checkNotices } from './notices.ts';
+import { loadOwnNetwork, tryOwnNetwork } from './own-network.ts';
 import { checkVersion } from './project.ts';
 import { deadLinks, tryReadme } from './readme.ts';
 
@@ -28,6 +29,10 @@ describe.concurrent('the tarball', () => {
     checkVersion(join(folder, 'node_modules/quorate'), await run(folder, 'npx', '--no-install', 'quorate', '--version'));
   });
   test('has a key-value store that loses no write', () => tryKeyValue(folder, { kills: 4, changes: 2 }));
+  test("runs on a network of one's own, and loses no write there", async () => {
+    await tryOwnNetwork(folder);
+    await loadOwnNetwork(folder, 'NATS', { kills: 2, writesMin: 0 });
+  });
   test('works in a bundle', () => tryBundler(folder, WORK, 'esbuild, ESM'));
   test('does not install koffi, and says how to get it', () => tryWithoutKoffi(folder));
 });

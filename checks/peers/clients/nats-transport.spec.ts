@@ -1,13 +1,13 @@
-/** The example transport over a real `nats-server`, which is killed in some of the tests. */
+/** The example medium over a real `nats-server`, which is killed in some of the tests. */
 import { randomUUID } from 'node:crypto';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { realClock, realRandom } from '@quorate/ports';
 import { transportSuite } from '@quorate/testkit';
 import { checkTransport } from '@quorate/testkit/fast-check';
-import { framed, type Sid } from '@quorate/zab';
+import { framed, multiplexed, type Sid } from '@quorate/zab';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { NatsServer } from '../../../examples/src/messaging/nats-server.ts';
-import { NatsTransport } from '../../../examples/src/own-transport/nats-transport.ts';
+import { natsMedium } from '../../../examples/src/own-transport/nats-medium.ts';
 
 const server = await NatsServer.start();
 afterAll(() => server[Symbol.asyncDispose]());
@@ -19,8 +19,10 @@ async function world() {
   const connections = await Promise.all([1, 2, 3].map(() => connect(CONNECTION)));
   const natsOf = (sid: Sid) => connections[sid - 1] as NatsConnection;
   return {
-    transport: (sid: Sid) =>
-      framed(new NatsTransport(natsOf(sid), ensemble, sid), { sid, clock: realClock, random: realRandom, answerTimeoutMs: 2_000 }),
+    transport(sid: Sid) {
+      const ports = { sid, clock: realClock, random: realRandom };
+      return framed(multiplexed(natsMedium(natsOf(sid)), { name: ensemble, ...ports }), ports);
+    },
     // A round trip to the broker proves that it has the subscription.
     ready: (sid: Sid) => vi.waitFor(() => natsOf(sid).flush(), 20_000),
     reconfigures: true,

@@ -9,12 +9,12 @@ import { type Disk, realClock } from '@quorate/ports';
 import { clockSuite, connectionSuite, diskSuite, storageSuite, transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { Ensemble } from 'quorate';
-import { type Directory, PortTransport } from '../../../examples/src/own-transport/port-transport.ts';
 import { proxiedPeers } from '../../../packages/node/test/support/peer-world.ts';
 import { override, type Suite } from '../../harness/run-suite.ts';
+import { type Directory, PortTransport } from './port-transport.ts';
 
 export const REAL_SUITES: Record<string, Suite> = {
-  'the example transport': (options) => transportSuite({ ...options, world: messagePorts }),
+  'message ports': (options) => transportSuite({ ...options, world: messagePorts }),
   'peers over TCP': (options) => transportSuite({ ...options, world: proxiedPeers }),
   'clients over TCP': (options) => connectionSuite({ ...options, world: tcpServer }),
   FileDisk: (options) => diskSuite({ ...options, world: () => inDirectory((disk) => disk) }),
@@ -23,7 +23,7 @@ export const REAL_SUITES: Record<string, Suite> = {
 };
 
 /** The worlds that `checkTransport` must pass. */
-export const REAL_NETWORKS = { 'steps on the example transport': messagePorts, 'steps on peers over TCP': proxiedPeers };
+export const REAL_NETWORKS = { 'steps on message ports': messagePorts, 'steps on peers over TCP': proxiedPeers };
 
 function messagePorts() {
   const directory: Directory = new Map();

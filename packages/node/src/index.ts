@@ -43,6 +43,7 @@ export { type WebsocketPeersOptions, websocketPeers } from './net/peers/websocke
 export { type TcpProxy, tcpProxy } from './net/tcp-proxy.js';
 export type { ClientTls } from './net/tls/client-tls.js';
 export { type Acceptor, Listener, type ListenOptions, listen } from './server/clients/listen.js';
+export { type FramedListener, type FramedListenOptions, listenFramed } from './server/clients/listen-framed.js';
 export { listenWebSocket, type WebsocketListenOptions } from './server/clients/listen-websocket.js';
 export { acceptDigestMd5, acceptJaas, acceptKerberos, type KerberosKey } from './server/clients/sasl-acceptors.js';
 export type { JavaSettings } from './server/config/java-settings.js';

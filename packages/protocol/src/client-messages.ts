@@ -30,7 +30,8 @@ export function writeClientMessage(writer: JuteWriter, { xid, request }: Request
 }
 
 /**
- * Decodes the body of a client frame. Use `decodeConnectRequest` for the first frame.
+ * Decodes the body of a client's frame after the handshake. To serve clients over your own bytes,
+ * use `listenFramed` of `quorate/node`.
  *
  * Buffers in the message are views of `body`, so the caller must not reuse it. An error after the
  * header yields a `MalformedMessage`, which can be answered under its xid.

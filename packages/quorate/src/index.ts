@@ -172,6 +172,7 @@ export * from './deprecated.js';
 export { Ensemble } from './ensemble.js';
 export { EnsembleError, type EnsembleErrorCode } from './ensemble-error.js';
 export { type EnsembleOptions, SERVERS_MAX, SESSION_TIMEOUT_MAX_MS, TICK_TIME_MS } from './ensemble-options.js';
+export { type FramedConnectorOptions, framedConnector } from './framed-connector.js';
 export { inProcessConnector } from './in-process-connector.js';
 export type { EnsembleMembers } from './member-changes.js';
 export type { ServerInfo } from './place.js';

@@ -1,7 +1,18 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { type MachineTime, type ProbeEnd, RollCall, type SilenceRecord, sessionPassword } from '@quorate/session/internal';
-export { checkConfig, describeDiskTrouble, hasSameQuorums, isChangeComplete, StallableStorage } from '@quorate/zab/internal';
+export {
+  type ByteTransport,
+  ClientStream,
+  type ClientStreamHandler,
+  checkByteTransport,
+  checkConfig,
+  describeDiskTrouble,
+  hasSameQuorums,
+  isChangeComplete,
+  refuseChannel,
+  StallableStorage,
+} from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';
 export { parseAuthToLocal } from './access/auth-to-local.js';

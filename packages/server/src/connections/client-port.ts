@@ -10,6 +10,7 @@
 
 import {
   assert,
+  borrows,
   type ClientMessage,
   type ConnectRequest,
   type ConnectResponse,
@@ -93,7 +94,7 @@ export class ClientPort implements Connection {
 
   /** @internal */
   get takesEncodedLists(): boolean {
-    return this.#link.takesEncodedLists === true;
+    return this.#link.takesEncodedLists === true && borrows(this.#link);
   }
 
   /** The ids that the connection has authenticated so far. */

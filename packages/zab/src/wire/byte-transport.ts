@@ -2,7 +2,8 @@ import type { Config, Sid } from '../membership/config.js';
 
 /**
  * Byte streams between a server and its peers. Implement this interface to run an ensemble over
- * your own streams, and turn it into a `Transport` with `framed`.
+ * your own streams, and turn it into a `Transport` with `framed`. For clients, give one to
+ * `listenFramed` and one to `framedConnector`. `multiplexed` builds it from packets.
  *
  * A channel behaves like a TCP connection. Each direction delivers a prefix of the bytes sent, in
  * order and in chunks of any size, and nothing after either end has closed. `framed` detects a
@@ -45,7 +46,8 @@ export interface ByteChannel {
 export interface ByteChannelHandler {
   /** Receives the next bytes. The transport may reuse the array after this call. */
   onBytes(bytes: Uint8Array): void;
-  onClose(): void;
+  /** @param reason a text or an error, if the channel has broken. A client's errors show it. */
+  onClose(reason?: unknown): void;
 }
 
 /** The callbacks of a channel whose carrier can say why it has closed. */

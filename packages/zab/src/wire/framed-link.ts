@@ -9,8 +9,8 @@ import { assert, isProtocolError } from '@quorate/protocol';
 import type { Sid } from '../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';
 import { checkFits, drawNonce, FRAME_BODY_BYTES_MAX, FrameReader, FrameWriter, type Nonce } from './frame.js';
-import { decodeHello, encodeHello, faultOf, HELLO_BYTES_MAX } from './hello.js';
-import type { ChannelPurpose, WireFault, WireViolation } from './violation.js';
+import { decodeHello, encodeHello, faultOf, HELLO_BYTES_MAX, type LinkPurpose } from './hello.js';
+import type { WireFault, WireViolation } from './violation.js';
 
 /** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
 export interface LinkHandler {
@@ -19,7 +19,8 @@ export interface LinkHandler {
   onBody(body: Uint8Array): void;
   /** Reports bytes that complete no body. */
   onProgress?(): void;
-  onClose?(): void;
+  /** @param reason undefined if the other end has closed the link, or if none is known. */
+  onClose?(reason?: string): void;
 }
 
 /** The state that all links of a server share. */
@@ -31,11 +32,12 @@ export interface LinkContext {
   readonly random: Random;
   /** The timeout for a handshake. */
   readonly answerTimeoutMs: number;
+  readonly isForClients: boolean;
   /** The links that are not closed. */
-  readonly links: Set<FramedLink>;
+  readonly links?: Set<FramedLink>;
   /** Reports an incoming link after its handshake. The callee must call `link.handle`. */
-  onAccepted(link: FramedLink): void;
-  onViolation(violation: WireViolation): void;
+  onAccepted?(link: FramedLink): void;
+  onViolation?(violation: WireViolation): void;
 }
 
 /** In HELLO a link awaits the peer's hello; in READY, the proof that this hello is no replay. */
@@ -43,6 +45,9 @@ type Stage = 'HELLO' | 'READY' | 'OPEN' | 'CLOSED';
 
 /** The last frame of a handshake, and the acknowledgement of a notification. */
 export const EMPTY = new Uint8Array(0);
+
+/** The largest body between a client and a server. Their messages are cut to this size. */
+export const CLIENT_BODY_BYTES_MAX = 16 * 1024;
 
 export class FramedLink implements ByteChannelHandler {
   readonly #context: LinkContext;
@@ -53,7 +58,7 @@ export class FramedLink implements ByteChannelHandler {
   readonly #writer = new FrameWriter();
   #stage: Stage = 'HELLO';
   #peer: Sid | undefined;
-  #purpose: ChannelPurpose | undefined;
+  #purpose: LinkPurpose | undefined;
   #handler: LinkHandler | undefined;
   #channel: ByteChannel | undefined;
   /** The bodies and the `awaitRoom` callbacks queued during the handshake. */
@@ -63,7 +68,7 @@ export class FramedLink implements ByteChannelHandler {
   /** True once a violation has been reported. A link reports at most one. */
   #reported = false;
 
-  private constructor(context: LinkContext, asked?: { readonly peer: Sid; readonly purpose: ChannelPurpose }) {
+  private constructor(context: LinkContext, asked?: { readonly peer: Sid; readonly purpose: LinkPurpose }) {
     this.#context = context;
     this.#isOpener = asked !== undefined;
     this.#peer = asked?.peer;
@@ -71,12 +76,16 @@ export class FramedLink implements ByteChannelHandler {
     this.#nonce = drawNonce(context.random);
     if (this.#isOpener) this.#reader.expect(this.#nonce, HELLO_BYTES_MAX);
     // A timeout is not a violation, because a network partition looks the same.
-    this.#timer = context.clock.setTimer(context.answerTimeoutMs, () => this.giveUp());
-    context.links.add(this);
+    this.#timer = context.clock.setTimer(context.answerTimeoutMs, () => this.giveUp(`no handshake within ${context.answerTimeoutMs} ms`));
+    context.links?.add(this);
   }
 
   /** Opens a link, which can be used at once. No callback runs before this method returns. */
-  static open(context: LinkContext, transport: ByteTransport, asked: { readonly peer: Sid; readonly purpose: ChannelPurpose }): FramedLink {
+  static open(
+    context: LinkContext,
+    transport: Pick<ByteTransport, 'open'>,
+    asked: { readonly peer: Sid; readonly purpose: LinkPurpose },
+  ): FramedLink {
     const link = new FramedLink(context, asked);
     link.#channel = transport.open(asked.peer, link);
     link.#sendHello(asked.peer, asked.purpose);
@@ -101,7 +110,7 @@ export class FramedLink implements ByteChannelHandler {
     return this.#peer;
   }
 
-  get purpose(): ChannelPurpose {
+  get purpose(): LinkPurpose {
     assert(this.#purpose !== undefined, 'the handshake has named the purpose');
     return this.#purpose;
   }
@@ -136,10 +145,10 @@ export class FramedLink implements ByteChannelHandler {
   }
 
   /** Closes the link and notifies its owner. */
-  giveUp(): void {
+  giveUp(reason?: string): void {
     if (this.#stage === 'CLOSED') return;
     this.close();
-    this.#handler?.onClose?.();
+    this.#handler?.onClose?.(reason);
   }
 
   /** Drops the link silently. Used when the byte transport is about to close all channels. */
@@ -152,7 +161,7 @@ export class FramedLink implements ByteChannelHandler {
     if (this.#stage === 'CLOSED') return;
     this.#report(fault);
     // The callback may have stopped the server. In that case this call does nothing.
-    this.giveUp();
+    this.giveUp(`the transport broke its contract: ${fault.message}`);
   }
 
   /** Decodes a body. If it is malformed, fails the link and returns undefined. */
@@ -184,10 +193,10 @@ export class FramedLink implements ByteChannelHandler {
   }
 
   /** Handles a close. A partial frame was never delivered, so dropping it is not a fault. */
-  onClose(): void {
+  onClose(reason?: unknown): void {
     if (this.#stage === 'CLOSED') return;
     this.#markClosed();
-    this.#handler?.onClose?.();
+    this.#handler?.onClose?.(typeof reason === 'string' ? reason : (reason as Partial<Error> | undefined)?.message);
   }
 
   #dispatchBody(body: Uint8Array): void {
@@ -202,8 +211,8 @@ export class FramedLink implements ByteChannelHandler {
       this.fail(hello);
       return;
     }
-    const { sid, ensembleId } = this.#context;
-    const fault = faultOf(hello, { sid, ensembleId, peer: this.#peer, purpose: this.#purpose });
+    const { sid, ensembleId, isForClients } = this.#context;
+    const fault = faultOf(hello, { sid, ensembleId, isForClients, peer: this.#peer, purpose: this.#purpose });
     this.#peer ??= hello.from;
     this.#purpose ??= hello.purpose;
     if (fault !== undefined) {
@@ -211,7 +220,7 @@ export class FramedLink implements ByteChannelHandler {
       return;
     }
     this.#writer.address(hello.nonce);
-    this.#reader.expect(this.#nonce, FRAME_BODY_BYTES_MAX);
+    this.#reader.expect(this.#nonce, isForClients ? CLIENT_BODY_BYTES_MAX : FRAME_BODY_BYTES_MAX);
     if (!this.#isOpener) {
       this.#stage = 'READY';
       this.#sendHello(hello.from, hello.purpose);
@@ -227,7 +236,7 @@ export class FramedLink implements ByteChannelHandler {
       return;
     }
     this.#becomeOpen();
-    this.#context.onAccepted(this);
+    this.#context.onAccepted?.(this);
   }
 
   #becomeOpen(): void {
@@ -240,7 +249,7 @@ export class FramedLink implements ByteChannelHandler {
     for (const ready of waitingForRoom) this.awaitRoom(ready);
   }
 
-  #sendHello(to: Sid, purpose: ChannelPurpose): void {
+  #sendHello(to: Sid, purpose: LinkPurpose): void {
     const { sid, ensembleId } = this.#context;
     this.#channel?.send(this.#writer.frame(encodeHello({ purpose, from: sid, to, ensembleId, nonce: this.#nonce })));
   }
@@ -248,7 +257,7 @@ export class FramedLink implements ByteChannelHandler {
   #report(fault: WireFault): void {
     if (this.#reported) return;
     this.#reported = true;
-    this.#context.onViolation({ ...fault, peer: this.#peer, purpose: this.#purpose });
+    this.#context.onViolation?.({ ...fault, peer: this.#peer, purpose: this.#purpose === 'CLIENT' ? undefined : this.#purpose });
   }
 
   #markClosed(): void {
@@ -256,6 +265,6 @@ export class FramedLink implements ByteChannelHandler {
     this.#timer.cancel();
     this.#waiting = [];
     this.#waitingForRoom = [];
-    this.#context.links.delete(this);
+    this.#context.links?.delete(this);
   }
 }

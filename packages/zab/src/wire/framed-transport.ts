@@ -65,7 +65,7 @@ export function framed(bytes: ByteTransport, options: FramedOptions): Transport 
 class FramedTransport implements Transport {
   readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly #bytes: ByteTransport;
-  readonly #context: LinkContext;
+  readonly #context: Required<LinkContext>;
   readonly #writer = new JuteWriter();
   readonly #encoder = new MessageEncoder();
   readonly #senders = new Map<Sid, ElectionSender>();
@@ -84,6 +84,7 @@ class FramedTransport implements Transport {
       clock,
       random,
       answerTimeoutMs,
+      isForClients: false,
       links: new Set(),
       onAccepted: (link) => (link.purpose === 'LEARNER' ? this.#acceptLearner(link) : this.#acceptElector(link)),
       onViolation: (violation) => {

@@ -18,14 +18,17 @@ const MAGIC = 0x515a_4142;
 /** The protocol version. Raise it when the encoding of any message changes. */
 const VERSION = 1;
 
+/** The traffic of a framed link: that of a peer, or of a client. */
+export type LinkPurpose = ChannelPurpose | 'CLIENT';
+
 /** The purposes in the order of their numbers, from 1. */
-const PURPOSES: readonly ChannelPurpose[] = ['ELECTION', 'LEARNER'];
+const PURPOSES: readonly LinkPurpose[] = ['ELECTION', 'LEARNER', 'CLIENT'];
 
 /** The maximum size of a hello: its fixed fields, room to grow, and the ensemble's name. */
 export const HELLO_BYTES_MAX = 64 + ENSEMBLE_ID_BYTES_MAX;
 
 export interface Hello {
-  readonly purpose: ChannelPurpose;
+  readonly purpose: LinkPurpose;
   readonly from: Sid;
   readonly to: Sid;
   /** The id of the sender's ensemble; empty if unknown. */
@@ -82,11 +85,14 @@ export interface Expectation {
   /** The server that was dialled; undefined on the accepting end. */
   readonly peer: Sid | undefined;
   /** The purpose that was requested; undefined on the accepting end. */
-  readonly purpose: ChannelPurpose | undefined;
+  readonly purpose: LinkPurpose | undefined;
+  readonly isForClients: boolean;
 }
 
 /** Returns the fault if a hello does not match the expectation. */
-export function faultOf(hello: Hello, { sid, ensembleId, peer, purpose }: Expectation): WireFault | undefined {
+export function faultOf(hello: Hello, { sid, ensembleId, peer, purpose, isForClients }: Expectation): WireFault | undefined {
+  if (isForClients !== (hello.purpose === 'CLIENT'))
+    return { rule: 'BAD_HELLO', message: 'a client and a peer have met: give each kind a transport with addresses of its own' };
   if (hello.to !== sid)
     return { rule: 'WRONG_SERVER', message: `server ${hello.from} dialled server ${hello.to}, but reached server ${sid}` };
   if (peer !== undefined && hello.from !== peer)

@@ -1,11 +1,11 @@
 /**
- * A `Transport` over message ports. It passes `transportSuite`.
+ * A `Transport` that passes its messages by `postMessage`, without `framed`.
  *
  * Every channel gets a `MessageChannel` of its own. So there are no channel numbers to mix up, and
  * a closed port tells the other end that the channel is gone.
  */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from 'quorate/zab';
+import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
 
 /** The address book that all servers share: a port to the inbox of each running server. */
 export type Directory = Map<Sid, MessagePort>;

@@ -1,0 +1,182 @@
+import { SeededRandom, VirtualClock } from '@quorate/ports';
+import { type ByteChannel, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { QUEUE_BYTES_MAX } from '../../src/wire/multiplexed/packet-channel.js';
+import { WINDOW_BYTES } from '../../src/wire/send-window.js';
+import { DirectMedium } from '../support/direct-medium.js';
+
+/** A channel from a client to server 1. */
+function connected(options: Partial<MultiplexedOptions> = {}, change: (medium: DirectMedium) => Partial<Medium> = () => ({})) {
+  const [clock, random, medium] = [new VirtualClock(), new SeededRandom(1), new DirectMedium()];
+  const seen = { errors: [] as string[], closes: [] as string[], arrived: [] as Uint8Array[], accepted: [] as ByteChannel[] };
+  const shared = { name: 'n', clock, random, onError: ({ message }: Error) => void seen.errors.push(message), ...options };
+  function startServer() {
+    const server = multiplexed(medium, { ...shared, sid: 1 });
+    server.start((accepted) => {
+      seen.accepted.push(accepted);
+      return { onBytes: (bytes) => seen.arrived.push(bytes), onClose: () => seen.closes.push('server') };
+    });
+    return server;
+  }
+  const server = startServer();
+  const client = multiplexed({ ...medium, ...change(medium) }, shared);
+  client.start(() => expect.unreachable());
+  const channel = client.open(1, { onBytes() {}, onClose: () => seen.closes.push('client') });
+  clock.advance(0);
+  return { ...seen, clock, medium, server, client, channel, startServer };
+}
+
+const sizes = fc.integer({ min: 0, max: 19 }).chain((bits) => fc.integer({ min: 0, max: 2 ** bits }));
+const pattern = (length: number, seed: number): Uint8Array => Buffer.alloc(length, `${seed} pattern`);
+
+test('all bytes before a close arrive, in packets of the given size, also if each packet is repeated', () => {
+  const property = fc.property(
+    fc.array(sizes),
+    fc.constantFrom(256, 16_384, 2 ** 20),
+    fc.integer({ min: 1, max: 2 }),
+    (lengths, packetBytesMax, copies) => {
+      const { clock, medium, channel, arrived, errors, closes } = connected({ packetBytesMax });
+      medium.copiesOf = ({ length }) => (length <= packetBytesMax ? copies : 0);
+      const sent = lengths.map(pattern);
+      for (const bytes of sent) channel.send(bytes);
+      channel.close();
+      clock.advance(0);
+      expect(Buffer.concat(arrived).equals(Buffer.concat(sent))).toBe(true);
+      expect(closes).toEqual(['server']);
+      expect(errors).toEqual([]);
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 40 });
+});
+
+test('the loss of any packet, also the last, closes both ends after a prefix', () => {
+  const property = fc.property(fc.array(sizes, { minLength: 1 }), fc.nat(12), (lengths, lost) => {
+    const { clock, medium, channel, arrived, closes } = connected();
+    let count = 0;
+    medium.copiesOf = () => (count++ === lost ? 0 : 1);
+    const sent = lengths.map(pattern);
+    for (const bytes of sent) channel.send(bytes);
+    clock.advance(60_000);
+    const whole = Buffer.concat(arrived);
+    expect(whole.equals(Buffer.concat(sent).subarray(0, whole.length))).toBe(true);
+    expect(closes.sort()).toEqual(['client', 'server']);
+  });
+  fc.assert(property, { seed: 1, numRuns: 60 });
+});
+
+describe('a silence', () => {
+  test('of the owners closes nothing', () => {
+    const { clock, closes } = connected();
+    clock.advance(3_600_000);
+    expect(closes).toEqual([]);
+  });
+
+  test.each([100, 4_000])('of the medium closes the channel after a timeout of %d ms and at most a quarter', (timeoutMs) => {
+    const { clock, medium, channel, closes, errors } = connected({ timeoutMs });
+    clock.advance(timeoutMs * 3.2);
+    channel.send(Uint8Array.of(1));
+    clock.advance(0);
+    medium.copiesOf = () => 0;
+    clock.advance(timeoutMs - 1);
+    expect(closes).not.toContain('server');
+    clock.advance(timeoutMs / 4);
+    expect(closes.sort()).toEqual(['client', 'server']);
+    expect(errors).toContain(`a channel to n.1 was closed: nothing has arrived for ${timeoutMs} ms. Check that a process listens there`);
+  });
+});
+
+test('a restarted server closes an old channel at its next packet', () => {
+  const { clock, medium, server, channel, closes, startServer } = connected();
+  medium.copiesOf = () => 0;
+  server.stop();
+  medium.copiesOf = () => 1;
+  startServer();
+  channel.send(Uint8Array.of(1));
+  clock.advance(0);
+  expect(closes).toEqual(['client']);
+});
+
+test('a sender without confirmations stops at its window, and gives up when its queue is full', () => {
+  const { clock, medium, channel, arrived, errors } = connected();
+  medium.copiesOf = (_, address) => (address === 'n.1' ? 1 : 0);
+  channel.send(new Uint8Array(WINDOW_BYTES + QUEUE_BYTES_MAX));
+  channel.awaitRoom(() => expect.unreachable());
+  clock.advance(0);
+  expect(Buffer.concat(arrived)).toHaveLength(WINDOW_BYTES);
+  expect(errors).toEqual([]);
+  channel.send(Uint8Array.of(1));
+  clock.advance(0);
+  expect(errors).toEqual([expect.stringContaining('bytes wait to be sent')]);
+});
+
+test('a stop sends the last bytes, and leaves no listener and no timer', () => {
+  const { clock, medium, server, client, channel, arrived } = connected();
+  channel.send(Uint8Array.of(7));
+  client.stop();
+  clock.advance(0);
+  server.stop();
+  expect(arrived).toEqual([Uint8Array.of(7)]);
+  expect(medium.listeners.size).toBe(0);
+  expect(clock.step()).toBe(false);
+});
+
+describe('a medium', () => {
+  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  const refuse = (): never => {
+    throw new Error('nobody listens');
+  };
+
+  test.each([refuse, async () => refuse()])('whose send fails closes the channel at once', async (send) => {
+    const { closes, errors } = connected({}, () => ({ send }));
+    await turn();
+    expect(closes).toEqual(['client']);
+    expect(errors).toEqual(["a channel to n.1 was closed: the medium's send failed: Error: nobody listens"]);
+  });
+
+  const late = ({ listen }: DirectMedium): Partial<Medium> => ({ listen: async (...call) => listen(...call) });
+
+  test('gets no packet before its listen has finished', async () => {
+    const { clock, accepted } = connected({}, late);
+    expect(accepted).toHaveLength(0);
+    await turn();
+    clock.advance(0);
+    expect(accepted).toHaveLength(1);
+  });
+
+  test('stops listening if the transport has stopped meanwhile', async () => {
+    const { medium, client } = connected({}, late);
+    client.stop();
+    await turn();
+    expect([...medium.listeners.keys()]).toEqual(['n.1']);
+  });
+
+  test('whose listen rejects is named as the cause', async () => {
+    const { clock, errors } = connected({}, () => ({ listen: async () => refuse() }));
+    await turn();
+    clock.advance(5_000);
+    expect(errors.at(-1)).toMatch(/n\.1 was closed: the medium's listen failed.*nobody listens/);
+  });
+
+  test('whose listen returns no function is refused', () => {
+    expect(() => connected({}, () => ({ listen: () => ({}) as never }))).toThrow('a function that ends the listening');
+  });
+
+  test('may bring anything, which is reported and harms no channel', () => {
+    const property = fc.property(fc.oneof(fc.uint8Array({ size: 'medium' }), fc.anything()), (garbage) => {
+      const { clock, medium, errors, closes } = connected();
+      medium.listeners.get('n.1')?.(garbage as Uint8Array);
+      clock.advance(10_000);
+      expect(errors).toHaveLength(1);
+      expect(closes).toEqual([]);
+    });
+    fc.assert(property, { seed: 1 });
+  });
+});
+
+test.each([{ name: '' }, { timeoutMs: 0 }, { packetBytesMax: 255 }, { onError: true }, { clock: undefined }, { timeout: 1 }])(
+  'the option %o is refused by its name',
+  (options) => {
+    expect(() => connected(options as object)).toThrow(Object.keys(options)[0]);
+  },
+);

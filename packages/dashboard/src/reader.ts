@@ -9,6 +9,11 @@ export const SHORT_LIST_MAX = 2_000;
 const NAMES_PER_REQUEST = 50;
 const BYTES_PER_REQUEST = 16_384;
 
+interface Names {
+  readonly children: readonly string[];
+  readonly hasMore?: boolean;
+}
+
 export class Reader {
   readonly client: Client;
   readonly options: { readonly signal: AbortSignal };
@@ -45,11 +50,23 @@ export class Reader {
     if (stat === undefined || stat.numChildren === 0) return stat && { names: [], count: 0 };
     const isShort = stat.numChildren <= SHORT_LIST_MAX;
     if (!isShort && !(await this.hasPages())) return { names: [], count: stat.numChildren };
-    const first = { after: '', czxid: NO_ZXID, childrenMax: SHORT_LIST_MAX };
-    const listing = isShort ? this.client.getChildren(path, this.options) : this.client.childrenPage(path, first, this.options);
-    const names = (await this.#read<{ readonly children: readonly string[] }>(listing))?.children;
-    this.requests += (names?.length ?? 0) / NAMES_PER_REQUEST;
-    return names && { names, count: isShort ? names.length : stat.numChildren };
+    const page = await this.#read(isShort ? this.shortList(path) : this.#firstPage(path));
+    this.requests += (page?.children.length ?? 0) / NAMES_PER_REQUEST;
+    return page && { names: page.children, count: page.hasMore === true ? stat.numChildren : page.children.length };
+  }
+
+  /** Lists a short directory; only its first page if possible, because its names may be huge. */
+  async shortList(path: string): Promise<Names> {
+    return (await this.isSureOfPages()) ? this.#firstPage(path) : this.client.getChildren(path, this.options);
+  }
+
+  /** Returns false under a chroot, where `hasPages` asks a session that may have another server. */
+  async isSureOfPages(): Promise<boolean> {
+    return this.client.chroot === '/' && this.hasPages();
+  }
+
+  #firstPage(path: string): Promise<Names> {
+    return this.client.childrenPage(path, { after: '', czxid: NO_ZXID, childrenMax: SHORT_LIST_MAX }, this.options);
   }
 
   hasPages(): Promise<boolean> {

@@ -45,3 +45,12 @@ test('the line, the wait and the turn have limits', async () => {
   clock.advance(TURN_MS_MAX);
   expect(new Set(await states(0))).toEqual(new Set(['closed', 'UNAVAILABLE']));
 });
+
+test('work that outlasts its caller keeps the turn', async () => {
+  const { callers, states } = line(TRANSFERS_MAX + 1);
+  let finish = (): void => {};
+  Object.assign(callers[0] as Caller, { work: () => new Promise<void>((resolve) => (finish = resolve)) }).destroy();
+  expect(await states(TRANSFERS_MAX)).toEqual(['waits']);
+  finish();
+  expect(await states(TRANSFERS_MAX)).toEqual(['runs']);
+});

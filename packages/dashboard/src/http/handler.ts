@@ -76,13 +76,13 @@ export function handlerOf(host: Host): DashboardHandler {
 async function respond(host: Host, transfers: Transfers, given: AnyRequest, response: ServerResponse): Promise<void> {
   const gone = new AbortController();
   response.once('close', () => response.writableEnded || gone.abort(new ApiError('UNAVAILABLE', 'the caller has gone')));
-  const takeTurn = (): Promise<void> => transfers.turn(transferOf(rawOf(given), response));
-  const { status, type, body, headers } = await answer(host, given, gone.signal, takeTurn).catch((error) =>
-    failure(host, error, gone.signal),
-  );
+  const takeTurn = (): Promise<void> => transfers.turn({ ...transferOf(rawOf(given), response), work: () => work });
+  const work: Promise<Answer> = answer(host, given, gone.signal, takeTurn).catch((error) => failure(host, error, gone.signal));
+  const { status, type, body, headers } = await work;
   if (response.headersSent) return;
   const described = { ...HEADERS, 'content-type': `${type}; charset=utf-8`, ...headers };
-  if (typeof body === 'string') response.writeHead(status, { ...described, 'content-length': Buffer.byteLength(body) }).end(body);
+  if (typeof body === 'string')
+    response.writeHead(status, { ...described, 'content-length': Buffer.byteLength(body) }).end(Buffer.from(body));
   else await pipeline(Readable.from(body, { highWaterMark: 1 }), response.writeHead(status, described));
 }
 
@@ -111,10 +111,11 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTu
     host.inspectorFor(request);
     await takeTurn();
   }
-  const bytesMax = name === 'import' ? IMPORT_BYTES_MAX : BODY_BYTES_MAX;
+  const parsed: unknown = Reflect.get(given, 'body');
+  const body = () =>
+    name === 'import' ? readBody(request, parsed, IMPORT_BYTES_MAX) : readBody(request, parsed, BODY_BYTES_MAX, takeTurn);
   const call: ApiCall = {
-    fields:
-      change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await readBody(request, Reflect.get(given, 'body'), bytesMax),
+    fields: change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await body(),
     monitor: host.monitorFor(request),
     signal,
     inspector: () => host.inspectorFor(request),

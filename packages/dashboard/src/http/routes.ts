@@ -87,8 +87,9 @@ function countRoute(call: ApiCall): Promise<object> {
   return call.inspector().read(async ({ client, options }) => ({ znodes: await countSubtree(client, pathIn(call), options) }));
 }
 
-function exportRoute(call: ApiCall): Promise<object> {
-  const options = { znodesMax: ZNODES_MAX, bytesMax: EXPORT_BYTES_MAX, keepsDigests: false, signal: call.signal };
+async function exportRoute(call: ApiCall): Promise<object> {
+  const hasPages = await call.inspector().read((reader) => reader.isSureOfPages());
+  const options = { znodesMax: ZNODES_MAX, bytesMax: EXPORT_BYTES_MAX, keepsDigests: false, hasPages, signal: call.signal };
   return call.inspector().use((client) => exportSubtree(client, pathIn(call), options));
 }
 

@@ -1,5 +1,5 @@
 /**
- * Lets exports and imports take turns. Each is held in memory from its first znode until its
+ * Lets exports, imports and other large changes take turns. Each is held in memory until its
  * caller has taken the answer.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -22,6 +22,8 @@ export interface Transfer {
   readonly ended: AbortSignal;
   /** Drops the caller, and so ends the transfer. */
   destroy(): void;
+  /** Returns the work on the answer. It may outlast its caller, and keeps the turn. */
+  work?(): Promise<unknown>;
 }
 
 export class Transfers {
@@ -44,7 +46,11 @@ export class Transfers {
       transfer.ended.throwIfAborted();
       const giveUp = (): void => {
         this.#waiting.delete(begin);
-        reject(new ApiError('UNAVAILABLE', `${TRANSFERS_MAX} other exports or imports are running: try again`, { 'retry-after': '5' }));
+        reject(
+          new ApiError('UNAVAILABLE', `${TRANSFERS_MAX} other exports, imports or large changes are running: try again`, {
+            'retry-after': '5',
+          }),
+        );
       };
       const begin = (): void => {
         this.#waiting.delete(begin);
@@ -56,13 +62,18 @@ export class Transfers {
       let timer = this.#clock.setTimer(WAIT_MS_MAX, giveUp);
       onAbort(transfer.ended, () => {
         timer.cancel();
-        if (this.#running.delete(transfer)) this.#waiting.values().next().value?.();
+        if (this.#running.has(transfer)) void Promise.allSettled([transfer.work?.()]).then(() => this.#end(transfer));
         else giveUp();
       });
       if (this.#running.size < TRANSFERS_MAX) begin();
       else if (this.#waiting.size < WAITERS_MAX) this.#waiting.add(begin);
       else giveUp();
     });
+  }
+
+  #end(transfer: Transfer): void {
+    this.#running.delete(transfer);
+    this.#waiting.values().next().value?.();
   }
 }
 

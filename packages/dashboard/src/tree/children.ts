@@ -31,12 +31,13 @@ export class ChildLists {
     const isLong = stat.numChildren > SHORT_LIST_MAX;
     let names: readonly string[];
     let next: string | null;
-    if ((after !== undefined || (isLong && from === 0)) && (await reader.hasPages())) {
+    const short = isLong || after !== undefined ? undefined : await reader.shortList(path);
+    if ((after !== undefined || ((isLong || short?.hasMore === true) && from === 0)) && (await reader.hasPages())) {
       const start = { after: after ?? '', czxid: after === undefined ? NO_ZXID : (from as Zxid), childrenMax: PAGE_SIZE };
       const { children, czxid, hasMore } = await client.childrenPage(path, start, options);
       [names, next] = [children, hasMore ? `${czxid}:${children.at(-1)}` : null];
     } else {
-      const all = isLong ? await this.#longList(client, path, stat) : (await client.getChildren(path, options)).children.sort();
+      const all = short?.children.toSorted() ?? (await this.#longList(client, path, stat));
       [names, next] = [all.slice(from, from + PAGE_SIZE), from + PAGE_SIZE < all.length ? String(from + PAGE_SIZE) : null];
     }
     const children = await inBatches(names, async (name) => {

@@ -3,16 +3,19 @@ import { isUtf8 } from 'node:buffer';
 import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, isZooKeeperError, joinPath, Permission } from '@quorate/protocol';
 import { maskDigests } from '@quorate/server/internal';
-import type { ExportedZnode, Subtree } from '../answers.js';
+import type { AclEntry, ExportedZnode, Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
+import { shortKey } from './short-key.js';
 import { aclEntries, countSubtree, isReserved } from './znodes.js';
 
 export interface ExportOptions {
   readonly znodesMax: number;
-  /** The limit on the paths and the data of all znodes. */
+  /** The limit on the paths and the data of all znodes, and that on their different ACLs. */
   readonly bytesMax: number;
   /** True to keep the hashes of digest ids, as far as the server shows them. */
   readonly keepsDigests: boolean;
+  /** True if the server lists children in pages, so that a list can end at the limit. */
+  readonly hasPages?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -20,7 +23,7 @@ export interface ExportOptions {
 export async function exportSubtree(
   client: Client,
   top: string,
-  { znodesMax, bytesMax, keepsDigests, signal }: ExportOptions,
+  { znodesMax, bytesMax, keepsDigests, hasPages = false, signal }: ExportOptions,
 ): Promise<Subtree> {
   const options = { signal };
   const tooLarge = (limit: string): ApiError =>
@@ -29,7 +32,37 @@ export async function exportSubtree(
   const znodes: ExportedZnode[] = [];
   const nullData: string[] = [];
   const unreadable: string[] = [];
-  let [ephemerals, bytes] = [0, 0];
+  let [ephemerals, bytes, listedBytes, aclBytes] = [0, 0, 0, 0];
+  const acls = new Map<string, AclEntry[]>();
+
+  /** Returns the same entries for equal ACLs, because many znodes may have one that is large. */
+  const entriesOf = (acl: readonly Acl[]): AclEntry[] => {
+    const entries = aclEntries(keepsDigests ? acl : maskDigests(acl));
+    const text = JSON.stringify(entries);
+    const key = shortKey(text);
+    if (!acls.has(key)) {
+      aclBytes += text.length;
+      if (aclBytes > bytesMax) throw tooLarge(`${bytesMax} bytes of ACLs`);
+      acls.set(key, entries);
+    }
+    return acls.get(key) as AclEntry[];
+  };
+
+  const list = async (path: string): Promise<string[]> => {
+    const absolute = below(top, path);
+    // A name may come in several pages.
+    const names = new Set<string>();
+    for await (const page of hasPages
+      ? client.childrenPages(absolute, options)
+      : [(await client.getChildren(absolute, options)).children]) {
+      for (const name of page) {
+        if (!names.has(name)) listedBytes += path.length + name.length;
+        names.add(name);
+      }
+      if (listedBytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
+    }
+    return [...names];
+  };
 
   /** Returns the znode, unless it is left out, and the paths of its children. */
   const read = async (path: string): Promise<{ znode?: ExportedZnode; children: string[] }> => {
@@ -44,9 +77,9 @@ export async function exportSubtree(
     if (data === null) nullData.push(path);
     bytes += path.length + (data?.length ?? 0);
     if (bytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
-    const listing = stat.numChildren === 0 ? undefined : await unless('NO_NODE', client.getChildren(absolute, options));
-    const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: aclEntries(keepsDigests ? acl : maskDigests(acl)) }) };
-    return { znode, children: listing?.children.sort().map((name) => joinPath(path, name)) ?? [] };
+    const names = stat.numChildren === 0 ? undefined : await unless('NO_NODE', list(path));
+    const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: entriesOf(acl) }) };
+    return { znode, children: names?.sort().map((name) => joinPath(path, name)) ?? [] };
   };
   const readIfAllowed = (path: string): ReturnType<typeof read> =>
     read(path).catch((error) => {

@@ -1,0 +1,122 @@
+/** The znodes of an import. They are read anew for each pass, a few at a time. */
+import type { Clock } from '@quorate/ports';
+import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
+import { ApiError, badRequest } from '../api-error.js';
+import { below } from './export-subtree.js';
+import { isList, type LazyList } from './lazy-list.js';
+import { shortKey } from './short-key.js';
+import { bytesIn } from './znodes.js';
+
+/** The number of znodes, and their size, at which a batch is full. */
+const BATCH_ZNODES_MAX = 32;
+const BATCH_BYTES_MAX = 2 * 2 ** 20;
+/** The heap of an entry of an ACL, without its id. */
+const ACL_ENTRY_BYTES = 200;
+
+export interface ImportedZnode {
+  /** The position in the file. */
+  readonly index: number;
+  readonly path: string;
+  readonly pathInFile: string;
+  readonly data: Uint8Array | null;
+  /** False if the file does not tell null from empty data, so that either will do. */
+  readonly isExact: boolean;
+  readonly acl: readonly Acl[] | undefined;
+}
+
+export class SubtreeFile {
+  readonly #top: string;
+  readonly #znodes: LazyList;
+  readonly #nullData: LazyList | undefined;
+  /** The positions of the znodes that `nullData` lists, once the file is checked. */
+  readonly #nulls = new Set<number | undefined>();
+
+  constructor(top: string, subtree: unknown, znodesMax: number) {
+    const { format, znodes, nullData } = Object(subtree) as Record<string, unknown>;
+    if (format !== 1 || !isList(znodes))
+      throw badRequest('the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}');
+    if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
+    if (nullData !== undefined && !isList(nullData)) throw badNullData();
+    this.#top = top;
+    this.#znodes = znodes;
+    this.#nullData = nullData;
+  }
+
+  /** Checks the whole file in short turns. @throws ApiError BAD_REQUEST or TOO_LARGE. */
+  async check(clock: Clock): Promise<void> {
+    const letOthersRun = (): Promise<void> => new Promise((resolve) => clock.defer(resolve));
+    const positions = new Map<string, number>();
+    for (const batch of this.batches()) {
+      for (const { index, pathInFile: path } of batch) {
+        const key = shortKey(path);
+        if (positions.has(key)) throw badRequest(`znodes[${index}] repeats the path ${path}`);
+        if (path !== '/' && !positions.has(shortKey(parentOf(path))))
+          throw badRequest(`znodes[${index}] is ${path}, so ${parentOf(path)} must come before it`);
+        positions.set(key, index);
+      }
+      await letOthersRun();
+    }
+    for (let index = 0; index < (this.#nullData?.length ?? 0); index++) {
+      const path = this.#nullData?.at(index);
+      if (typeof path !== 'string') throw badNullData();
+      this.#nulls.add(positions.get(shortKey(path)));
+      if (index % BATCH_ZNODES_MAX === 0) await letOthersRun();
+    }
+  }
+
+  /** Yields the znodes at these positions; all when absent. */
+  *batches(positions: Iterable<number> = new Array(this.#znodes.length).keys()): Generator<readonly ImportedZnode[]> {
+    let [batch, bytes] = [[] as ImportedZnode[], 0];
+    for (const index of positions) {
+      const znode = this.znodeAt(index);
+      bytes += znode.path.length + (znode.data?.length ?? 0);
+      for (const { id } of znode.acl ?? []) bytes += ACL_ENTRY_BYTES + id.id.length;
+      if (batch.push(znode) < BATCH_ZNODES_MAX && bytes < BATCH_BYTES_MAX) continue;
+      yield batch;
+      [batch, bytes] = [[], 0];
+    }
+    yield batch;
+  }
+
+  znodeAt(index: number): ImportedZnode {
+    const where = `znodes[${index}]`;
+    const { path, acl, text, base64, ...others } = fieldsOf(this.#znodes.at(index));
+    if (typeof path !== 'string' || pathFault(path) !== undefined) throw badRequest(`${where} must have a "path" like "/a/b"`);
+    const [other] = Object.keys(others);
+    if (other !== undefined) throw badRequest(`${where} has the field ${JSON.stringify(other)}: the fields are path, text, base64 and acl`);
+    const data = bytesIn({ text, base64 }, where);
+    if (data.length + Buffer.byteLength(this.#top + path) > FRAME_BYTES_MAX)
+      throw new ApiError('TOO_LARGE', `${where} has ${data.length} bytes, and a znode must have less than 1 MiB`);
+    // Somebody may have written data into the file, and left the list as it was.
+    const isNull = this.#nulls.has(index) && text === undefined && base64 === undefined;
+    return {
+      index,
+      path: below(this.#top, path),
+      pathInFile: path,
+      data: isNull ? null : data,
+      isExact: this.#nullData !== undefined,
+      acl: acl === undefined ? undefined : parseAcl(acl, where),
+    };
+  }
+}
+
+function badNullData(): ApiError {
+  return badRequest('"nullData" must be a list of paths, like ["/", "/a"]');
+}
+
+/** Returns no fields for a string, which would have one for each character. */
+function fieldsOf(value: unknown): Record<string, unknown> {
+  return typeof value === 'object' ? Object(value) : {};
+}
+
+function parseAcl(acl: unknown, where: string): Acl[] {
+  const refusal = (): ApiError =>
+    badRequest(`the "acl" of ${where} must be like [{"scheme": "world", "id": "anyone", "permissions": "r"}]`);
+  if (!Array.isArray(acl) || acl.length === 0) throw refusal();
+  return acl.map((entry) => {
+    const { scheme, id, permissions } = Object(entry) as Record<string, unknown>;
+    if (typeof scheme !== 'string' || typeof id !== 'string' || typeof permissions !== 'string' || !/^[cdrwa]*$/.test(permissions))
+      throw refusal();
+    return { perms: permissionsOf(permissions), id: { scheme, id } };
+  });
+}

@@ -24,8 +24,8 @@ const named = [...readFileSync(join(root, 'docs/operating/threat-model.md'), 'ut
   ([, name]) => name as string,
 );
 
-test('the threat model lists all ten CVEs of ZooKeeper', () => {
-  expect(named).toHaveLength(10);
+test('the threat model lists twenty CVEs of ZooKeeper', () => {
+  expect(named).toHaveLength(20);
 });
 
 test.each(named)('%s has a test', (name) => {

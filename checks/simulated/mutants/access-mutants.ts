@@ -207,7 +207,7 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: PREPARE,
-        find: '  after.acl = acl;\n  after.aversion',
+        find: '  changes.setAcl(after, acl);\n  after.aversion',
         replace: '  after.aversion',
       },
     ],

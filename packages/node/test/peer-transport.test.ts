@@ -54,7 +54,7 @@ describe('under TLS', () => {
   });
 
   test.each([
-    ['is for another host', 'other.example'],
+    ['is for another host (CVE-2026-59969)', 'other.example'],
     ['is for the name that its address would be looked up as (CVE-2026-24281)', 'localhost'],
     ['names no host at all (CVE-2023-44981)', undefined],
   ])('a server is rejected if its certificate %s', async (_, host) => {

@@ -57,12 +57,13 @@ describe('a client that sends many requests at once lets the others go first', (
   const FRAMES = 4 * REQUESTS_PER_CHECK;
 
   /** Gives a link all frames in one chunk. Returns how many it had handled when it first waited. */
-  async function handledBeforeWaiting({ turnEndsAfter = Infinity, answerBytes = 0 }): Promise<number | undefined> {
+  async function handledBeforeWaiting({ turnEndsAfter = Infinity, lateAfter = Infinity, answerBytes = 0 }): Promise<number | undefined> {
     let handled = 0;
     const waiting: (() => void)[] = [];
-    const turns = { isOver: turnEndsAfter === 0, wait: (resume: () => void) => void waiting.push(resume) };
+    const turns = { isOver: turnEndsAfter === 0, isLate: false, wait: (resume: () => void) => void waiting.push(resume) };
     const receive = (): void => {
       if (++handled === turnEndsAfter) turns.isOver = true;
+      turns.isLate = handled === lateAfter;
       if (handled === 1) link.send({ kind: 'event', type: 1, state: 3, path: '/'.padEnd(answerBytes, 'a'), zxid: NO_ZXID });
     };
     const stream = new Duplex({ read() {}, write: (_chunk, _encoding, done) => void setImmediate(done) });
@@ -84,6 +85,10 @@ describe('a client that sends many requests at once lets the others go first', (
 
   test('if the turn ends among them', async () => {
     expect(await handledBeforeWaiting({ turnEndsAfter: 1 })).toBe(REQUESTS_PER_CHECK);
+  });
+
+  test('at once if a request has used up the time', async () => {
+    expect(await handledBeforeWaiting({ lateAfter: 3 })).toBe(3);
   });
 
   test('after a large answer', async () => {

@@ -347,6 +347,19 @@ describe('keys that decide who gets in', () => {
   ])('%j applies to peers', (lines, peerTls) => {
     expect(withFiles(`clientPort=1\n${stores('ssl.quorum')}${lines}`).config).toMatchObject({ peerTls });
   });
+
+  test('fips-mode does not switch off the check of hosts (CVE-2026-59969)', () => {
+    const peerTlsOf = (line: string) => withFiles(`clientPort=1\n${stores('ssl.quorum')}sslQuorum=true\n${line}`).config.peerTls;
+    expect(JSON.stringify(peerTlsOf('fips-mode=true'))).toBe(JSON.stringify(peerTlsOf('')));
+  });
+});
+
+test.each([
+  ['multiRead.maxOps', 'multiReadOpsMax'],
+  ['multiRead.maxResponseBytes', 'multiReadBytesMax'],
+] as const)('%s is a limit if it is above 0', (key, option) => {
+  const limits = [1_000, 0, -5].map((value) => read(`dataDir=/d\nclientPort=1\n${key}=${value}`).config[option]);
+  expect(limits).toEqual([1_000, undefined, undefined]);
 });
 
 describe('errors name the line and what to do', () => {

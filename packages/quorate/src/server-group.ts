@@ -1,6 +1,6 @@
 /** The servers of an in-process ensemble: starts and stops them, and reports their changes. */
 import { EventStream, waitFor } from '@quorate/client/internal';
-import { type Clock, type Random, realClock, realRandom, TickClock } from '@quorate/ports/internal';
+import { type Clock, type Random, realClock, realRandom, runtimeOf, TickClock } from '@quorate/ports/internal';
 import { membersOf } from '@quorate/protocol/internal';
 import {
   type Config,
@@ -193,6 +193,7 @@ export class ServerGroup {
       transport: this.network?.transport(sid) ?? (transport as NonNullable<typeof transport>)(sid),
       storage: this.#openDisk(place),
       clock: this.serverClock,
+      heapBytes: runtimeOf(this.clock)?.memoryLimits().heapBytes,
       tickTimeMs,
       initLimit: INIT_LIMIT,
       syncLimit: SYNC_LIMIT,

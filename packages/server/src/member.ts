@@ -33,11 +33,12 @@ import type { SessionEnd } from './monitoring/audit.js';
 import { ServerCounts } from './monitoring/server-counts.js';
 import { Syncs } from './requests/syncs.js';
 import { Database } from './state/database.js';
-import { WatchEvents } from './state/watch-events.js';
+import { WatchEvents, type WatchOptions } from './state/watch-events.js';
 
 export interface MemberOptions
   extends Omit<ClientFrontOptions, 'host' | 'leader' | 'syncs' | 'watches' | 'counts'>,
-    Omit<LeadershipOptions, 'epoch' | 'database' | 'counts' | 'saslAcls' | 'tell'> {
+    Omit<LeadershipOptions, 'epoch' | 'database' | 'counts' | 'saslAcls' | 'tell'>,
+    WatchOptions {
   readonly sid: Sid;
   readonly tree: DataTreeOptions;
   readonly onConfig?: ((config: Config) => void) | undefined;
@@ -65,7 +66,7 @@ export class Member implements Application, QuickRestart {
     this.#options = options;
     const { sid, broadcast, tree } = options;
     this.#database = new Database(new DataTree(tree));
-    this.watches = new WatchEvents(this.#database.tree, this.counts);
+    this.watches = new WatchEvents(this.#database.tree, this.counts, options);
     this.#leader = new LeaderLink({ sid, broadcast, onMessage: (message) => this.front.onMessage(message) });
     this.#syncs = new Syncs(broadcast, options.clock);
     const parts = { host: this, leader: this.#leader, syncs: this.#syncs, watches: this.watches, counts: this.counts };

@@ -2,7 +2,7 @@
  * One server of an ensemble: a Zab replica, the state machine on top of it, and a tick timer. It
  * does no I/O itself; the clock, transport and storage are passed in.
  */
-import { type Clock, namesOf, type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, namesOf, type OptionNames, runtimeOf, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
@@ -34,6 +34,7 @@ import { clockToken } from './fencing/first-epoch.js';
 import { TokenKeeper, type TokenPolicy } from './fencing/token-keeper.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
+import { heapLimits } from './messages/heap-limits.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
 import type { ServerCounts } from './monitoring/server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
@@ -41,7 +42,7 @@ import type { ChosenOptions } from './options/chosen-options.js';
 import { CHOSEN_OPTION_RULES } from './options/option-rules.js';
 import { Reporter, withoutSessionIds } from './reporter.js';
 import { configReader } from './state/config-reader.js';
-import type { WatchEntry, WatchSummary } from './state/watch-events.js';
+import type { WatchEntry, WatchOptions, WatchSummary } from './state/watch-events.js';
 import { Ticker } from './ticker.js';
 import { TurnClock } from './turn-clock.js';
 
@@ -63,6 +64,10 @@ export interface ServerOptions extends ChosenOptions {
   readonly hasVolatileTxns?: boolean | undefined;
   /** @internal True if the owners of `/` are administrators. */
   readonly trustsRootOwners?: boolean | undefined;
+  /** @internal The size of the heap, if the clock has no runtime that knows it. */
+  readonly heapBytes?: number | undefined;
+  /** @internal For logs; must not throw. */
+  readonly onTooManyWatches?: WatchOptions['onTooManyWatches'];
   /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
   /**
@@ -112,6 +117,8 @@ const OPTION_NAMES: OptionNames<ServerOptions> = {
   transport: true,
   storage: true,
   clock: true,
+  heapBytes: true,
+  onTooManyWatches: true,
   config: CONFIG_NAMES,
   founding: FOUNDING_NAMES,
   limits: LIMIT_NAMES,
@@ -219,6 +226,10 @@ export class Server {
       members: options.members,
       containerCheckIntervalMs: options.containerCheckIntervalMs ?? CONTAINER_CHECK_INTERVAL_MS,
       containersPerMinuteMax: options.containersPerMinuteMax ?? CONTAINERS_PER_MINUTE_MAX,
+      heap: heapLimits(options.heapBytes ?? runtimeOf(clock)?.memoryLimits().heapBytes),
+      onTooManyWatches: options.onTooManyWatches,
+      multiReadOpsMax: options.multiReadOpsMax,
+      multiReadBytesMax: options.multiReadBytesMax,
       requestThrottle: options.requestThrottle,
       connectionThrottle: options.connectionThrottle,
       tree: { digest: options.digest ?? true, hashSeed: options.hashSeed ?? 0 },

@@ -89,10 +89,13 @@ describe('a long list of children', () => {
     expect(gone.replies).toEqual([]);
   });
 
-  it('ends a connection that asks for more lists than may wait', () => {
+  it('ends a connection for which more events wait behind it than may', () => {
     const client = connect();
+    const path = '/'.padEnd(2 ** 20, 'x');
+    const dataWatches = new Array<string>(WAITING_BYTES_MAX / path.length).fill(path);
     client.send({ type: OpCode.sync, path: '/' });
-    for (let i = 0; i < WAITING_BYTES_MAX / NAMES.length / 4 + 1; i++) client.send(LIST);
+    client.send(LIST);
+    client.send({ type: OpCode.setWatches, relativeZxid: NO_ZXID, dataWatches, existWatches: [], childWatches: [] });
     ensemble.settle();
     expect([client.isClosed, client.replies.length]).toEqual([true, 2]);
   });

@@ -178,6 +178,11 @@ describe('the scheme sasl', () => {
     expect(world.err(stranger, stranger.getData('/a'))).toBe('NO_AUTH');
   });
 
+  it('a principal that no rule covers does not get the id that it asks for (CVE-2026-100252)', () => {
+    const world = new World({ defaultRealm: 'HERE', superUsers: ['root'] });
+    expect(world.ids(world.client(['as eve@ELSEWHERE']))).toBe('sasl:eve@ELSEWHERE');
+  });
+
   it('sasl:super is no superuser for other schemes', () => {
     const world = new World();
     const client = world.client(['as super']);

@@ -92,7 +92,7 @@ test('a multiRead gives as many values as a reply has room for', () => {
   ensemble.settle();
   client.send({
     type: OpCode.multiRead,
-    ops: Array.from({ length: 50_000 }, () => ({ type: OpCode.getData, path: '/a', watch: false }) as const),
+    ops: Array.from({ length: 10_000 }, () => ({ type: OpCode.getData, path: '/a', watch: false }) as const),
   });
   const reply = client.messages.at(-1);
   if (reply?.kind !== 'reply' || reply.response?.type !== OpCode.multiRead) throw new Error('a multiRead has results');

@@ -14,6 +14,16 @@ export class MultiMap<K, V> {
     return this.entries.size;
   }
 
+  keys(): Iterable<K> {
+    return this.entries.keys();
+  }
+
+  /** Returns the number of values of a key. */
+  countAt(key: K): number {
+    const held = this.entries.get(key);
+    return isSeveral(held) ? held.size : Number(held !== undefined);
+  }
+
   /** Adds a value to a key. Returns false if the key has the value already. */
   add(key: K, value: V): boolean {
     const held = this.entries.get(key);

@@ -22,6 +22,8 @@ export class PathWatchers<W> {
   private readonly lengths = new Map<W, number>();
   /** The number of pairs of path and watcher. */
   watchCount = 0;
+  /** The sum of the lengths of their paths. */
+  pathLength = 0;
 
   get pathCount(): number {
     return this.watchers.size;
@@ -37,6 +39,7 @@ export class PathWatchers<W> {
     this.paths.add(watcher, key);
     this.lengths.set(watcher, this.lengthOf(watcher) + path.length);
     this.watchCount++;
+    this.pathLength += path.length;
   }
 
   has(path: string, watcher: W): boolean {
@@ -54,6 +57,14 @@ export class PathWatchers<W> {
   /** Returns the sum of the lengths of a watcher's paths. */
   lengthOf(watcher: W): number {
     return this.lengths.get(watcher) ?? 0;
+  }
+
+  countOf(watcher: W): number {
+    return this.paths.countAt(watcher);
+  }
+
+  allWatchers(): Iterable<W> {
+    return this.paths.keys();
   }
 
   /** Returns the watchers of a path. Their watches stay. */
@@ -88,6 +99,7 @@ export class PathWatchers<W> {
       this.unwatch(path, watcher);
       this.watchCount--;
     }
+    this.pathLength -= this.lengthOf(watcher);
     this.lengths.delete(watcher);
   }
 
@@ -99,6 +111,7 @@ export class PathWatchers<W> {
   private forget(path: TextKey, watcher: W): void {
     this.paths.remove(watcher, path);
     this.watchCount--;
+    this.pathLength -= path.length;
     const length = this.lengthOf(watcher) - path.length;
     if (length === 0) this.lengths.delete(watcher);
     else this.lengths.set(watcher, length);

@@ -31,6 +31,9 @@ import { PathWatchers } from './path-watchers.js';
  */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
+/** A `Map` of V8 has 2^24 slots at most, and may need half of them for deleted keys. */
+const PATHS_MAX = 8_000_000;
+
 /** A change to a znode. */
 export type WatchChange = 'created' | 'deleted' | 'dataChanged';
 
@@ -120,6 +123,28 @@ export class WatchTable<W> {
    */
   get watchCount(): number {
     return this.data.watchCount + this.child.watchCount + this.persistent.watchCount + this.recursive.watchCount;
+  }
+
+  /** @internal */
+  watchCountOf(watcher: W): number {
+    let count = 0;
+    for (const table of this.tables) count += table.countOf(watcher);
+    return count;
+  }
+
+  /** @internal The sum of `pathLengthOf` over all watchers. */
+  get pathLength(): number {
+    return this.data.pathLength + this.child.pathLength + this.persistent.pathLength + this.recursive.pathLength;
+  }
+
+  /** @internal True if one kind of watch has as many paths as a table is sure to hold. */
+  get isFull(): boolean {
+    return this.tables.some(({ pathCount }) => pathCount >= PATHS_MAX);
+  }
+
+  /** @internal Yields each watcher, once for each row. */
+  *watchers(): Generator<W> {
+    for (const table of this.tables) yield* table.allWatchers();
   }
 
   /** The number of paths with a watch. A path counts once for each row. */

@@ -10,6 +10,8 @@ import { type Acl, assert, OPEN_ACL_UNSAFE, TextMap } from '@quorate/protocol/in
 /** The number of the list `OPEN_ACL_UNSAFE`. */
 export const OPEN_ACL = 0;
 
+const OBJECTS_BYTES = 200;
+
 interface CachedAcl {
   readonly key: string;
   readonly acl: readonly Acl[];
@@ -24,6 +26,8 @@ export interface NumberedAcl {
 
 /** The lists in use. */
 export class AclCache {
+  /** The estimated heap of the lists, in bytes. */
+  heapBytes = 0;
   /**
    * The lists by their numbers. Invariant: an entry other than `OPEN_ACL` has at least one user.
    */
@@ -47,6 +51,7 @@ export class AclCache {
     const copy = acl.map(({ perms, id }) => Object.freeze({ perms, id: Object.freeze({ scheme: id.scheme, id: id.id }) }));
     this.entries[number] = { key, acl: Object.freeze(copy), users: 1 };
     this.numbers.set(key, number);
+    this.heapBytes += heapBytesOf(acl);
     return number;
   }
 
@@ -64,6 +69,11 @@ export class AclCache {
     this.numbers.delete(entry.key);
     this.entries[number] = undefined;
     this.freeNumbers.push(number);
+    this.heapBytes -= heapBytesOf(entry.acl);
+  }
+
+  has(acl: readonly Acl[]): boolean {
+    return isOpen(acl) || this.numbers.has(keyOf(acl));
   }
 
   get(number: number): readonly Acl[] {
@@ -92,6 +102,11 @@ export class AclCache {
     assert(entry !== undefined, 'a list that a znode names is in the cache');
     return entry;
   }
+}
+
+/** Counts the objects of a list and of each entry, and each id also for the key. */
+function heapBytesOf(acl: readonly Acl[]): number {
+  return acl.reduce((sum, { id }) => sum + OBJECTS_BYTES + 4 * id.id.length, OBJECTS_BYTES);
 }
 
 function isOpen(acl: readonly Acl[]): boolean {

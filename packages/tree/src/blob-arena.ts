@@ -165,6 +165,12 @@ export class BlobArena {
     return this.isAscii ? this.dataAt - this.nameAt : decodeUtf8(this.bytes, this.nameAt, this.dataAt).length;
   }
 
+  /** Returns the length of the name in UTF-8. */
+  nameSize(blob: number): number {
+    this.locate(blob);
+    return this.dataAt - this.nameAt;
+  }
+
   /** Returns the name in UTF-8, without copying it. */
   nameBytes(blob: number): Uint8Array {
     this.locate(blob);

@@ -369,6 +369,20 @@ export class DataTree {
     return this.store.acls.snapshot().map(({ acl }) => acl);
   }
 
+  /** @internal Returns true if a znode has this ACL, or all take less than this much heap. */
+  hasRoomForAcl(acl: readonly Acl[], heapBytesMax: number): boolean {
+    return this.store.acls.heapBytes < heapBytesMax || this.store.acls.has(acl);
+  }
+
+  /** @internal Returns the size of the children's names in UTF-8, without reading them. */
+  namesBytes(node: NodeHandle): number {
+    const { rows } = this.store;
+    let bytes = 0;
+    for (let child = this.liveInt(node, Int.firstChild) as NodeHandle; child !== NO_NODE; child = nextOf(rows, child))
+      bytes += rows.blobs.nameSize(rows.blobOf(child));
+    return bytes;
+  }
+
   /** @internal Returns the paths of a session's oldest ephemerals, and the number of all. */
   firstEphemeralsOf(session: bigint, max: number): { paths: string[]; count: number } {
     const nodes = this.store.ephemerals.nodesOf(session);

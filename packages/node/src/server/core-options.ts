@@ -1,5 +1,5 @@
 /** The options of a server's core that follow from its configuration and its logger. */
-import { realRandom } from '@quorate/ports';
+import { memoryLimits, realRandom } from '@quorate/ports/internal';
 import { formatConfig, formatSessionId, formatZxid } from '@quorate/protocol/internal';
 import { type AuthFailure, chosenOptions, type ServerOptions } from '@quorate/server/internal';
 import type { Logger } from '../logging/logger.js';
@@ -22,10 +22,16 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
     hashSeed: realRandom.uint32(),
     ...(config.servers !== undefined && { members: new TextEncoder().encode(formatConfig(ensemble)) }),
     ...chosenOptions(config, realRandom),
+    heapBytes: memoryLimits().heapBytes,
     trustsRootOwners: config.admin?.snapshot,
     onAuthFailure: authFailureLog(config, log),
     onPassedOver: (zxid, err) =>
       log.warn({ sid, err }, `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`),
+    onTooManyWatches: ({ session, address }) =>
+      limited.warn(
+        { sid, address, session: formatSessionId(session) },
+        'a connection was closed for its watches: look for a leak in that client, or raise --max-old-space-size',
+      ),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
     ...(isAudited && {
       onWrite: (outcome) => recordAudit(config, log, auditWrite(outcome)),

@@ -9,12 +9,13 @@
 import { type Acl, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission, TextMap } from '@quorate/protocol/internal';
 import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME, withoutAliases } from '../messages/auth-ids.js';
 import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from '../messages/sizes.js';
+import { candidatesOf, grantedBy } from './acl-index.js';
 import { isDigestId, userOf } from './digest-auth.js';
 import { isInNetwork, isIpId } from './ip-auth.js';
 import { parsePrincipal } from './principal.js';
 
 /** The most ids, or entries, for which each id is compared with each entry. */
-const UNINDEXED_MAX = 16;
+const UNINDEXED_MAX = 4;
 
 /**
  * Returns true if a connection with these ids has at least one of the permissions in `perms`,
@@ -23,14 +24,15 @@ const UNINDEXED_MAX = 16;
 export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boolean {
   // An empty ACL is open, as in ZooKeeper. Only built-in znodes have one.
   if (acl === OPEN_ACL_UNSAFE || acl.length === 0) return true;
-  const idsFor = Math.min(acl.length, ids.length) > UNINDEXED_MAX ? indexOf(ids) : undefined;
+  if (acl.length > UNINDEXED_MAX) return (grantedBy(acl, ids) & perms) !== 0;
+  const idsFor = ids.length > UNINDEXED_MAX ? candidatesOf(ids) : undefined;
   for (const entry of acl) {
     if ((entry.perms & perms) === 0) continue;
     const { scheme, id } = entry.id;
     if (scheme === 'world' && id === 'anyone') return true;
     for (const own of idsFor?.(id) ?? ids) if (matches(own, scheme, id)) return true;
   }
-  for (const own of ids) if (own.scheme === SUPER_SCHEME) return true;
+  for (const own of idsFor?.('') ?? ids) if (own.scheme === SUPER_SCHEME) return true;
   return false;
 }
 
@@ -47,7 +49,7 @@ export function resolveAcl(acl: readonly Acl[], ids: AuthIds, allowsSasl = false
   if (acl.length === 0) return ErrorCode.INVALID_ACL;
   if (acl === OPEN_ACL_UNSAFE || (acl.length === 1 && isOpen(acl[0] as Acl))) return OPEN_ACL_UNSAFE;
   const resolved: Acl[] = [];
-  const idsBytes = authIdsBytes(ids);
+  const idsBytes = acl.some(({ id }) => id.scheme === 'auth') ? authIdsBytes(ids) : 0;
   let bytes = 0;
   for (const entry of withoutDuplicates(acl)) {
     const { scheme, id } = entry.id;
@@ -78,14 +80,6 @@ export function maskDigests(acl: readonly Acl[]): readonly Acl[] {
     if (entry.id.scheme !== 'digest') return entry;
     return { perms: entry.perms, id: { scheme: 'digest', id: `${userOf(entry.id.id)}:x` } };
   });
-}
-
-/** Returns a function that gives the ids that may match an entry, by the text of its id. */
-function indexOf(ids: AuthIds): (id: string) => AuthIds {
-  const wide = ids.filter(({ scheme, id }) => scheme === 'ip' || (scheme === 'sasl' && id === 'super'));
-  const byText = new TextMap<AuthIds>();
-  for (const own of ids) byText.set(own.id, [...(byText.get(own.id) ?? wide), own]);
-  return (id) => byText.get(id) ?? wide;
 }
 
 function matches(own: Id, scheme: string, id: string): boolean {

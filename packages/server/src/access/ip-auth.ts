@@ -22,6 +22,22 @@ export function isInNetwork(address: string, id: string): boolean {
   return whole === bytes.length || (((bytes[whole] as number) ^ (network.bytes[whole] as number)) & mask & 0xff) === 0;
 }
 
+/** Returns a key that all spellings of an ACL's network share. */
+export function networkKey(id: string): string {
+  const network = networkOf(id);
+  return network === undefined ? `?${id}` : keyOf(network);
+}
+
+/** Returns the keys of all networks in which an address lies. */
+export function networkKeysOf(address: string): string[] {
+  const bytes = bytesOf(address);
+  return bytes === undefined ? [networkKey(address)] : Array.from({ length: 8 * bytes.length + 1 }, (_, bits) => keyOf({ bytes, bits }));
+}
+
+function keyOf({ bytes, bits }: Network): string {
+  return String.fromCharCode(bytes.length, bits, ...bytes.map((byte, at) => byte & (0xff00 >> Math.min(8, Math.max(0, bits - 8 * at)))));
+}
+
 interface Network {
   readonly bytes: readonly number[];
   readonly bits: number;

@@ -28,6 +28,7 @@ import { Admission, type AdmissionOptions } from '../access/admission.js';
 import type { LeaderLink } from '../leader/leader-link.js';
 import { mayCreateEphemeral } from '../leader/prepare.js';
 import { isWrite, type LocalOrigin } from '../messages/forwarded-request.js';
+import { type HeapLimits, heapLimits } from '../messages/heap-limits.js';
 import type { PendingRequest } from '../messages/pending-request.js';
 import type { SessionMessage } from '../messages/session-messages.js';
 import { errorOf, type WriteOutcome } from '../monitoring/audit.js';
@@ -37,11 +38,14 @@ import { isAnswerTo, responseTo } from '../requests/answers.js';
 import { BackupReads } from '../requests/backup-reads.js';
 import { LongLists } from '../requests/long-lists.js';
 import { withMembers } from '../requests/members-znode.js';
+import type { MultiReadLimits } from '../requests/multi-read.js';
+import { readCost } from '../requests/read-cost.js';
 import { answerLocally } from '../requests/reads.js';
 import type { Syncs } from '../requests/syncs.js';
 import { forwardedIds, type Reports, readVirtual } from '../requests/virtual-znodes.js';
 import type { Database } from '../state/database.js';
 import type { WatchEvents } from '../state/watch-events.js';
+import { BulkyRequests } from './bulky-requests.js';
 import { ClientPort } from './client-port.js';
 import { Clients } from './clients.js';
 import type { ConnectedSession } from './connected-session.js';
@@ -60,7 +64,7 @@ export interface FrontHost {
   readonly status: Status;
 }
 
-export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
+export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy, MultiReadLimits {
   readonly host: FrontHost;
   readonly leader: LeaderLink;
   readonly syncs: Syncs;
@@ -85,6 +89,7 @@ export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy {
    * the tree.
    */
   readonly members: Uint8Array | undefined;
+  readonly heap?: HeapLimits | undefined;
   readonly requestThrottle: RequestThrottle | undefined;
   readonly connectionThrottle: ConnectionThrottle | undefined;
   /** Called when read-only mode begins. */
@@ -117,19 +122,19 @@ export class ClientFront {
 
   constructor(options: ClientFrontOptions) {
     this.#options = options;
-    const { host, clock, tickTimeMs, isAlone, hearsQuorum, connectionThrottle } = options;
+    const { host, clock, tickTimeMs, isAlone, hearsQuorum, connectionThrottle, heap = heapLimits() } = options;
     this.#clients = new Clients(clock, options.onActivity);
     this.#admission = new Admission(options, clock);
     this.#backups = new BackupReads(clock);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
-    this.load = new Load(options.requestThrottle);
+    this.load = new Load(heap, options.requestThrottle);
     this.#writes = new WriteWindow({
       clock,
       // An observer sees its writes again only once they are committed.
       isLifted: () => isAlone() || host.status.state === 'OBSERVING',
       wake: (port) => this.#clients.later(port),
     });
-    this.#portHost = this.#makePortHost();
+    this.#portHost = this.#makePortHost(heap);
     if (connectionThrottle !== undefined) this.gate = new ConnectionGate(connectionThrottle, clock);
     this.#localSessions = new LocalSessions({ tickTimeMs, nowMs: clock.now() });
     this.#handshakes = new Handshakes({
@@ -437,7 +442,7 @@ export class ClientFront {
   }
 
   /** Returns an object without getters, because V8 keeps a literal with getters in a slow form. */
-  #makePortHost(): PortHost {
+  #makePortHost({ bulkBytesMax }: HeapLimits): PortHost {
     return {
       isServing: () => this.#acceptsRequests,
       isRefusing: () => !this.#acceptsRequests && this.#leaderWait.isOver,
@@ -457,7 +462,7 @@ export class ClientFront {
       answer: (pending, request) => {
         const { host, watches, members, reports } = this.#options;
         const { tree, config } = host.database;
-        const answer = answerLocally(tree, watches, pending, request);
+        const answer = answerLocally(tree, watches, pending, request, this.#options);
         if (answer.err === ErrorCode.NO_NODE)
           return (
             (reports &&
@@ -466,6 +471,8 @@ export class ClientFront {
           );
         return withMembers(answer, request, config === undefined ? members : undefined);
       },
+      costOf: (request) => readCost(this.#options.host.database.tree, request),
+      bulky: new BulkyRequests(this.#options.clock, bulkBytesMax),
       admission: this.#admission,
       longLists: new LongLists(this.#options.clock, this.#options.onFailure),
       load: this.load,

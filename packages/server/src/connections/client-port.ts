@@ -32,6 +32,7 @@ import type { Connection, PendingRequest } from '../messages/pending-request.js'
 import { canBeForwarded } from '../messages/sizes.js';
 import { type ConnectionInfo, ConnectionTraffic } from '../monitoring/traffic.js';
 import type { LocalAnswer } from '../requests/reads.js';
+import { BULKY_BYTES_MIN } from './bulky-requests.js';
 import type { ConnectedSession } from './connected-session.js';
 import { Credentials } from './credentials.js';
 import { HeldMessages } from './held-messages.js';
@@ -126,6 +127,13 @@ export class ClientPort implements Connection {
 
   // Called by the link
 
+  /** @internal Returns true if the link may decode a frame of this size. Otherwise it is paused. */
+  mayDecode(bytes: number): boolean {
+    if (bytes < BULKY_BYTES_MIN || this.isClosed || (this.#held.length === 0 && this.#host.bulky.admits(this))) return true;
+    this.#held.pause();
+    return false;
+  }
+
   /** Processes or buffers a message from the client. */
   receive(message: ClientMessage): void {
     if (this.#phase === 'closed' || this.#phase === 'leaving') return;
@@ -165,7 +173,7 @@ export class ClientPort implements Connection {
   /** Processes as many buffered messages as possible. */
   run(): void {
     if (this.#processing) return;
-    while (this.#held.length > 0 && this.#canProcess(this.#held.first as ClientMessage)) {
+    while (this.#held.length > 0 && this.#canProcess(this.#held.first as ClientMessage) && !this.#isPostponed()) {
       const { message, sinceMs } = this.#held.shift();
       this.#processGuarded(message, sinceMs);
     }
@@ -236,6 +244,17 @@ export class ClientPort implements Connection {
     if (!this.#host.isServing()) return false;
     return this.#phase === 'fresh' || (this.#phase === 'open' && this.#replies.mayTake(message) && this.#passesWindow(message));
   }
+
+  /**
+   * Returns true if the first buffered message is a read that must wait for its link. A bulky one
+   * never does, because a client that reads slowly would then delay those of other clients.
+   */
+  #isPostponed(): boolean {
+    const { first, isFirstBulky } = this.#held;
+    return first?.kind === 'request' && !isWrite(first.request) && !isFirstBulky && this.#link.postpones?.(this.#retry) === true;
+  }
+
+  readonly #retry = (): void => this.#host.later(this);
 
   #passesWindow(message: ClientMessage): boolean {
     const { writes } = this.#host;
@@ -389,6 +408,7 @@ export class ClientPort implements Connection {
       xid,
       request,
       bytes: 0,
+      cost: 0,
       sinceMs: this.#arrivedAtMs,
       authIds: this.authIds,
       err: ErrorCode.OK,
@@ -403,6 +423,7 @@ export class ClientPort implements Connection {
       xid,
       request: undefined,
       bytes: 0,
+      cost: 0,
       sinceMs: this.#arrivedAtMs,
       authIds: this.authIds,
       err,

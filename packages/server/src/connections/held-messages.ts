@@ -2,6 +2,7 @@
 import type { ClientMessage } from '@quorate/protocol/internal';
 import { Fifo } from '@quorate/protocol/internal';
 import { clientMessageBytes } from '../messages/message-bytes.js';
+import { bulkOf } from './bulky-requests.js';
 import type { PortHost } from './port-host.js';
 
 /** The buffer size at which a port pauses its link. On a full server, any message pauses it. */
@@ -20,6 +21,8 @@ export class HeldMessages {
   readonly #setPaused: (paused: boolean) => void;
   readonly #held = new Fifo<Held>();
   #heldBytes = 0;
+  /** The bulk of the first message. A link decodes no large frame behind another message. */
+  #bulk = 0;
   #paused = false;
 
   constructor(host: PortHost, setPaused: (paused: boolean) => void) {
@@ -35,22 +38,36 @@ export class HeldMessages {
     return this.#held.peek()?.message;
   }
 
+  get isFirstBulky(): boolean {
+    return this.#bulk > 0;
+  }
+
   /** Buffers a message, and may pause the link. Returns false if the buffer is full. */
   tryPush(message: ClientMessage): boolean {
     const bytes = clientMessageBytes(message);
     if (this.#heldBytes + bytes > HELD_BYTES_MAX) return false;
     if (!this.#host.load.hasRoom) this.#host.counts.requestsHeldBack++;
+    if (this.#held.length === 0 && message.kind === 'request') {
+      this.#bulk = bulkOf(message.request, bytes);
+      this.#host.bulky.begin(this.#bulk);
+    }
     this.#held.push({ message, bytes, sinceMs: this.#host.nowMs() });
     this.#heldBytes += bytes;
-    if (this.#paused || (this.#heldBytes < HELD_BYTES_BEFORE_PAUSE && !this.#host.load.isFull)) return true;
+    if (this.#heldBytes >= HELD_BYTES_BEFORE_PAUSE || this.#host.load.isFull) this.pause();
+    return true;
+  }
+
+  /** Pauses the link until `resumeIfEmpty`. */
+  pause(): void {
+    if (this.#paused) return;
     this.#paused = true;
     this.#setPaused(true);
-    return true;
   }
 
   shift(): Held {
     const held = this.#held.shift() as Held;
     this.#heldBytes -= held.bytes;
+    this.#releaseBulk();
     return held;
   }
 
@@ -63,5 +80,11 @@ export class HeldMessages {
   clear(): void {
     this.#held.clear();
     this.#heldBytes = 0;
+    this.#releaseBulk();
+  }
+
+  #releaseBulk(): void {
+    this.#host.bulky.end(this.#bulk);
+    this.#bulk = 0;
   }
 }

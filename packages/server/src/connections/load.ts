@@ -7,6 +7,7 @@
  * limit plus one request per connection.
  */
 import { OpCode, type Request } from '@quorate/protocol';
+import type { HeapLimits } from '../messages/heap-limits.js';
 
 /** The default limit on all outstanding requests. */
 const OUTSTANDING_BYTES_MAX = 64 * 1024 * 1024;
@@ -17,8 +18,9 @@ const LARGE_REQUESTS_BYTES_MAX = 100 * 1024 * 1024;
 /** Limits on requests. Only `bytesMax` is in effect by default. */
 export interface RequestThrottle {
   /**
-   * The limit on outstanding requests, in bytes; 64 MiB when absent. Above it, each connection
-   * processes one request at a time. ZooKeeper's `globalOutstandingLimit` is a count instead.
+   * The limit on outstanding requests, in bytes; when absent, 64 MiB or a 32nd of the heap,
+   * whichever is less. Above it, each connection processes one request at a time.
+   * ZooKeeper's `globalOutstandingLimit` is a count instead.
    */
   readonly bytesMax?: number | undefined;
   /**
@@ -51,9 +53,9 @@ export class Load {
   #bytes = 0;
   #largeBytes = 0;
 
-  constructor(throttle: RequestThrottle = {}) {
+  constructor({ requestsBytesMax }: HeapLimits, throttle: RequestThrottle = {}) {
     this.waitMsMax = throttle.waitMsMax ?? Infinity;
-    this.#bytesMax = throttle.bytesMax ?? OUTSTANDING_BYTES_MAX;
+    this.#bytesMax = throttle.bytesMax ?? Math.min(OUTSTANDING_BYTES_MAX, requestsBytesMax);
     this.#requestsMax = throttle.requestsMax ?? Infinity;
     this.#largeRequestBytes = throttle.largeRequestBytes ?? Infinity;
     this.#largeRequestsBytesMax = throttle.largeRequestsBytesMax ?? LARGE_REQUESTS_BYTES_MAX;

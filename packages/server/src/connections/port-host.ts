@@ -6,6 +6,7 @@ import type { ServerCounts } from '../monitoring/server-counts.js';
 import type { Traffic } from '../monitoring/traffic.js';
 import type { LongLists } from '../requests/long-lists.js';
 import type { LocalAnswer } from '../requests/reads.js';
+import type { BulkyRequests } from './bulky-requests.js';
 import type { ClientPort } from './client-port.js';
 import type { ConnectedSession } from './connected-session.js';
 import type { Load } from './load.js';
@@ -38,6 +39,10 @@ export interface ClientLink {
   pause?(): void;
   /** Resumes reading from the client. */
   resume?(): void;
+  /** @internal True if the link drops all messages, and will soon tell its port that it is closed. */
+  readonly isEnded?: boolean;
+  /** @internal Returns true if the link has no room or time for a reply. It calls `retry` later. */
+  postpones?(retry: () => void): boolean;
 }
 
 /** The services that a port needs from its server. */
@@ -56,6 +61,9 @@ export interface PortHost {
   forward(session: ConnectedSession, pending: PendingRequest): void;
   sync(pending: PendingRequest): void;
   answer(pending: PendingRequest, request: Request): LocalAnswer;
+  /** Estimates the work of `answer`, in bytes. */
+  costOf(request: Request): number;
+  readonly bulky: BulkyRequests<ClientPort>;
   readonly admission: Admission;
   readonly longLists: LongLists;
   /** The outstanding requests of all clients of the server. */

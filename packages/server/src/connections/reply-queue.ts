@@ -24,11 +24,13 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { isWrite } from '../messages/forwarded-request.js';
-import { MESSAGE_BYTES_MIN, requestBytes } from '../messages/message-bytes.js';
+import { idsBytes, MESSAGE_BYTES_MIN, requestBytes } from '../messages/message-bytes.js';
 import type { Connection, PendingRequest } from '../messages/pending-request.js';
 import type { ConnectionTraffic } from '../monitoring/traffic.js';
 import type { ListReceiver, LongList } from '../requests/long-lists.js';
+import { READ_COST_MAX } from '../requests/read-cost.js';
 import type { LocalAnswer } from '../requests/reads.js';
+import { bulkOf } from './bulky-requests.js';
 import { Outbox } from './outbox.js';
 import type { ClientLink, PortHost } from './port-host.js';
 
@@ -48,6 +50,8 @@ export class ReplyQueue {
   /** Unanswered requests in arrival order. Invariant: the first one, if any, is `waiting`. */
   readonly #pending = new Fifo<PendingRequest>();
   #pendingBytes = 0;
+  /** The work of the reads among them, which may all be answered in one turn. */
+  #pendingCost = 0;
   /** The number of syncs that later requests wait for. */
   #unansweredSyncs = 0;
   /** The unanswered renewal. A second one is an ordinary sync. */
@@ -84,7 +88,9 @@ export class ReplyQueue {
   mayTake(message: ClientMessage): boolean {
     if (this.#outbox !== undefined) return false;
     if (this.#unansweredSyncs > 0 && (message.kind !== 'request' || isWrite(message.request))) return false;
-    return this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#host.load.hasRoom);
+    return (
+      this.#pending.length === 0 || (this.#pendingBytes < PENDING_BYTES_MAX && this.#pendingCost < READ_COST_MAX && this.#host.load.hasRoom)
+    );
   }
 
   /**
@@ -101,6 +107,7 @@ export class ReplyQueue {
       this.#host.counts.largeRequestsRejected++;
       return false;
     }
+    if (!pending.waiting && pending.request !== undefined) pending.cost = this.#host.costOf(pending.request);
     this.#push(pending, bytes);
     return true;
   }
@@ -178,6 +185,7 @@ export class ReplyQueue {
     } else if (pending.request.type === OpCode.sync) {
       this.#unansweredSyncs--;
     }
+    if (this.#link.isEnded === true) return;
     const { err, response, list } = this.#host.answer(pending, pending.request);
     this.#reply(pending, this.#host.lastZxid(), err, response, list);
   }
@@ -201,18 +209,23 @@ export class ReplyQueue {
     pending.sinceMs ??= this.#host.nowMs();
     this.#pending.push(pending);
     this.#pendingBytes += bytes;
+    this.#pendingCost += pending.cost ?? 0;
     this.#host.load.begin(bytes);
+    this.#host.bulky.begin(bulkOf(pending.request, bytes));
   }
 
   #shiftPending(): PendingRequest | undefined {
     const pending = this.#pending.shift();
     if (pending === undefined) return undefined;
     this.#pendingBytes -= pending.bytes;
+    this.#pendingCost -= pending.cost ?? 0;
     this.#host.load.end(pending.bytes);
+    this.#host.bulky.end(bulkOf(pending.request, pending.bytes));
     return pending;
   }
 }
 
-function bytesOf({ request }: PendingRequest): number {
-  return request === undefined ? MESSAGE_BYTES_MIN : requestBytes(request);
+function bytesOf({ request, authIds }: PendingRequest): number {
+  if (request === undefined) return MESSAGE_BYTES_MIN;
+  return requestBytes(request) + (isWrite(request) ? idsBytes(request, authIds) : 0);
 }

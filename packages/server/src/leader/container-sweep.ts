@@ -19,6 +19,9 @@ export const CONTAINERS_PER_MINUTE_MAX = 10_000;
 /** The default wait for a first child: unlimited (`znode.container.maxNeverUsedIntervalMs`). */
 export const CONTAINER_NEVER_USED_MAX_MS = 0;
 
+/** The length of the paths at which a scan ends, and leaves the other znodes to the next one. */
+const FOUND_LENGTH_MAX = 16 * 1024 * 1024;
+
 const MINUTE_MS = 60_000;
 
 export interface ContainerSweepOptions {
@@ -91,9 +94,12 @@ export class ContainerSweep {
 
   #findExpired(tree: DataTree, wallMs: number): string[] {
     const found: string[] = [];
+    let length = 0;
     for (const path of tree.containersAndTtls()) {
-      if (isOver(tree, path, wallMs, this.#options)) found.push(path);
-      if (found.length === this.#options.containersPerMinuteMax) break;
+      if (!isOver(tree, path, wallMs, this.#options)) continue;
+      found.push(path);
+      length += path.length;
+      if (found.length === this.#options.containersPerMinuteMax || length >= FOUND_LENGTH_MAX) break;
     }
     return found.reverse();
   }

@@ -34,6 +34,7 @@ import type { Broadcast } from '../broadcast.js';
 import type { TokenKeeper } from '../fencing/token-keeper.js';
 import { SUPER_SCHEME } from '../messages/auth-ids.js';
 import type { ForwardedRequest, LocalOrigin, TreeWrite } from '../messages/forwarded-request.js';
+import type { HeapLimits } from '../messages/heap-limits.js';
 import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../messages/session-messages.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { isHandOver, LEADER_PATH, mayHandOver } from '../requests/virtual-znodes.js';
@@ -53,6 +54,7 @@ export interface LeadershipOptions extends ContainerSweepOptions {
   readonly clock: Clock;
   readonly tickTimeMs: number;
   readonly quotas: QuotaPolicy;
+  readonly heap?: HeapLimits | undefined;
   /** True if new ACLs may use the scheme `sasl`. */
   readonly saslAcls?: boolean | undefined;
   /** The rules for changing the members. Without them, the members are fixed. */
@@ -91,6 +93,8 @@ const OWN_IDS = [{ scheme: SUPER_SCHEME, id: '' }];
  * that its followers elect another.
  */
 export const EXPIRY_BATCH_MAX = 64;
+/** The size of their ephemerals at which a batch ends early: about 15,000 with short paths. */
+const EXPIRY_BATCH_BYTES_MAX = 8 * 1024 * 1024;
 
 export class Leadership {
   readonly #options: LeadershipOptions;
@@ -261,10 +265,14 @@ export class Leadership {
   }
 
   #expireBatch(nowMs: number): void {
-    const sessions = this.#tracker.expired(nowMs, EXPIRY_BATCH_MAX);
-    this.#options.counts.sessionsExpired += sessions.length;
-    for (const session of sessions) this.#proposeClose(session, NO_CXID);
-    if (sessions.length === EXPIRY_BATCH_MAX) this.#nextExpiry = { after: this.#lastProposed, nowMs };
+    for (let [count, bytes] = [0, 0]; count < EXPIRY_BATCH_MAX && bytes < EXPIRY_BATCH_BYTES_MAX; count++) {
+      const [session] = this.#tracker.expired(nowMs, 1);
+      if (session === undefined) return;
+      this.#options.counts.sessionsExpired++;
+      bytes += this.#changes.ephemeralsBytes(session);
+      this.#proposeClose(session, NO_CXID);
+    }
+    this.#nextExpiry = { after: this.#lastProposed, nowMs };
   }
 
   /**
@@ -387,12 +395,12 @@ export class Leadership {
 
   #proposeWrite(forwarded: ForwardedRequest, request: TreeWrite): void {
     const { session, cxid, authIds, local } = forwarded;
-    const { broadcast, clock, quotas, saslAcls, reconfig } = this.#options;
+    const { broadcast, clock, quotas, heap, saslAcls, reconfig } = this.#options;
     if (request.type === OpCode.reconfig && reconfig?.enabled === true) return this.#processReconfig(forwarded, request, reconfig);
     if (isHandOver(request) && this.#options.database.tree.find(LEADER_PATH) === undefined) return this.#processHandOver(forwarded);
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;
-    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, saslAcls };
+    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, heap, saslAcls };
     const isLasting = this.#options.hasVolatileTxns !== true || !isVolatile(this.#changes, request, context.zxid);
     this.#propose(session, cxid, prepare(this.#changes, request, context), time, isLasting);
   }

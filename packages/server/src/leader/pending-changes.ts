@@ -34,6 +34,8 @@ import {
   usageOf,
   znodeDigest,
 } from '@quorate/tree/internal';
+import { ephemeralBytes } from '../messages/heap-limits.js';
+import { txnBytesMax } from '../messages/sizes.js';
 
 /** The state of a znode after its latest txn, as needed for validation and for the digest. */
 export interface ChangeRecord extends PersistedStat {
@@ -59,6 +61,9 @@ export type ChangeDraft = { -readonly [Field in keyof ChangeRecord]: ChangeRecor
 /** The number of applied records to cache, at about 300 bytes each. */
 const RECORDS_KEPT_MAX = 4_096;
 
+/** The size of the paths, ACLs and data that may be recorded between two evictions. */
+const RECORDED_BYTES_MAX = 8 * 1024 * 1024;
+
 const NOTHING: Usage = { count: 0, bytes: 0 };
 const NO_ACL: readonly Acl[] = [];
 const NOBODY = 0n;
@@ -82,6 +87,11 @@ export class PendingChanges {
   readonly #newQuotas = new TextMap<string>();
   /** The number of records above which the applied ones are evicted. */
   #sweepAt = RECORDS_KEPT_MAX;
+  #recordedBytes = 0;
+  /** The sums of `ephemeralBytes`, by session. Each is counted when it is first needed. */
+  readonly #owned = new Map<bigint, number>();
+  /** The sums that the current multi has changed, as they were before it. */
+  readonly #ownedBefore = new Map<bigint, number>();
   /** Evicted records, kept for reuse. */
   readonly #spare: ChangeRecord[] = [];
   /** Defined while a multi is being prepared. */
@@ -150,8 +160,19 @@ export class PendingChanges {
   setData(draft: ChangeDraft, data: Uint8Array | null): void {
     const { path } = draft;
     draft.data = path.startsWith(QUOTA_PATH) ? data : undefined;
+    this.#recordedBytes += draft.data?.length ?? 0;
     draft.dataLength = data?.length ?? 0;
     draft.content = this.#digest !== undefined && isDigested(path) ? contentRemainder(path, data) : 0;
+  }
+
+  /** Judges by the applied txns. The limits on requests in flight bound the others. */
+  hasRoomForAcl(acl: readonly Acl[], heapBytesMax = Infinity): boolean {
+    return this.#tree.hasRoomForAcl(acl, heapBytesMax);
+  }
+
+  setAcl(draft: ChangeDraft, acl: readonly Acl[]): void {
+    draft.acl = acl;
+    this.#recordedBytes += txnBytesMax({ acl });
   }
 
   /** Returns the data that the next txn will find in a quota znode, or null if there is none. */
@@ -209,6 +230,7 @@ export class PendingChanges {
     this.#undo?.push({ path: change.path, previous });
     if (change.czxid === change.zxid) this.#noteCreation(change);
     if (previous === change) return;
+    this.#recordedBytes += txnBytesMax({ path: change.path });
     // Move a recreated znode to the end, because ephemerals are listed in order of creation.
     if (previous !== undefined && this.#isApplied(previous)) this.#newest.delete(change.path);
     this.#newest.set(change.path, change);
@@ -218,6 +240,7 @@ export class PendingChanges {
   begin(): void {
     assert(this.#undo === undefined, 'multis do not nest');
     this.#undo = [];
+    if (this.#ownedBefore.size > 0) this.#ownedBefore.clear();
     if (this.#digest !== undefined) this.#digestBefore.set(this.#digest);
   }
 
@@ -242,6 +265,7 @@ export class PendingChanges {
     }
     this.#undo = undefined;
     this.#digest?.set(this.#digestBefore);
+    for (const [session, bytes] of this.#ownedBefore) this.#owned.set(session, bytes);
   }
 
   /** Returns the session in an `ephemeralOwner`, or 0n for a container, TTL or persistent znode. */
@@ -259,14 +283,33 @@ export class PendingChanges {
     });
   }
 
+  /** Returns the sum of `ephemeralBytes` over `ephemeralsOf`. */
+  ephemeralsBytes(session: bigint): number {
+    const bytes = this.#owned.get(session) ?? this.ephemeralsOf(session).reduce((sum, path) => sum + ephemeralBytes(path), 0);
+    this.#owned.set(session, bytes);
+    return bytes;
+  }
+
+  /** Changes that sum. Must be called before the creation or deletion is recorded. */
+  countEphemeral(session: bigint, bytes: number): void {
+    const before = this.ephemeralsBytes(session);
+    if (this.#undo !== undefined && !this.#ownedBefore.has(session)) this.#ownedBefore.set(session, before);
+    this.#owned.set(session, before + bytes);
+  }
+
+  forgetSession(session: bigint): void {
+    this.#owned.delete(session);
+  }
+
   /** Evicts applied records if there are too many. Must not run while a request is prepared. */
   onApplied(): void {
-    if (this.#newest.size <= this.#sweepAt) return;
+    if (this.#newest.size <= this.#sweepAt && this.#recordedBytes <= RECORDED_BYTES_MAX) return;
+    this.#recordedBytes = 0;
     assert(this.#undo === undefined, 'no record is evicted during a multi');
     const pending = new TextMap<ChangeRecord>();
     for (const change of this.#newest.values()) {
       if (!this.#isApplied(change)) pending.set(change.path, change);
-      else if (this.#spare.length < RECORDS_KEPT_MAX) this.#spare.push(change);
+      else if (this.#spare.length < RECORDS_KEPT_MAX) this.#spare.push(emptied(change));
     }
     this.#newest = pending;
     this.#created.clear();
@@ -297,6 +340,14 @@ export class PendingChanges {
     record.data = undefined;
     return record;
   }
+}
+
+/** Drops the parts of a record that may be large. */
+function emptied(record: ChangeDraft): ChangeDraft {
+  record.path = '';
+  record.acl = NO_ACL;
+  record.data = undefined;
+  return record;
 }
 
 /** Replaces the znode's old contribution to the digest with its new one. */

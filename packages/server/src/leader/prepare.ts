@@ -43,10 +43,11 @@ import { freed, type Usage, usageOf } from '@quorate/tree/internal';
 import { permits, resolveAcl } from '../access/acl.js';
 import type { AuthIds } from '../messages/auth-ids.js';
 import type { TreeWrite } from '../messages/forwarded-request.js';
+import { ephemeralBytes, type HeapLimits } from '../messages/heap-limits.js';
 import { pathsBytesMax, TXN_BYTES_MAX, txnBytesMax } from '../messages/sizes.js';
 import { isContainerOrTtl } from './container-sweep.js';
 import type { ChangeRecord, PendingChanges } from './pending-changes.js';
-import { isRefused, type QuotaPolicy, recordStatsOfNew, recordUsage } from './quota.js';
+import { isOversizedQuota, isRefused, type QuotaPolicy, recordStatsOfNew, recordUsage } from './quota.js';
 
 /** The sender of a request, and the zxid and time of its txn. */
 export interface PrepareContext {
@@ -56,6 +57,7 @@ export interface PrepareContext {
   readonly session: bigint;
   readonly authIds: AuthIds;
   readonly quotas: QuotaPolicy;
+  readonly heap?: HeapLimits | undefined;
   /** True if new ACLs may use the scheme `sasl`. */
   readonly saslAcls?: boolean | undefined;
   /** True for a local session, which cannot own ephemerals. */
@@ -90,6 +92,7 @@ export function prepareCloseSession(changes: PendingChanges, session: bigint, zx
     assert(node !== undefined && node.ephemeralOwner === session, 'a closed session names its own ephemerals');
     recordDeletion(changes, node, zxid);
   }
+  changes.forgetSession(session);
   return { type: OpCode.closeSession, paths: pathsBytesMax(paths) <= TXN_BYTES_MAX ? paths : null };
 }
 
@@ -193,9 +196,15 @@ function prepareCreate(changes: PendingChanges, request: CreateRequest | CreateT
   if (changes.exists(path)) return ErrorCode.NODE_EXISTS;
   if (changes.sessionOf(parent.ephemeralOwner) !== NO_OWNER) return ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;
   const { data } = request;
-  if (txnBytesMax({ path, data, acl }) > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
+  if (txnBytesMax({ path, data, acl }) > TXN_BYTES_MAX || isOversizedQuota(path, data)) return ErrorCode.BAD_ARGUMENTS;
   if (isRefused(changes, path, usageOf(data?.length ?? 0), quotas)) return ErrorCode.QUOTA_EXCEEDED;
+  if (!changes.hasRoomForAcl(acl, context.heap?.aclsBytesMax)) return ErrorCode.QUOTA_EXCEEDED;
   const ephemeral = isEphemeral(mode);
+  if (ephemeral) {
+    // A session that is too large to end would stop each leader in turn.
+    if (changes.ephemeralsBytes(session) >= (context.heap?.ephemeralsBytesMax ?? Infinity)) return ErrorCode.QUOTA_EXCEEDED;
+    changes.countEphemeral(session, ephemeralBytes(path));
+  }
   const parentCVersion = (parent.cversion + 1) | 0;
   // The flags decide the kind of znode, so a plain create can also make a container.
   if (request.type === OpCode.createTTL) {
@@ -245,6 +254,8 @@ function prepareDelete(changes: PendingChanges, { path, version }: DeleteRequest
   if (node === undefined) return ErrorCode.NO_NODE;
   if (!isExpected(version, node.version)) return ErrorCode.BAD_VERSION;
   if (node.childCount > 0) return ErrorCode.NOT_EMPTY;
+  const owner = changes.sessionOf(node.ephemeralOwner);
+  if (owner !== NO_OWNER) changes.countEphemeral(owner, -ephemeralBytes(path));
   recordDeletion(changes, node, zxid);
   return { type: OpCode.delete, path };
 }
@@ -258,7 +269,7 @@ function prepareSetData(changes: PendingChanges, { path, data, version }: SetDat
   const usage: Usage = { count: 0, bytes: (data?.length ?? 0) - node.dataLength };
   if (isRefused(changes, path, usage, quotas)) return ErrorCode.QUOTA_EXCEEDED;
   if (!isExpected(version, node.version)) return ErrorCode.BAD_VERSION;
-  if (txnBytesMax({ path, data }) > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
+  if (txnBytesMax({ path, data }) > TXN_BYTES_MAX || isOversizedQuota(path, data)) return ErrorCode.BAD_ARGUMENTS;
   const after = changes.draft(node, zxid);
   changes.setData(after, data);
   after.version = nextVersion(changes, node.version, zxid);
@@ -269,7 +280,7 @@ function prepareSetData(changes: PendingChanges, { path, data, version }: SetDat
   return { type: OpCode.setData, path, data, version: after.version };
 }
 
-function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, authIds, saslAcls }: PrepareContext): Outcome {
+function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, authIds, saslAcls, heap }: PrepareContext): Outcome {
   const { path, version } = request;
   if (pathFault(path) !== undefined) return ErrorCode.BAD_ARGUMENTS;
   const acl = resolveAcl(request.acl, authIds, saslAcls);
@@ -279,8 +290,9 @@ function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, 
   if (!permits(node.acl, Permission.ADMIN, authIds)) return ErrorCode.NO_AUTH;
   if (!isExpected(version, node.aversion)) return ErrorCode.BAD_VERSION;
   if (txnBytesMax({ path, acl }) > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
+  if (!changes.hasRoomForAcl(acl, heap?.aclsBytesMax)) return ErrorCode.QUOTA_EXCEEDED;
   const after = changes.draft(node, zxid);
-  after.acl = acl;
+  changes.setAcl(after, acl);
   after.aversion = nextVersion(changes, node.aversion, zxid);
   changes.record(after);
   return { type: OpCode.setACL, path, acl, version: after.aversion };
@@ -335,7 +347,7 @@ function recordCreation(
   above.childCount++;
   changes.record(above);
   const created = changes.draftOfNew(path, zxid, time);
-  created.acl = acl;
+  changes.setAcl(created, acl);
   created.ephemeralOwner = owner;
   changes.setData(created, data);
   changes.record(created);

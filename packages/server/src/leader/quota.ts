@@ -6,7 +6,17 @@
  * limit there. It also reports soft limits only if hard limits are enforced.
  */
 import type { Zxid } from '@quorate/protocol';
-import { formatQuota, limitsPathOf, numberOf, parseQuota, quotaOfStats, statsAfter, statsPathOf, type Usage } from '@quorate/tree/internal';
+import {
+  formatQuota,
+  limitsPathOf,
+  numberOf,
+  parseQuota,
+  QUOTA_PATH,
+  quotaOfStats,
+  statsAfter,
+  statsPathOf,
+  type Usage,
+} from '@quorate/tree/internal';
 import type { PendingChanges } from './pending-changes.js';
 
 /** A change that brings a subtree above a limit. */
@@ -29,6 +39,14 @@ export interface QuotaPolicy {
   /** True if hard limits are enforced (`zookeeper.enforceQuota`). */
   readonly enforce: boolean;
   readonly onExcess: (excess: QuotaExcess) => void;
+}
+
+/** The longest data of limits or stats. Four numbers of 64 bits with their names need half. */
+const QUOTA_BYTES_MAX = 256;
+
+/** Returns true for limits or stats that are too long to be parsed at each write below them. */
+export function isOversizedQuota(path: string, data: Uint8Array | null): boolean {
+  return (data?.length ?? 0) > QUOTA_BYTES_MAX && path.startsWith(`${QUOTA_PATH}/`) && /\/zookeeper_(?:limits|stats)$/.test(path);
 }
 
 /** Reports any exceeded limit, and returns true if the change must be refused. */

@@ -6,6 +6,7 @@ import {
   type Acl,
   type ClientMessage,
   EncodedList,
+  type Id,
   type MultiOp,
   OpCode,
   type Request,
@@ -42,6 +43,20 @@ export function serverMessageBytes(message: ServerMessage): number {
 /** Estimates the size of a request. */
 export function requestBytes(request: Request): number {
   return MESSAGE_BYTES_MIN + bodyBytes(request);
+}
+
+/**
+ * Estimates what a connection's ids add to a write. They go to the leader with it, and replace each
+ * `auth` in its ACLs. The overhead of a message covers a few short ones.
+ */
+export function idsBytes(write: Request, ids: readonly Id[]): number {
+  let bytes = 0;
+  for (const { id } of ids) bytes += PART_BYTES_MIN + id.length;
+  if (bytes <= MESSAGE_BYTES_MIN) return 0;
+  let copies = 1;
+  for (const op of write.type === OpCode.multi ? write.ops : [write])
+    if ('acl' in op) for (const { id } of op.acl) if (id.scheme === 'auth') copies++;
+  return copies * bytes;
 }
 
 function bodyBytes(request: Request): number {

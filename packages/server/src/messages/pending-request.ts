@@ -32,6 +32,8 @@ export interface PendingRequest {
   readonly response?: Response | undefined;
   /** The size counted against the limits; 0 if the request is answered at once. */
   bytes: number;
+  /** The estimated work of a read that waits for earlier requests, in bytes. */
+  cost?: number;
   /** The arrival time; undefined if the request is answered at once. */
   sinceMs: number | undefined;
   /** The connection's ids when the request arrived. */

@@ -58,9 +58,16 @@ export interface ChosenOptions {
   readonly containerNeverUsedMaxMs?: number | undefined;
   /**
    * Limits on a server's outstanding requests; each must be above 0. When absent, the only limit is
-   * 64 MiB in total.
+   * 64 MiB in total, or a 32nd of the heap if that is less.
    */
   readonly requestThrottle?: RequestThrottle | undefined;
+  /** The most reads in a multiRead (`multiRead.maxOps`); no limit when absent. */
+  readonly multiReadOpsMax?: number | undefined;
+  /**
+   * The size of data and names above which a whole multiRead is refused, in bytes
+   * (`multiRead.maxResponseBytes`). In any case, the reads beyond 60 MiB fail.
+   */
+  readonly multiReadBytesMax?: number | undefined;
   /** The rate limit for new connections; none when absent. Each number must be above 0. */
   readonly connectionThrottle?: Omit<ConnectionThrottle, 'random'> | undefined;
   /** The superuser's digest id: `super:` and a base64 hash. There is no superuser when absent. */

@@ -18,6 +18,8 @@ export const CHOSEN_OPTION_RULES: Readonly<Record<keyof ChosenOptions, OptionRul
   containerCheckIntervalMs: wholeNumber(1, 0x7fff_ffff),
   containersPerMinuteMax: wholeNumber(1, 0x7fff_ffff),
   containerNeverUsedMaxMs: wholeNumber(0, Number.MAX_SAFE_INTEGER),
+  multiReadOpsMax: wholeNumber(1, Number.MAX_SAFE_INTEGER),
+  multiReadBytesMax: wholeNumber(1, Number.MAX_SAFE_INTEGER),
   minFencingToken: wholeNumber(0, TOKEN_FLOOR_MAX),
   localSessions: checkBoolean,
   localSessionsUpgrading: checkBoolean,

@@ -29,12 +29,12 @@ import type { WatchKind } from '@quorate/session';
 import type { DataTree } from '@quorate/tree';
 import { maskDigests, permits } from '../access/acl.js';
 import { isWrite } from '../messages/forwarded-request.js';
-import { responseBytes } from '../messages/message-bytes.js';
 import type { PendingRequest } from '../messages/pending-request.js';
-import { fitsReply, REPLY_BYTES_MAX } from '../messages/sizes.js';
+import { fitsReply } from '../messages/sizes.js';
 import type { WatchEvents } from '../state/watch-events.js';
 import { type Listing, listAtOnce, listInSteps } from './lists.js';
 import { type LongList, SHORT_LIST_MAX } from './long-lists.js';
+import { type MultiReadLimits, readAll } from './multi-read.js';
 import { ephemeralsWith, whoAmI } from './self-reads.js';
 
 /** The answer to a request that does not become a txn. */
@@ -51,7 +51,13 @@ const PAGE_LENGTH_MAX = 1024 * 1024;
 const DONE: LocalAnswer = { err: ErrorCode.OK, response: undefined };
 
 /** Answers a request that needs no txn. An operation missing here does not compile. */
-export function answerLocally(tree: DataTree, watches: WatchEvents, pending: PendingRequest, request: Request): LocalAnswer {
+export function answerLocally(
+  tree: DataTree,
+  watches: WatchEvents,
+  pending: PendingRequest,
+  request: Request,
+  limits: MultiReadLimits,
+): LocalAnswer {
   assert(
     !isWrite(request) && request.type !== OpCode.auth && request.type !== OpCode.sasl && request.type !== OpCode.check,
     'the port answers logins and check itself',
@@ -66,7 +72,7 @@ export function answerLocally(tree: DataTree, watches: WatchEvents, pending: Pen
     case OpCode.getACL:
       return answerGetAcl(tree, pending, request);
     case OpCode.multiRead:
-      return answerMultiRead(tree, watches, pending, request);
+      return answerMultiRead(tree, watches, pending, request, limits);
     case OpCode.getAllChildrenNumber:
       return answerGetAllChildrenNumber(tree, pending, request);
     case OpCode.getChildrenPage:
@@ -98,7 +104,7 @@ export function answerLocally(tree: DataTree, watches: WatchEvents, pending: Pen
 function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: PendingRequest, request: ReadRequest): LocalAnswer {
   const { type, path, watch } = request;
   if (type === OpCode.exists && path.includes('\u0000')) return refused(ErrorCode.BAD_ARGUMENTS);
-  if (watch && watches.isFull(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
+  if (watch && !watches.makeRoom(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
   const node = tree.find(path);
   if (node === undefined) {
     if (watch && type === OpCode.exists) watches.add('exist', path, port);
@@ -142,7 +148,7 @@ function answerLongList(
   const { type, path, watch } = request;
   const node = tree.find(path);
   if (node === undefined || tree.childCount(node) <= SHORT_LIST_MAX) return undefined;
-  if ((watch && watches.isFull(port)) || !permits(tree.acl(node), Permission.READ, authIds)) return undefined;
+  if ((watch && !watches.makeRoom(port)) || !permits(tree.acl(node), Permission.READ, authIds)) return undefined;
   if (watch) watches.add('child', path, port);
   const stat = tree.stat(node);
   const steps = listInSteps(tree, node, port);
@@ -160,16 +166,18 @@ function answerGetAcl(tree: DataTree, { authIds }: PendingRequest, { type, path 
 }
 
 /** Answers all reads from the same state. Each can fail separately, and none sets a watch. */
-function answerMultiRead(tree: DataTree, watches: WatchEvents, pending: PendingRequest, { type, ops }: MultiReadRequest): LocalAnswer {
-  let bytes = 0;
-  const results = ops.map((op): ReadResult => {
-    const { err, response } = answerRead(tree, watches, pending, { type: op.type, path: op.path, watch: false });
-    // The same large value can be asked for many times.
-    if (response !== undefined) bytes += responseBytes(response);
-    if (bytes > REPLY_BYTES_MAX) return { type: OpCode.error, err: ErrorCode.BAD_ARGUMENTS };
-    return response === undefined ? { type: OpCode.error, err } : (response as Exclude<ReadResult, { readonly err: number }>);
+function answerMultiRead(
+  tree: DataTree,
+  watches: WatchEvents,
+  pending: PendingRequest,
+  request: MultiReadRequest,
+  limits: MultiReadLimits,
+): LocalAnswer {
+  const results = readAll(request, limits, ({ type, path }) => {
+    const { err, response } = answerRead(tree, watches, pending, { type, path, watch: false });
+    return response === undefined ? { type: OpCode.error, err } : (response as ReadResult);
   });
-  return { err: ErrorCode.OK, response: { type, results } };
+  return results === undefined ? refused(ErrorCode.BAD_ARGUMENTS) : { err: ErrorCode.OK, response: { type: request.type, results } };
 }
 
 function answerGetAllChildrenNumber(tree: DataTree, { authIds }: PendingRequest, request: GetAllChildrenNumberRequest): LocalAnswer {
@@ -193,7 +201,7 @@ function answerGetChildrenPage(tree: DataTree, { authIds }: PendingRequest, requ
 
 /** Adds a watch without checking the znode or its ACL. The ACL is checked for each event. */
 function answerAddWatch(watches: WatchEvents, { port }: PendingRequest, { type, path, mode }: AddWatchRequest): LocalAnswer {
-  if (watches.isFull(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
+  if (!watches.makeRoom(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
   if (mode === AddWatchMode.persistent) watches.add('persistent', path, port);
   else if (mode === AddWatchMode.persistentRecursive) watches.add('recursive', path, port);
   else return refused(ErrorCode.MARSHALLING_ERROR);

@@ -23,6 +23,7 @@ import {
 import { type WatchKind, WatchTable } from '@quorate/session';
 import type { ChangeListener, DataTree } from '@quorate/tree';
 import { permits } from '../access/acl.js';
+import { type HeapLimits, heapLimits, watchesBytes } from '../messages/heap-limits.js';
 import type { Connection } from '../messages/pending-request.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 
@@ -50,16 +51,26 @@ export interface WatchEntry {
   readonly session: bigint;
 }
 
+export interface WatchOptions {
+  readonly heap?: HeapLimits | undefined;
+  /** Called when a connection is closed because of its watches. */
+  readonly onTooManyWatches?: ((watcher: { session: bigint; address: string | undefined }) => void) | undefined;
+}
+
 export class WatchEvents {
   readonly #watches = new WatchTable<Connection>();
   /** The ACLs of the znodes that the current txn deletes, in order of deletion. */
   #deletedAcls: (readonly Acl[])[] = [];
   #nextDeleted = 0;
   readonly #counts: ServerCounts;
+  readonly #heap: HeapLimits;
+  readonly #onTooMany: WatchOptions['onTooManyWatches'];
   #tree: DataTree;
   #zxid = 0 as Zxid;
 
-  constructor(tree: DataTree, counts: ServerCounts) {
+  constructor(tree: DataTree, counts: ServerCounts, { heap = heapLimits(), onTooManyWatches }: WatchOptions) {
+    this.#heap = heap;
+    this.#onTooMany = onTooManyWatches;
     this.#counts = counts;
     this.#tree = tree;
   }
@@ -87,9 +98,35 @@ export class WatchEvents {
     this.#watches.add(kind, path, port);
   }
 
-  /** Returns true if a connection has reached its limit on watches. */
-  isFull(port: Connection): boolean {
-    return this.#watches.pathLengthOf(port) >= WATCHED_PATHS_LENGTH_MAX;
+  /** Makes room for another watch of a connection. Returns false if it has reached a limit. */
+  makeRoom(port: Connection): boolean {
+    return this.#bytesOf(port) < this.#heap.connectionWatchesBytesMax && this.#makeServerRoom(port);
+  }
+
+  /**
+   * Closes the connection with the most watches if the server is full, so that one client's leak
+   * refuses no other. Returns false instead if `port` is that connection.
+   */
+  #makeServerRoom(port: Connection): boolean {
+    const watches = this.#watches;
+    if (watches.pathLengthOf(port) >= WATCHED_PATHS_LENGTH_MAX) return false;
+    while (watchesBytes(watches.watchCount, watches.pathLength) >= this.#heap.watchesBytesMax || watches.isFull) {
+      let largest = port;
+      for (const other of watches.watchers()) if (this.#bytesOf(other) > this.#bytesOf(largest)) largest = other;
+      if (largest === port) return false;
+      this.#close(largest);
+    }
+    return true;
+  }
+
+  #bytesOf(port: Connection): number {
+    return watchesBytes(this.#watches.watchCountOf(port), this.#watches.pathLengthOf(port));
+  }
+
+  #close(port: Connection): void {
+    this.#onTooMany?.({ session: port.sessionId, address: port.address });
+    this.removeAll(port);
+    port.close();
   }
 
   has(kind: WatchKind, path: string, port: Connection): boolean {
@@ -138,9 +175,10 @@ export class WatchEvents {
    * regardless of ACLs. Persistent watches are set again without reporting missed events.
    *
    * Clients ignore the reply, so a connection over its limit is closed rather than losing watches.
+   * It may exceed its own share of the heap, so that a client gets back all that it had.
    */
   setAgain(request: SetWatchesRequest | SetWatches2Request, port: Connection): void {
-    if (this.isFull(port)) return port.close();
+    if (!this.#makeServerRoom(port)) return this.#close(port);
     const tree = this.#tree;
     const { relativeZxid } = request;
     for (const path of request.dataWatches) {

@@ -24,6 +24,7 @@ export function screening(server: Acceptor, admits: (handshake: Extract<ClientMe
           if (isRefused) link.close();
           else port.receive(message);
         },
+        mayDecode: (bytes) => port.mayDecode?.(bytes) ?? true,
         heard: () => port.heard(),
         closed: () => port.closed(),
       };

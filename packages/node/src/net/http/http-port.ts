@@ -11,6 +11,7 @@ import { noCounts } from '../listener-counts.js';
 import { type ClientTls, checkClientTls } from '../tls/client-tls.js';
 import { TlsFailures } from '../tls/tls-failures.js';
 import { tlsFront } from '../tls/tls-front.js';
+import { RequestTurns } from './request-turns.js';
 
 /** A port for HTTP or HTTPS. */
 export interface HttpPort {
@@ -80,7 +81,8 @@ export async function openHttpPort(
 ): Promise<OpenHttpPort> {
   const { createServer } = await import('node:http');
   const times = { requestTimeout: MOUNTED_REQUEST_MS_MAX, headersTimeout: REQUEST_MS_MAX, connectionsCheckingInterval: CHECK_MS };
-  const http = createServer(times, (request, response) => {
+  const turns = new RequestTurns();
+  const handle = (request: IncomingMessage, response: ServerResponse): void => {
     const isMounted = mount !== undefined && `${pathOf(request.url ?? '')}/`.startsWith(`${mount.path}/`);
     // Between the request and the answer, the silence is this server's own.
     response.setTimeout(STALL_MS_MAX, () => (!request.complete || response.headersSent) && response.destroy());
@@ -92,7 +94,8 @@ export async function openHttpPort(
     limitBody(request, response);
     // Nothing awaits this promise, so a failure must not become an unhandled rejection.
     respond(request, response, answer).catch(() => response.destroy());
-  });
+  };
+  const http = createServer(times, (request, response) => turns.add(request.socket, response, () => handle(request, response)));
   const server: Server = tls === undefined ? http : httpsFront(http, tls, log);
   const sockets = new Set<Socket>();
   server.maxConnections = CONNECTIONS_MAX;
@@ -132,8 +135,10 @@ async function respond(request: IncomingMessage, response: ServerResponse, answe
     await pipeline(Readable.from(body, { highWaterMark: 1 }), response).catch(() => response.destroy());
     return;
   }
-  response.writeHead(status, { ...described, 'content-length': Buffer.byteLength(body) });
-  response.end(request.method === 'HEAD' ? undefined : body);
+  // A string would stay on the heap until the client has read it.
+  const bytes = Buffer.from(body);
+  response.writeHead(status, { ...described, 'content-length': bytes.length });
+  response.end(request.method === 'HEAD' ? undefined : bytes);
 }
 
 async function answerTo(request: IncomingMessage, answer: Answerer): Promise<HttpAnswer> {

@@ -6,7 +6,7 @@ export const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** The largest ConnectRequest accepted, in bytes. Real clients send 45. */
 export const HANDSHAKE_BYTES_MAX = 1_024;
 
-/** The number of requests read from one client between two checks for the end of its turn. */
+/** The number of requests read from one client before it yields to those that wait. */
 export const REQUESTS_PER_CHECK = 128;
 
 /** The reply bytes buffered for one client before it yields to the others. */

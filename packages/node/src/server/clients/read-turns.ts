@@ -22,7 +22,11 @@ export class ReadTurns {
 
   /** True if a client with new requests has to `wait`. */
   get isOver(): boolean {
-    if (this.#waiting.length > 0) return true;
+    return this.#waiting.length > 0 || this.isLate;
+  }
+
+  /** True if the time of this turn is used up. */
+  get isLate(): boolean {
     this.#beginTurn();
     return performance.now() > this.#endsAt;
   }

@@ -17,6 +17,7 @@ import {
   FrameSplitter,
   type Id,
   isProtocolError,
+  type JuteReader,
   readClientMessage,
   type ServerMessage,
   writeServerMessage,
@@ -45,7 +46,10 @@ import { ReadingWatch, type WatchedSocket } from './reading-watch.js';
 export type Accept = (link: ClientLink) => LinkPort;
 
 /** The server's end of a link. */
-export type LinkPort = Pick<ClientPort, 'receive' | 'heard' | 'closed'>;
+export interface LinkPort extends Pick<ClientPort, 'receive' | 'heard' | 'closed'> {
+  /** @internal */
+  mayDecode?(bytes: number): boolean;
+}
 
 /** The limits for one client. */
 export interface LinkLimits {
@@ -59,7 +63,7 @@ export interface LinkShare {
   readonly events: EventFrames;
   readonly memory: LinkMemory;
   readonly counts: ListenerCounts;
-  readonly turns: Pick<ReadTurns, 'isOver' | 'wait'>;
+  readonly turns: Pick<ReadTurns, 'isOver' | 'isLate' | 'wait'>;
   /** Returns the reply to a four-letter word, or undefined for an unknown word. */
   readonly answerWord: (word: string) => string | undefined;
 }
@@ -96,6 +100,10 @@ export class StreamLink implements ClientLink {
   #port: LinkPort | undefined;
   /** True if the client's handshake included the optional `readOnly` byte. */
   #withReadOnly = true;
+  /** A frame that the server had no room to decode. */
+  #waitingFrame: JuteReader | undefined;
+  /** The function that lets the server answer the reads that it has buffered. */
+  #retry: (() => void) | undefined;
   #pausedByServer = false;
   #pausedByOutbox = false;
   /** True if this client has used up its share of the turn. */
@@ -176,11 +184,26 @@ export class StreamLink implements ClientLink {
     this.#read();
   }
 
+  get isEnded(): boolean {
+    return this.#ended;
+  }
+
+  postpones(retry: () => void): boolean {
+    if (this.#share.turns.isLate) this.#waitForTurn();
+    if (!this.#ended && !this.#pausedByOutbox && !this.#pausedByTurn) return false;
+    this.#retry = retry;
+    return true;
+  }
+
   /** Closes the connection immediately. */
   destroy(): void {
     // Write callbacks still run before 'close'. They must not report the memory as held again.
     this.#ended = true;
     this.#socket.destroy();
+  }
+
+  get #partBytes(): number {
+    return this.#splitter.length + (this.#waitingFrame?.remaining ?? 0);
   }
 
   get #paused(): boolean {
@@ -206,7 +229,8 @@ export class StreamLink implements ClientLink {
     if (bytes.length < WORD_BYTES) return undefined;
     const answer = this.#answerWord(String.fromCharCode(...bytes.subarray(0, WORD_BYTES)));
     if (answer === undefined) return bytes;
-    this.#socket.write(answer);
+    this.#socket.write(Buffer.from(answer));
+    this.#reportMemory();
     this.close();
     return undefined;
   }
@@ -231,9 +255,16 @@ export class StreamLink implements ClientLink {
 
   /** Handles complete frames until the link is paused. */
   #handleFrames(): void {
+    const { turns } = this.#share;
+    const retry = this.#retry;
+    this.#retry = undefined;
+    retry?.();
     try {
       for (let taken = 1; !this.#ended && !this.#paused && this.#handleNextFrame(); taken++)
-        if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN || (taken % REQUESTS_PER_CHECK === 0 && this.#share.turns.isOver))
+        if (
+          this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN ||
+          (taken % REQUESTS_PER_CHECK === 0 ? turns.isOver : this.#splitter.length > 0 && turns.isLate)
+        )
           this.#waitForTurn();
     } catch (error) {
       // The framing of the rest of the stream cannot be trusted.
@@ -242,7 +273,7 @@ export class StreamLink implements ClientLink {
       return;
     }
     if (this.#ended) return;
-    if (this.#keptBytes > 0 || this.#splitter.length >= PART_BYTES_MIN) this.#reportMemory();
+    if (this.#keptBytes > 0 || this.#partBytes >= PART_BYTES_MIN) this.#reportMemory();
     if (this.#paused) this.#socket.pause();
     else this.#socket.resume();
   }
@@ -260,11 +291,13 @@ export class StreamLink implements ClientLink {
     this.#handleFrames();
   };
 
-  /** Handles the next frame. Returns false if it is incomplete. */
+  /** Handles the next frame. Returns false if it is incomplete, or has to wait. */
   #handleNextFrame(): boolean {
     if (this.#port === undefined) return this.#handleHandshake();
-    const reader = this.#splitter.nextReader();
+    const reader = this.#waitingFrame ?? this.#splitter.nextReader();
     if (reader === undefined) return false;
+    this.#waitingFrame = this.#port.mayDecode?.(reader.remaining) === false ? reader : undefined;
+    if (this.#waitingFrame !== undefined) return false;
     this.#port.receive(readClientMessage(reader));
     return true;
   }
@@ -287,7 +320,7 @@ export class StreamLink implements ClientLink {
   #reportMemory(): void {
     if (this.#ended) return;
     const unread = this.#socket.writableLength;
-    const part = this.#splitter.length;
+    const part = this.#partBytes;
     this.#keptBytes = unread + (part < PART_BYTES_MIN ? 0 : part);
     if (this.#isUnread !== unread > 0) {
       this.#isUnread = unread > 0;

@@ -122,6 +122,10 @@ const applied: readonly KeyGroup[] = [
     why: 'the throttle of requests',
   },
   {
+    keys: 'multiRead.maxOps multiRead.maxResponseBytes',
+    why: '[limits](../reference/servers.md#limits) of a `multiRead`. They are off unless set',
+  },
+  {
     keys: `connectionMaxTokens connectionTokenFillTime connectionTokenFillCount connection_throttle_tokens connection_throttle_fill_time
       connection_throttle_fill_count connection_throttle_global_session_weight connection_throttle_local_session_weight
       connection_throttle_renew_session_weight`,
@@ -204,11 +208,11 @@ const ignored: readonly KeyGroup[] = [
     same: ['false', 'none'],
   },
   {
-    keys: 'jaasLoginRenew kerberos.kinit kerberos.minReloginTimeMs requireKerberosConfig',
+    keys: 'jaasLoginRenew kerberos.kinit kerberos.minReloginTimeMs kerberos.shutdownTimeoutMs requireKerberosConfig',
     why: 'a server checks tickets with its keytab, and fetches its own when it needs them',
   },
   {
-    keys: 'sasl.client sasl.clientconfig sasl.client.username sasl.client.canonicalize.hostname',
+    keys: 'sasl.client sasl.clientconfig sasl.client.username sasl.client.canonicalize.hostname shuffleDnsResponse',
     why: 'only clients read it',
   },
   { keys: 'observerMasterPort oraclePath', why: 'observers follow the leader, and a majority decides' },

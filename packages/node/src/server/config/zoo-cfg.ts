@@ -150,6 +150,8 @@ function takeRules(keys: ZooCfgKeys): ServerConfig {
     enforceQuota: keys.flag('enforceQuota'),
     digest: keys.flag('digest.enabled'),
     audit: keys.flag('audit.enable'),
+    multiReadOpsMax: positive(keys.number('multiRead.maxOps', -ANY_NUMBER - 1, ANY_NUMBER)),
+    multiReadBytesMax: positive(keys.number('multiRead.maxResponseBytes', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)),
     requestThrottle: takeRequestThrottle(keys),
     connectionThrottle: takeConnectionThrottle(keys),
   };

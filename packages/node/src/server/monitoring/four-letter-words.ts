@@ -19,6 +19,8 @@ import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from '.
 
 /** The maximum number of connections, watches or ephemerals in a reply. */
 export const WORD_LINES_MAX = 10_000;
+/** The length of their paths at which a reply ends early. */
+const WORD_LENGTH_MAX = 2 * 1024 * 1024;
 
 type Answer = (view: ServerView) => string;
 
@@ -180,21 +182,22 @@ function wchs({ server }: ServerView): string {
 }
 
 function watchText(server: Server, groups: Groups): string {
-  return `${groupText(groups, '')}${cutText(server.watchCount, 'watches')}\n`;
+  return `${groupText(groups, '')}${cutText(server.watchCount, 'watches', groups.count)}\n`;
 }
 
 /** Lists sessions, ephemerals and connections. Omits expiry times, which only the leader knows. */
 function dump({ server }: ServerView): string {
   const sessions = [...server.sessions];
   const { tree } = server;
+  const ephemerals = ephemeralsBySession(server);
   const connections = server.connections.slice(0, WORD_LINES_MAX);
   return [
     `SessionTracker dump:\nGlobal Sessions(${sessions.length}):\n`,
     ...sessions.slice(0, WORD_LINES_MAX).map(([id, timeoutMs]) => `${formatSessionId(id)}\t${timeoutMs}ms\n`),
     cutText(sessions.length, 'sessions'),
     `ephemeral nodes dump:\nSessions with Ephemerals (${tree.ephemeralSessionCount}):\n`,
-    groupText(ephemeralsBySession(server), ':'),
-    cutText(tree.ephemeralCount, 'ephemerals'),
+    groupText(ephemerals, ':'),
+    cutText(tree.ephemeralCount, 'ephemerals', ephemerals.count),
     `Connections dump:\nConnections Sets (1)/(${server.connectionCount}):\n`,
     ...connections.map(
       ({ address = 'in-process', remotePort = 0, session }) => `\tip: /${address}:${remotePort} sessionId: ${formatSessionId(session)}\n`,
@@ -202,7 +205,10 @@ function dump({ server }: ServerView): string {
   ].join('');
 }
 
-export type Groups = ReadonlyMap<string, ReadonlySet<string>>;
+export interface Groups extends ReadonlyMap<string, ReadonlySet<string>> {
+  /** The number of entries that were grouped. */
+  readonly count: number;
+}
 
 export function ephemeralsBySession({ tree }: Server): Groups {
   return grouped(tree.ephemerals(), ([session, path]) => [formatSessionId(session), path]);
@@ -216,16 +222,18 @@ export function watchesByPath(server: Server): Groups {
   return grouped(server.watches(), ({ session, path }) => [path, formatSessionId(session)]);
 }
 
-/** Groups the first `WORD_LINES_MAX` entries by key, without duplicate values. */
+/** Groups the first entries by key, without duplicate values. */
 function grouped<T>(entries: Iterable<T>, split: (entry: T) => readonly [key: string, value: string]): Groups {
   const groups = new Map<string, Set<string>>();
-  let count = 0;
+  let [count, length] = [0, 0];
   for (const entry of entries) {
-    if (count++ === WORD_LINES_MAX) break;
+    if (count === WORD_LINES_MAX || length >= WORD_LENGTH_MAX) break;
     const [key, value] = split(entry);
+    count++;
+    length += key.length + value.length;
     groups.set(key, (groups.get(key) ?? new Set<string>()).add(value));
   }
-  return groups;
+  return Object.assign(groups, { count });
 }
 
 function groupText(groups: Groups, behindKey: string): string {
@@ -235,6 +243,6 @@ function groupText(groups: Groups, behindKey: string): string {
   return text;
 }
 
-function cutText(count: number, what: string): string {
-  return count > WORD_LINES_MAX ? `(the first ${WORD_LINES_MAX} of ${count} ${what})\n` : '';
+function cutText(count: number, what: string, shown = WORD_LINES_MAX): string {
+  return count > shown ? `(the first ${shown} of ${count} ${what})\n` : '';
 }

@@ -1,0 +1,172 @@
+/** The limits that follow from the heap, and those on the work of reads. */
+import { AddWatchMode, CreateMode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request } from '@quorate/protocol';
+import { describe, expect, it } from 'vitest';
+import { BULKY_BYTES_MIN } from '../src/connections/bulky-requests.ts';
+import type { ClientLink, ClientPort, Server, ServerOptions } from '../src/index.ts';
+import { RecordedClient } from './support/recorded-client.ts';
+import { renewal, TestEnsemble } from './support/test-ensemble.ts';
+
+const HEAP_BYTES = 2 ** 16;
+const times = <T>(length: number, make: (index: number) => T): T[] => Array.from({ length }, (_, index) => make(index));
+
+function small(options: Partial<ServerOptions> = {}, size = 1) {
+  const ensemble = new TestEnsemble(size, { heapBytes: HEAP_BYTES, ...options }).ready();
+  const connect = (link: Partial<ClientLink> = {}) => ensemble.client(ensemble.followers[0] ?? ensemble.leader, {}, link);
+  const answer = (client: RecordedClient, xid: number) => {
+    ensemble.settle();
+    return client.err(xid);
+  };
+  /** Returns the number of requests that pass before one is refused. */
+  const fill = (client: RecordedClient, send: (name: string) => number) => {
+    let count = 0;
+    while (count < 1_000 && answer(client, send(`/${1_000 + count}`)) !== 'QUOTA_EXCEEDED') count++;
+    return count;
+  };
+  return { ensemble, connect, answer, fill };
+}
+
+describe('watches', () => {
+  it.each([5, 100, 10_000])('on paths of %i characters may take three eighths of the heap', (length) => {
+    const { connect, fill } = small();
+    const client = connect();
+    const add = (name: string) => client.send({ type: OpCode.addWatch, path: name.padEnd(length, 'x'), mode: AddWatchMode.persistent });
+    expect(fill(client, add)).toBe(Math.ceil((HEAP_BYTES * 3) / 8 / (160 + 2 * length)));
+  });
+
+  it('give their room back when they fire, or their connection ends', () => {
+    const { connect, fill, answer } = small();
+    const counts = times(5, () => {
+      const client = connect();
+      const count = fill(client, (name) => client.exists(name.padEnd(1_000, 'x'), true));
+      for (let n = 0; n < count / 2; n++)
+        answer(client, client.create(`/${1_000 + n}`.padEnd(1_000, 'x'), { flags: CreateMode.EPHEMERAL }));
+      answer(client, client.send({ type: OpCode.closeSession }));
+      return count;
+    });
+    expect(new Set(counts).size).toBe(1);
+  });
+
+  it('at the limit are all restored after a reconnection, in any order', () => {
+    const { ensemble, connect, fill } = small();
+    const [before, long] = [connect(), '/'.padEnd(2_000, 'x')];
+    const paths = times(140, (n) => `/${1_000 + n}`);
+    for (const path of [...paths, long]) before.exists(path, true);
+    expect(fill(before, (name) => before.exists(`/more${name}`, true))).toBe(0);
+    const after = ensemble.client(ensemble.leader, renewal(before.sessionId));
+    for (const path of [long, ...paths])
+      after.send({ type: OpCode.setWatches, relativeZxid: NO_ZXID, dataWatches: [], existWatches: [path], childWatches: [] });
+    expect(ensemble.leader.watchCount).toBe(141);
+  });
+
+  it('of a full server cost only the connection that has the most, which is reported', () => {
+    const reported: bigint[] = [];
+    const { ensemble, connect, fill } = small({ onTooManyWatches: ({ session }) => reported.push(session) });
+    const [modest, leaking, late] = [connect(), connect(), connect()];
+    modest.exists('/a', true);
+    fill(leaking, (name) => leaking.exists(name, true));
+    for (let n = 0; n < 100; n++) late.exists(`/${n}`, true);
+    expect([modest, leaking, late].map(({ isClosed }) => isClosed)).toEqual([false, true, false]);
+    expect(ensemble.leader.watchCount).toBe(101);
+    expect(reported).toEqual([leaking.sessionId]);
+  });
+});
+
+describe('the ephemerals of a session', () => {
+  const flags = CreateMode.EPHEMERAL;
+  const ROOM = Math.ceil(HEAP_BYTES / 2 / (512 + 6 * 5));
+
+  it('may take half of the heap, whatever a failed multi or another session has made', () => {
+    const { connect, fill } = small({}, 3);
+    const [client, other] = [connect(), connect()];
+    fill(other, (name) => other.create(`${name}x`, { flags }));
+    client.send({
+      type: OpCode.multi,
+      ops: times(9, (n) => ({ type: OpCode.create, path: `/${n % 8}`, data: null, acl: OPEN_ACL_UNSAFE, flags })),
+    });
+    expect(fill(client, (name) => client.create(name, { flags }))).toBe(ROOM);
+  });
+
+  it('are counted by the next leader too, and free their room when they are deleted', () => {
+    const { ensemble, connect, fill, answer } = small({}, 3);
+    const [client, other] = [connect(), connect()];
+    fill(client, (name) => client.create(name, { flags }));
+    ensemble.leader.handOver();
+    ensemble.ready();
+    answer(other, other.delete('/1000'));
+    expect(fill(client, (name) => client.create(name.replace('1', '2'), { flags }))).toBe(1);
+  });
+});
+
+it('a tree that is full of ACLs takes only those that it has, until one is gone', () => {
+  const { connect, fill, answer } = small({}, 3);
+  const client = connect();
+  const aclOf = (name: string) => [{ perms: 31, id: { scheme: 'digest', id: `${name}:x` } }];
+  // The znode of the configuration has an ACL too.
+  expect(1 + fill(client, (name) => client.create(name, { acl: aclOf(name) }))).toBe(Math.ceil(HEAP_BYTES / 2 / (400 + 4 * 7)));
+  expect(answer(client, client.create('/open'))).toBe('OK');
+  expect(answer(client, client.create('/known', { acl: aclOf('/1000') }))).toBe('OK');
+  const change = () => answer(client, client.send({ type: OpCode.setACL, path: '/open', acl: aclOf('new'), version: -1 }));
+  expect(change()).toBe('QUOTA_EXCEEDED');
+  answer(client, client.delete('/1001'));
+  expect(change()).toBe('OK');
+});
+
+describe('a large frame', () => {
+  const MULTI: Request = { type: OpCode.multi, ops: times(1_000, () => ({ type: OpCode.check, path: '/', version: -1 })) };
+
+  function beside(request: Request) {
+    const { ensemble, connect } = small();
+    const calls: string[] = [];
+    let port!: ClientPort;
+    const server: Pick<Server, 'accept'> = { accept: (link) => (port = ensemble.leader.accept(link)) };
+    new RecordedClient(server, { pause: () => calls.push('pause'), resume: () => calls.push('resume') }).connect();
+    const other = connect();
+    other.send(request);
+    other.send(request);
+    return { ensemble, port, other, calls };
+  }
+
+  it.each(['answered', 'dropped'])('waits until the bulky requests of others are %s', (end) => {
+    const { ensemble, port, other, calls } = beside(MULTI);
+    expect(port.mayDecode(BULKY_BYTES_MIN - 1)).toBe(true);
+    expect(port.mayDecode(BULKY_BYTES_MIN)).toBe(false);
+    if (end === 'dropped') other.drop();
+    ensemble.settle();
+    expect(calls).toEqual(['pause', 'resume']);
+    expect(port.mayDecode(BULKY_BYTES_MIN)).toBe(true);
+  });
+
+  it('does not wait for large values', () => {
+    const { port } = beside({ type: OpCode.setData, path: '/', data: new Uint8Array(1e6), version: -1 });
+    expect(port.mayDecode(BULKY_BYTES_MIN)).toBe(true);
+  });
+});
+
+it('requests in flight may take a 32nd of the heap', () => {
+  const { ensemble, connect } = small();
+  const client = connect();
+  for (let n = 0; n < 100; n++) client.setData('/', '');
+  expect(ensemble.leader.outstandingCount).toBe(HEAP_BYTES / 32 / 128);
+});
+
+it.each([
+  [1, 100],
+  [2 ** 19, 8],
+])('of 100 reads of %i bytes behind a write, %i are answered before the link has room', (bytes, count) => {
+  const { ensemble, connect, answer } = small({ heapBytes: Infinity });
+  let retry: (() => void) | undefined;
+  let isFull = true;
+  const postpones = (later: () => void): boolean => {
+    retry = later;
+    return isFull;
+  };
+  const client = connect({ postpones });
+  answer(client, client.create('/a', { data: 'x'.repeat(bytes) }));
+  client.setData('/', '');
+  const xids = times(100, () => client.getData('/a'));
+  ensemble.settle();
+  expect(client.replies.length - 2).toBe(count);
+  isFull = false;
+  retry?.();
+  expect(client.replies.slice(2).map(({ xid }) => xid)).toEqual(xids);
+});

@@ -66,6 +66,7 @@ const GROUPS = {
     silence: { shows: 'a server that is silenced, frozen or cut off costs no lock and no session', needs: 'Linux or macOS' },
     'sick-disk': { shows: 'one server whose disk hangs or crawls does not stop the other two', needs: 'Linux, gcc libc6-dev' },
     flood: { shows: 'misbehaving connections do not harm other clients', needs: 'Linux' },
+    greed: { shows: 'a server with a small heap refuses at each limit, and goes on serving others', needs: 'Linux' },
     abandoned: { shows: 'abandoned waits leave no znode, watch or heap behind', needs: `for --apache: ${APACHE}` },
     'join-processes': {
       shows: 'deployments of a service lose no write, and no token falls',

@@ -1,0 +1,45 @@
+/**
+ * `npm run check greed` approaches the limits of a server, of its admin port and of its dashboard
+ * with the input that is cheapest to send and dearest to serve. Each trial has a server of its own
+ * with a heap of 128 MiB. `flood` tries the limits on connections.
+ *
+ *     --short        only the trials that CI runs
+ *     --only TEXT    only the trials with this text in their names; may be repeated
+ *
+ * Exits with 1 if an answer is not the documented one, the server ends, or it computes for a second
+ * while another client waits for a read. That time is the processor time of its event loop, which
+ * other load on the computer does not lengthen.
+ */
+import { parseArgs } from 'node:util';
+import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
+import { command } from '../../harness/command-line.ts';
+import { PROGRAM } from '../../harness/quorate.ts';
+import { HTTP_TRIALS } from './http-trials.ts';
+import { READ_TRIALS } from './read-trials.ts';
+import { SmallServer, type Trial } from './small-server.ts';
+import { WRITE_TRIALS } from './write-trials.ts';
+
+const WAIT_MS_MAX = 1_000;
+
+async function passes({ name, answers, run }: Trial, program: string, folder: string): Promise<boolean> {
+  const server = await SmallServer.start(program, folder);
+  const got = await run(server).then((all) => [...new Set(all.flat())].sort().join(' '), String);
+  const { waitMs, cpuMs, failure } = await server.finish();
+  const fault = failure ?? (got !== answers ? `expected ${answers}` : waitMs >= WAIT_MS_MAX ? 'the wait is too long' : undefined);
+  console.log(`${name}: ${got}; a read waited for ${waitMs} of ${cpuMs} ms${fault === undefined ? '' : `\n  WRONG: ${fault}`}`);
+  return fault === undefined;
+}
+
+await command(async () => {
+  const { values } = parseArgs({ options: { short: { type: 'boolean' }, only: { type: 'string', multiple: true, default: [''] } } });
+  const trials = [...READ_TRIALS, ...WRITE_TRIALS, ...HTTP_TRIALS].filter(
+    ({ name, isShort }) => (isShort || !values.short) && values.only.some((text) => name.includes(text)),
+  );
+  if (trials.length === 0) throw new RangeError('--only matches no trial');
+  return inTemporaryFolder(async (folder) => {
+    const program = await bundle(PROGRAM, { folder });
+    const results: boolean[] = [];
+    for (const trial of trials) results.push(await inTemporaryFolder((home) => passes(trial, program, home)));
+    return results.every(Boolean);
+  });
+});

@@ -1,0 +1,90 @@
+/** A server with a small heap, and a bystander that measures how long its reads wait. */
+import { readFileSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
+import { OpCode } from '@quorate/protocol';
+import { freePorts } from '../../harness/free-ports.ts';
+import { foundEnsemble } from '../../harness/quorate.ts';
+import type { ServerProcess } from '../../harness/server-process.ts';
+import { Pipeline } from './pipeline.ts';
+
+const READ_EVERY_MS = 20;
+/** The processor time of one wait after which the server is killed, so that the trial ends. */
+const HANG_MS = 10_000;
+
+export interface Trial {
+  readonly name: string;
+  readonly isShort?: true;
+  /** The different answers that `run` must return, sorted. */
+  readonly answers: string;
+  run(server: SmallServer): Promise<readonly (string | readonly string[])[]>;
+}
+
+export class SmallServer {
+  readonly adminPort: number;
+  readonly #process: ServerProcess;
+  readonly #reads: Promise<string | undefined>;
+  #isFinished = false;
+  #longestWaitMs = 0;
+  #lastCpuMs = 0;
+
+  private constructor(process: ServerProcess, adminPort: number, bystander: Pipeline) {
+    this.#process = process;
+    this.adminPort = adminPort;
+    this.#reads = this.#read(bystander);
+  }
+
+  static async start(program: string, folder: string): Promise<SmallServer> {
+    const [adminPort = 0] = await freePorts(1);
+    const admin = ['admin.enableServer=true', 'admin.serverAddress=127.0.0.1', `admin.serverPort=${adminPort}`];
+    const settings = [...admin, 'quorate.adminUnrestricted=true', 'quorate.adminAllowChanges=true', 'maxSessionTimeout=600000'];
+    const launcher = () => ['env', 'NODE_OPTIONS=--max-old-space-size=128'];
+    const [process] = (await foundEnsemble({ program, folder, servers: 1, settings, launcher })) as [ServerProcess];
+    await process.start();
+    return new SmallServer(process, adminPort, await Pipeline.open(process.port));
+  }
+
+  get address(): string {
+    return this.#process.address;
+  }
+
+  connect(): Promise<Pipeline> {
+    return Pipeline.open(this.#process.port);
+  }
+
+  /** Opens connections, and then lets them all work at once. */
+  async together(count: number, work: (client: Pipeline, index: number) => Promise<string[]>): Promise<string[][]> {
+    const clients = await Promise.all(Array.from({ length: count }, () => this.connect()));
+    return Promise.all(clients.map(work));
+  }
+
+  /** Reads once more, and kills the server. */
+  async finish(): Promise<{ waitMs: number; cpuMs: number; failure: string | undefined }> {
+    this.#isFinished = true;
+    const fault = await this.#reads;
+    await this.#process.kill();
+    const { log, logTail } = this.#process;
+    const failure = fault && `the bystander got ${fault}: ${/FATAL ERROR.*/.exec(log)?.[0] ?? logTail}`;
+    return { waitMs: this.#longestWaitMs, cpuMs: this.#lastCpuMs, failure };
+  }
+
+  /** Returns the first answer that is not OK. Each read sets a watch, which must not be refused. */
+  async #read(bystander: Pipeline): Promise<string | undefined> {
+    for (let isLast = false; !isLast; await pause(READ_EVERY_MS)) {
+      isLast = this.#isFinished;
+      const before = this.#cpuMs();
+      const guard = setInterval(() => this.#cpuMs() - before > HANG_MS && this.#process.signal('SIGKILL'), 1_000);
+      const [answer] = await bystander.send([{ type: OpCode.exists, path: '/', watch: true }]);
+      clearInterval(guard);
+      this.#longestWaitMs = Math.max(this.#longestWaitMs, this.#cpuMs() - before);
+      if (answer !== 'OK') return answer;
+    }
+    return undefined;
+  }
+
+  /** Returns the processor time of the server's main thread. */
+  #cpuMs(): number {
+    const { isAlive, pid } = this.#process;
+    if (isAlive) this.#lastCpuMs = Math.round(Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, 'utf8'), 10) / 1e6);
+    return this.#lastCpuMs;
+  }
+}

@@ -79,6 +79,7 @@ function listen(end: End, bytes: Uint8Array): void {
     answerTimeoutMs: 1_000,
     payloads: zookeeperPayloads,
     writer: new JuteWriter(),
+    handOut: (bytes) => bytes,
     encoder: new MessageEncoder(),
     links: new Set(),
     acceptLearner: (_from, channel) => ({

@@ -1,4 +1,4 @@
-/** A `Medium` over message ports. Each thread has one port to a hub, which passes the packets on. */
+/** A `Medium` over message ports. Each thread has one port to a hub, which passes packets on. */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import type { Medium } from 'quorate/zab';
 

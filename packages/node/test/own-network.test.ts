@@ -7,8 +7,7 @@ import { connectionSuite, transportSuite } from '@quorate/testkit';
 import { ClientStream, framed, MemoryByteNetwork, multiplexed, type Sid } from '@quorate/zab/internal';
 import { Client, Ensemble, framedConnector } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { WINDOW_BYTES } from '../../zab/src/wire/send-window.js';
-import { DirectMedium } from '../../zab/test/support/direct-medium.js';
+import { DirectMedium } from '../../../checks/harness/direct-medium.ts';
 import { type Acceptor, type FramedListenOptions, listenFramed } from '../src/index.js';
 
 const REAL = { clock: realClock, random: realRandom };
@@ -87,7 +86,7 @@ test('a server that pauses holds its client back, and later gets every request',
   for (let xid = 1; xid <= 50; xid++) stream.send(encodeClientMessage({ kind: 'request', xid, request }));
   stream.close();
   for (let turns = 0; turns < 200; turns++) await nextTurn();
-  expect(stream.sentBytes).toBeLessThan(2 * WINDOW_BYTES);
+  expect(stream.sentBytes).toBeLessThan(512 * 1024);
   links[0]?.resume?.();
   await vi.waitFor(() => expect(received).toHaveLength(51), PATIENCE);
 });

@@ -8,6 +8,7 @@ import {
   framed,
   MemoryByteNetwork,
   MemoryNetwork,
+  MemoryPeerStreams,
   MemoryStorage,
   Replica,
   type Run,
@@ -15,9 +16,8 @@ import {
   type Storage,
   type Transport,
   zookeeperWire,
-} from '@quorate/zab';
+} from '@quorate/zab/internal';
 import { describe, expect, test } from 'vitest';
-import { MemoryPeerStreams } from '../../zab/src/wire/zookeeper/memory-peer-streams.js';
 
 const SIDS = [1, 2, 3];
 

@@ -22,3 +22,4 @@ export { ClientStream, type ClientStreamHandler, checkByteTransport, refuseChann
 export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';
 export { paced } from './wire/paced.js';
 export { AuthenticatedStreams, type PeerLoginFailure, type PeerLoginOptions } from './wire/zookeeper/authenticated-streams.js';
+export { MemoryPeerStreams } from './wire/zookeeper/memory-peer-streams.js';

@@ -1,4 +1,4 @@
-/** Flow control for one direction of a stream: bytes wait until the receiver confirms older ones. */
+/** Flow control in one direction: bytes wait until the receiver confirms older ones. */
 import { concatBytes, Fifo } from '@quorate/protocol/internal';
 
 /** The limit on bytes that are sent and not confirmed. Both ends of a stream rely on it. */

@@ -2,9 +2,9 @@ import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { type ByteChannel, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { DirectMedium } from '../../../../checks/harness/direct-medium.ts';
 import { QUEUE_BYTES_MAX } from '../../src/wire/multiplexed/packet-channel.js';
 import { WINDOW_BYTES } from '../../src/wire/send-window.js';
-import { DirectMedium } from '../support/direct-medium.js';
 
 /** A channel from a client to server 1. */
 function connected(options: Partial<MultiplexedOptions> = {}, change: (medium: DirectMedium) => Partial<Medium> = () => ({})) {

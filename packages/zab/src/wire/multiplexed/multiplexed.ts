@@ -39,7 +39,7 @@ export interface MultiplexedOptions {
   readonly clock: Clock;
   /** The source of ids. It must differ between processes, and after a restart. */
   readonly random: Random;
-  /** The silence after which a channel closes. It is noticed up to a quarter later. Default: 4,000. */
+  /** The silence after which a channel closes, up to a quarter later. Default: 4,000. */
   readonly timeoutMs?: number | undefined;
   /** The size of the largest packet, at least 256. Default: 16,384. */
   readonly packetBytesMax?: number | undefined;

@@ -7,6 +7,8 @@
  *
  * `--properties` also runs `checkTransport` on real networks: `--runs` times on sound transports,
  * and on the guide's transport over HTTP with each of six bugs. That takes minutes.
+ *
+ * `--planted` instead counts how many of the plausible bugs of each kind of part the suites find.
  */
 import { parseArgs } from 'node:util';
 import { checkTransport } from '@quorate/testkit/fast-check';
@@ -15,6 +17,7 @@ import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS } from '../../../packages/testkit
 import { command, whole } from '../../harness/command-line.ts';
 import { firstFailure, type Suite } from '../../harness/run-suite.ts';
 import { HTTP_BUGS, tryPlantedBug, trySoundGuide, type Verdict } from './http-guide.ts';
+import { countPlanted } from './planted.ts';
 import { REAL_NETWORKS, REAL_SUITES } from './real-worlds.ts';
 
 /** A flush can take seconds on a busy machine, and no test runner limits the time here. */
@@ -27,10 +30,12 @@ await command(async () => {
       'real-runs': { type: 'string', default: '1' },
       seed: { type: 'string', default: '1' },
       properties: { type: 'boolean', default: false },
+      planted: { type: 'boolean', default: false },
       only: { type: 'string', default: '' },
     },
   });
   const seed = whole('seed', values.seed, 0);
+  if (values.planted) return countPlanted(new RegExp(values.only), seed);
   const correct: [suites: Record<string, Suite>, runs: number][] = [
     [{ ...CORRECT_TRANSPORTS, ...CORRECT_STORES }, whole('runs', values.runs, 1)],
     [REAL_SUITES, whole('real-runs', values['real-runs'], 1)],

@@ -1,10 +1,11 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
+import type { ConnectionHandler, Connector } from '@quorate/client';
 import { OpCode, type ServerMessage } from '@quorate/protocol';
 import { type ConnectionWorld, connectionSuite } from '@quorate/testkit';
 import { Ensemble } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { firstFailure } from '../../../checks/harness/run-suite.ts';
+import { type Spoiler, spoiled } from './support/sample-connections.js';
 
 /** Far more turns of the event loop than any exchange within a process needs. */
 const TURNS_MAX = 2_000;
@@ -28,28 +29,6 @@ async function world(spoil: (connector: Connector) => Connector = (connector) =>
 }
 
 describe('within the process', () => connectionSuite({ test, world: () => world(spoiled(() => ({}))) }));
-
-/** Changes one thing about a correct connection. */
-type Spoiler = (handler: ConnectionHandler) => {
-  readonly handler?: Partial<ConnectionHandler>;
-  connection?(inner: Connection): Partial<Connection>;
-};
-
-function spoiled(spoiler: Spoiler): (connector: Connector) => Connector {
-  return (connector) => ({
-    servers: connector.servers,
-    connect: (index, handler) => {
-      const { handler: changed = {}, connection } = spoiler(handler);
-      const inner = connector.connect(index, {
-        onOpen: () => handler.onOpen(),
-        onMessage: (message) => handler.onMessage(message),
-        onClose: (reason) => handler.onClose(reason),
-        ...changed,
-      });
-      return { send: (message) => inner.send(message), close: () => inner.close(), ...connection?.(inner) };
-    },
-  });
-}
 
 const broken: Record<string, () => Spoiler> = {
   'loses a message': () => () => {

@@ -10,6 +10,7 @@ type Bug =
   | 'unknown data opens'
   | 'unknown data is ignored'
   | 'gaps are ignored'
+  | 'reconnects in silence'
   | 'no ready';
 
 type Body = 'open' | 'close' | 'probe' | 'echo' | Message;
@@ -24,6 +25,7 @@ const SUBSCRIBE_MS = 5;
 class Broker {
   readonly clock = new VirtualClock();
   readonly subscribers = new Map<Sid, (packet: Packet) => void>();
+  readonly onReconnect = new Map<Sid, () => void>();
   isUp = true;
   starts = 0;
 
@@ -64,6 +66,14 @@ class BrokerTransport implements Transport {
   start(handler: TransportHandler): void {
     const { clock, subscribers } = this.#broker;
     clock.setTimer(SUBSCRIBE_MS, () => subscribers.set(this.#sid, (packet) => this.#receive(packet, handler)));
+    if (this.#bug === undefined) this.#broker.onReconnect.set(this.#sid, () => this.#dropChannels());
+  }
+
+  #dropChannels(): void {
+    for (const { channel, handler } of [...this.#ends.values()]) {
+      channel.close();
+      handler?.onClose();
+    }
   }
 
   notify(to: Sid, vote: Notification): void {
@@ -140,7 +150,10 @@ export function overBroker(bug?: Bug): SampleTransport {
       transport: (sid: Sid) => new BrokerTransport(sid, broker, bug),
       ...(bug !== 'no ready' && { ready: () => delay(broker.clock, SUBSCRIBE_MS) }),
       breakMedium: () => void (broker.isUp = false),
-      mendMedium: () => void (broker.isUp = true),
+      mendMedium() {
+ broker.isUp = true;
+ for (const tell of broker.onReconnect.values()) tell();
+},
     };
   };
   return sampleTransport(world);

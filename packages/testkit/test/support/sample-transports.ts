@@ -26,7 +26,7 @@ function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): Samp
   return sampleTransport(world);
 }
 
-function inFrames(alter: MemoryByteNetwork['alter']): SampleTransport {
+export function inFrames(alter: MemoryByteNetwork['alter']): SampleTransport {
   return suiteOf((clock) => {
     const network = Object.assign(new MemoryByteNetwork({ clock }), { alter });
     const random = new SeededRandom(1);
@@ -42,7 +42,7 @@ export interface Changes {
   sender?(from: Sid): Sid;
 }
 
-function changed(createChanges: (clock: Clock) => Changes): SampleTransport {
+export function changed(createChanges: (clock: Clock) => Changes): SampleTransport {
   return suiteOf((clock) => {
     const network = new MemoryNetwork({ clock });
     return (sid) => withChanges(network.transport(sid), createChanges(clock));
@@ -211,13 +211,13 @@ const reconnectsAtNewConfigs = (): Changes => {
 };
 
 /** Returns `framed` over a byte transport in which some methods are replaced. */
-function overBytes(change: (inner: ByteTransport) => Partial<ByteTransport>): SampleTransport {
+export function overBytes(change: (inner: ByteTransport, clock: Clock) => Partial<ByteTransport>): SampleTransport {
   return suiteOf((clock) => {
     const network = new MemoryByteNetwork({ clock });
     const random = new SeededRandom(1);
     return (sid) => {
       const inner = network.transport(sid);
-      return framed(override(inner, change(inner)), { sid, clock, random });
+      return framed(override(inner, change(inner, clock)), { sid, clock, random });
     };
   });
 }

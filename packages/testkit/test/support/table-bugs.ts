@@ -5,7 +5,7 @@ import { type Database, rowsOf, SNAPSHOT_MS, type TableChange } from './table-st
 
 const ignore = (): void => {};
 
-function recovering(change: (image: StoredImage) => object): TableChange {
+export function recovering(change: (image: StoredImage) => object): TableChange {
   return (_, sound) => ({ recover: (done) => sound.recover((image) => done({ ...image, ...change(image as StoredImage) })) });
 }
 

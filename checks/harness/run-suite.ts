@@ -45,3 +45,8 @@ export function override<T extends object>(target: T, methods: Partial<NoInfer<T
     },
   });
 }
+
+/** Returns a suite with only the tests whose names match. */
+export function only(pattern: string | RegExp, suite: Suite): Suite {
+  return (options) => suite({ ...options, test: (name, body) => name.match(pattern) && options.test(name, body) });
+}

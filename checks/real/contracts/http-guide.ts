@@ -32,10 +32,7 @@ export const HTTP_BUGS: Record<string, PlantedBug> = {
     { find: 'number <= end.received', replace: '(end.seen ??= new Set()).size === end.seen.add(number).size' },
     { find: 'number > end.received + 1', replace: 'false' },
   ],
-  'HTTP: no timeout': [
-    /(never arrived|never got onClose|timed out)[^]*'silence'/,
-    { find: 'AbortSignal.timeout(2_000)', replace: 'undefined' },
-  ],
+  'HTTP: no timeout': [/a wait ran out[^]*'silence'/, { find: 'AbortSignal.timeout(2_000)', replace: 'undefined' }],
   'HTTP: a limit on the body': [
     /, 131072 bytes\)/,
     { find: 'receive(deserialize(bytes))', replace: 'bytes.length > 100_000 ? 413 : receive(deserialize(bytes))' },
@@ -58,9 +55,10 @@ export async function trySoundGuide(seed: number, runs: number): Promise<Verdict
 /** Demands that a bug is found and shrunk, and that the printed code fails only with the bug. */
 export async function tryPlantedBug([expected, ...edits]: PlantedBug, seed: number): Promise<Verdict> {
   const { text } = await runGuide(edits, `await checkTransport({ ...options, seed: ${seed} });`);
-  const [message, steps, replay = ''] = /broken rule[^]*?shrinking left (\d+)[^]*?(await [^]*?\] \}\);)/.exec(text) ?? [];
+  const [message, steps, replay = ''] =
+    /(?:broken rule|a wait ran out)[^]*?shrinking left (\d+)[^]*?(await [^]*?\] \}\);)/.exec(text) ?? [];
   if (message === undefined) return [false, `not caught\n${text}`];
-  if (!(await runGuide(edits, replay)).text.includes('broken rule')) return [false, `the replay passes: ${message}`];
+  if (!/broken rule|a wait ran out/.test((await runGuide(edits, replay)).text)) return [false, `the replay passes: ${message}`];
   if ((await runGuide([], replay.replace(/runs: \d+/, 'runs: 1'))).status !== 0) return [false, `fails without the bug: ${message}`];
   return [expected.test(message) && Number(steps) <= STEPS_MAX, message.replace(/\n\s*\n/g, '\n')];
 }

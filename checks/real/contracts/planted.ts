@@ -1,5 +1,6 @@
 /** Counts the plausible bugs that the suites find. */
 import { CONNECTION_BUGS } from '../../../packages/testkit/test/support/planted/connections.ts';
+import { OTHER_BUGS } from '../../../packages/testkit/test/support/planted/others.ts';
 import { STORE_BUGS } from '../../../packages/testkit/test/support/planted/stores.ts';
 import { BYTE_BUGS, LATE_BUGS, TRANSPORT_BUGS } from '../../../packages/testkit/test/support/planted/transports.ts';
 import { firstFailure, type Suite } from '../../harness/run-suite.ts';
@@ -10,6 +11,7 @@ const KINDS: Record<string, Record<string, Suite>> = {
   ByteTransport: BYTE_BUGS,
   Storage: STORE_BUGS,
   Connection: CONNECTION_BUGS,
+  Others: OTHER_BUGS,
 };
 
 /** Prints each report and the counts. Returns true if every bug was found. */

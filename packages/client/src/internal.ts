@@ -9,6 +9,7 @@ export { pathBatches } from './calls/path-batches.js';
 export { CONNECT_TIMEOUT_MS, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
+export { abort } from './connection/connection.js';
 export { explainAbort, isCurableLogin, LoginError, messagesOf } from './connection/failure-reasons.js';
 export { ServerMessageReader } from './connection/server-message-reader.js';
 export { RESPONSE_BYTES_MAX } from './connection/websocket-connector.js';

@@ -22,7 +22,7 @@ export {
   /** @deprecated */ type ConnectionClause,
   /** @deprecated */ type ConnectionWorld,
   /** @deprecated */ connectionContract,
-} from './suites/connection-suite.js';
+} from './suites/connection/connection-suite.js';
 export { /** @deprecated */ type DiskContract, /** @deprecated */ diskContract } from './suites/disk-suite.js';
 export { /** @deprecated */ type Act, /** @deprecated */ StorageModel } from './suites/storage/storage-model.js';
 export { /** @deprecated */ type StorageContract, /** @deprecated */ storageContract } from './suites/storage/storage-suite.js';

@@ -37,7 +37,8 @@ export { type VirtualEnsemble, type VirtualEnsembleOptions, virtualEnsemble } fr
 export { type ShrinkOptions, type Shrunk, shrink } from './simulation/shrink.js';
 export { type Level, type SimulationOptions, type SimulationResult, simulate } from './simulation/simulation.js';
 export { type ClockSuiteOptions, type ClockSuiteWorld, clockSuite } from './suites/clock-suite.js';
-export { type ConnectionSuiteOptions, type ConnectionSuiteWorld, connectionSuite } from './suites/connection-suite.js';
+export { type ConnectionSuiteOptions, connectionSuite } from './suites/connection/connection-suite.js';
+export type { ConnectionSuiteWorld } from './suites/connection/connection-world.js';
 export { type DiskSuiteOptions, type DiskSuiteWorld, diskSuite } from './suites/disk-suite.js';
 export { StorageFaults } from './suites/storage/storage-faults.js';
 export { type StorageSuiteOptions, storageSuite } from './suites/storage/storage-suite.js';

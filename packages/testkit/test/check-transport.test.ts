@@ -44,7 +44,7 @@ test('names the size at which messages are lost, unless the transport declares i
 
 test('fails a transport that does not recover from a break', async () => {
   const world = () => ({ ...overBroker().world(), mendMedium() {} });
-  await expect(checkTransport({ world, steps: [{ type: 'break' }, SEND] })).rejects.toThrow('(FOLLOWERINFO) never arrived');
+  await expect(checkTransport({ world, steps: [{ type: 'break' }, SEND] })).rejects.toThrow('(FOLLOWERINFO) has not arrived');
 });
 
 test('says what it has not tried', async () => {

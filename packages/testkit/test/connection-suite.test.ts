@@ -140,5 +140,5 @@ const broken: Record<string, () => Spoiler> = {
 
 test.each(Object.entries(broken))('names the rule if a connection %s', async (_, spoiler) => {
   const failure = await firstFailure((options) => connectionSuite({ ...options, world: () => world(spoiled(spoiler())) }));
-  expect(failure?.message).toMatch(/^broken rule ".+": (?!unexpected)/);
+  expect(failure?.message).toMatch(/^(broken rule|a wait ran out in the check of) ".+": (?!unexpected)/);
 });

@@ -36,7 +36,7 @@ describe('under faults', () => {
       replacing((message, all) => (message.type === 'DIFF' ? [] : all.at(-2)?.type === 'DIFF' ? all.slice(-2).reverse() : [message])),
     ],
     ['changed after its delivery', reusesItsBuffer()],
-    ['1048576 bytes) never arrived', replacing((message) => (payloadBytesOf(message) > 1e6 ? [] : [message]))],
+    ['1048576 bytes) has not arrived', replacing((message) => (payloadBytesOf(message) > 1e6 ? [] : [message]))],
     ['a close is reported to the other end', { handler: () => ({ onClose() {} }) }],
     ['a channel stays open', closesAt(({ type }) => type === 'COMMIT')],
     ['names its sender', { sender: (from) => Math.min(from, 2) }],

@@ -1,21 +1,19 @@
 /** The reports and limits that the kit gives to a test runner and its user. */
 import { realClock, VirtualClock } from '@quorate/ports';
 import { storageSuite } from '@quorate/testkit';
-import { MemoryStorage, type Storage } from '@quorate/zab';
+import { MemoryNetwork, MemoryStorage, type Storage } from '@quorate/zab';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { firstFailure, override, type Suite, sampleTransport } from '../../../checks/harness/run-suite.ts';
+import { firstFailure, only, override, sampleTransport } from '../../../checks/harness/run-suite.ts';
 import { checkTransport, replay, type Stage, underFaults } from '../src/fast-check/index.js';
-import { sending } from './support/sample-transports.js';
-import { compactsFirst } from './support/table-bugs.js';
+import { slowed } from './support/awkward-worlds.js';
+import { STORE_BUGS } from './support/planted/stores.js';
+import { overBytes, sending } from './support/sample-transports.js';
+import { compactsFirst, recoveringPieces } from './support/table-bugs.js';
 import { tableStore } from './support/table-store.js';
 import { recordWarnings } from './support/warnings.js';
 
 const duplicating = sending((message) => [message, message]);
 const failing = async ({ fail }: Stage): Promise<void> => fail('my rule', 'it broke');
-
-function only(beginning: string, suite: Suite): Suite {
-  return (options) => suite({ ...options, test: (name, body) => name.startsWith(beginning) && options.test(name, body) });
-}
 
 /** Makes each reading of the real clock two minutes later than the last. */
 function hastenRealTime(): void {
@@ -116,4 +114,60 @@ test('a transport whose setConfigs needs addresses passes with a warning', async
   const suite = sampleTransport(() => ({ ...world, transport: async (sid) => override(await world.transport(sid), { setConfigs }) }));
   expect(await firstFailure(only('after setConfigs', suite))).toBeUndefined();
   expect(warnings).toEqual([expect.stringContaining('setConfigs was not tested')]);
+});
+
+test('a wait that runs out says how to lengthen it, and that helps', async () => {
+  const distant = sampleTransport(() => {
+    const clock = new VirtualClock();
+    const network = new MemoryNetwork({ clock: slowed(clock, 500) });
+    return { clock, transport: (sid) => network.transport(sid) };
+  });
+  const suite = only('messages arrive once each', distant);
+  expect((await firstFailure(suite, { timeoutMs: 100 }))?.message).toMatch(/^a wait ran out .* 100 ms .* set timeoutMs above that/);
+  expect(await firstFailure(suite, { timeoutMs: 600 })).toBeUndefined();
+});
+
+test("a wait that the world ends names the world's until", async () => {
+  const world = () => ({ open: () => new MemoryStorage({ clock: new VirtualClock() }), until: () => Promise.reject(new Error('enough')) });
+  expect((await firstFailure((options) => storageSuite({ ...options, world })))?.waitAdvice).toContain('until() threw Error: enough');
+});
+
+test('a wait lasts while the bytes of a message arrive', async () => {
+  const narrow = overBytes((inner, clock) => ({
+    open(to, handler) {
+      const channel = inner.open(to, handler);
+      let freeAtMs = 0;
+      const send = (bytes: Uint8Array): void => {
+        for (const byte of bytes) {
+          freeAtMs = Math.max(freeAtMs, clock.now()) + 1;
+          clock.setTimer(freeAtMs - clock.now(), () => channel.send(Uint8Array.of(byte)));
+        }
+      };
+      return override(channel, { send });
+    },
+  }));
+  const steps = [{ type: 'send', from: 1, to: 2, bytes: 5_000 }] as const;
+  await expect(checkTransport({ world: narrow.world, steps, timeoutMs: 500, seed: 1 })).resolves.toBeDefined();
+});
+
+test('a slow transport is spared the old channel, with a warning', async () => {
+  const warnings = recordWarnings();
+  hastenRealTime();
+  expect(
+    await firstFailure(
+      only(
+        '^an ensemble',
+        sending((message) => [message]),
+      ),
+    ),
+  ).toBeUndefined();
+  expect(warnings).toEqual([expect.stringContaining('only 99 messages in a row')]);
+});
+
+test.each([
+  ['stale pieces of an older snapshot', STORE_BUGS['keeps the surplus pieces of an older snapshot']],
+  ['out of order', STORE_BUGS['sorts its pieces by name']],
+  ['its end is missing', tableStore(recoveringPieces((pieces) => pieces.slice(0, 3)))],
+])('a wrong snapshot is not blamed on the log: %s', async (cause, suite) => {
+  expect((await firstFailure(suite))?.detail).toMatch(new RegExp(`the snapshot at .* ${cause}`));
 });

@@ -19,7 +19,7 @@ export { safeSessionTimeoutMs } from './timing.js';
 export { hasHandOverEnded, isChangeComplete } from './transitions.js';
 export type { SocketHandler } from './wire/byte-transport.js';
 export { ClientStream, type ClientStreamHandler, checkByteTransport, refuseChannel } from './wire/client-stream.js';
-export { FRAME_BODY_BYTES_MAX } from './wire/frame.js';
+export { FRAME_BODY_BYTES_MAX, PAYLOAD_BYTES_MAX } from './wire/frame.js';
 export { paced } from './wire/paced.js';
 export { AuthenticatedStreams, type PeerLoginFailure, type PeerLoginOptions } from './wire/zookeeper/authenticated-streams.js';
 export { MemoryPeerStreams } from './wire/zookeeper/memory-peer-streams.js';

@@ -5,8 +5,10 @@ import { unreachedByAll } from '../check/unreached.js';
 import type { Violation } from '../check/verdict.js';
 import { formatRecords, literal } from '../faults/schedule.js';
 import { ContractError } from '../monitors/contract-error.js';
-import { REPEATED_NOTIFICATION, RULES } from '../monitors/rules.js';
 import { announceFailure, shrink } from '../schedules/shrink-schedule.js';
+import { runOnce } from '../suites/suite.js';
+import { finalClauses } from '../suites/transport/final-clauses.js';
+import { trafficContract } from '../suites/transport/fixture.js';
 import { type BreakStep, breaksOf, StepPlayer } from '../suites/transport/step-player.js';
 import { checkSteps, simplerSteps, type TransportStep } from '../suites/transport/steps.js';
 import type { TransportSuiteOptions } from '../suites/transport/transport-suite.js';
@@ -37,12 +39,11 @@ const RUNS = 100;
 const CONFIRMATIONS = 3;
 /** The runs of a printed replay, for the same reason. */
 const REPLAYS = 10;
-/** The rules whose violation is known only after `timeoutMs`. Confirming those is too slow. */
-const SLOW_RULES: readonly string[] = [RULES.noSilence, RULES.closeReported, REPEATED_NOTIFICATION];
 
 /**
  * Tests a transport on its own network, with random sends, closes, restarts and breaks of the
- * medium: docs/testing/your-own-transport.md. A failure is shrunk to a few steps.
+ * medium: docs/testing/your-own-transport.md. A failure is shrunk to a few steps. Unless `steps` is
+ * given, a real ensemble then runs on the transport.
  *
  * @returns the faults and rules that no run has reached. Unless `steps` is given, it warns of them.
  * @throws ContractError with the steps as code; TypeError for invalid options.
@@ -69,6 +70,7 @@ export async function checkTransport(options: CheckTransportOptions): Promise<{ 
     }
     passed.push(outcome);
   }
+  if (!isReplay) await runFinalTests(seeded);
   const unreached = unreachedByAll(passed);
   if (unreached.length > 0 && !isReplay)
     platformWarning(`checkTransport has passed without trying ${unreached.join(', ')}. Raise runs, or give the world what it lacks`);
@@ -122,18 +124,24 @@ async function play(steps: Steps, options: Seeded): Promise<Outcome> {
   }
 }
 
+/** Runs the last tests of the suite, with the first of the world's `breaks`. */
+async function runFinalTests({ runs: _, ...options }: Seeded): Promise<void> {
+  for (const clause of trafficContract(finalClauses, { namesBreak: true })) await runOnce(clause, options);
+}
+
 async function explainFailure(failed: Outcome, runs: number, options: Seeded): Promise<ContractError> {
   const first = failed.error as ContractError;
-  await announceFailure(runs, { property: first.rule, message: first.detail }, options.seed);
+  await announceFailure(runs, { property: first.rule, message: first.detail }, options.seed, first.waitAdvice);
   const confirm = async (steps: Steps, left = CONFIRMATIONS): Promise<Outcome> => {
     const outcome = await play(steps, options);
-    const isDecided = left === 1 || outcome.error === undefined || SLOW_RULES.includes(outcome.error.rule);
+    // A wait that runs out takes too long to be confirmed.
+    const isDecided = left === 1 || outcome.error === undefined || outcome.error.waitAdvice !== undefined;
     return isDecided ? outcome : confirm(steps, left - 1);
   };
   const shrunk = await shrink(failed, { simpler: ({ steps }) => simplerSteps(steps), keyOf: formatRecords, run: confirm });
   const error = shrunk.error as ContractError;
   const replay = `await checkTransport({ ...options, seed: ${options.seed}, runs: ${REPLAYS}, steps: ${formatRecords(shrunk.steps)} });`;
   const origin = `Found in run ${runs}; shrinking left ${shrunk.steps.length} of ${failed.steps.length} steps. To reproduce it:`;
-  const { rule, detail, cause, seed, record } = error;
-  return new ContractError({ rule, detail, cause, seed }, record, `\n\n${origin}\n\n${replay}\n`);
+  const { rule, detail, cause, seed, record, waitAdvice } = error;
+  return new ContractError({ rule, detail, cause, seed, waitAdvice }, record, `\n\n${origin}\n\n${replay}\n`);
 }

@@ -6,7 +6,7 @@
  * goes on. A message is wrong only if no choice of pairs explains it.
  */
 import type { Zxid } from '@quorate/protocol';
-import type { Channel, ChannelHandler, Message, Sid, Transport } from '@quorate/zab';
+import type { Channel, ChannelHandler, Message, Sid, Transport, TransportHandler } from '@quorate/zab';
 import { isEqual } from '../check/difference.js';
 
 /** One server, from the start of its transport to its stop. */
@@ -14,6 +14,8 @@ export interface TestedServer {
   readonly sid: Sid;
   readonly transport: Transport;
   isStopped: boolean;
+  /** The callbacks of the real server above the transport, if there is one. */
+  handler?: TransportHandler | undefined;
 }
 
 /** One end of a channel. */
@@ -32,6 +34,8 @@ export class End {
   closedBy: 'close()' | 'onClose' | 'stop()' | undefined;
   /** True if the transport may close the channel although neither end has. */
   mayClose = false;
+  /** The number of calls of `awaitRoom` that have not called back. */
+  waiters = 0;
 
   /** @param number the number of the channel, if this end has opened it. */
   constructor(server: TestedServer, to: Sid, number?: number) {

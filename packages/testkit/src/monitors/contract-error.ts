@@ -9,9 +9,11 @@ export interface Finding {
   readonly cause?: unknown;
   /** True if a message that is still on its way would change the explanation. */
   readonly isTentative?: boolean;
+  /** How to wait longer, if a wait has run out. The implementation may then be only slow. */
+  readonly waitAdvice?: string | undefined;
 }
 
-/** An implementation of a port has broken a rule of its contract. */
+/** An implementation of a port has broken a rule of its contract, or a wait for it has run out. */
 export class ContractError extends Error {
   override readonly name = 'ContractError';
   readonly rule: string;
@@ -19,15 +21,20 @@ export class ContractError extends Error {
   readonly detail: string;
   /** The value of the option `seed` that generates the same input again. */
   readonly seed: number;
+  /** How to wait longer, if a wait has run out. The implementation may then be only slow. */
+  readonly waitAdvice: string | undefined;
   readonly #record: RunRecord | undefined;
 
   /** @param replay the text that says how to reproduce the failure. */
-  constructor({ rule, detail, cause, seed }: Finding & { readonly seed: number }, record?: RunRecord, replay = '') {
+  constructor({ rule, detail, cause, seed, waitAdvice }: Finding & { readonly seed: number }, record?: RunRecord, replay = '') {
     const hint = record === undefined ? '' : "\nFor a picture, pass onFailure: (error) => writeFileSync('run.html', picture(error))";
-    super(`broken rule "${rule}": ${detail} (seed ${seed})${replay}${hint}`, cause === undefined ? {} : { cause });
+    const verdict =
+      waitAdvice === undefined ? `broken rule "${rule}": ${detail}` : `a wait ran out in the check of "${rule}": ${detail}. ${waitAdvice}`;
+    super(`${verdict} (seed ${seed})${replay}${hint}`, cause === undefined ? {} : { cause });
     this.rule = rule;
     this.detail = detail;
     this.seed = seed;
+    this.waitAdvice = waitAdvice;
     this.#record = record;
   }
 

@@ -61,12 +61,12 @@ export function explainChange({ received, peer }: End, at: number): Finding | un
 
 /** Explains that some messages of this end have not arrived. */
 export function explainSilence({ isOpen, sent, arrived, route }: End): Finding {
-  const detail = `${nameMessage(sent, arrived)} never arrived, nor anything after it${nameLargest(sent, arrived)}, ${route}`;
+  const detail = `${nameMessage(sent, arrived)} has not arrived, nor anything after it${nameLargest(sent, arrived)}, ${route}`;
   return { rule: isOpen ? RULES.noSilence : RULES.noLoss, detail };
 }
 
 export function explainUnreportedClose({ server, route }: End): Finding {
-  return { rule: RULES.closeReported, detail: `server ${server.sid} never got onClose, ${route}` };
+  return { rule: RULES.closeReported, detail: `server ${server.sid} has not got onClose, ${route}` };
 }
 
 /** Says what was in flight when this end got `onClose`. */

@@ -16,6 +16,9 @@ interface Opening {
 }
 
 export class StorageMonitor {
+  /** The number of calls that have been answered, and of pieces that the store has read. */
+  progress = 0;
+  readonly #unanswered = new Set<{ readonly name: string }>();
   readonly #report: Report;
   readonly #onWentBack: Report;
   readonly #record = new StoreRecord();
@@ -26,6 +29,12 @@ export class StorageMonitor {
   constructor(report: Report, onWentBack = report) {
     this.#report = report;
     this.#onWentBack = onWentBack;
+  }
+
+  /** The oldest call to the open store that has not called back. */
+  get unanswered(): string | undefined {
+    const [oldest] = this.#unanswered;
+    return oldest?.name;
   }
 
   /** Returns an instance of the store as a server is to use it. */
@@ -69,7 +78,8 @@ export class StorageMonitor {
       },
       wantsSnapshot: (zxid) => storage.wantsSnapshot?.(zxid) ?? false,
       readLog: (...call) => this.#readLog(opening, storage, ...call),
-      close() {
+      close: () => {
+        this.#unanswered.clear();
         opening.isClosed = true;
         storage.close();
       },
@@ -134,7 +144,10 @@ export class StorageMonitor {
     done: (...result: Result) => void,
   ): void {
     let [hasReturned, calls] = [false, 0];
+    const call = { name };
+    this.#unanswered.add(call);
     start((...result) => {
+      if (this.#unanswered.delete(call)) this.progress++;
       if (!hasReturned) this.#report({ rule: NO_EARLY_CALLBACK, detail: `${name} called back synchronously` });
       if (++calls > 1) this.#report({ rule: ONE_CALLBACK, detail: `${name} called back twice` });
       if (opening.isClosed) this.#report({ rule: STORAGE_RULES.quietAfterClose, detail: `${name} called back` });
@@ -147,6 +160,7 @@ export class StorageMonitor {
     let checksum = CRC32_START;
     for (const piece of pieces) {
       checksum = crc32OfBytes(checksum, piece);
+      this.progress++;
       yield piece;
     }
     this.#noteSnapshot(zxid, checksum);

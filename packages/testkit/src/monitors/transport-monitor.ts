@@ -44,6 +44,8 @@ export class TransportMonitor {
   isCalm = true;
   /** True to cut the servers off from their channels, so that a test can use those. */
   isTakenOver = false;
+  /** The number of times that a message, or a part of one, has arrived. */
+  progress = 0;
   readonly #options: MonitorOptions;
   readonly #notifications: SentNotification[] = [];
   #opened = 0;
@@ -70,7 +72,11 @@ export class TransportMonitor {
 
   /** Returns the transport as a server is to use it. */
   watch(sid: Sid, transport: Transport): Transport {
-    const server = { sid, transport, isStopped: false };
+    return this.viewOf({ sid, transport, isStopped: false });
+  }
+
+  viewOf(server: TestedServer): Transport {
+    const { transport } = server;
     return {
       payloadBytesMax: transport.payloadBytesMax,
       start: (handler) => this.startServer(server, handler),
@@ -102,17 +108,18 @@ export class TransportMonitor {
 
   protected startServer(server: TestedServer, handler?: TransportHandler): void {
     this.#log({ sid: server.sid, what: 'start()' });
+    server.handler = handler;
     server.transport.start({
       onNotification: (from, notification) => {
         this.#onNotification(server, from, notification);
-        this.#unlessTakenOver(() => handler?.onNotification(from, notification));
+        this.#unlessTakenOver(() => server.handler?.onNotification(from, notification));
       },
       onChannel: (from, channel) => {
         this.#admit(server, 'onChannel');
         const end = new End(server, from);
         const callbacks = this.#add(end);
         end.channel = channel;
-        end.handler = handler?.onChannel(from, this.#channelOf(end));
+        end.handler = server.handler?.onChannel(from, this.#channelOf(end));
         return callbacks;
       },
     });
@@ -147,7 +154,9 @@ export class TransportMonitor {
 
   awaitRoom(end: End, ready?: () => void): void {
     let calls = 0;
+    end.waiters++;
     const callback = (): void => {
+      end.waiters--;
       this.#log({ sid: end.server.sid, what: 'has room', channel: end.number });
       if (++calls > 1) this.#report(ONE_CALLBACK, `awaitRoom called back twice, ${end.route}`);
       else if (this.#admit(end.server, 'the callback of awaitRoom', end)) ready?.();
@@ -176,7 +185,7 @@ export class TransportMonitor {
 
   #add(end: End): ChannelHandler {
     this.ends.push(end);
-    return { onMessage: (message) => this.#onMessage(end, message), onClose: () => this.#onClose(end) };
+    return { onMessage: (message) => this.#onMessage(end, message), onProgress: () => this.progress++, onClose: () => this.#onClose(end) };
   }
 
   /** Returns true if a callback is allowed now, and reports it otherwise. */
@@ -190,6 +199,7 @@ export class TransportMonitor {
   }
 
   #onMessage(end: End, message: Message): void {
+    this.progress++;
     if (this.#hasFailed) end.received.push(message);
     else this.#checkMessage(end, message);
     if (end.isOpen) this.#unlessTakenOver(() => end.handler?.onMessage?.(message));

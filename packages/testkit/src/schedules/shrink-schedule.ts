@@ -25,9 +25,10 @@ interface Shrinking<Run, Input> {
 }
 
 /** Tells of a failure before it is shrunk, which may take longer than a test runner allows. */
-export async function announceFailure(run: number, { property, message }: Violation, seed?: number): Promise<void> {
+export async function announceFailure(run: number, { property, message }: Violation, seed?: number, waitAdvice?: string): Promise<void> {
   const origin = seed === undefined ? `run ${run}` : `run ${run} of seed ${seed}`;
-  platformWarning(`${origin} has failed, and is being shrunk, which can take minutes. It broke "${property}": ${message}`);
+  const what = waitAdvice === undefined ? `It broke "${property}": ${message}` : `A wait ran out: ${message}. ${waitAdvice}`;
+  platformWarning(`${origin} has failed, and is being shrunk, which can take minutes. ${what}`);
   // The warning is printed in a later task, and a run in virtual time may never yield to one.
   await nextTurn();
 }

@@ -2,9 +2,11 @@
  * The contract of `Disk`, as tests. Every call also goes to a `MemoryDisk`, and the results must be
  * equal. The tests cannot see whether a flush survives a power loss.
  */
-import { type Disk, type DiskFile, isDiskError, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
+import { LogStorage } from '@quorate/log';
+import { type Clock, type Disk, type DiskFile, isDiskError, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import { show } from '../check/difference.js';
 import { between, magnitude, pick } from '../world/random-streams.js';
+import { ensembleOnStore } from './ensemble/on-store.js';
 import { type Place, worldOf } from './place.js';
 import { randomBytes } from './random-bytes.js';
 import { type Clause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions, type TestRunner } from './suite.js';
@@ -23,7 +25,7 @@ export function diskSuite(options: DiskSuiteOptions): void {
   warnOfUnknown('diskSuite', options, SUITE_OPTION_NAMES);
   registerSuite(
     'Disk',
-    defineContract((world: DiskSuiteWorld, trial) => DiskPair.open(world, trial), clauses),
+    [...defineContract((world: DiskSuiteWorld, trial) => DiskPair.open(world, trial), clauses), ...ensembleOnStore(openLog)],
     options,
   );
 }
@@ -37,7 +39,11 @@ export function diskContract({ describe, test, place }: DiskContract): void {
   diskSuite({ describe, test, world: async () => worldOf(await place()) });
 }
 
-const LOCK_ATTEMPTS_MAX = 1_000;
+/** The least time that the release of a lock may take. */
+const UNLOCK_MS = 5_000;
+const LOCK_PAUSE_MS = 5;
+/** The size of a segment with which the log changes files often. */
+const SEGMENT_BYTES = 65_536;
 const CALLS_SHOWN = 5;
 const WRITE_BYTES_MAX = 70_000;
 
@@ -77,20 +83,14 @@ class DiskPair {
   async lockAsOther(): Promise<unknown> {
     const other = await this.#world.open();
     this.#trial.onCleanUp(() => other.close());
-    return this.#lock(other);
+    return lock(other, this.#trial);
   }
 
   async reopen(): Promise<void> {
     this.#close();
     this.tested = await this.#world.open();
     this.#isClosed = false;
-    let result = await this.#lock(this.tested);
-    // Releasing the lock may take a moment.
-    for (let attempt = 1; result === 'DiskError LOCKED' && attempt < LOCK_ATTEMPTS_MAX; attempt++) {
-      await this.#trial.wait(5);
-      result = await this.#lock(this.tested);
-    }
-    this.#trial.equal(result, undefined, 'lock() after the previous holder has closed');
+    await lockAgain(this.tested, this.#trial);
   }
 
   onDisk(...call: DiskCall): Promise<Twins<unknown>> {
@@ -123,14 +123,42 @@ class DiskPair {
     return { name, tested: found, model: expected };
   }
 
-  async #lock(disk: Disk): Promise<unknown> {
-    return outcome(await this.#trial.call('lock', (done) => disk.lock(done)));
-  }
-
   #close(): void {
     if (!this.#isClosed) this.tested.close();
     this.#isClosed = true;
   }
+}
+
+async function lock(disk: Disk, trial: Trial): Promise<unknown> {
+  return outcome(await trial.call('lock', (done) => disk.lock(done)));
+}
+
+/** Takes the lock, whose release may take a moment. */
+async function lockAgain(disk: Disk, trial: Trial): Promise<void> {
+  const subject = 'lock() after the previous holder has closed';
+  for (let waitedMs = 0; ; waitedMs += LOCK_PAUSE_MS) {
+    const result = await lock(disk, trial);
+    if (result !== 'DiskError LOCKED') return trial.equal(result, undefined, subject);
+    if (waitedMs >= Math.max(UNLOCK_MS, trial.timeoutMs)) throw trial.timeout({ detail: `${subject} still gives LOCKED` }, waitedMs);
+    await trial.wait(LOCK_PAUSE_MS);
+  }
+}
+
+/** Opens the store of a server on the disk. */
+async function openLog(world: DiskSuiteWorld, trial: Trial, clock: Clock): Promise<LogStorage> {
+  const disk = await world.open();
+  await lockAgain(disk, trial);
+  const locked: Disk = {
+    lock: (done) => clock.defer(done),
+    list: (done) => disk.list(done),
+    create: (...call) => disk.create(...call),
+    open: (...call) => disk.open(...call),
+    remove: (...call) => disk.remove(...call),
+    flushDirectory: (done) => disk.flushDirectory(done),
+    freeBytes: (done) => disk.freeBytes(done),
+    close: () => disk.close(),
+  };
+  return new LogStorage({ disk: locked, clock, segmentBytes: SEGMENT_BYTES });
 }
 
 /** Reduces a result to the part that the contract determines. */

@@ -119,16 +119,19 @@ async function runClause<World extends SuiteWorld>(
 }
 
 /** Runs a test in a new world. Returns what that lacks, or a failure that needs a recheck. */
-async function runOnce<World extends SuiteWorld>(
+export async function runOnce<World extends SuiteWorld>(
   clause: ContractClause<World>,
-  options: SuiteOptions<World> & RunOptions,
+  options: Omit<SuiteOptions<World>, 'test'> & RunOptions,
 ): Promise<{ readonly lack?: string | undefined; readonly suspected?: ContractError }> {
   // A run in virtual time never yields, and the runner needs turns for its reports.
   await nextTurn();
   const world = await options.world();
+  let closing: Promise<void> | undefined;
+  const closeWorld = (): Promise<void> => (closing ??= Promise.resolve(world.close?.()));
+  const run: RunOptions = { ...options, closeWorld };
   try {
     const lack = clause.lacks?.(world);
-    if (lack === undefined) await clause.check(world, options);
+    if (lack === undefined) await clause.check(world, run);
     return { lack };
   } catch (error) {
     if (!(error instanceof ContractError)) throw error;
@@ -136,7 +139,7 @@ async function runOnce<World extends SuiteWorld>(
     await options.onFailure?.(error);
     throw error;
   } finally {
-    await world.close?.();
+    await closeWorld();
   }
 }
 

@@ -3,6 +3,7 @@ import { type Clock, type Random, realClock, SeededRandom } from '@quorate/ports
 import { difference } from '../check/difference.js';
 import { ContractError, type Finding } from '../monitors/contract-error.js';
 import { NO_EARLY_CALLBACK, ONE_CALLBACK } from '../monitors/rules.js';
+import { nextTurn } from '../scenario/next-turn.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { runMicrotasks } from './waiting.js';
 
@@ -25,12 +26,14 @@ export interface SuiteWorld extends Partial<ContractWorld> {
 export interface TrialOptions {
   /** The seed of the first run; 1 if absent. */
   readonly seed?: number;
-  /** How long to wait for one event. If absent, a minute of virtual or 3,000 ms of real time. */
+  /** The longest wait for progress. If absent, a minute of virtual or 3,000 ms of real time. */
   readonly timeoutMs?: number;
 }
 
 export interface RunOptions extends TrialOptions {
   readonly isRecheck?: boolean;
+  /** Closes the world. A second call does nothing. */
+  readonly closeWorld?: () => Promise<void>;
 }
 
 /** A finding whose rule is the name of the test, if absent. */
@@ -47,6 +50,15 @@ const SETTLE_POLLS = 10;
 /** How often the world settles before a message that was overtaken counts as lost. */
 const LATE_SETTLES_MAX = 30;
 const VIRTUAL_SETTLE_STEP_MS = 10;
+/** The time in which servers with the default times overcome a loss: initLimit and syncLimit. */
+const RECOVERY_MS = 30_000;
+/** The polls after some progress that wait for no timer, because more is likely to follow. */
+const QUICK_POLLS = 4;
+/** The most real time that counts for one poll. The rest is a stall of the process. */
+const MOMENT_MS_MAX = 50;
+const IF_SLOW = 'If the implementation is only slow, or the computer busy';
+
+const ignore = (): void => {};
 
 /** One run of one clause: its randomness, its waiting and its verdict. */
 export class Trial {
@@ -60,15 +72,19 @@ export class Trial {
   readonly isRecheck: boolean;
   /** The input that the test is trying now. The detail of a failure begins with it. */
   situation: string | undefined;
+  /** Returns a count that changes whenever the implementation gets something done. */
+  progress: () => number = () => 0;
   /** The multiple of `timeoutMs` that a wait may take. */
   #patience = 1;
   readonly #rule: string;
   readonly #world: SuiteWorld;
+  readonly #closeWorld: RunOptions['closeWorld'];
   readonly #finalChecks: (() => void)[] = [];
   readonly #cleanUps: (() => void)[] = [];
   #reported: (() => TrialFinding) | undefined;
 
-  constructor(rule: string, world: SuiteWorld, { seed = 1, timeoutMs, isRecheck = false }: RunOptions) {
+  constructor(rule: string, world: SuiteWorld, { seed = 1, timeoutMs, isRecheck = false, closeWorld }: RunOptions) {
+    this.#closeWorld = closeWorld;
     this.isRecheck = isRecheck;
     this.seed = seed;
     this.random = new SeededRandom(seed);
@@ -121,26 +137,75 @@ export class Trial {
     this.#patience = Math.ceil(this.isVirtual ? items / virtual : Math.min(items / real, REAL_PATIENCE_MAX));
   }
 
-  /** Waits for a condition. `awaited` names the event, or explains why it has not happened. */
+  /** Names the step that a long test takes now. */
+  step(name: string): void {
+    this.situation = `in the step "${name}"`;
+    this.#patience = 1;
+  }
+
+  /**
+   * Waits for a condition, for as long as there is progress. `awaited` names the event, or explains
+   * what has not happened.
+   */
   async until(holds: () => boolean, awaited: string | (() => TrialFinding)): Promise<void> {
     let isOver = false;
     const poll = (): boolean => (isOver ||= this.hasFailed || holds());
+    const limitMs = Math.max(this.#world.until === undefined ? 0 : OWN_WAIT_MS, this.#patience * this.timeoutMs);
     let cause: unknown;
-    const deadline = realClock.now() + Math.max(OWN_WAIT_MS, this.#patience * this.timeoutMs);
-    if (this.#world.until === undefined) for (let i = 0; i < this.#patience && !isOver; i++) await this.#pollUntilTimeout(poll);
-    else await this.#world.until(() => poll() || realClock.now() > deadline).catch((error: unknown) => (cause = error));
+    for (let seen: number | undefined; !isOver && seen !== this.progress(); ) {
+      seen = this.progress();
+      cause = await this.#waitOnce(poll, limitMs);
+    }
     await this.#throwReported();
     if (isOver && cause === undefined) return;
     const finding = typeof awaited === 'string' ? { detail: `timed out waiting for ${awaited}` } : awaited();
-    const limit = this.#world.until === undefined ? `; timeoutMs is ${this.timeoutMs}` : '';
-    throw this.error({ ...finding, detail: finding.detail + limit, cause });
+    if (cause === undefined) throw this.timeout(finding, limitMs);
+    throw this.error({ ...finding, cause, waitAdvice: `The world's until() threw ${String(cause)}. ${IF_SLOW}, let it wait longer` });
+  }
+
+  /**
+   * Waits for code that has timeouts and retries of its own, and so takes longer than one event.
+   *
+   * @param holds gets the time since its last call, in which a stall of the process does not count.
+   * @param isHopeful returns false once progress must no longer prolong the wait.
+   */
+  async drive(holds: (elapsedMs: number) => boolean, explain: () => TrialFinding, isHopeful = (): boolean => true): Promise<void> {
+    const limitMs = this.timeoutMs + RECOVERY_MS;
+    let [seen, polls, waitedMs, elapsedMs] = [this.progress(), 0, 0, 0];
+    while (!this.hasFailed && !holds(elapsedMs)) {
+      if (seen !== this.progress() && isHopeful()) [seen, polls, waitedMs] = [this.progress(), 0, 0];
+      if (waitedMs >= limitMs) throw this.timeout(explain(), limitMs);
+      elapsedMs = await this.#passMoment(polls++);
+      waitedMs += elapsedMs;
+    }
+    await this.#throwReported();
+  }
+
+  /** Returns the error for a wait that has run out. */
+  timeout(finding: TrialFinding, waitedMs: number): ContractError {
+    const waited = `There was no progress for ${waitedMs} ms${this.isVirtual ? ' of virtual time' : ''}`;
+    return this.error({ ...finding, waitAdvice: `${waited}. ${IF_SLOW}, set timeoutMs above that` });
+  }
+
+  /** True if `closeWorld` leaves nothing of the world running. */
+  get canCloseWorld(): boolean {
+    return this.#closeWorld !== undefined || this.#world.close === undefined;
+  }
+
+  /** Closes the world ahead of the end of the test. */
+  async closeWorld(): Promise<void> {
+    await this.#throwReported();
+    await this.#closeWorld?.();
   }
 
   /** Waits for a promise of the world, which may need virtual time to pass. */
   async untilSettled(work: void | Promise<void>, awaited: string): Promise<void> {
     let isSettled = false;
     const settled = Promise.allSettled([work]).then(() => (isSettled = true));
-    await this.until(() => isSettled, awaited);
+    await this.drive(
+      () => isSettled,
+      () => ({ detail: `timed out waiting for ${awaited}` }),
+    );
     await settled;
     return work;
   }
@@ -190,6 +255,26 @@ export class Trial {
     } finally {
       for (const task of this.#cleanUps) task();
     }
+  }
+
+  /** Waits up to a limit. Returns what the world's own `until` has thrown, if anything. */
+  async #waitOnce(poll: () => boolean, limitMs: number): Promise<unknown> {
+    const deadline = realClock.now() + limitMs;
+    const isOver = (): boolean => poll() || realClock.now() > deadline;
+    if (this.#world.until !== undefined) return this.#world.until(isOver).then(ignore, (error: unknown) => error);
+    for (let i = 0; i < this.#patience; i++) await this.#pollUntilTimeout(poll);
+    return undefined;
+  }
+
+  /** Lets the world and all promises work for a moment. Returns the time that counts for it. */
+  async #passMoment(polls: number): Promise<number> {
+    const startMs = this.now();
+    let calls = 0;
+    // A world may work only inside its own `until`, and may throw there if it has nothing to do.
+    if (this.#world.until !== undefined && polls > 0) await this.#world.until(() => calls++ > 0).catch(ignore);
+    if (this.isVirtual) await this.wait(polls >> 4);
+    else await (polls < QUICK_POLLS ? nextTurn() : this.wait(1));
+    return Math.min(this.now() - startMs, this.isVirtual ? Infinity : MOMENT_MS_MAX);
   }
 
   /** Adds up the waits instead of reading a clock, so that a stalled process does not time out. */

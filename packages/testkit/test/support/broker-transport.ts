@@ -151,9 +151,9 @@ export function overBroker(bug?: Bug): SampleTransport {
       ...(bug !== 'no ready' && { ready: () => delay(broker.clock, SUBSCRIBE_MS) }),
       breakMedium: () => void (broker.isUp = false),
       mendMedium() {
- broker.isUp = true;
- for (const tell of broker.onReconnect.values()) tell();
-},
+        broker.isUp = true;
+        for (const tell of broker.onReconnect.values()) tell();
+      },
     };
   };
   return sampleTransport(world);

@@ -27,21 +27,25 @@ export function spoiled(spoiler: Spoiler): (connector: Connector) => Connector {
   });
 }
 
+export async function virtualServer() {
+  const clock = new VirtualClock();
+  const starting = Ensemble.start({ servers: 1, clock, random: new SeededRandom(1), tickTimeMs: 2_000 });
+  clock.advance(1_000);
+  const ensemble = await starting;
+  return {
+    clock,
+    connector: ensemble.connector(),
+    stop: () => void ensemble.crash(1),
+    startAgain: () => void ensemble.restart(1),
+    close: () => ensemble.close(),
+  };
+}
 
 /** Returns the suite of a changed connector, in virtual time. */
 export function changedConnection(createSpoiler: (clock: Clock) => Spoiler): Suite {
   const world = async () => {
-    const clock = new VirtualClock();
-    const starting = Ensemble.start({ servers: 1, clock, random: new SeededRandom(1), tickTimeMs: 2_000 });
-    clock.advance(1_000);
-    const ensemble = await starting;
-    return {
-      clock,
-      connector: spoiled(createSpoiler(clock))(ensemble.connector()),
-      stop: () => void ensemble.crash(1),
-      startAgain: () => void ensemble.restart(1),
-      close: () => ensemble.close(),
-    };
+    const server = await virtualServer();
+    return { ...server, connector: spoiled(createSpoiler(server.clock))(server.connector) };
   };
   return (options) => connectionSuite({ ...options, world });
 }

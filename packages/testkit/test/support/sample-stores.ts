@@ -22,7 +22,7 @@ export function changedStore(changes: { storage?: Change<Storage>; disk?: Change
     });
 }
 
-function changedDisk(change: Change<Disk>): Suite {
+export function changedDisk(change: Change<Disk>): Suite {
   const world = () => {
     const clock = new VirtualClock();
     const disk = new MemoryDisk({ clock });

@@ -296,7 +296,7 @@ export const BROKEN_TRANSPORTS: Record<string, Broken<SampleTransport>> = {
   ],
   'never has room': [changed(() => ({ channel: () => ({ awaitRoom() {} }) })), /timed out waiting for room/],
   'has no backpressure': [changed(withoutBackpressure), /"awaitRoom waits until .* with 512 KiB in flight/],
-  'calls only its last waiter': [overBroker('last waiter'), /waiter 1 of 3 was never called/],
+  'calls only its last waiter': [overBroker('last waiter'), /waiter 1 of 3 has not been called/],
   'never waits for room': [overBroker('never waits'), /"awaitRoom .*": it called back with \d+ KiB in flight/],
   'counts its channels from 1 after a restart': [
     overBroker('numbers begin again'),
@@ -305,14 +305,14 @@ export const BROKEN_TRANSPORTS: Record<string, Broken<SampleTransport>> = {
   'opens a channel for unknown data': [overBroker('unknown data opens'), /"a message arrives on the channel on which it was sent"/],
   'ignores data for an unknown channel': [overBroker('unknown data is ignored'), /"a close is reported to the other end"/],
   'goes on after its broker has lost messages': [overBroker('gaps are ignored'), /"no message is lost"/],
-  'is used before it is ready': [overBroker('no ready'), /FOLLOWERINFO\) never arrived/],
+  'is used before it is ready': [overBroker('no ready'), /FOLLOWERINFO\) has not arrived/],
   'drops every notification': [changed(() => ({ transport: () => ({ notify() {} }) })), /timed out waiting for the newest notification/],
   'skips a vote that equals the last one': [changed(skipsEqualVotes), /"a notification that is repeated arrives again"/],
   'skips a message that equals the last one': [sending((message, all) => (message === all.at(-2) ? [] : [message])), /\((ACK|COMMIT)\)/],
   'never dials again after a failure': [changed(remembersFailure), /every new channel closes/],
   'ignores a close while it connects': [ignoresWhileConnecting('close'), /"a close is reported to the other end"/],
   'forgets a waiter while it connects': [ignoresWhileConnecting('awaitRoom'), /room on a channel that had just been opened/],
-  'drops messages from a full queue': [changed(dropsWhenFull), /messages in a burst: message \d+ of \d+ \(SYNC\) never arrived/],
+  'drops messages from a full queue': [changed(dropsWhenFull), /messages in a burst: message \d+ of \d+ \(SYNC\) has not arrived/],
   'closes a channel in setConfigs': [changed(reconnectsAtNewConfigs), /"a channel stays open until one end closes it"/],
   'counts the txns of a run in 16 bits': [
     sending((message) => [

@@ -9,7 +9,7 @@ export function recovering(change: (image: StoredImage) => object): TableChange 
   return (_, sound) => ({ recover: (done) => sound.recover((image) => done({ ...image, ...change(image as StoredImage) })) });
 }
 
-function recoveringPieces(change: (pieces: readonly Uint8Array[]) => readonly Uint8Array[]): TableChange {
+export function recoveringPieces(change: (pieces: readonly Uint8Array[]) => readonly Uint8Array[]): TableChange {
   return recovering(({ snapshot }) => ({ snapshot: snapshot && { ...snapshot, pieces: change(snapshot.pieces) } }));
 }
 
@@ -203,7 +203,7 @@ export const TABLE_BUGS: Record<string, readonly [RegExp, TableChange]> = {
     reading(({ runs, after }, db) => (after > 0 && after === db.base ? undefined : runs)),
   ],
   'reads no txn that exceeds bytesMax': [
-    /"generated calls and restarts/,
+    /"readLog returns what was appended".* got no txns/,
     reading(({ runs, bytesMax }) => ((runs?.[0]?.payloads[0]?.length ?? 0) > bytesMax ? [] : runs)),
   ],
   'ignores bytesMax': [/"readLog does not return a long log/, reading(({ runs, after }, db) => runs && db.above(after))],

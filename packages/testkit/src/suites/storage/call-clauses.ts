@@ -108,6 +108,13 @@ export const callClauses: readonly StoreClause[] = [
       const run = { zxid: at(1), payloads: [0, 1, 4_097, 70_000, 1_100_000].map((length) => randomBytes(random, length)) };
       await store.append(run);
       await store.expectAfterRestart([run]);
+      const [snapshot, above] = [
+        { zxid: at(9), pieces: [Uint8Array.of(9)] },
+        { ...run, zxid: at(10) },
+      ];
+      await store.installSnapshot(snapshot, [above]);
+      await store.expectAfterRestart([above], snapshot);
+      for (const index of above.payloads.keys()) await store.readLog(at(9 + index), 1);
     },
   },
   {

@@ -10,6 +10,7 @@ import { at, runOf, START, type StoreClause } from './tested-store.js';
 const TXNS_MAX = 65_536;
 const CALLS_MAX = 16_384;
 const PIECES_MAX = 16_384;
+const SNAPSHOTS_MAX = 16;
 const SNAPSHOT_KIB_MAX = 4_096;
 
 /** The epochs around which a zxid gains a digit, in base 10 or 16, or outgrows a common type. */
@@ -72,6 +73,21 @@ export const sizeClauses: readonly StoreClause[] = [
       await writeBothWays([]);
       await overMagnitudes(trial, PIECES_MAX, 'pieces', (count) => writeBothWays(randomPayloads(trial.random, count)));
       await overMagnitudes(trial, SNAPSHOT_KIB_MAX, 'KiB in a piece', (kib) => writeBothWays([randomBytes(trial.random, kib * 1024)]));
+    },
+  },
+  {
+    name: 'the newest of many snapshots survives a restart',
+    kind: 'expensive',
+    async check({ store }, trial) {
+      let counter = 0;
+      const newest = () => ({ zxid: at(counter), pieces: [Uint8Array.of(counter)] });
+      await overMagnitudes(trial, SNAPSHOTS_MAX, 'snapshots in a row', async (count) => {
+        for (let i = 0; i < count; i++) {
+          await store.append(runOf(at(++counter), 1));
+          await store.saveSnapshot(newest());
+        }
+        await store.expectAfterRestart([], newest());
+      });
     },
   },
   {

@@ -6,6 +6,7 @@
  */
 import { MemoryDisk, VirtualClock, warnOfUnknown } from '@quorate/ports/internal';
 import type { Storage } from '@quorate/zab';
+import { ensembleOnStore } from '../ensemble/on-store.js';
 import { type Place, worldOf } from '../place.js';
 import { type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions, type TestRunner } from '../suite.js';
 import type { SuiteWorld, Trial } from '../trial.js';
@@ -35,7 +36,7 @@ export function storageSuite(options: StorageSuiteOptions): void {
   const { onDisk, world = onDisk && (() => memoryWorld(onDisk)) } = options;
   if (world === undefined) throw new TypeError('the Storage suite needs "world" or "onDisk", a function that creates the store');
   const faults = onDisk === undefined ? FAULTS_NOT_RUN : faultContract(onDisk);
-  registerSuite('Storage', [...quickContract, ...faults, ...slowContract], { ...options, world });
+  registerSuite('Storage', [...quickContract, ...faults, ...slowContract, ...finalContract], { ...options, world });
 }
 
 export interface StorageContract extends TestRunner {
@@ -87,3 +88,4 @@ async function setUp(world: StorageSuiteWorld, trial: Trial): Promise<StoreFixtu
 
 const quickContract = defineContract(setUp, callClauses);
 const slowContract = defineContract(setUp, [...overlapClauses, ...sizeClauses]);
+const finalContract = ensembleOnStore((world: StorageSuiteWorld) => world.open());

@@ -39,6 +39,7 @@ export class TestedStore {
     this.#trial = trial;
     // A clause explains a failure better, so its own checks come first.
     this.#monitor = new StorageMonitor((finding) => trial.onFinish(() => trial.report(() => finding)));
+    trial.progress = () => this.#monitor.progress;
     trial.onCleanUp(() => this.close());
   }
 

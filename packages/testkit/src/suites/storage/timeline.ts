@@ -1,4 +1,5 @@
 /** The states that a store passes through, and which of them a crash may leave behind. */
+import { formatZxid } from '@quorate/protocol';
 import type { StoredImage } from '@quorate/zab';
 import { explainHistory, StorageModel, type StoreState } from './storage-model.js';
 
@@ -46,6 +47,8 @@ export function judgeRecovery(timeline: Timeline, result: StoredImage | Error): 
     durable[part] = locate(durable[part], [part]);
     if (durable[part] !== -1) continue;
     if (part !== 'history') return `${part} is ${found[part]}, expected ${expected[part]}`;
+    const ofSnapshot = explainSnapshot(result, timeline.states);
+    if (ofSnapshot !== undefined) return ofSnapshot;
     const pending = timeline.states.slice(timeline.durable.history + 1);
     const next = pending.find(({ history }) => history.startsWith(found.history));
     return next === undefined || expected.history.startsWith(found.history)
@@ -55,4 +58,24 @@ export function judgeRecovery(timeline: Timeline, result: StoredImage | Error): 
   if (!timeline.isAtomic) return { ...timeline, durable };
   const index = locate(durable.history, PARTS);
   return index === -1 ? 'a call survived although an earlier one did not' : timelineOf(timeline.states, index, true);
+}
+
+/** Returns what is wrong with a recovered snapshot, or with its place below the log. */
+function explainSnapshot(image: StoredImage, states: readonly StoreState[]): string | undefined {
+  const {
+    snapshot,
+    runs: [first],
+  } = image;
+  if (snapshot === undefined) return undefined;
+  const zxid = formatZxid(snapshot.zxid);
+  const subject = `the snapshot at ${zxid}`;
+  const found = StorageModel.stateOf({ ...image, runs: [] }).history;
+  const saved = snapshot.zxid === 0 ? [''] : states.flatMap(({ history }) => new RegExp(`^(?:.* )?${zxid}=\\S+ `).exec(history)?.[0] ?? []);
+  if (saved.includes(found))
+    return first && first.zxid <= snapshot.zxid ? `the log has txn ${formatZxid(first.zxid)}, which ${subject} covers` : undefined;
+  const expected = saved.find((text) => found.startsWith(text) || text.startsWith(found)) ?? saved.at(-1);
+  if (expected === undefined) return `${subject} was replaced, or was not saved at that zxid`;
+  const sizes = `${subject} has ${found.length} bytes, and ${expected.length} were saved`;
+  if (found.startsWith(expected)) return `${sizes}: more follow its end, such as stale pieces of an older snapshot`;
+  return `${sizes}: ${expected.startsWith(found) ? 'its end is missing' : 'pieces are changed, missing or out of order'}`;
 }

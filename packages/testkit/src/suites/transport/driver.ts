@@ -40,6 +40,7 @@ export class Driver extends TransportMonitor {
     this.#source = source;
     this.#trial = trial;
     trial.toRecord = (...violation) => traffic.toRecord(...violation);
+    trial.progress = () => this.progress;
     trial.onFinish(() => this.finish());
   }
 
@@ -106,7 +107,7 @@ export class Driver extends TransportMonitor {
       if (learner.received.length > 0) return { learner, leader: learner.peer as End };
       this.close(learner);
       const detail = `every new channel closes, although the fault is over, ${learner.route}`;
-      if (pauseMs > this.#trial.timeoutMs) throw this.#trial.error({ rule: RULES.staysOpen, detail });
+      if (pauseMs > this.#trial.timeoutMs) throw this.#trial.timeout({ rule: RULES.staysOpen, detail }, pauseMs - 1);
       await this.#trial.wait(pauseMs);
     }
   }
@@ -120,6 +121,12 @@ export class Driver extends TransportMonitor {
         () => explainSilence(end),
       );
     }
+  }
+
+  /** Waits for room on these ends. However much they have carried, they must have it again. */
+  async untilRoom(...ends: readonly End[]): Promise<void> {
+    for (const end of ends) this.awaitRoom(end);
+    for (const end of ends) await this.#trial.until(() => end.waiters === 0 || !end.isOpen, `room on an empty channel, ${end.route}`);
   }
 
   untilClosed(end: End): Promise<void> {
@@ -138,7 +145,7 @@ export class Driver extends TransportMonitor {
   async untilNotifiedAgain(...notifications: readonly SentNotification[]): Promise<void> {
     await this.#trial.settle();
     for (const sent of notifications) {
-      const detail = `a notification that equals the last one never arrived, however often it was sent, ${routeOf(sent)}`;
+      const detail = `a notification that equals the last one has not arrived, however often it was sent, ${routeOf(sent)}`;
       sent.hasArrived = false;
       await this.#trial.until(
         () => this.#repeat(sent),

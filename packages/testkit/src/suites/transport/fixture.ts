@@ -1,9 +1,9 @@
 /** The world of the transport tests, and the steps that many of them share. */
 import type { Sid } from '@quorate/zab';
 import type { TestedServer } from '../../monitors/channel-end.js';
-import type { Clause } from '../suite.js';
-import type { SuiteWorld } from '../trial.js';
-import type { ChannelEnds, Driver, TransportSource } from './driver.js';
+import { type Clause, type ContractClause, defineContract } from '../suite.js';
+import type { SuiteWorld, Trial } from '../trial.js';
+import { type ChannelEnds, Driver, type TransportSource } from './driver.js';
 import type { OpeningType } from './message-generator.js';
 
 /** A network for servers 1, 2 and 3. A server runs only if a test starts it. */
@@ -24,6 +24,11 @@ export interface TransportSuiteWorld extends SuiteWorld, TransportSource {
    * socket buffers. If absent, 0 in virtual time and 16 MiB in real time.
    */
   readonly bufferedBytesMax?: number;
+  /**
+   * True if a channel notices a loss only at its next message, such as a heartbeat of the servers.
+   * If absent, it is true only for `framed` and `zookeeperWire`.
+   */
+  readonly reliesOnHeartbeats?: boolean;
   /** The length of the idle period. If absent, ten minutes of virtual or 300 ms of real time. */
   readonly idleMs?: number;
 }
@@ -50,6 +55,8 @@ export function exchange(driver: Driver, { learner, leader }: ChannelEnds, count
 export interface Fixture {
   readonly driver: Driver;
   readonly world: TransportSuiteWorld;
+  /** The argument of `breakMedium`. */
+  readonly how: string | undefined;
 }
 
 export type TrafficClause = Clause<Fixture, TransportSuiteWorld>;
@@ -58,3 +65,31 @@ export const ROLES = [
   ['learner', 'leader'],
   ['leader', 'learner'],
 ] as const;
+
+/** Runs `meanwhile` while the medium is broken. The present channels may close from now on. */
+export async function duringBreak({ driver, world, how }: Fixture, trial: Trial, meanwhile: () => void): Promise<void> {
+  trial.check(world.mendMedium !== undefined, 'a world with breakMedium needs mendMedium');
+  for (const end of driver.ends) end.mayClose = true;
+  await trial.untilSettled(world.breakMedium?.(how), "the world's breakMedium()");
+  try {
+    meanwhile();
+    await trial.settle();
+  } finally {
+    await trial.untilSettled(world.mendMedium?.(), "the world's mendMedium()");
+  }
+  await driver.untilAllReady();
+}
+
+export function lacksMedium({ breakMedium }: TransportSuiteWorld): string | undefined {
+  return breakMedium === undefined ? 'the world has no breakMedium. Over TCP, tcpProxy of quorate/node supplies one' : undefined;
+}
+
+export function trafficContract(
+  clauses: readonly TrafficClause[],
+  { namesBreak = false } = {},
+): readonly ContractClause<TransportSuiteWorld>[] {
+  return defineContract(
+    (world: TransportSuiteWorld, trial) => ({ world, driver: new Driver(world, trial), how: namesBreak ? world.breaks?.[0] : undefined }),
+    clauses,
+  );
+}

@@ -80,11 +80,27 @@ export const roomClauses: readonly TrafficClause[] = [
         const calls = [0, 0, 0];
         for (let i = 0; i < pieces; i++) driver.send(learner, { type: 'REQUEST', payload: randomBytes(trial.random, PIECE_BYTES) });
         for (const index of calls.keys()) driver.awaitRoom(learner, () => calls.splice(index, 1, (calls[index] as number) + 1));
-        const explain = () => ({ detail: `waiter ${calls.indexOf(0) + 1} of ${calls.length} was never called, ${learner.route}` });
+        const explain = () => ({ detail: `waiter ${calls.indexOf(0) + 1} of ${calls.length} has not been called, ${learner.route}` });
         await trial.until(() => !calls.includes(0), explain);
         await exchange(driver, { learner, leader }, 1);
         trial.equal(calls, [1, 1, 1], 'the calls of each waiter');
       }
+    },
+  },
+  {
+    name: 'each channel has its own room and its own waiters',
+    async check({ driver }, trial) {
+      const first = await connectTwo(driver);
+      const second = await driver.accept(driver.open(await driver.start(3), 2));
+      for (const { leader } of [first, second]) {
+        driver.send(leader, driver.generate.message('SNAP'));
+        for (let left = PIECES_PER_BURST; left > 0; left--)
+          driver.send(leader, { type: 'PIECE', bytes: randomBytes(trial.random, PIECE_BYTES), last: left === 1 });
+        driver.awaitRoom(leader);
+      }
+      driver.close(first.leader);
+      await driver.untilDelivered(second.leader);
+      await driver.untilRoom(second.leader);
     },
   },
   {

@@ -5,6 +5,8 @@ import type { RunEvent, RunRecord } from '../../trace/run-record.js';
 
 /** The number of events up to the violation that the picture shows at first. */
 const FOCUS_EVENTS = 8;
+/** The number of events beyond which the older half is dropped. */
+const EVENTS_MAX = 20_000;
 
 /** The events of one run. They are turned into text only if the run fails. */
 export class TrafficLog {
@@ -16,7 +18,7 @@ export class TrafficLog {
   }
 
   add(event: TrafficEvent): void {
-    this.#events.push({ atMs: this.#now(), event });
+    if (this.#events.push({ atMs: this.#now(), event }) > EVENTS_MAX) this.#events.splice(0, EVENTS_MAX / 2);
   }
 
   /** Returns the record of a run whose last event has broken a rule. */

@@ -2,11 +2,22 @@
 import { oneIn, platformWarning, warnOfUnknown } from '@quorate/ports/internal';
 import type { End } from '../../monitors/channel-end.js';
 import { pick, shuffled } from '../../world/random-streams.js';
-import { type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from '../suite.js';
+import { type ContractClause, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from '../suite.js';
 import type { ContractWorld, Trial } from '../trial.js';
 import { closeClauses } from './close-clauses.js';
-import { type ChannelEnds, Driver } from './driver.js';
-import { connectTwo, exchange, type Fixture, ROLES, startThree, type TrafficClause, type TransportSuiteWorld } from './fixture.js';
+import type { ChannelEnds, Driver } from './driver.js';
+import { finalClauses } from './final-clauses.js';
+import {
+  connectTwo,
+  duringBreak,
+  exchange,
+  lacksMedium,
+  ROLES,
+  startThree,
+  type TrafficClause,
+  type TransportSuiteWorld,
+  trafficContract,
+} from './fixture.js';
 import { LEADER_TYPES, LEARNER_TYPES } from './message-generator.js';
 import { notificationClauses } from './notification-clauses.js';
 import { roomClauses } from './room-clauses.js';
@@ -37,20 +48,6 @@ export function transportSuite(options: TransportSuiteOptions): void {
   registerSuite('Transport', transportContract, options);
 }
 
-/** Runs `meanwhile` while the medium is broken. The ends of `link` may close from now on. */
-async function duringBreak({ driver, world }: Fixture, trial: Trial, link: ChannelEnds, meanwhile: () => void): Promise<void> {
-  trial.check(world.mendMedium !== undefined, 'a world with breakMedium needs mendMedium');
-  link.learner.mayClose = link.leader.mayClose = true;
-  await trial.untilSettled(world.breakMedium?.(), "the world's breakMedium()");
-  try {
-    meanwhile();
-    await trial.settle();
-  } finally {
-    await trial.untilSettled(world.mendMedium?.(), "the world's mendMedium()");
-  }
-  await driver.untilAllReady();
-}
-
 /** Restarts a server and opens a new channel from 1 to 2, while the old channel still sends. */
 async function reconnect(driver: Driver, trial: Trial, stopped: End, survivor: End): Promise<ChannelEnds> {
   const { sid } = stopped.server;
@@ -62,10 +59,6 @@ async function reconnect(driver: Driver, trial: Trial, stopped: End, survivor: E
   await driver.untilClosed(survivor);
   await exchange(driver, link, 2);
   return link;
-}
-
-function lacksMedium({ breakMedium }: TransportSuiteWorld): string | undefined {
-  return breakMedium === undefined ? 'the world has no breakMedium. Over TCP, tcpProxy of quorate/node supplies one' : undefined;
 }
 
 const clauses: readonly TrafficClause[] = [
@@ -264,7 +257,7 @@ const clauses: readonly TrafficClause[] = [
       async check(fixture, trial) {
         const { driver } = fixture;
         const old = await connectTwo(driver);
-        await duringBreak(fixture, trial, old, () => driver.stop(old[role].server));
+        await duringBreak(fixture, trial, () => driver.stop(old[role].server));
         await reconnect(driver, trial, old[role], old[other]);
       },
     },
@@ -279,7 +272,7 @@ const clauses: readonly TrafficClause[] = [
       const { learner, leader } = link;
       let hasRoom = false;
       await driver.untilNotified(driver.notify(learner.server, 2));
-      await duringBreak(fixture, trial, link, () => {
+      await duringBreak(fixture, trial, () => {
         for (const end of [learner, leader]) driver.send(end);
         driver.awaitRoom(leader, () => (hasRoom = true));
         driver.notify(learner.server, 2);
@@ -308,7 +301,11 @@ const clauses: readonly TrafficClause[] = [
 ];
 
 /** The tests of `transportSuite`, for use without a test runner. */
-export const transportContract: readonly TransportClause[] = defineContract(
-  (world: TransportSuiteWorld, trial) => ({ world, driver: new Driver(world, trial) }),
-  [...clauses, ...closeClauses, ...roomClauses, ...notificationClauses, ...volumeClauses],
-);
+export const transportContract: readonly TransportClause[] = trafficContract([
+  ...clauses,
+  ...closeClauses,
+  ...roomClauses,
+  ...notificationClauses,
+  ...volumeClauses,
+  ...finalClauses,
+]);

@@ -32,6 +32,7 @@ export const volumeClauses: readonly TrafficClause[] = [
       // A transport may split a run above 1 MiB into several, so this one stays below that.
       driver.send(leader, { type: 'PROPOSAL', run: { zxid: makeZxid(8, 1), payloads: [0, 1, 70_000, 900_000].map(bytes) } });
       await exchange(driver, { learner, leader }, 1);
+      await driver.untilRoom(learner, leader);
     },
   },
   {
@@ -62,6 +63,17 @@ export const volumeClauses: readonly TrafficClause[] = [
       await overMagnitudes(trial, 16_384, 'messages in a burst', (count) => {
         for (let i = 0; i < count; i++) driver.send(leader);
         return driver.untilDelivered(leader);
+      });
+    },
+  },
+  {
+    name: 'notifications still arrive after many others',
+    kind: 'expensive',
+    async check({ driver }, trial) {
+      const one = await driver.start(1);
+      await driver.start(2);
+      await overMagnitudes(trial, 256, 'notifications in a row', async (count) => {
+        for (let i = 0; i < count; i++) await driver.untilNotified(driver.notify(one, 2));
       });
     },
   },

@@ -4,11 +4,11 @@ import type { Suite } from '../../../../../checks/harness/run-suite.ts';
 import { changedConnection } from '../sample-connections.js';
 import { setEndlessTimer } from './endless-timer.js';
 
-function requesting(change: (message: ClientMessage) => ClientMessage): Suite {
+export function requesting(change: (message: ClientMessage) => ClientMessage): Suite {
   return changedConnection(() => () => ({ connection: (inner) => ({ send: (message) => inner.send(change(message)) }) }));
 }
 
-function receiving(change: (message: ServerMessage) => ServerMessage | undefined): Suite {
+export function receiving(change: (message: ServerMessage) => ServerMessage | undefined): Suite {
   return changedConnection(() => (handler) => ({
     handler: {
       onMessage(message) {
@@ -20,21 +20,27 @@ function receiving(change: (message: ServerMessage) => ServerMessage | undefined
 }
 
 /** Copies plain data as a codec does, with a change to each value. */
-function recode<T>(value: T, change: (leaf: unknown) => unknown): T {
+export function recode<T>(value: T, change: (leaf: unknown) => unknown): T {
   if (Array.isArray(value)) return value.map((item) => recode(item, change)) as T;
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return change(value) as T;
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, recode(item, change)])) as T;
 }
 
 export const CONNECTION_BUGS = {
-  'passes a bigint as a number': receiving((message) => recode(message, (leaf) => (typeof leaf === 'bigint' ? BigInt(Number(leaf)) : leaf))),
+  'passes a bigint as a number': receiving((message) =>
+    recode(message, (leaf) => (typeof leaf === 'bigint' ? BigInt(Number(leaf)) : leaf)),
+  ),
   'decodes text as Latin-1': receiving((message) =>
     recode(message, (leaf) => (typeof leaf === 'string' ? Buffer.from(leaf).toString('latin1') : leaf)),
   ),
   'drops a reply with a negative xid': receiving((message) => (message.kind === 'reply' && message.xid < 0 ? undefined : message)),
   'has an xid of 16 bits': requesting((message) => (message.kind === 'request' ? { ...message, xid: (message.xid << 16) >> 16 } : message)),
-  'forgets the password of a session': requesting((message) => (message.kind === 'connect' ? { ...message, passwd: new Uint8Array(16) } : message)),
-  'takes empty data for null': receiving((message) => recode(message, (leaf) => (leaf instanceof Uint8Array && leaf.length === 0 ? null : leaf))),
+  'forgets the password of a session': requesting((message) =>
+    message.kind === 'connect' ? { ...message, passwd: new Uint8Array(16) } : message,
+  ),
+  'takes empty data for null': receiving((message) =>
+    recode(message, (leaf) => (leaf instanceof Uint8Array && leaf.length === 0 ? null : leaf)),
+  ),
   'skips an event that equals the last one': changedConnection(() => (handler) => {
     let last = '';
     return {

@@ -12,7 +12,12 @@ export const STORE_BUGS = {
   })),
   'sorts its pieces by name': tableStore(
     recovering(({ snapshot }) => ({
-      snapshot: snapshot && { ...snapshot, pieces: Object.keys(snapshot.pieces).sort().map((name) => snapshot.pieces[Number(name)]) },
+      snapshot: snapshot && {
+        ...snapshot,
+        pieces: Object.keys(snapshot.pieces)
+          .sort()
+          .map((name) => snapshot.pieces[Number(name)]),
+      },
     })),
   ),
   'keeps its timer for checkpoints after close': tableStore((db) => {
@@ -41,7 +46,11 @@ export const STORE_BUGS = {
     reading(({ runs }) => (runs?.[0] === undefined ? runs : [{ zxid: runs[0].zxid, payloads: runs.flatMap(({ payloads }) => payloads) }])),
   ),
   'truncates by the counter alone': tableStore((db) => ({
-    truncate: (last, done) => db.commit(db.keep((zxid) => zxid <= last && counterOf(zxid) <= counterOf(last)), done),
+    truncate: (last, done) =>
+      db.commit(
+        db.keep((zxid) => zxid <= last && counterOf(zxid) <= counterOf(last)),
+        done,
+      ),
   })),
   'returns no connection to its pool after a read that finds nothing': tableStore((_, sound) => {
     let free = 10;

@@ -57,7 +57,10 @@ export const TRANSPORT_BUGS = {
       }),
     };
   }),
-  'writes the epoch of a vote without a sign': notifying((sent) => ({ ...sent, vote: { ...sent.vote, peerEpoch: sent.vote.peerEpoch >>> 0 } })),
+  'writes the epoch of a vote without a sign': notifying((sent) => ({
+    ...sent,
+    vote: { ...sent.vote, peerEpoch: sent.vote.peerEpoch >>> 0 },
+  })),
   'never cancels its timeout for connecting': changed((clock) => ({
     transport: (inner) => ({
       open(to, handler) {

@@ -1,19 +1,13 @@
 /** The contract of `Connection` and `Connector`, as tests against a real server. */
-import type { Connection, ConnectionHandler, Connector } from '@quorate/client';
+import type { Connection, ConnectionHandler } from '@quorate/client';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request, type ServerMessage } from '@quorate/protocol';
-import { show } from '../check/difference.js';
-import { randomBytes } from './random-bytes.js';
-import { type Clause, type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from './suite.js';
-import type { ContractWorld, SuiteWorld, Trial } from './trial.js';
-
-/** A running server with an empty tree. */
-export interface ConnectionSuiteWorld extends SuiteWorld {
-  /** The connector under test, with this server as its only one. */
-  readonly connector: Connector;
-  /** Stops the server, which ends every connection. */
-  stop(): void | Promise<void>;
-}
+import { show } from '../../check/difference.js';
+import { randomBytes } from '../random-bytes.js';
+import { type Clause, type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from '../suite.js';
+import type { ContractWorld, Trial } from '../trial.js';
+import { CLIENTS_RULE, playClients } from './client-steps.js';
+import type { ConnectionSuiteWorld } from './connection-world.js';
 
 /** A server whose world does its own waiting and cleaning up. */
 export interface ConnectionWorld extends ContractWorld, Pick<ConnectionSuiteWorld, 'connector' | 'stop'> {}
@@ -36,9 +30,12 @@ class RecordingClient implements ConnectionHandler {
   afterMessage: (() => void) | undefined;
   readonly #trial: Trial;
   #xid = 0;
+  #closeReason: Error | undefined;
 
   constructor({ connector }: ConnectionSuiteWorld, trial: Trial) {
     this.#trial = trial;
+    const others = trial.progress;
+    trial.progress = () => others() + Math.min(this.messages.length, this.#xid);
     this.connection = connector.connect(0, this);
     trial.onCleanUp(() => this.connection.close());
   }
@@ -53,7 +50,8 @@ class RecordingClient implements ConnectionHandler {
     this.afterMessage?.();
   }
 
-  onClose(): void {
+  onClose(reason?: Error): void {
+    this.#closeReason = reason;
     this.events.push('close');
   }
 
@@ -79,7 +77,9 @@ class RecordingClient implements ConnectionHandler {
 
   /** Waits for the reply to a request. Returns its data, or its error code if it has no data. */
   async resultOf(xid: number): Promise<Uint8Array | number | null | undefined> {
-    await this.#trial.until(() => this.events.includes(`reply ${xid}`), `reply ${xid}`);
+    const hasReply = (): boolean => this.events.includes(`reply ${xid}`);
+    await this.#trial.until(() => hasReply() || this.events.includes('close'), `reply ${xid}`);
+    if (!hasReply()) throw this.#trial.error({ detail: `the connection closed before reply ${xid}`, cause: this.#closeReason });
     const reply = this.messages.filter((message) => message.kind === 'reply').find((message) => message.xid === xid);
     return reply?.response?.type === OpCode.getData ? reply.response.data : reply?.err;
   }
@@ -88,13 +88,16 @@ class RecordingClient implements ConnectionHandler {
   async expect(...expected: readonly string[]): Promise<void> {
     const { events } = this;
     const firstWrong = (): number => events.findIndex((event, at) => event !== expected[at]);
-    const explainSilence = () => ({ detail: `"${expected[events.length]}" never arrived` });
+    const explainSilence = () => ({ detail: `"${expected[events.length]}" has not arrived` });
     await this.#trial.until(() => events.length >= expected.length || firstWrong() !== -1, explainSilence);
     const at = firstWrong();
     const event = events[at];
     if (event === undefined) return;
     const instead = at < expected.length ? `instead of "${expected[at]}"` : 'when nothing more was expected';
-    throw this.#trial.error({ detail: `"${event}" arrived ${events.indexOf(event) < at ? 'twice' : instead}, as callback ${at + 1}` });
+    throw this.#trial.error({
+      detail: `"${event}" arrived ${events.indexOf(event) < at ? 'twice' : instead}, as callback ${at + 1}`,
+      cause: this.#closeReason,
+    });
   }
 
   /** Waits for exactly these callbacks, and checks that no other follows. */
@@ -262,6 +265,7 @@ const clauses: readonly Clause<ConnectionSuiteWorld>[] = [
       await caller.expect('close');
     },
   },
+  { name: CLIENTS_RULE, kind: 'expensive', check: playClients },
 ];
 
 /** The tests of `connectionSuite`, for use without a test runner. */

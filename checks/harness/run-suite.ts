@@ -50,3 +50,12 @@ export function override<T extends object>(target: T, methods: Partial<NoInfer<T
 export function only(pattern: string | RegExp, suite: Suite): Suite {
   return (options) => suite({ ...options, test: (name, body) => name.match(pattern) && options.test(name, body) });
 }
+
+/** Clones plain data and detaches its first arrays, as `postMessage` with a transfer does. */
+export function transferred<T>(data: T): T {
+  const buffersOf = (value: unknown): ArrayBuffer[] => {
+    if (ArrayBuffer.isView(value)) return [value.buffer as ArrayBuffer];
+    return typeof value === 'object' ? Object.values(value ?? {}).flatMap(buffersOf) : [];
+  };
+  return structuredClone(data, { transfer: buffersOf(data).slice(0, 10) });
+}

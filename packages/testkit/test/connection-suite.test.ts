@@ -4,7 +4,7 @@ import { OpCode, type ServerMessage } from '@quorate/protocol';
 import { type ConnectionWorld, connectionSuite } from '@quorate/testkit';
 import { Ensemble } from 'quorate';
 import { describe, expect, test } from 'vitest';
-import { firstFailure } from '../../../checks/harness/run-suite.ts';
+import { firstFailure, transferred } from '../../../checks/harness/run-suite.ts';
 import { type Spoiler, spoiled } from './support/sample-connections.js';
 
 /** Far more turns of the event loop than any exchange within a process needs. */
@@ -28,7 +28,9 @@ async function world(spoil: (connector: Connector) => Connector = (connector) =>
   };
 }
 
-describe('within the process', () => connectionSuite({ test, world: () => world(spoiled(() => ({}))) }));
+const transferring = spoiled(() => ({ connection: (inner) => ({ send: (message) => inner.send(transferred(message)) }) }));
+
+describe('within the process, with transferred bytes', () => connectionSuite({ test, world: () => world(transferring) }));
 
 const broken: Record<string, () => Spoiler> = {
   'loses a message': () => () => {

@@ -1,5 +1,5 @@
 /** Stands between one store and its user, across restarts, and checks every callback. */
-import { CRC32_START, crc32OfBytes, formatZxid, type Zxid } from '@quorate/protocol/internal';
+import { CRC32_START, crc32OfBytes, formatZxid, type HandOut, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import type { Completion, Storage, StoredImage } from '@quorate/zab';
 import { getOrAdd } from '../get-or-add.js';
 import type { Finding } from './contract-error.js';
@@ -40,12 +40,13 @@ export class StorageMonitor {
   /** Returns an instance of the store as a server is to use it. */
   watch(storage: Storage): Storage {
     const record = this.#record;
+    const handOut = handOutTo(storage);
     const opening: Opening = { isClosed: false, pending: new Set() };
     return {
       recover: (done) => this.#recover(opening, storage, done),
       append: (run, done, isVolatile) => {
         record.append(run);
-        this.#write(opening, 'append', (own) => storage.append(run, own, isVolatile), done);
+        this.#write(opening, 'append', (own) => storage.append(handOut(run), own, isVolatile), done);
       },
       truncate: (zxid, done) => {
         record.truncate(zxid);
@@ -66,14 +67,14 @@ export class StorageMonitor {
       installSnapshot: (snapshot, runs, done) => {
         this.#noteSnapshot(snapshot.zxid, checksumOf(snapshot.pieces));
         record.change({ history: extend({ zxid: snapshot.zxid }, runs) });
-        this.#write(opening, 'installSnapshot', (own) => storage.installSnapshot(snapshot, runs, own), done);
+        this.#write(opening, 'installSnapshot', (own) => storage.installSnapshot(handOut(snapshot), handOut(runs), own), done);
       },
       mend: (runs, done) => {
         record.change({ history: extend(record.history, runs) });
-        this.#write(opening, 'mend', (own) => storage.mend(runs, own), done);
+        this.#write(opening, 'mend', (own) => storage.mend(handOut(runs), own), done);
       },
       saveSnapshot: (zxid, pieces, done) => {
-        const noted = { [Symbol.iterator]: () => this.#notePieces(zxid, pieces) };
+        const noted = { [Symbol.iterator]: () => this.#notePieces(zxid, pieces, handOut) };
         this.#call(opening, 'saveSnapshot', (own) => storage.saveSnapshot(zxid, noted, nullAsSuccess(own)), done);
       },
       wantsSnapshot: (zxid) => storage.wantsSnapshot?.(zxid) ?? false,
@@ -156,12 +157,12 @@ export class StorageMonitor {
     hasReturned = true;
   }
 
-  *#notePieces(zxid: Zxid, pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
+  *#notePieces(zxid: Zxid, pieces: Iterable<Uint8Array>, handOut: HandOut): Generator<Uint8Array> {
     let checksum = CRC32_START;
     for (const piece of pieces) {
       checksum = crc32OfBytes(checksum, piece);
       this.progress++;
-      yield piece;
+      yield handOut(piece);
     }
     this.#noteSnapshot(zxid, checksum);
   }

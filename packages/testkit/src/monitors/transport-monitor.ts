@@ -2,6 +2,7 @@
  * Stands between the transports of one run and those who use them: servers, or a test. It records
  * everything that is sent, and checks every callback against that record.
  */
+import { handOutTo } from '@quorate/protocol/internal';
 import type { Channel, ChannelHandler, Message, Notification, Sid, Transport, TransportHandler } from '@quorate/zab';
 import { difference, isEqual, show } from '../check/difference.js';
 import { End, type TestedServer } from './channel-end.js';
@@ -143,7 +144,7 @@ export class TransportMonitor {
   send(end: End, message: Message): void {
     if (end.isOpen) end.sent.push(message);
     this.#log({ sid: end.server.sid, what: message, channel: end.number, to: end.to });
-    this.#call('send', () => end.channel?.send(message));
+    this.#call('send', () => end.channel?.send(handOutTo(end.server.transport)(message)));
   }
 
   close(end: End): void {

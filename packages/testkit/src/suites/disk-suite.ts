@@ -4,6 +4,7 @@
  */
 import { LogStorage } from '@quorate/log';
 import { type Clock, type Disk, type DiskFile, isDiskError, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
+import { handOutTo } from '@quorate/protocol/internal';
 import { show } from '../check/difference.js';
 import { between, magnitude, pick } from '../world/random-streams.js';
 import { ensembleOnStore } from './ensemble/on-store.js';
@@ -110,7 +111,7 @@ class DiskPair {
 
   async #compare<T>({ name, tested, model }: Twins<T>, [method, ...args]: DiskCall | FileCall): Promise<Twins<unknown>> {
     const invoke = (target: T, done: (result: unknown) => void): void =>
-      (target as Record<typeof method, (...args: unknown[]) => void>)[method](...args, done);
+      (target as Record<typeof method, (...args: unknown[]) => void>)[method](...handOutTo(target as object)(args), done);
     const text = `${name}.${method}(${args.map(show).join(', ')})`;
     let expected: unknown;
     invoke(model, (result) => {

@@ -3,7 +3,7 @@ import { LogStorage } from '@quorate/log';
 import { type Answered, type Clock, type Disk, DiskError, type DiskFile, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { diskSuite, storageSuite } from '@quorate/testkit';
 import { MemoryStorage, type Storage } from '@quorate/zab';
-import { type Broken, override, type Suite } from '../../../../checks/harness/run-suite.ts';
+import { type Broken, override, type Suite, transferred } from '../../../../checks/harness/run-suite.ts';
 import { reading, TABLE_BUGS } from './table-bugs.js';
 import { tableStore } from './table-store.js';
 
@@ -75,13 +75,15 @@ export const CORRECT_STORES: Record<string, Suite> = {
       },
     }),
   LogStorage: changedStore({}),
-  'a store that completes with null, and prefers a snapshot to a long read': tableStore((db, sound) => ({
-    append: (run, done) => sound.append(run, () => done(null as never)),
-    saveSnapshot: (zxid, pieces, done) => sound.saveSnapshot(zxid, pieces, () => done(null as never)),
+  'a store that transfers bytes, completes with null, and prefers a snapshot to a long read': tableStore((db, sound) => ({
+    append: (run, done) => sound.append(transferred(run), () => done(null as never)),
+    saveSnapshot: (zxid, pieces, done) => sound.saveSnapshot(zxid, Array.from(pieces, transferred), () => done(null as never)),
+    installSnapshot: (snapshot, runs, done) => sound.installSnapshot(transferred(snapshot), transferred(runs), done),
     ...reading(({ runs, after }) => (db.above(after).length > 200 ? undefined : runs))(db, sound),
   })),
-  'MemoryDisk, reading into Buffers': changedDisk(
+  'MemoryDisk, transferring bytes and reading into Buffers': changedDisk(
     inEveryFile((file) => ({
+      write: (offset, bytes, done) => file.write(offset, transferred(bytes), done),
       read: (offset, length, done) => file.read(offset, length, (bytes) => done(Buffer.from(bytes as Uint8Array))),
     })),
   ),

@@ -1,4 +1,5 @@
 /** Transports in virtual time: correct ones, and ones with a single bug. */
+import { isDeepStrictEqual } from 'node:util';
 import { type Clock, SeededRandom, VirtualClock } from '@quorate/ports';
 import {
   type ByteChannel,
@@ -15,7 +16,7 @@ import {
   type Transport,
   zookeeperWire,
 } from '@quorate/zab';
-import { type Broken, override, type SampleTransport, sampleTransport } from '../../../../checks/harness/run-suite.ts';
+import { type Broken, override, type SampleTransport, sampleTransport, transferred } from '../../../../checks/harness/run-suite.ts';
 import { overBroker } from './broker-transport.js';
 
 function suiteOf(createNetwork: (clock: Clock) => (sid: Sid) => Transport): SampleTransport {
@@ -227,7 +228,7 @@ function overByteChannels(methods: Partial<ByteChannel>): SampleTransport {
 }
 
 export const CORRECT_TRANSPORTS: Record<string, SampleTransport> = {
-  MemoryNetwork: changed(() => ({})),
+  'MemoryNetwork, with transferred bytes': sending((message) => [message.type === 'SYNC' ? message : transferred(message)]),
   'over a broker': overBroker(),
   'framed, with split chunks': inFrames((chunk) => [chunk.subarray(0, 7), chunk.subarray(7)]),
   zookeeperWire: suiteOf((clock) => {
@@ -308,7 +309,10 @@ export const BROKEN_TRANSPORTS: Record<string, Broken<SampleTransport>> = {
   'is used before it is ready': [overBroker('no ready'), /FOLLOWERINFO\) has not arrived/],
   'drops every notification': [changed(() => ({ transport: () => ({ notify() {} }) })), /timed out waiting for the newest notification/],
   'skips a vote that equals the last one': [changed(skipsEqualVotes), /"a notification that is repeated arrives again"/],
-  'skips a message that equals the last one': [sending((message, all) => (message === all.at(-2) ? [] : [message])), /\((ACK|COMMIT)\)/],
+  'skips a message that equals the last one': [
+    sending((message, all) => (isDeepStrictEqual(message, all.at(-2)) ? [] : [message])),
+    /\((ACK|COMMIT)\)/,
+  ],
   'never dials again after a failure': [changed(remembersFailure), /every new channel closes/],
   'ignores a close while it connects': [ignoresWhileConnecting('close'), /"a close is reported to the other end"/],
   'forgets a waiter while it connects': [ignoresWhileConnecting('awaitRoom'), /room on a channel that had just been opened/],

@@ -89,11 +89,12 @@ export const TABLE_BUGS: Record<string, readonly [RegExp, TableChange]> = {
     /mark.begins is undefined/,
     recovering(({ mark }) => ({ mark: mark && { ...mark, begins: mark.begins || undefined } })),
   ],
-  'empties the pieces that it is given': [
+  'reuses the array that a read has returned': [
     /"the store does not change/,
-    (_, sound) => ({
-      installSnapshot: ({ zxid, pieces }, ...rest) => sound.installSnapshot({ zxid, pieces: (pieces as Uint8Array[]).splice(0) }, ...rest),
-    }),
+    (db, sound) => {
+      const result: Run[] = [];
+      return reading(({ runs }) => runs && Object.assign(result, runs, { length: runs.length }))(db, sound);
+    },
   ],
 
   // Snapshots

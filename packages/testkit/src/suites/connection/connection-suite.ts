@@ -1,7 +1,7 @@
 /** The contract of `Connection` and `Connector`, as tests against a real server. */
 import type { Connection, ConnectionHandler } from '@quorate/client';
 import { warnOfUnknown } from '@quorate/ports/internal';
-import { ErrorCode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request, type ServerMessage } from '@quorate/protocol';
+import { ErrorCode, handOutTo, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request, type ServerMessage } from '@quorate/protocol/internal';
 import { show } from '../../check/difference.js';
 import { randomBytes } from '../random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from '../suite.js';
@@ -63,7 +63,7 @@ class RecordingClient implements ConnectionHandler {
   /** Sends a request, and returns its xid. */
   request(request: Request): number {
     this.#xid++;
-    this.connection.send({ kind: 'request', xid: this.#xid, request });
+    this.connection.send({ kind: 'request', xid: this.#xid, request: handOutTo(this.connection)(request) });
     return this.#xid;
   }
 

@@ -74,22 +74,15 @@ export const callClauses: readonly StoreClause[] = [
     },
   },
   {
-    name: 'the store does not change what it is given, or what it has returned',
-    async check({ store }, trial) {
-      const create = () => ({
-        snapshot: { zxid: at(1), pieces: [Uint8Array.of(1), Uint8Array.of(2)] },
-        runs: [runOf(at(2), 2, 3)],
-        appended: [runOf(at(4), 4, 5), runOf(at(6), 6)],
-      });
-      const given = create();
-      await store.installSnapshot(given.snapshot, [...given.runs]);
-      await store.appendAll(given.appended);
+    name: 'the store does not change what it has returned',
+    async check({ store }) {
+      await store.installSnapshot({ zxid: at(1), pieces: [Uint8Array.of(1), Uint8Array.of(2)] }, [runOf(at(2), 2, 3)]);
+      await store.appendAll([runOf(at(4), 4, 5), runOf(at(6), 6)]);
       const read = await store.readLog(at(4));
       const copy = read?.map(({ zxid, payloads }) => ({ zxid, payloads: payloads.map((payload) => Uint8Array.from(payload)) }));
       await store.truncate(at(4));
       await store.append(runOf(at(5), 9, 9));
       await store.readLog(at(1));
-      trial.equal(given, create(), 'the arguments of earlier calls');
       if (copy !== undefined) store.expectLog(read, copy, 'the result of an earlier readLog');
     },
   },

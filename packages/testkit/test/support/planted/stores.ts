@@ -70,11 +70,11 @@ export const STORE_BUGS = {
       truncate: (zxid, done) => [cache.clear(), sound.truncate(zxid, done)],
     };
   }),
-  'stores the whole buffer of a large payload': tableStore((db) => ({
+  'cuts a payload at 64 KiB in its bulk insert': tableStore((db) => ({
     installSnapshot(snapshot, runs, done) {
-      const whole = (bytes: Uint8Array): Uint8Array => (bytes.length > 4_096 ? new Uint8Array(bytes.buffer) : bytes);
+      const cut = (bytes: Uint8Array): Uint8Array => bytes.subarray(0, 0xffff);
       db.installs++;
-      db.commit(db.update({ snapshot, rows: rowsOf(runs.map((run) => ({ ...run, payloads: run.payloads.map(whole) }))) }), done);
+      db.commit(db.update({ snapshot, rows: rowsOf(runs.map((run) => ({ ...run, payloads: run.payloads.map(cut) }))) }), done);
     },
   })),
 };

@@ -36,7 +36,7 @@ export async function tryNext(folder: string): Promise<void> {
   const next = join(folder, 'node_modules/next/dist/bin/next');
   const serve = (mode: string): Promise<App> => App.start(folder, [next, mode, '--hostname', '127.0.0.1'], '/');
   await run(folder, process.execPath, next, 'build');
-  assert(!existsSync(join(folder, 'coordination')), 'the build opens no coordinator');
+  assert(!existsSync(join(folder, 'dev-only')), 'the build opens no coordinator');
   {
     await using app = await serve('start');
     await app.check('');
@@ -50,7 +50,7 @@ export async function tryNext(folder: string): Promise<void> {
   await run(folder, process.execPath, next, 'build');
   await using app = await App.start(folder, [join(folder, '.next/standalone/server.js')], '/');
   await app.check(` ${SAVES}`);
-  assert(!existsSync(join(folder, '.next/standalone/coordination')), 'the standalone server keeps its store outside the build');
+  assert(!existsSync(join(folder, '.next/standalone/dev-only')), 'the standalone server keeps its store outside the build');
 }
 
 export async function tryVite(folder: string): Promise<void> {
@@ -130,7 +130,7 @@ class App implements AsyncDisposable {
     await until('it has run five more times', () => wanted.every((line) => printed().filter((text) => text === line).length >= 5));
     assert.deepEqual(new Set(printed()), new Set(wanted));
     assert.equal(this.lines.filter((line) => line === THREAD_LINE).length, 1, 'there is one thread');
-    const signs = readdirSync(join(this.#folder, 'coordination/local')).filter((name) => /^s\w{11}$/.test(name));
+    const signs = readdirSync(join(this.#folder, 'dev-only/local')).filter((name) => /^s\w{11}$/.test(name));
     assert.equal(signs.length, 1, 'there is one session');
     this.#hasPassed = true;
   }

@@ -30,3 +30,6 @@ export function packagesIn(folder: string): readonly string[] {
   const { packages } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
   return Object.keys(packages).flatMap((path) => path.replace('node_modules/', '') || []);
 }
+
+/** The first line of a saved example, which keeps its files out of the user's home. */
+export const OWN_HOME = 'process.env.HOME = process.env.USERPROFILE = process.cwd();\n';

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
+import { OWN_HOME } from './project.ts';
 
 const STRICT = ['--strict', '--skipDefaultLibCheck', '--target', 'es2022', '--module', 'node16'];
 const NODE_TYPES = ['--types', 'node', '--typeRoots', join(ROOT, 'node_modules/@types')];
@@ -28,7 +29,7 @@ export async function tryReadme(
   const blocks = all.filter(([code]) => page === undefined || code.includes('// →'));
   assert(blocks.length > 0, `${page ?? 'the README'} of ${name} has no example`);
   const examples = new Map(blocks.map(([, code = ''], index) => [`readme-${format}-${index + 1}.${format}`, code]));
-  for (const [file, code] of examples) writeFileSync(join(project, file), format === 'cjs' ? asCommonJs(code) : code);
+  for (const [file, code] of examples) writeFileSync(join(project, file), OWN_HOME + (format === 'cjs' ? asCommonJs(code) : code));
   if (format === 'mts') await run(project, join(ROOT, 'node_modules/typescript/bin/tsc'), ...STRICT, ...NODE_TYPES, ...examples.keys());
   for (const [file, code] of examples) {
     const shown = [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1]);

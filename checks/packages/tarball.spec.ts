@@ -11,6 +11,7 @@ import { checkNotices } from './notices.ts';
 import { loadOwnNetwork, tryOwnNetwork } from './own-network.ts';
 import { checkVersion } from './project.ts';
 import { deadLinks, tryReadme } from './readme.ts';
+import { SET_UPS, trySetUp } from './set-ups.ts';
 
 let folder: string;
 beforeAll(async () => {
@@ -34,5 +35,6 @@ describe.concurrent('the tarball', () => {
     await loadOwnNetwork(folder, 'NATS', { kills: 2, writesMin: 0 });
   });
   test('works in a bundle', () => tryBundler(folder, WORK, 'esbuild, ESM'));
+  test.each(Object.entries(SET_UPS))('works with %s', async (_, program) => expect(await trySetUp(folder, WORK, program)).toBe(''));
   test('does not install koffi, and says how to get it', () => tryWithoutKoffi(folder));
 });

@@ -3,6 +3,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+// Some examples keep their files in the user's home.
+process.env.HOME = process.env.USERPROFILE = process.cwd();
+
 const [folder = '', ...names] = process.argv.slice(2);
 for (const name of names.length > 0 ? names : readdirSync(folder).sort()) {
   console.log(`=== ${name}`);

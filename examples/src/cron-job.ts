@@ -12,7 +12,7 @@ const runs: string[] = [];
 
 /**
  * Runs the job for a few seconds. In production each instance is a separate process that calls
- * `openCoordinator('file:./coordination')`, or names its servers.
+ * `openCoordinator('file:/var/lib/shop')`, or names its servers.
  */
 async function runInstance(instance: string): Promise<void> {
   await using coordinator = await openCoordinator(ensemble);

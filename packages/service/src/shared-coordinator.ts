@@ -40,7 +40,7 @@ interface Sharing {
  * @throws as `openCoordinator`. The next call tries again.
  *
  * @example
- * const coordinator = await sharedCoordinator(process.env.QUORATE ?? 'file:./coordination');
+ * const coordinator = await sharedCoordinator(process.env.QUORATE ?? 'file:/var/lib/shop');
  * coordinator.job('report', '0 3 * * *', async ({ signal }) => sendReport({ signal }));
  */
 export async function sharedCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {

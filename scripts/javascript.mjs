@@ -67,7 +67,7 @@ async function bundle(builtIn, options, ofEsbuild) {
     tsconfig: 'tsconfig.base.json',
     format: 'esm',
     banner,
-    inject: [join(ROOT, 'scripts/native-promise.mjs')],
+    inject: [join(ROOT, 'scripts/native-globals.mjs')],
     loader: { '.cjs': 'copy' },
     removeNodeProtocol: false,
     external: Object.keys(sourcesOf()).filter((specifier) => !(specifier in alias)),

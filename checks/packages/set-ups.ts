@@ -19,8 +19,10 @@ setTimeout(() => assert.fail('the program hangs'), 120_000).unref();
 
 /** The programs. Each prints nothing if all is well. */
 export const SET_UPS = {
-  'bluebird as the global Promise, and bare thenables': `
+  'bluebird as the global Promise, an old AbortController, and bare thenables': `
 globalThis.Promise = require(${BLUEBIRD});
+globalThis.AbortSignal = class extends EventTarget {};
+globalThis.AbortController = class { signal = new AbortSignal(); abort() {} };
 const later = (value) => ({ then: (resolve) => void setImmediate(resolve, value) });
 const failing = () => ({ then: (_, reject) => void setImmediate(reject, new Error('no')) });
 const schema = { '~standard': { version: 1, vendor: 'own', validate: (value) => later({ value }) } };

@@ -19,7 +19,10 @@ export function directoryOf(text: string): string {
   if (path === '' || path.startsWith('//') || path.includes('\0'))
     throw new TypeError(`'${text}' names no directory: write 'file:./coordination' or 'file:/var/lib/coordination'`);
   if (/^~(?:[/\\]|$)/.test(path)) throw new TypeError(`'${text}': only a shell knows ~, so write the whole path of the directory`);
-  return resolve(path);
+  const absolute = ignoringErrors(() => resolve(path));
+  if (absolute === undefined)
+    throw new TypeError(`'${text}' starts at a working directory that is gone: write the whole path of the directory`);
+  return absolute;
 }
 
 function pathOfUrl(text: string): string {

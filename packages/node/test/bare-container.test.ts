@@ -1,0 +1,28 @@
+/** A process whose user has no entry in passwd, and whose working directory is gone. */
+import { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
+import { expect, test, vi } from 'vitest';
+import { directoryOf } from '../src/embedded/places/file-url.js';
+import { environmentOf } from '../src/server/monitoring/four-letter-words.js';
+
+function inBareContainer<T>(task: () => T): T {
+  for (const call of [vi.spyOn(process, 'cwd'), vi.spyOn(os, 'homedir'), vi.spyOn(os, 'userInfo')])
+    call.mockImplementation(() => {
+      throw new Error('ENOENT');
+    });
+  syncBuiltinESMExports();
+  try {
+    return task();
+  } finally {
+    vi.restoreAllMocks();
+    syncBuiltinESMExports();
+  }
+}
+
+test('envi marks what is unknown', () => {
+  expect(Object.fromEntries(inBareContainer(environmentOf))).toMatchObject({ 'user.home': '?', 'user.dir': '?' });
+});
+
+test('a relative directory is refused with the cause', () => {
+  expect(() => inBareContainer(() => directoryOf('file:./data'))).toThrow('a working directory that is gone');
+});

@@ -5,6 +5,7 @@ export { addressAt, askWord } from './four-letter-word.js';
 export { FrameWriter } from './frame-writer.js';
 export { isLocalhost } from './host-resolver.js';
 export * from './index.js';
+export { pieceStream } from './piece-stream.js';
 export { clientMechanism } from './sasl/client-login.js';
 export { SASL_TOKEN_BYTES_MAX, type VerifiableMechanism } from './sasl/conversation.js';
 export type { AcceptorCredentials } from './sasl/credentials.js';

@@ -3,8 +3,8 @@
  * page uses only relative addresses, so the handler need not know where it is mounted.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { pieceStream } from '@quorate/connect/internal';
 import { realClock } from '@quorate/ports';
 import type { Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
@@ -83,7 +83,7 @@ async function respond(host: Host, transfers: Transfers, given: AnyRequest, resp
   const described = { ...HEADERS, 'content-type': `${type}; charset=utf-8`, ...headers };
   if (typeof body === 'string')
     response.writeHead(status, { ...described, 'content-length': Buffer.byteLength(body) }).end(Buffer.from(body));
-  else await pipeline(Readable.from(body, { highWaterMark: 1 }), response.writeHead(status, described));
+  else await pipeline(pieceStream(body), response.writeHead(status, described));
 }
 
 export function rawOf(request: AnyRequest): IncomingMessage {

@@ -2,8 +2,8 @@
 
 import type { Server as HttpServer, IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from 'node:net';
-import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { pieceStream } from '@quorate/connect/internal';
 import { hostPort } from '@quorate/protocol/internal';
 import type { Logger } from '../../logging/logger.js';
 import { closeServer, listenAt, track } from '../listen-port.js';
@@ -132,7 +132,7 @@ async function respond(request: IncomingMessage, response: ServerResponse, answe
   if (typeof body !== 'string') {
     response.writeHead(status, described);
     // An aborted response lacks its final chunk, so the client can tell that it is incomplete.
-    await pipeline(Readable.from(body, { highWaterMark: 1 }), response).catch(() => response.destroy());
+    await pipeline(pieceStream(body), response).catch(() => response.destroy());
     return;
   }
   // A string would stay on the heap until the client has read it.

@@ -53,6 +53,17 @@ test('a destroyed link drops the requests that it has not handled yet', async ()
   expect(kinds).toEqual(['connect']);
 });
 
+test('a word that waits for its turn is answered, also if its client has ended its side', async () => {
+  const waiting: (() => void)[] = [];
+  const wordTurns = { isOver: true, wait: (answer: () => void) => void waiting.push(answer) };
+  const { client, socket } = await openLink({ ...linkShare(MB), wordTurns, answerWord: () => 'imok' });
+  client.end('ruok');
+  await once(socket, 'end');
+  await nextTurn();
+  waiting[0]?.();
+  expect((await client.toArray()).join()).toBe('imok');
+});
+
 describe('a client that sends many requests at once lets the others go first', () => {
   const FRAMES = 4 * REQUESTS_PER_CHECK;
 

@@ -9,7 +9,7 @@ import { apply, creation } from './txn-generator.js';
 
 const DEPTH = runs(500_000);
 
-test(`every operation works on a path with ${DEPTH} components`, () => {
+test(`every operation works on a path with ${DEPTH} components (CVE-2026-115448)`, () => {
   const chain = Array.from({ length: DEPTH }, (_, index) => ({ depth: index + 1, name: 'd' }));
   const bytes = writeSnapshot({ znodes: [...BUILT_IN, ...chain] });
   const tree = DataTree.deserialize(bytes);

@@ -10,6 +10,7 @@ export function linkShare(linksBytesMax: number): LinkShare {
     flushes: new FlushScheduler(),
     counts: noCounts(),
     events: new EventFrames(),
+    wordTurns: { isOver: false, wait: setImmediate },
     turns: { isOver: false, isLate: false, wait: setImmediate },
     memory: new LinkMemory(linksBytesMax),
     answerWord: () => undefined,

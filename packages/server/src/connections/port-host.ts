@@ -39,7 +39,7 @@ export interface ClientLink {
   pause?(): void;
   /** Resumes reading from the client. */
   resume?(): void;
-  /** @internal True if the link drops all messages, and will soon tell its port that it is closed. */
+  /** @internal True if the link drops all messages, and its port will soon be closed. */
   readonly isEnded?: boolean;
   /** @internal Returns true if the link has no room or time for a reply. It calls `retry` later. */
   postpones?(retry: () => void): boolean;

@@ -64,6 +64,8 @@ export interface LinkShare {
   readonly memory: LinkMemory;
   readonly counts: ListenerCounts;
   readonly turns: Pick<ReadTurns, 'isOver' | 'isLate' | 'wait'>;
+  /** The turns of four-letter words, so that no session waits behind a line of long answers. */
+  readonly wordTurns: Pick<ReadTurns, 'isOver' | 'wait'>;
   /** Returns the reply to a four-letter word, or undefined for an unknown word. */
   readonly answerWord: (word: string) => string | undefined;
 }
@@ -227,12 +229,25 @@ export class StreamLink implements ClientLink {
     const bytes = before.length === 0 ? chunk : Buffer.concat([before, chunk]);
     this.#opening = bytes.length < WORD_BYTES ? bytes : undefined;
     if (bytes.length < WORD_BYTES) return undefined;
-    const answer = this.#answerWord(String.fromCharCode(...bytes.subarray(0, WORD_BYTES)));
-    if (answer === undefined) return bytes;
+    // The length of any frame begins with a zero.
+    if (bytes[0] === 0) return bytes;
+    const word = String.fromCharCode(...bytes.subarray(0, WORD_BYTES));
+    const { wordTurns } = this.#share;
+    clearTimeout(this.#handshakeTimer);
+    // A client such as `nc` may end its side before the answer.
+    this.#socket.allowHalfOpen = true;
+    this.#socket.pause();
+    if (wordTurns.isOver) wordTurns.wait(() => this.#sendAnswer(word));
+    else this.#sendAnswer(word);
+    return undefined;
+  }
+
+  #sendAnswer(word: string): void {
+    const answer = this.#ended ? undefined : this.#answerWord(word);
+    if (answer === undefined) return this.destroy();
     this.#socket.write(Buffer.from(answer));
     this.#reportMemory();
     this.close();
-    return undefined;
   }
 
   /**

@@ -27,7 +27,7 @@ ${PLACE_HELP}
 FILE is the output of export-tree or of the dashboard, or - for standard input.
 
   --overwrite           replace data that differs; otherwise such a znode refuses the import
-  --dry-run             only count what would be done
+  --dry-run             only check and count what would be done
 
 ${REACH_HELP}
 It deletes nothing, and keeps the ACLs of znodes that exist. After a failure, run it again.
@@ -63,6 +63,7 @@ export async function importTree(args: readonly string[], io: Io): Promise<ExitC
   const options = { znodesMax: ZNODES_MAX, overwrite, dryRun, signal: io.stop };
   const { created, changed, unchanged } = await withClient(where, values, io, (client) => importSubtree(client, path, subtree, options));
   io.stdout.write(`${dryRun ? 'nothing was written; it would be: ' : ''}${created} created, ${changed} changed, ${unchanged} unchanged\n`);
+  if (changed > 0 && !overwrite) throw new Error(`${changed} znodes have other data, so the import needs --overwrite`);
   return ExitCode.OK;
 }
 

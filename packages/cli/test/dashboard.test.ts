@@ -75,6 +75,13 @@ test('a subtree is copied through a pipe, and a hidden part fails the export', a
   expect((await start(['export-tree', hosts, '/copy', '--auth=ann:secret']).ended()).out).toBe(out);
 });
 
+test('a dry run fails if the import needs --overwrite', async () => {
+  const command = ['import-tree', await servers(), '/app', '-', '--dry-run'];
+  const file = JSON.stringify({ format: 1, znodes: [{ path: '/', text: 'other' }] });
+  expect(await start(command, file).ended()).toMatchObject({ code: 1, err: expect.stringContaining('needs --overwrite') });
+  expect(await start([...command, '--overwrite'], file).ended()).toMatchObject({ code: 0 });
+});
+
 test.each([
   [['ui', 'a:1', 'b:2'], 'one connect string, like a:1,b:2'],
   [['ui', '--port', 'http'], '--port must be 0 to 65535'],

@@ -1,11 +1,12 @@
 /**
- * Writes an exported subtree. It checks the whole file and compares it with the tree before it
- * writes anything. It deletes nothing, so it can be repeated after a failure.
+ * Writes an exported subtree. It checks the whole file and rehearses its writes before it
+ * makes any. It deletes nothing, so it can be repeated after a failure.
  */
 import { type Client, unless } from '@quorate/client/internal';
 import { parentOf } from '@quorate/protocol';
 import type { Imported } from '../answers.js';
 import { ApiError, badRequest } from '../api-error.js';
+import { Rehearsal, type Write } from './rehearsal.js';
 import { type ImportedZnode, SubtreeFile } from './subtree-file.js';
 import { isMasked, isReserved, withPartialResult, writeData } from './znodes.js';
 
@@ -26,12 +27,12 @@ interface Plan {
   unchanged: number;
 }
 
-/** @throws ApiError BAD_REQUEST, TOO_LARGE or CONFLICT before any write; any error of a write. */
+/** @throws ApiError before any write if the file or the servers forbid one; any error of a write. */
 export async function importSubtree(client: Client, top: string, subtree: unknown, options: ImportOptions): Promise<Imported> {
   const { znodesMax, overwrite, dryRun, signal } = options;
   const file = new SubtreeFile(top, subtree, znodesMax);
   await file.check(client.clock);
-  const { creates, changes, unchanged } = await compare(client, file, signal);
+  const { creates, changes, unchanged } = await compare(client, file, new Rehearsal(client, top, { signal }), signal);
   const counts = { created: creates.length, changed: changes.size, unchanged };
   if (dryRun) return counts;
   const [first] = changes.keys();
@@ -55,12 +56,13 @@ export async function importSubtree(client: Client, top: string, subtree: unknow
   return counts;
 }
 
-async function compare(client: Client, file: SubtreeFile, signal: AbortSignal | undefined): Promise<Plan> {
+async function compare(client: Client, file: SubtreeFile, rehearsal: Rehearsal, signal: AbortSignal | undefined): Promise<Plan> {
   const plan: Plan = { creates: [], changes: new Map(), unchanged: 0 };
   for (const batch of file.batches()) {
     const reserved = batch.find(({ path }) => isReserved(client, path));
     if (reserved !== undefined) throw badRequest(`${reserved.path} belongs to the servers: import to another path`);
     const present = await Promise.all(batch.map(({ path }) => unless('NO_NODE', client.getDataOrNull(path, { signal }))));
+    const writes: Write[] = [];
     for (const [at, znode] of batch.entries()) {
       const found = present[at];
       if (found === undefined && znode.acl?.some(isMasked))
@@ -68,8 +70,11 @@ async function compare(client: Client, file: SubtreeFile, signal: AbortSignal | 
       if (found === undefined) plan.creates.push(znode.index);
       else if (hasData(znode, found.data)) plan.unchanged++;
       else plan.changes.set(znode.index, found.stat.version);
+      if (found === undefined || plan.changes.has(znode.index)) writes.push({ ...znode, stat: found?.stat });
     }
+    await rehearsal.add(writes);
   }
+  await rehearsal.end();
   return plan;
 }
 

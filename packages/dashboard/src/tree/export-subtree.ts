@@ -1,7 +1,7 @@
 /** Reads a subtree as JSON (docs/reference/dashboard-api.md). Others may change it meanwhile. */
 import { isUtf8 } from 'node:buffer';
 import { type Client, inBatches, unless } from '@quorate/client/internal';
-import { type Acl, isZooKeeperError, joinPath, Permission } from '@quorate/protocol';
+import { type Acl, isZooKeeperError, joinPath, Permission, TextSet } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, ExportedZnode, Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
@@ -51,7 +51,7 @@ export async function exportSubtree(
   const list = async (path: string): Promise<string[]> => {
     const absolute = below(top, path);
     // A name may come in several pages.
-    const names = new Set<string>();
+    const names = new TextSet();
     for await (const page of hasPages
       ? client.childrenPages(absolute, options)
       : [(await client.getChildren(absolute, options)).children]) {

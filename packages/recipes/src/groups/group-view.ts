@@ -9,7 +9,7 @@ import {
   unlessAborted,
   type WatchEvent,
 } from '@quorate/client/internal';
-import { baseNameOf, isZooKeeperError, joinPath, parentOf, ZooKeeperError, type Zxid } from '@quorate/protocol';
+import { baseNameOf, isZooKeeperError, joinPath, parentOf, TextMap, TextSet, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import { quietly } from '../parts/clean-up.js';
 import { deriveSignal } from '../parts/derived-signal.js';
 import { catchUp, persevere } from '../parts/persevere.js';
@@ -51,11 +51,11 @@ export class GroupView implements AsyncDisposable {
   readonly #changes = new EventStream<GroupChange>(CHANGES_KEPT_MAX, () => ({ type: 'MISSED' }));
   readonly #listeners: Listeners;
   /** The members by the names of their znodes. */
-  readonly #znodes = new Map<string, MemberInfo>();
+  readonly #znodes = new TextMap<MemberInfo>();
   /** The members by id. Of several znodes with the same id, the newest counts. */
   #members = new Map<string, MemberInfo>();
   /** The names of the znodes that must be read again. */
-  readonly #dirty = new Set<string>();
+  readonly #dirty = new TextSet();
   /** True if the directory must be read again, and every znode in it. */
   #allDirty = true;
   /**

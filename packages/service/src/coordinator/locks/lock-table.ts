@@ -1,7 +1,7 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
 import { onAbort } from '@quorate/client/internal';
 import { bindContext, inRootContext } from '@quorate/ports/internal';
-import { assert } from '@quorate/protocol';
+import { assert, TextMap } from '@quorate/protocol/internal';
 import { type LockMode, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
@@ -44,7 +44,7 @@ export interface Waiter {
 export class LockTable {
   readonly path: string;
   readonly #context: Context;
-  readonly #queues = new Map<string, LockQueue>();
+  readonly #queues = new TextMap<LockQueue>();
   /** The lines that need a round. */
   readonly #due = new Set<LockQueue>();
   readonly #leaving = new Set<string>();

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import {
+  borrowing,
   EncodedList,
   encodeServerMessage,
   finish,
@@ -15,7 +16,7 @@ import { Outbox, WAITING_BYTES_MAX } from '../src/connections/outbox.ts';
 import { REPLY_BYTES_MAX } from '../src/messages/sizes.ts';
 import { collectNames, collectPieces, NAMES_PER_STEP } from '../src/requests/lists.ts';
 import { type LongList, SHORT_LIST_MAX } from '../src/requests/long-lists.ts';
-import type { RecordedClient } from './support/recorded-client.ts';
+import { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
 const NAMES = Array.from({ length: SHORT_LIST_MAX + 100 }, (_, index) => `c${index}`);
@@ -136,7 +137,9 @@ it('an outbox takes no message after one that had no room', () => {
 describe('a link that takes encoded lists', () => {
   const ensemble = filled();
   const plain = ensemble.client(ensemble.leader);
-  const encoding = ensemble.client(ensemble.leader, {}, { takesEncodedLists: true });
+  const encoding = new RecordedClient({
+    accept: (link) => ensemble.leader.accept(borrowing({ ...link, takesEncodedLists: true })),
+  }).connect();
   const lengths = [1, 2, 3, 4, 5, 63, 64, 255, 256, 257, 20_000, 65_532, 65_533, 300_000, 7];
   const names = lengths.flatMap((length) => ['0123456789', 'é€a'].map((letters) => ''.padEnd(length, letters)));
   plain.create('/mixed');

@@ -88,6 +88,7 @@ export class StreamLink implements ClientLink {
   readonly remotePort: number;
   readonly isLocal: boolean;
   readonly ids: readonly Id[];
+  readonly takesEncodedLists = true;
   readonly #socket: Duplex;
   readonly #reading: ReadingWatch;
   readonly #accept: Accept;
@@ -145,11 +146,6 @@ export class StreamLink implements ClientLink {
     // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
     socket.on('close', () => this.#onClose());
-  }
-
-  /** A getter, so that a user's link that spreads this one does not inherit it. */
-  get takesEncodedLists(): boolean {
-    return true;
   }
 
   send(message: ServerMessage): void {

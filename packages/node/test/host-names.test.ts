@@ -260,7 +260,7 @@ describe.runIf(IS_LINUX)('a port on a name with several addresses', () => {
   test('gets every four-letter word if it has only one of them', async () => {
     const { port } = await served('127.0.0.3');
     const connector = tcpConnector(`both.test:${port}`);
-    for (const _ of BOTH) expect(await askWord(connector, 0, 'ruok')).toBe('imok');
+    for (let turn = 0; turn < BOTH.length; turn++) expect(await askWord(connector, 0, 'ruok')).toBe('imok');
   });
 });
 

@@ -5,7 +5,7 @@ import { checkBoolean, checkRequiredOptions, checkWhole } from '@quorate/protoco
 import { ownBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
-import { type AnyLogger } from './client-log.js';
+import type { AnyLogger } from './client-log.js';
 import type { SessionIdentity } from './connection/client-session.js';
 import type { Connector } from './connection/connection.js';
 

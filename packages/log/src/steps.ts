@@ -4,7 +4,7 @@
  * There are no promises here, so only the disk decides the order of callbacks. A deterministic disk
  * therefore gives a deterministic run.
  */
-import { type Disk, DiskError, type DiskFile, isDiskError } from '@quorate/ports/internal';
+import { type Disk, type DiskError, type DiskFile, isDiskError } from '@quorate/ports/internal';
 
 /** A call of the disk that needs only its callback. */
 type DiskCall = (done: (result: unknown) => void) => void;

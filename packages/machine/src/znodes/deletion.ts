@@ -7,7 +7,7 @@
  * A tool that deletes a subtree takes the znodes in an order of its own, and may stop halfway. No
  * new replica could read what is left. So a replica of a disposable machine completes the deletion.
  */
-import { type Client, isMultiError, MultiError, type Operation, pathBatches, unless } from '@quorate/client/internal';
+import { type Client, isMultiError, type MultiError, type Operation, pathBatches, unless } from '@quorate/client/internal';
 import { baseNameOf, joinPath } from '@quorate/protocol/internal';
 import { onOneConnection } from '@quorate/recipes/internal';
 import { isMachineError } from '../core/machine-error.js';

@@ -1,5 +1,5 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
-import { type Client, type ClientLogger } from '@quorate/client';
+import type { Client, ClientLogger } from '@quorate/client';
 import { adaptLogger, platformWarning, printable } from '@quorate/ports/internal';
 import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';

@@ -1,4 +1,4 @@
-import { type AnyLogger } from '@quorate/client';
+import type { AnyLogger } from '@quorate/client';
 import { adaptLogger, printable } from '@quorate/ports/internal';
 
 /** A pino-style logger: fields first, then the message. */

@@ -1,6 +1,6 @@
 /** The logger of a coordinator. */
 import { inspect } from 'node:util';
-import { type AnyLogger, type ClientLogger } from '@quorate/client';
+import type { AnyLogger, ClientLogger } from '@quorate/client';
 import { adaptLogger, isError, printable } from '@quorate/ports/internal';
 
 type Level = keyof ClientLogger;

@@ -1,6 +1,6 @@
 /** The options of `startMachine`, and their validation. */
 
-import { type AnyLogger } from '@quorate/client';
+import type { AnyLogger } from '@quorate/client';
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
 import { checkLogger } from '@quorate/ports/internal';
 import {

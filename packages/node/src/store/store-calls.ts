@@ -1,7 +1,7 @@
 /** Uses a store outside a server, with promises. */
 import { LogStorage, type Notice } from '@quorate/log';
 import { isError, realClock } from '@quorate/ports/internal';
-import { type Zxid } from '@quorate/protocol';
+import type { Zxid } from '@quorate/protocol';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '@quorate/server/internal';
 import { FileDisk } from './file-disk.js';
 

@@ -6,7 +6,7 @@ import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { deriveSignal } from '../parts/derived-signal.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
 import { type Hold, runHolding } from './hold.js';
-import { LineLock } from './line-lock.js';
+import type { LineLock } from './line-lock.js';
 
 /** A `Lock`, or one side of a `ReadWriteLock`. */
 export type SingleLock = Pick<LineLock, 'client' | 'path' | 'acquire'>;

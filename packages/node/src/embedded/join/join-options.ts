@@ -1,6 +1,6 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
-import { type AnyLogger, type ClientOptions } from '@quorate/client';
+import type { AnyLogger, ClientOptions } from '@quorate/client';
 import { TLS_NAMES } from '@quorate/connect/internal';
 import { checkLogger, type OptionNames } from '@quorate/ports/internal';
 import {

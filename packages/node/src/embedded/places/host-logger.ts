@@ -1,5 +1,5 @@
 /** The log of `file:` and `join`, in which the server is a part of the service. */
-import { type AnyLogger, type ClientLogger } from '@quorate/client';
+import type { AnyLogger, ClientLogger } from '@quorate/client';
 import { safeLogger } from '../../logging/safe-logger.js';
 import { isLocal, type ParsedWhere } from './where.js';
 

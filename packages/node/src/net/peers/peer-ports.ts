@@ -1,7 +1,7 @@
 /** A server's election and quorum ports. They follow its address in the configuration. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import { type AnyLogger } from '@quorate/client';
+import type { AnyLogger } from '@quorate/client';
 import { hostPort } from '@quorate/protocol/internal';
 import type { ChannelPurpose } from '@quorate/zab';
 import { loggerOf } from '../../logging/logger.js';

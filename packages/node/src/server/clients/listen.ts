@@ -2,10 +2,10 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type AnyLogger } from '@quorate/client';
+import type { AnyLogger } from '@quorate/client';
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { checkWhole, hostPort } from '@quorate/protocol/internal';
-import { type ClientLink, Server as QuorateServer, type Sid } from '@quorate/server';
+import type { ClientLink, Server as QuorateServer, Sid } from '@quorate/server';
 import { loggerOf } from '../../logging/logger.js';
 import { closeServer, listenAt, track } from '../../net/listen-port.js';
 import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';

@@ -1,6 +1,6 @@
 /** The options of `startServer`, and their validation. */
 
-import { type AnyLogger } from '@quorate/client';
+import type { AnyLogger } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import { checkLogger } from '@quorate/ports/internal';
 import {

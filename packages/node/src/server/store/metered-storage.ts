@@ -1,5 +1,5 @@
 import { type Clock, isError } from '@quorate/ports/internal';
-import { type Zxid } from '@quorate/protocol';
+import type { Zxid } from '@quorate/protocol';
 import type { Storage, StoredImage } from '@quorate/server';
 
 export interface StorageMeter {

@@ -27,7 +27,7 @@ interface Plan {
   unchanged: number;
 }
 
-/** @throws ApiError before any write if the file or the servers forbid one; any error of a write. */
+/** @throws ApiError before any write if one would fail; any error of a write. */
 export async function importSubtree(client: Client, top: string, subtree: unknown, options: ImportOptions): Promise<Imported> {
   const { znodesMax, overwrite, dryRun, signal } = options;
   const file = new SubtreeFile(top, subtree, znodesMax);

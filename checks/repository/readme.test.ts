@@ -21,12 +21,15 @@ function pagesIn(folder: string): string[] {
 /** Searches under faults are slow and show only part of their output; checks/packages runs them. */
 const isSearch = (code: string): boolean => code.includes("'quorate/testkit/fast-check'");
 
+/** A program of several files runs in checks/packages too, which saves them under their names. */
+const importsSavedFile = (code: string): boolean => code.includes("from './");
+
 const shownBy = (code: string): string[] => [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1] as string);
 
 const examples = pages.flatMap((page) => {
   const blocks = readFileSync(join(root, page), 'utf8').matchAll(/^```(?:ts|js)\n([^]*?)^```/gm);
   return [...blocks].map(([, code = ''], index) => {
-    const shown = isSearch(code) ? [] : shownBy(code);
+    const shown = isSearch(code) || importsSavedFile(code) ? [] : shownBy(code);
     return { name: `${page.replaceAll('/', '-')}-${index}.mts`, code, shown };
   });
 });

@@ -2,7 +2,7 @@
 import type { Clock } from '@quorate/ports';
 import type { ClientLink, ClientPort, Server } from '@quorate/server';
 
-type LinkPort = Pick<ClientPort, 'receive' | 'heard' | 'closed'>;
+type LinkPort = Pick<ClientPort, 'receive' | 'heard' | 'closed'> & { mayDecode?(bytes: number): boolean };
 
 /**
  * A client outside the ensemble is known only by its session. A cut ends its connection at the
@@ -33,6 +33,7 @@ export class AcceptedLinks {
         if (isCut && !port.isClosed) port.close();
         else port.receive(message);
       },
+      mayDecode: (bytes) => port.mayDecode(bytes),
       heard: () => port.heard(),
       closed: () => {
         this.#silent.delete(link);

@@ -54,7 +54,7 @@ export interface Storage {
    * store reads the pieces once, at its own pace, so a large state need not be written in one turn.
    * An `installSnapshot` call supersedes a save that is still in progress, which must still call
    * `done`. The snapshot belongs to the history after all earlier calls, so it must not be
-   * recovered with a log that they replace.
+   * recovered with a log that they replace. If reading a piece throws, keep the snapshot before.
    */
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void;
   /**

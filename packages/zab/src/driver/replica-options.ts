@@ -50,9 +50,9 @@ export interface ReplicaOptions {
   readonly copyBytes?: boolean;
   /** Overrides of the default limits, for tests. */
   readonly limits?: Partial<Limits> | undefined;
-  /** Called before the core handles each input. For checkers and traces. */
+  /** Called before the core handles each input. For checkers and traces: nothing is copied. */
   readonly onInput?: ((input: Input) => void) | undefined;
-  /** Called before each effect is performed. For checkers and traces. */
+  /** Called before each effect is performed. For checkers and traces: nothing is copied. */
   readonly onEffect?: ((effect: Effect) => void) | undefined;
   /** Called when this server rejects a peer's message. For logs; it must not throw. */
   readonly onRejection?: ((rejection: Rejection) => void) | undefined;

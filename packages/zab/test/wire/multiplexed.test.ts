@@ -82,7 +82,7 @@ describe('a silence', () => {
     expect(closes).not.toContain('server');
     clock.advance(timeoutMs / 4);
     expect(closes.sort()).toEqual(['client', 'server']);
-    expect(errors).toContain(`a channel to n.1 was closed: nothing has arrived for ${timeoutMs} ms. Check that a process listens there`);
+    expect(errors).toContainEqual(expect.stringContaining(`a channel to n.1 was closed: nothing has arrived for ${timeoutMs} ms`));
   });
 });
 
@@ -151,10 +151,10 @@ describe('a medium', () => {
     expect([...medium.listeners.keys()]).toEqual(['n.1']);
   });
 
-  test('whose listen rejects is named as the cause', async () => {
+  test('whose listen rejects closes each channel at once, and is named as the cause', async () => {
     const { clock, errors } = connected({}, () => ({ listen: async () => refuse() }));
     await turn();
-    clock.advance(5_000);
+    clock.advance(0);
     expect(errors.at(-1)).toMatch(/n\.1 was closed: the medium's listen failed.*nobody listens/);
   });
 

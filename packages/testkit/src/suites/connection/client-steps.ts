@@ -1,6 +1,6 @@
 /** The steps that real clients take on a connector. */
 import type { Client, WatchEvent } from '@quorate/client';
-import { CreateMode, isZooKeeperError, OPEN_ACL_UNSAFE } from '@quorate/protocol';
+import { CreateMode, isZooKeeperError, OPEN_ACL_UNSAFE, Permission } from '@quorate/protocol';
 import { age, BURST } from '../ensemble/ageing.js';
 import { withoutLeftovers } from '../ensemble/leftovers.js';
 import { overMagnitudes } from '../magnitudes.js';
@@ -14,6 +14,8 @@ export const CLIENTS_RULE = 'clients keep their sessions, data and watches, thro
 /** A name with characters of two and three bytes, and those that separate text. */
 const NAME = 'grüße, "世界" | 100%';
 const PATH = `/steps/${NAME}`;
+/** The id of `user:password`. */
+const DIGEST_ID = { scheme: 'digest', id: 'user:tpUq/4Pn5A64fVZyQ0gOJ8ZWqkY=' };
 const RECONNECTIONS_MAX = 64;
 
 export async function playClients(world: ConnectionSuiteWorld, trial: Trial): Promise<void> {
@@ -68,7 +70,8 @@ async function callEachKind(client: Client, trial: Trial): Promise<void> {
   );
   trial.equal(await client.getEphemerals(), [PATH], 'the ephemeral znodes');
   await client.addAuth('digest', 'user:password');
-  await client.setACL(PATH, OPEN_ACL_UNSAFE);
+  await client.setACL(PATH, [{ perms: Permission.ALL, id: DIGEST_ID }]);
+  trial.equal(await codeOf(client.setACL(PATH, OPEN_ACL_UNSAFE)), 'OK', 'a call that needs the login of addAuth');
   trial.equal((await client.getACL(PATH)).acl, OPEN_ACL_UNSAFE, 'the ACL');
   const update = [
     { op: 'setData', path: '/null', data, version: 0 },

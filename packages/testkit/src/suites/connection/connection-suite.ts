@@ -1,7 +1,16 @@
 /** The contract of `Connection` and `Connector`, as tests against a real server. */
 import type { Connection, ConnectionHandler } from '@quorate/client';
 import { warnOfUnknown } from '@quorate/ports/internal';
-import { ErrorCode, handOutTo, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Request, type ServerMessage } from '@quorate/protocol/internal';
+import {
+  ErrorCode,
+  handOutTo,
+  makeZxid,
+  NO_ZXID,
+  OPEN_ACL_UNSAFE,
+  OpCode,
+  type Request,
+  type ServerMessage,
+} from '@quorate/protocol/internal';
 import { show } from '../../check/difference.js';
 import { randomBytes } from '../random-bytes.js';
 import { type Clause, type ContractClause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from '../suite.js';
@@ -55,8 +64,8 @@ class RecordingClient implements ConnectionHandler {
     this.events.push('close');
   }
 
-  requestSession(): void {
-    const session = { lastZxidSeen: NO_ZXID, timeOut: 30_000, sessionId: 0n, passwd: new Uint8Array(16), readOnly: false };
+  requestSession(lastZxidSeen = NO_ZXID): void {
+    const session = { lastZxidSeen, timeOut: 30_000, sessionId: 0n, passwd: new Uint8Array(16), readOnly: false };
     this.connection.send({ kind: 'connect', protocolVersion: 0, ...session });
   }
 
@@ -176,6 +185,26 @@ const clauses: readonly Clause<ConnectionSuiteWorld>[] = [
       caller.read('/watched', true);
       caller.request({ type: OpCode.setData, path: '/watched', data: Uint8Array.of(1), version: -1 });
       await caller.expect('reply 1', 'reply 2', 'event', 'reply 3');
+    },
+  },
+  {
+    name: 'a server gets the lastZxidSeen of a handshake, and refuses a client that is ahead',
+    async check(world, trial) {
+      const caller = new RecordingClient(world, trial);
+      await caller.expect('open');
+      caller.requestSession(makeZxid(2 ** 21 - 1, 0));
+      await caller.expect('open', 'close');
+    },
+  },
+  {
+    name: 'watches of every kind are set again',
+    async check(world, trial) {
+      const caller = await openSession(world, trial);
+      const standard = { relativeZxid: NO_ZXID, dataWatches: ['/data'], childWatches: ['/children'], existWatches: ['/a'] };
+      caller.request({ type: OpCode.setWatches2, ...standard, persistentWatches: ['/b'], persistentRecursiveWatches: ['/c'] });
+      for (const path of ['/a', '/b', '/c']) await caller.resultOf(caller.create(path));
+      const fired = caller.messages.flatMap((message) => (message.kind === 'event' ? [message.path] : []));
+      trial.equal(fired.sort(), ['/a', '/b', '/c', '/children', '/data'], 'the paths of the events');
     },
   },
   {

@@ -136,6 +136,22 @@ export const callClauses: readonly StoreClause[] = [
     },
   },
   {
+    name: 'equal pieces and equal txns are all kept',
+    async check({ store }, { random }) {
+      const twins = [1, 100, 5_000].map((length) => randomBytes(random, length)).flatMap((bytes) => [bytes, bytes]);
+      const [installed, run] = [
+        { zxid: at(1), pieces: twins },
+        { zxid: at(2), payloads: twins },
+      ];
+      await store.installSnapshot(installed, []);
+      await store.append(run);
+      await store.expectAfterRestart([run], installed);
+      const saved = { zxid: lastZxidOf(run), pieces: twins };
+      await store.saveSnapshot(saved);
+      await store.expectAfterRestart([], saved);
+    },
+  },
+  {
     name: 'appends continue while a snapshot is saved',
     async check({ store }) {
       const snapshot = { zxid: at(2), pieces: [Uint8Array.of(1, 2)] };

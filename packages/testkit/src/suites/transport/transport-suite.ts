@@ -90,6 +90,7 @@ const clauses: readonly TrafficClause[] = [
           for (const each of [message, message, driver.generate.message(type)]) driver.send(end, each);
         }
       }
+      for (const length of [1, 1, 30, 30, 1_000, 1_000]) driver.send(learner, { type: 'REQUEST', payload: new Uint8Array(length) });
       await exchange(driver, { learner, leader }, 1);
     },
   },

@@ -1,5 +1,5 @@
 /** Further mistakes, in all kinds of parts. */
-import { OpCode } from '@quorate/protocol';
+import { NO_ZXID, OpCode } from '@quorate/protocol';
 import type { Sid } from '@quorate/zab';
 import { override } from '../../../../../checks/harness/run-suite.ts';
 import { changedConnection } from '../sample-connections.js';
@@ -7,6 +7,12 @@ import { changedDisk, inEveryFile } from '../sample-stores.js';
 import { changed, inFrames } from '../sample-transports.js';
 import { tableStore } from '../table-store.js';
 import { receiving, recode, requesting } from './connections.js';
+
+function replacing(type: number, fields: object) {
+  return requesting((message) =>
+    message.kind === 'request' && message.request.type === type ? { ...message, request: { ...message.request, ...fields } } : message,
+  );
+}
 
 export const OTHER_BUGS = {
   'a transport numbers its votes with one byte': changed(() => {
@@ -59,6 +65,15 @@ export const OTHER_BUGS = {
   'a disk reserves room by writing zeros from the start': changedDisk(
     inEveryFile((file) => ({ reserve: (length, done) => file.write(0, new Uint8Array(length), done) })),
   ),
+  'a store keeps equal pieces once': tableStore((_, sound) => ({
+    saveSnapshot: (zxid, pieces, done) =>
+      sound.saveSnapshot(zxid, new Map([...pieces].map((piece) => [piece.length === 100 ? piece.join() : piece, piece])).values(), done),
+  })),
+  'a connection forgets lastZxidSeen': requesting((message) =>
+    message.kind === 'connect' ? { ...message, lastZxidSeen: NO_ZXID } : message,
+  ),
+  'a connection garbles a login': replacing(OpCode.auth, { auth: Uint8Array.of(1) }),
+  'a connection does not restore persistent watches': replacing(OpCode.setWatches2, { persistentWatches: [] }),
   'a connection cuts numbers to 32 bits': receiving((message) => recode(message, (leaf) => (typeof leaf === 'number' ? leaf | 0 : leaf))),
   'a connection writes the version -1 without a sign': requesting((message) =>
     recode(message, (leaf) => (leaf === -1 ? 2 ** 31 - 1 : leaf)),

@@ -98,8 +98,8 @@ class Multiplexer implements ByteTransport {
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   /** Defined while the medium listens. Nothing is sent before, because its answer would be lost. */
   #unlisten: (() => unknown) | undefined;
-  /** The reason why the medium does not listen. */
-  #obstacle = "the medium's listen has not finished";
+  /** The reason why the medium will never listen. */
+  #failure: string | undefined;
   #isStopped = false;
 
   constructor(medium: Medium, options: MultiplexedOptions) {
@@ -116,7 +116,7 @@ class Multiplexer implements ByteTransport {
         this.#send(channel.peer, { ...packet, from: this.#own, channel: channel.id }, (cause) =>
           this.#fail(channel, `the medium's send failed: ${String(cause)}`, { cause }),
         ),
-      fail: (channel, problem) => this.#fail(channel, this.#unlisten === undefined ? this.#obstacle : problem),
+      fail: (channel, problem) => this.#fail(channel, this.#unlisten === undefined ? "the medium's listen has not finished" : problem),
       onEnded: (channel) => {
         this.#channels.delete(keyOf(channel.peer, channel.id));
         this.#scheduled.delete(channel);
@@ -132,8 +132,9 @@ class Multiplexer implements ByteTransport {
     result
       .then((unlisten) => this.#onListening(unlisten))
       .then(undefined, (cause) => {
-        this.#obstacle = `the medium's listen failed, and is not tried again: ${String(cause)}`;
-        this.#report(this.#obstacle, { cause });
+        this.#failure = `the medium's listen failed: ${String(cause)}. Start again with a new transport`;
+        this.#report(this.#failure, { cause });
+        this.#host.clock.defer(this.#flush);
       });
   }
 
@@ -178,10 +179,13 @@ class Multiplexer implements ByteTransport {
   }
 
   readonly #flush = (): void => {
-    if (this.#unlisten === undefined) return;
+    if (this.#unlisten === undefined && this.#failure === undefined) return;
     const channels = [...this.#scheduled];
     this.#scheduled.clear();
-    for (const channel of channels) channel.flush();
+    for (const channel of channels) {
+      if (this.#failure === undefined) channel.flush();
+      else this.#fail(channel, this.#failure);
+    }
   };
 
   #send(to: number, packet: Packet, onFailure: (cause: unknown) => void): void {

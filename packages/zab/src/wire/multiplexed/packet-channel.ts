@@ -142,7 +142,11 @@ export class PacketChannel implements ByteChannel {
     return clock.setTimer(timeoutMs / LOOKS, () => {
       this.#timer = this.#lookLater();
       this.#silentLooks++;
-      if (this.#silentLooks > LOOKS) this.#host.fail(this, `nothing has arrived for ${timeoutMs} ms. Check that a process listens there`);
+      if (this.#silentLooks > LOOKS)
+        this.#host.fail(
+          this,
+          `nothing has arrived for ${timeoutMs} ms. Check that a process listens there, or raise timeoutMs if the medium is slow`,
+        );
       else if (this.#silentLooks > 1) this.#sendSoon('PROBE');
     });
   }

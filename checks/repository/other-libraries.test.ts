@@ -4,7 +4,7 @@ import { Writable } from 'node:stream';
 import { format } from 'node:util';
 import { ConsoleLogger, Logger as NestLogger } from '@nestjs/common';
 import { Registry as NewRegistry } from '@prometheus-io/client';
-import type { AnyLogger } from '@quorate/client';
+import type { ClientLogger } from '@quorate/client';
 import { defineMachine, openMachine } from '@quorate/machine';
 import { startServer } from '@quorate/node';
 import { openCoordinator } from '@quorate/service';
@@ -25,11 +25,16 @@ const counter = defineMachine({ name: 'counter', initial: () => ({ count: 0 }), 
 const winstonWith = (format: winston.Logform.Format) => (stream: Writable) =>
   winston.createLogger({ format, transports: [new winston.transports.Stream({ stream })] });
 
-const LOGGERS: Record<string, (stream: Writable) => AnyLogger> = {
+const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
   pino: (stream) => pino(stream),
   Fastify: (stream) => Fastify({ logger: { stream } }).log,
   winston: winstonWith(winston.format.json()),
   "winston's child": (stream) => winstonWith(winston.format.simple())(stream).child({ part: 'jobs' }),
+  'winston with methods that its user has adapted'(stream) {
+    const logger = winstonWith(winston.format.json())(stream);
+    const adapted = (fields: object, message: string) => logger.info(message, { count: Object.keys(fields).length });
+    return Object.assign(logger.child({}), { info: adapted, warn: adapted, error: adapted });
+  },
   'winston without fields': winstonWith(winston.format.printf(({ message }) => String(message))),
   bunyan: (stream) => bunyan.createLogger({ name: 'shop', stream }),
   'bunyan with serializers': (stream) => bunyan.createLogger({ name: 'shop', stream, serializers: bunyan.stdSerializers }),
@@ -52,12 +57,12 @@ const LOGGERS: Record<string, (stream: Writable) => AnyLogger> = {
   },
   Nest(stream) {
     NestLogger.overrideLogger(Object.assign(new ConsoleLogger(), { printMessages: (lines: unknown[]) => stream.write(lines.join()) }));
-    return new NestLogger('Quorate');
+    return new NestLogger('Quorate') as never;
   },
 };
 
 describe.each(Object.entries(LOGGERS))('the logger of %s', (_, create) => {
-  async function logOf(use: (logger: AnyLogger) => Promise<unknown>): Promise<string> {
+  async function logOf(use: (logger: ClientLogger) => Promise<unknown>): Promise<string> {
     let text = '';
     const write = (chunk: Buffer, _: unknown, done: () => void): void => {
       text += chunk;

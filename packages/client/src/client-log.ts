@@ -19,9 +19,6 @@ export interface ClientLogger {
   error(fields: object, message: string): void;
 }
 
-/** A logger of pino, winston, bunyan or Nest, or one that is like the console. */
-export type AnyLogger = ClientLogger | (Omit<ClientLogger, 'info'> & { log(message: string): void });
-
 const states = diagnosticsChannel('quorate:client.state');
 
 /** The channel that traces each call of a client. */

@@ -5,7 +5,7 @@ import { checkBoolean, checkRequiredOptions, checkWhole } from '@quorate/protoco
 import { ownBytes } from './calls/arguments.js';
 import type { SessionJson } from './calls/readable.js';
 import type { RetryPolicy } from './calls/retries.js';
-import type { AnyLogger } from './client-log.js';
+import type { ClientLogger } from './client-log.js';
 import type { SessionIdentity } from './connection/client-session.js';
 import type { Connector } from './connection/connection.js';
 
@@ -88,7 +88,7 @@ export interface ClientOptions {
    * recipes in the background: a pino logger, or one with the same methods. Nothing is logged when
    * absent.
    */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: ClientLogger | undefined;
   /**
    * The length of the longest request, in bytes; 1,048,575 when absent, which is the limit of
    * servers (jute.maxbuffer).

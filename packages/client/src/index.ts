@@ -17,7 +17,7 @@ export type { RetryPolicy } from './calls/retries.js';
 export { Transaction } from './calls/transaction.js';
 export type { NodeEventType, WatchEvent, WatchEventType, Watcher } from './calls/watcher.js';
 export { Client } from './client.js';
-export type { AnyLogger, ClientLogger } from './client-log.js';
+export type { ClientLogger } from './client-log.js';
 export type { ClientOptions } from './client-options.js';
 export type { SessionIdentity } from './connection/client-session.js';
 export type { ClientState } from './connection/client-state.js';

@@ -21,14 +21,16 @@ export class HostAddresses {
   }
 
   /**
-   * The `lookup` option for `net.connect` and `tls.connect`. It yields a single address, so it
-   * needs `autoSelectFamily: false`.
+   * The `lookup` option for `net.connect` and `tls.connect`. It yields the next address. With
+   * `autoSelectFamily`, the others follow it.
    */
   readonly lookup: LookupFunction = (host, options, done) => {
     this.#resolver.lookup(host, { ...options, all: true }, (error, found) => {
       if (error) return done(error, '');
-      const { address, family } = this.next(host, found as LookupAddress[], (each) => each.address);
-      done(null, address, family);
+      const all = found as LookupAddress[];
+      const next = this.next(host, all, (each) => each.address);
+      if (options.all === true) done(null, [...new Set([next, ...all])]);
+      else done(null, next.address, next.family);
     });
   };
 

@@ -219,13 +219,19 @@ class TcpConnections {
       .catch((error: Error) => connection.fail(error));
   }
 
-  /** @param triesAll true to try each address of the name in turn, instead of only the next one. */
-  open({ host, port }: ServerAddress, connection: Carrier, triesAll = isLocalhost(host)): void {
+  /** @param isWord true for a four-letter word, which has one attempt, and so tries each address. */
+  open({ host, port }: ServerAddress, connection: Carrier, isWord = false): void {
     if (connection.isClosed) return;
     connection.host = host;
     const { currentTls } = this.#target;
-    const { lookup } = triesAll ? this.#resolver : this.#addresses;
-    const address = { host, port, lookup, autoSelectFamily: triesAll, autoSelectFamilyAttemptTimeout: ADDRESS_ATTEMPT_MS };
+    const { lookup } = isWord ? this.#resolver : this.#addresses;
+    const address = {
+      host,
+      port,
+      lookup,
+      autoSelectFamily: isWord || isLocalhost(host),
+      autoSelectFamilyAttemptTimeout: ADDRESS_ATTEMPT_MS,
+    };
     if (currentTls === undefined) return connection.carry(connectSocket({ ...address, noDelay: true }), 'connect');
     // SNI does not allow IP addresses. The certificate is compared with the host as given,
     // without a DNS lookup (CVE-2026-24281).

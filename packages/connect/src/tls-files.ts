@@ -5,7 +5,7 @@
  * file watcher, and works however the files are replaced.
  */
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { isAbsolute, sep } from 'node:path';
 import type { SecureContextOptions, Server } from 'node:tls';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { fileText } from './file-text.js';
@@ -47,7 +47,8 @@ export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name
 
 /** Keeps the meaning of a path when the working directory changes. A URL needs no change. */
 function absolute(path: string): string {
-  return typeof path === 'string' ? resolve(path) : path;
+  // `resolve` would remove `..` as text, which is wrong behind a link.
+  return typeof path === 'string' && !isAbsolute(path) ? process.cwd() + sep + path : path;
 }
 
 /** Returns the part of an identity that one file holds; the same object until the file changes. */

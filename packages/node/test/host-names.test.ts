@@ -1,7 +1,7 @@
 /** Host names with several addresses, SRV records, and the name of a pod that is still starting. */
 import dns from 'node:dns';
 import { once } from 'node:events';
-import { connect as connectSocket, isIP } from 'node:net';
+import { connect as connectSocket, createServer, isIP } from 'node:net';
 import { askWord, HostAddresses, HostResolver, tcpConnector } from '@quorate/connect/internal';
 import { defineMachine } from '@quorate/machine';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
@@ -251,9 +251,26 @@ describe.runIf(IS_LINUX)('a port on a name with several addresses', () => {
     await expect(startServer({ memory: true, client: { host: 'none.test', port: 0 } })).rejects.toMatchObject({ code: 'ADDRESS_NOT_HERE' });
   });
 
+  test('stays on loopback if its first address is there', async () => {
+    // Binding the second one would collide with the first.
+    names.set('mixed.test', ['127.0.0.2', '0.0.0.0']);
+    expect(await ruok('127.0.0.3', (await served('mixed.test')).port)).toBe('');
+  });
+
+  test('is reached by a name of loopback, although another of its addresses drops connections', async () => {
+    names.set('zk.localhost', BOTH);
+    const { port } = await served('127.0.0.3');
+    await using dropping = createServer((socket) => socket.destroy()).listen(port, '127.0.0.2');
+    await once(dropping, 'listening');
+    await using client = await connect(`zk.localhost:${port}`);
+    expect(client.state).toBe('CONNECTED');
+  });
+
   test('keeps none if one is in use', async () => {
     const { port } = await served('127.0.0.3');
-    await expect(startServer({ memory: true, client: { host: 'both.test', port } })).rejects.toMatchObject({ code: 'PORT_IN_USE' });
+    await expect(startServer({ memory: true, client: { host: 'both.test', port } })).rejects.toThrow(
+      `port ${port} of both.test (127.0.0.3) is in use`,
+    );
     expect((await served('127.0.0.2', port)).port).toBe(port);
   });
 

@@ -1,7 +1,7 @@
 /** Keys, certificates and authorities are replaced in every order, and are broken on the way. */
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
@@ -13,6 +13,7 @@ import { CLIENT_GREETING, CONNECT_REQUEST, isAdmitted } from '../../../checks/ha
 import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { stride } from '../../../checks/harness/runs.ts';
+import { IS_LINUX } from '../../../checks/harness/system.ts';
 import type { JoinOptions } from '../src/embedded/join/join-options.js';
 import { connect, listen, type PeerTls, tcpConnector, tlsFiles } from '../src/index.js';
 import { memberSockets } from '../src/net/members/member-sockets.js';
@@ -230,4 +231,13 @@ test('an empty ca is refused at the start, and never means the authorities of th
   await expect(connect('127.0.0.1:1', { tls })).rejects.toThrow('ca holds no certificate');
   await expect(peerStreams(tls)).rejects.toThrow('ca holds no certificate');
   expect(() => memberSockets({ tls } as JoinOptions)).toThrow('ca holds no certificate');
+});
+
+test.runIf(IS_LINUX)('a path may lead upwards from behind a link', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-renewal-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(`${folder}/releases/1`, { recursive: true });
+  symlinkSync('releases/1', `${folder}/current`);
+  writeFileSync(`${folder}/ca.pem`, stranger.ca);
+  expect(tlsFiles({ ca: `${folder}/current/../../ca.pem` }).ca).toBe(String(stranger.ca));
 });

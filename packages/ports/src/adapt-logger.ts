@@ -30,7 +30,6 @@ export function checkLogger(name: string, value: unknown): void {
 }
 
 /** Returns a logger that takes the fields first. It is the given one if that does so already. */
-export function adaptLogger(given: Logger | (Omit<Logger, 'info'> & { readonly log: unknown })): Logger;
 export function adaptLogger<Given extends Partial<Logger>>(given: Given): Given;
 export function adaptLogger(given: object): object {
   const write = writerFor(given as Library);
@@ -45,7 +44,7 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (typeof logger.log !== 'function') return undefined;
   // With a second argument, winston would drop the fields of a message that has a `%`.
   if (logger.transports !== undefined)
-    return (level, fields, message) => logger[level]({ ...plainFields(fields), message: withCause(message, fields) });
+    return (level, fields, message) => logger.log({ ...plainFields(fields), level, message: withCause(message, fields) });
   if (logger.info !== undefined) return undefined;
   // Nest takes a second argument for a context, a stack or a further line.
   return (level, fields, message) =>

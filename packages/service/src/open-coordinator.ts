@@ -1,7 +1,7 @@
 /** Puts a coordinator together from a place, the operating system and the service's tools. */
 
 import { hostname } from 'node:os';
-import { type AnyLogger, onAbort } from '@quorate/client/internal';
+import { type ClientLogger, onAbort } from '@quorate/client/internal';
 import { budgetOfProcess } from '@quorate/machine/internal';
 import { openPlace, parseWhere, placeLogger, type Where } from '@quorate/node/internal';
 import { checkLogger } from '@quorate/ports/internal';
@@ -45,7 +45,7 @@ export interface CoordinatorOptions extends AbortOptions {
   /** The ACL of the znodes that it creates. By default they are open to every client. */
   readonly acl?: readonly Acl[] | undefined;
   /** The service's logger. By default, warnings and errors go to the console. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: ClientLogger | undefined;
   /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: { registerMetric(metric: never): void; getSingleMetric(name: string): unknown } | undefined;
   /** The time after which the holds of an instance that is silent pass to others. */

@@ -1,6 +1,5 @@
 /** Opens an ensemble by a setting, so that one program works in process and over the network. */
 import {
-  type AnyLogger,
   CALL_OPTION_NAMES,
   type CallOptions,
   type Client,
@@ -13,6 +12,7 @@ import { TCP_OPTION_NAMES, type TcpConnectorOptions } from '@quorate/connect/int
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
 import { ignoringErrors } from '../ignoring-errors.js';
+import { type Logger } from '../logging/logger.js';
 import { placeLogger } from './places/host-logger.js';
 import { openPlace } from './places/open-place.js';
 import type { Place, PlaceOptions } from './places/place.js';
@@ -23,7 +23,7 @@ export interface OpenEnsembleOptions extends TcpConnectorOptions, CallOptions {
   /** The options of the ensemble of `memory`. Its size comes from the string. */
   readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
   /** The logger of the server of `file:` or `join`. By default, warnings go to the console. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
 }
 
 /** The names include three settings of a coordinator, which reach the place from here too. */

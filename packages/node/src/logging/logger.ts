@@ -1,4 +1,3 @@
-import type { AnyLogger } from '@quorate/client';
 import { adaptLogger, printable } from '@quorate/ports/internal';
 
 /** A pino-style logger: fields first, then the message. */
@@ -12,8 +11,8 @@ export const silent: Logger = { info() {}, warn() {}, error() {} };
 
 /** Options with a logger under either of its names. */
 export interface LoggerOptions {
-  readonly logger?: AnyLogger | undefined;
-  readonly log?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
+  readonly log?: Logger | undefined;
 }
 
 /** Returns the logger of the options, with printable messages. The default logs nothing. */

@@ -1,6 +1,6 @@
 /** The logger of a coordinator. */
 import { inspect } from 'node:util';
-import type { AnyLogger, ClientLogger } from '@quorate/client';
+import type { ClientLogger } from '@quorate/client';
 import { adaptLogger, isError, printable } from '@quorate/ports/internal';
 
 type Level = keyof ClientLogger;
@@ -18,7 +18,7 @@ const toConsole =
 const CONSOLE: ClientLogger = { info: () => {}, warn: toConsole('warn'), error: toConsole('error') };
 
 /** Returns a logger that never throws. If the given one does, the console gets the line. */
-export function safeLogger(given: AnyLogger = CONSOLE): ClientLogger {
+export function safeLogger(given: ClientLogger = CONSOLE): ClientLogger {
   const logger = adaptLogger(given);
   const at = (level: Level) => (fields: object, message: string) => {
     try {

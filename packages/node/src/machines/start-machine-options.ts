@@ -1,6 +1,5 @@
 /** The options of `startMachine`, and their validation. */
 
-import type { AnyLogger } from '@quorate/client';
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
 import { checkLogger } from '@quorate/ports/internal';
 import {
@@ -14,9 +13,11 @@ import {
   SID_MAX,
 } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
+import { type Logger } from '../logging/logger.js';
 import { checkProtection, PORT_RULES } from '../net/members/port-options.js';
-import { isLoopback, isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
+import { isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
 import type { PeerTls } from '../net/peers/peer-tls.js';
+import { isLoopback } from '../net/plain-address.js';
 
 export interface StartMachineOptions extends MachineOptions, MemberSettings {
   /** This replica's own directory. It is created if it is missing. */
@@ -39,9 +40,9 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
   /** The logger. Without one, failures and long waits become process warnings. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
   /** Another name for `logger`. */
-  readonly log?: AnyLogger | undefined;
+  readonly log?: Logger | undefined;
 }
 
 /** The rule of an option that `MachineMember` checks, or `addressesOf`. */

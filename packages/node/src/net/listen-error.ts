@@ -28,9 +28,10 @@ export class ListenError extends Error {
 }
 
 /** Converts a system error to a ListenError. */
-export function listenError(cause: NodeJS.ErrnoException, host: string, port: number): ListenError {
+export function listenError(cause: NodeJS.ErrnoException & { readonly address?: string }, host: string, port: number): ListenError {
   const options = { host, port, cause };
-  const place = host === '*' ? `port ${port}` : `port ${port} of ${host}`;
+  const { address = host } = cause;
+  const place = host === '*' ? `port ${port}` : `port ${port} of ${host}${address === host ? '' : ` (${address})`}`;
   const choose = 'choose another, or 0 for any that is free';
   switch (cause.code) {
     case 'EADDRINUSE':

@@ -3,6 +3,7 @@ import dns from 'node:dns';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, isIP, type Server, type Socket } from 'node:net';
 import { listenError } from './listen-error.js';
+import { isLoopback } from './plain-address.js';
 
 /**
  * The host that stands for every address of this computer: IPv4 and IPv6, or IPv4 alone if the
@@ -18,7 +19,8 @@ const FREE_PORT_TRIES = 8;
 
 /**
  * Binds a port for this process alone. A name binds each of its addresses that this computer has,
- * because callers differ in the one that they dial.
+ * because callers differ in the one that they dial. If the first is one of loopback, only those
+ * are bound: such a port may have no protection.
  *
  * @param host an address or a name of this computer; `*` for all its addresses.
  * @returns the bound addresses. The first is that of `server.address()`.
@@ -47,6 +49,7 @@ async function bindAll(server: Server, addresses: readonly string[], port: numbe
   const bound: AddressInfo[] = [];
   let firstError: unknown;
   for (const address of addresses) {
+    if (bound[0] !== undefined && isLoopback(bound[0].address) && !isLoopback(address)) continue;
     const next = bound.length === 0 ? server : forwarderTo(server);
     try {
       await bindOne(next, address, bound[0]?.port ?? port);
@@ -64,7 +67,7 @@ async function bindAll(server: Server, addresses: readonly string[], port: numbe
 function forwarderTo(server: Server): Server {
   const forwarder = createServer({ noDelay: true }, (socket) => server.emit('connection', socket));
   forwarder.on('drop', (dropped) => server.emit('drop', dropped));
-  forwarder.maxConnections = server.maxConnections;
+  Object.defineProperty(forwarder, 'maxConnections', { get: () => server.maxConnections });
   // The event 'close' would be too late, because it waits for the last connection.
   const close = server.close.bind(server);
   server.close = (done) => {

@@ -1,6 +1,6 @@
 /** The options of `joinEnsemble`, their defaults and their validation. */
 
-import type { AnyLogger, ClientOptions } from '@quorate/client';
+import type { ClientOptions } from '@quorate/client';
 import { TLS_NAMES } from '@quorate/connect/internal';
 import { checkLogger, type OptionNames } from '@quorate/ports/internal';
 import {
@@ -15,6 +15,7 @@ import {
   type OptionRule,
   SID_MAX,
 } from '@quorate/protocol/internal';
+import { type Logger } from '../../logging/logger.js';
 import { isAddress, parseAddress } from '../../net/members/member-address.js';
 import { checkProtection, PORT_RULES } from '../../net/members/port-options.js';
 import { isWildcard } from '../../net/peers/peer-address.js';
@@ -108,9 +109,9 @@ export interface JoinOptions {
   /** Options of the returned client, and defaults for `member.connect`. */
   readonly client?: MemberClientOptions | undefined;
   /** The logger. By default nothing is logged. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
   /** Another name for `logger`. */
-  readonly log?: AnyLogger | undefined;
+  readonly log?: Logger | undefined;
   /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
   /** @internal True if the server's clients are coordinators, which read the spans of tokens. */

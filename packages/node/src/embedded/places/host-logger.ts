@@ -1,5 +1,5 @@
 /** The log of `file:` and `join`, in which the server is a part of the service. */
-import type { AnyLogger, ClientLogger } from '@quorate/client';
+import type { ClientLogger } from '@quorate/client';
 import { safeLogger } from '../../logging/safe-logger.js';
 import { isLocal, type ParsedWhere } from './where.js';
 
@@ -22,7 +22,7 @@ const SENTENCES = new Map<string, (fields: Fields) => string>([
 const ACTIVITY = /^(?:joining|founding|changing|handing over) /;
 
 /** Returns the logger for a place and its user. It never throws. */
-export function placeLogger(where: ParsedWhere, logger: AnyLogger | undefined): ClientLogger {
+export function placeLogger(where: ParsedWhere, logger: ClientLogger | undefined): ClientLogger {
   return isLocal(where) ? hostLogger(safeLogger(logger)) : safeLogger(logger);
 }
 

@@ -9,8 +9,8 @@ import tls from 'node:tls';
 import type { ServerAddress } from '@quorate/client/internal';
 import { HostResolver } from '@quorate/connect';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
-import { isLoopback } from '../peers/peer-address.js';
 import { PeerContext, type PeerTls } from '../peers/peer-tls.js';
+import { isLoopback } from '../plain-address.js';
 import type { Protection } from './port-options.js';
 
 export interface MemberSockets {

@@ -1,7 +1,7 @@
 /** The options of the port between the instances of a service, or the replicas of a machine. */
 import { checkBoolean, checkText, type OptionRule } from '@quorate/protocol/internal';
-import { isLoopback } from '../peers/peer-address.js';
 import type { PeerTls } from '../peers/peer-tls.js';
+import { isLoopback } from '../plain-address.js';
 import { parseAddress } from './member-address.js';
 
 const SECRET_LENGTH_MIN = 32;

@@ -9,7 +9,7 @@ import { pause } from '@quorate/client/internal';
 import { isLocalhost } from '@quorate/connect/internal';
 import type { Clock } from '@quorate/ports';
 import { type Logger, silent } from '../../logging/logger.js';
-import { isLoopback } from './peer-address.js';
+import { isLoopback } from '../plain-address.js';
 
 /** How long a server waits for its own name, in milliseconds. */
 const WAIT_MS_MAX = 60_000;

@@ -14,11 +14,6 @@ export interface PeerAddress {
   readonly electionPort: number;
 }
 
-/** Returns true if only this computer can reach the host. Does not resolve names. */
-export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || /^127(?:\.\d{1,3}){3}$/.test(host);
-}
-
 /** Returns true for a host that stands for all addresses of a computer, and cannot be dialled. */
 export function isWildcard(host: string): boolean {
   return host === '*' || /^[0.:]+$/.test(host);

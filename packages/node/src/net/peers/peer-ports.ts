@@ -1,17 +1,17 @@
 /** A server's election and quorum ports. They follow its address in the configuration. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import type { AnyLogger } from '@quorate/client';
 import { hostPort } from '@quorate/protocol/internal';
 import type { ChannelPurpose } from '@quorate/zab';
-import { loggerOf } from '../../logging/logger.js';
+import { type Logger, loggerOf } from '../../logging/logger.js';
 import { onFirstByte, TLS_HANDSHAKE } from '../first-byte.js';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import { listenAt, track } from '../listen-port.js';
 import { noCounts } from '../listener-counts.js';
+import { isLoopback } from '../plain-address.js';
 import { TlsFailures } from '../tls/tls-failures.js';
 import { warnIfLoopback } from './own-name.js';
-import { type Endpoint, isLoopback, type PeerAddress } from './peer-address.js';
+import { type Endpoint, type PeerAddress } from './peer-address.js';
 import type { PeerSasl } from './peer-sasl.js';
 import type { PeerContext, QuorumTls } from './peer-tls.js';
 
@@ -27,9 +27,9 @@ export interface PeerPortsOptions {
    */
   readonly insecurePeers?: boolean | undefined;
   /** The logger for failed TLS handshakes and logins. It gets each cause at most once a minute. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
   /** Another name for `logger`. */
-  readonly log?: AnyLogger | undefined;
+  readonly log?: Logger | undefined;
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
 }

@@ -10,7 +10,7 @@ import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quora
 import { CONNECTIONS_PER_PEER_MAX } from '../limits.js';
 import { listenError } from '../listen-error.js';
 import { addressesOf } from '../listen-port.js';
-import { isLoopback } from './peer-address.js';
+import { isLoopback } from '../plain-address.js';
 import { PeerSocket } from './peer-socket.js';
 import { PAYLOAD_BYTES_MAX, type Segment, UdpStream } from './udp-stream.js';
 

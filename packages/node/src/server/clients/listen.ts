@@ -2,11 +2,10 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { AnyLogger } from '@quorate/client';
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { checkWhole, hostPort } from '@quorate/protocol/internal';
 import type { ClientLink, Server as QuorateServer, Sid } from '@quorate/server';
-import { loggerOf } from '../../logging/logger.js';
+import { type Logger, loggerOf } from '../../logging/logger.js';
 import { closeServer, listenAt, track } from '../../net/listen-port.js';
 import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';
 import { plainAddress } from '../../net/plain-address.js';
@@ -63,9 +62,9 @@ export interface ListenOptions {
   /** The TLS settings; no TLS by default. */
   readonly tls?: ClientTls | undefined;
   /** The logger for refused connections and failed TLS handshakes: a line a minute per cause. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
   /** Another name for `logger`. */
-  readonly log?: AnyLogger | undefined;
+  readonly log?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
    * unknown word. By default `ruok`, `envi`, `isro`, `srvr` and `mntr` are answered.

@@ -1,6 +1,5 @@
 /** The options of `startServer`, and their validation. */
 
-import type { AnyLogger } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import { checkLogger } from '@quorate/ports/internal';
 import {
@@ -25,6 +24,7 @@ import {
   type Storage,
   type Transport,
 } from '@quorate/server/internal';
+import { type Logger } from '../../logging/logger.js';
 import type { HttpPort } from '../../net/http/http-port.js';
 import { isWildcard, type PeerAddress } from '../../net/peers/peer-address.js';
 import { checkPeerSasl, type PeerSasl } from '../../net/peers/peer-sasl.js';
@@ -147,9 +147,9 @@ export interface ServerConfig extends ChosenOptions {
   /** True to log every change and the client that made it (`audit.enable`); false by default. */
   readonly audit?: boolean | undefined;
   /** The logger. By default nothing is logged. */
-  readonly logger?: AnyLogger | undefined;
+  readonly logger?: Logger | undefined;
   /** Another name for `logger`. */
-  readonly log?: AnyLogger | undefined;
+  readonly log?: Logger | undefined;
   /**
    * The address that the peer ports bind, or `'*'` for all (`quorumListenOnAllIPs`). Defaults to
    * this server's host in `servers`.

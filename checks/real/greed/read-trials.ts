@@ -59,6 +59,37 @@ export const READ_TRIALS: readonly Trial[] = [
     },
   },
   {
+    name: 'a pipeline reads the value that it writes',
+    answers: 'OK',
+    async run(server) {
+      const client = await server.connect();
+      return client.send([create('/a', { bytes: 50_000 }), ...repeated(3_000, GET)]);
+    },
+  },
+  ...[1, 5, 64, 65].map(
+    (entries): Trial => ({
+      name: `connections read a tree that is full of ACLs with ${entries} networks`,
+      isShort: entries === 5,
+      answers: 'OK QUOTA_EXCEEDED',
+      async run(server) {
+        const client = await server.connect();
+        let count = 0;
+        const entry = (n: number) => ({ perms: 31 + 32 * count, id: { scheme: 'ip', id: `10.0.${n}.0/24` } });
+        const next = () => create(`/${count++}`, { acl: times(entries, entry) });
+        const answers = await client.untilRefused('OK', () => times(Math.ceil(2_000 / entries), next));
+        const reads = times(
+          Math.ceil(count / 40_000),
+          (part): Request => ({
+            type: OpCode.multiRead,
+            ops: times(40_000, (n) => ({ ...GET, path: `/${(40_000 * part + n) % count}` })),
+          }),
+        );
+        for (const logins of [0, 0, 0, 1_300]) answers.push(...(await (await server.connect()).send([...times(logins, login), ...reads])));
+        return answers;
+      },
+    }),
+  ),
+  {
     name: 'a pipeline lists long names',
     answers: 'OK',
     async run(server) {
@@ -134,6 +165,15 @@ export const READ_TRIALS: readonly Trial[] = [
       const client = await server.connect();
       const pathOf = (number: number): string => `/${`${number}`.padStart(16_400, 'ж')}`;
       return [await client.untilRefused('NO_NODE', (round) => times(50, (n) => watch(pathOf(50 * round + n)))), await client.send([CLOSE])];
+    },
+  },
+  {
+    name: 'each watched path leaves the others at another place',
+    answers: 'NO_NODE OK',
+    async run(server) {
+      const client = await server.connect();
+      const pathOf = (n: number): string => '/'.padEnd(1_500 - (n >> 4), '@') + String.fromCharCode(64 | (1 << (n & 15)));
+      return client.send([...times(19_000, (n) => watch(pathOf(n))), CLOSE]);
     },
   },
   {

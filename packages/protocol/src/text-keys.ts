@@ -3,8 +3,8 @@
  *
  * V8 hashes a string of more than 16,383 characters by its length alone, so a map compares it with
  * every other key of that length. A long text therefore gets an object as its key. The objects are
- * the leaves of a crit-bit tree (Morrison's PATRICIA), which needs no hash, and which finds all
- * ancestors of a path in one walk.
+ * the leaves of a radix tree, which finds a text and all its ancestors in one walk. That takes at
+ * most one step for each character.
  */
 import { assert } from './assert.js';
 import { parentOf } from './path.js';
@@ -12,8 +12,8 @@ import { parentOf } from './path.js';
 /** The longest text that is its own key. It also bounds the ancestors that are hashed. */
 export const SHORT_TEXT_MAX = 256;
 
-/** The bit that tells a code unit from the end of a text. */
-const PRESENT = 0x1_0000;
+/** The code unit that stands for the end of a text. */
+const END = -1;
 
 /** A short text itself, or the one object of a long text. */
 export type TextKey = string | Leaf;
@@ -21,18 +21,23 @@ export type TextKey = string | Leaf;
 interface Leaf {
   readonly text: string;
   readonly length: number;
+  parent: Branch | undefined;
 }
 
-/** The first bit in which the texts below differ. Invariant: later bits are lower in the tree. */
+/** The first position at which the texts below differ. Invariant: it has two children or more. */
 interface Branch {
   readonly at: number;
-  readonly bit: number;
-  zero: Branch | Leaf;
-  one: Branch | Leaf;
+  /** The nodes below, by their code unit at that position. */
+  readonly children: Map<number, Node>;
+  /** The sample of one of the children. It shows the common beginning of all texts below. */
+  sample: Leaf;
+  parent: Branch | undefined;
 }
 
+type Node = Branch | Leaf;
+
 export class TextKeys {
-  #root: Branch | Leaf | undefined;
+  #root: Node | undefined;
 
   /** Returns the key of a text. A long text that was not added is returned, and is in no map. */
   find(text: string): TextKey {
@@ -44,36 +49,38 @@ export class TextKeys {
   /** Returns the key of a text, which stays the same until it is deleted. */
   add(text: string): TextKey {
     if (text.length <= SHORT_TEXT_MAX) return text;
-    const leaf = { text, length: text.length };
+    const leaf: Leaf = { text, length: text.length, parent: undefined };
     this.#root ??= leaf;
-    const other = nearest(this.#root, text);
+    const branches: Branch[] = [];
+    const other = nearest(this.#root, text, branches);
     if (other.text === text) return other;
     const at = commonLength(text, other.text);
-    const bit = 1 << (31 - Math.clz32(unitAt(text, at) ^ unitAt(other.text, at)));
-    let parent: Branch | undefined;
-    let node = this.#root;
-    while ('bit' in node && (node.at < at || (node.at === at && node.bit > bit))) {
-      parent = node;
-      node = childFor(node, text);
+    const parent = branches.findLast((branch) => branch.at <= at);
+    if (parent?.at === at) {
+      this.#attach(parent, leaf);
+      return leaf;
     }
-    const isZero = (unitAt(text, at) & bit) === 0;
-    this.#replace(parent, node, { at, bit, zero: isZero ? leaf : node, one: isZero ? node : leaf });
+    const below = parent?.children.get(unitAt(text, parent.at)) ?? this.#root;
+    const branch: Branch = { at, children: new Map(), sample: sampleOf(below), parent };
+    this.#attach(branch, below);
+    this.#attach(branch, leaf);
+    this.#attach(parent, branch);
     return leaf;
   }
 
   delete(key: TextKey): void {
     if (typeof key === 'string') return;
-    let grandparent: Branch | undefined;
-    let parent: Branch | undefined;
-    let node = this.#root;
-    while (node !== undefined && 'bit' in node) {
-      grandparent = parent;
-      parent = node;
-      node = childFor(node, key.text);
+    const { parent } = key;
+    assert(key === (parent?.children.get(unitAt(key.text, parent.at)) ?? this.#root), 'a deleted key was added');
+    if (parent === undefined) {
+      this.#root = undefined;
+      return;
     }
-    assert(node === key, 'a deleted key was added');
-    if (parent === undefined) this.#root = undefined;
-    else this.#replace(grandparent, parent, parent.zero === key ? parent.one : parent.zero);
+    parent.children.delete(unitAt(key.text, parent.at));
+    const sibling = parent.children.values().next().value as Node;
+    const sample = sampleOf(sibling);
+    for (let above: Branch | undefined = parent; above?.sample === key; above = above.parent) above.sample = sample;
+    if (parent.children.size === 1) this.#attach(parent.parent, sibling);
   }
 
   /** Returns the keys that a map may have for a path and its ancestors, the longest first. */
@@ -86,10 +93,11 @@ export class TextKeys {
     }
   }
 
-  #replace(parent: Branch | undefined, old: Branch | Leaf, node: Branch | Leaf): void {
+  /** Puts a node below a branch, or at the root. It replaces the node that was in its place. */
+  #attach(parent: Branch | undefined, node: Node): void {
+    node.parent = parent;
     if (parent === undefined) this.#root = node;
-    else if (parent.zero === old) parent.zero = node;
-    else parent.one = node;
+    else parent.children.set(unitAt(sampleOf(node).text, parent.at), node);
   }
 }
 
@@ -97,29 +105,37 @@ export function textOfKey(key: TextKey): string {
   return typeof key === 'string' ? key : key.text;
 }
 
-/** Returns a leaf that has the longest beginning in common with a text. */
-function nearest(root: Branch | Leaf, text: string): Leaf {
+/**
+ * Returns a leaf that has the longest beginning in common with a text.
+ *
+ * @param passed collects the branches on the way.
+ */
+function nearest(root: Node, text: string, passed?: Branch[]): Leaf {
   let node = root;
-  while ('bit' in node) node = childFor(node, text);
+  while ('children' in node) {
+    passed?.push(node);
+    node = node.children.get(unitAt(text, node.at)) ?? node.sample;
+  }
   return node;
 }
 
-function leavesUpFrom(root: Branch | Leaf, path: string): Leaf[] {
-  const prefixes: Leaf[] = [];
-  let node = root;
+function leavesUpFrom(root: Node, path: string): Leaf[] {
+  const branches: Branch[] = [];
+  const last = nearest(root, path, branches);
+  const common = commonLength(path, last.text);
+  const isAncestor = (length: number): boolean => length <= common && (length === path.length || path[length] === '/');
   // A text that ends at a branch is the beginning of all other texts below it.
-  for (; 'bit' in node; node = childFor(node, path)) if (node.bit === PRESENT && node.at < path.length) prefixes.push(node.zero as Leaf);
-  prefixes.push(node);
-  const common = commonLength(path, node.text);
-  return prefixes.filter(({ length }) => length <= common && (length === path.length || path[length] === '/')).reverse();
+  const prefixes = branches.filter(({ at }) => isAncestor(at)).map(({ children }) => children.get(END) as Leaf | undefined);
+  if (isAncestor(last.length) && prefixes.at(-1) !== last) prefixes.push(last);
+  return prefixes.filter((leaf) => leaf !== undefined).reverse();
 }
 
-function childFor({ at, bit, zero, one }: Branch, text: string): Branch | Leaf {
-  return (unitAt(text, at) & bit) === 0 ? zero : one;
+function sampleOf(node: Node): Leaf {
+  return 'children' in node ? node.sample : node;
 }
 
 function unitAt(text: string, at: number): number {
-  return at < text.length ? PRESENT | text.charCodeAt(at) : 0;
+  return at < text.length ? text.charCodeAt(at) : END;
 }
 
 function commonLength(left: string, right: string): number {

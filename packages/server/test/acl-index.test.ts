@@ -13,9 +13,12 @@ test('the index of an ACL grants what a comparison of each entry with each id do
   const id = fc.oneof(idsOf('world anyone', 'world nobody', ...COMMON), idsOf(...ADDRESSES, ...NETWORKS));
   const acls = fc.array(fc.record({ perms: fc.nat(31), id }), { minLength: 1, maxLength: 4 });
   const ids = fc.array(idsOf('super', 'any-sasl ann', ...COMMON, ...ADDRESSES), { maxLength: 7 });
-  const property = fc.property(acls, ids, ids, (acl, one, other) => {
-    for (const own of [one, other, one])
-      expect(grantedBy(acl, own) & 31).toBe([1, 2, 4, 8, 16].reduce((all, bit) => (permits(acl, bit, own) ? all | bit : all), 0));
+  const property = fc.property(acls, fc.constantFrom(0, 10, 100), ids, ids, (entries, padding, one, other) => {
+    const acl = [...entries, ...Array.from({ length: padding }, (_, n) => ({ perms: 31, id: { scheme: 'digest', id: `${n}:x` } }))];
+    for (const own of [one, one, other, one]) {
+      const isGranted = (bit: number) => permits(entries, bit, []) || own.some((each) => permits(entries, bit, [each]));
+      expect(grantedBy(acl, own) & 31).toBe([1, 2, 4, 8, 16].reduce((all, bit) => (isGranted(bit) ? all | bit : all), 0));
+    }
   });
   fc.assert(property, { seed: 1, numRuns: 2_000 });
 });

@@ -58,16 +58,31 @@ describe('watches', () => {
     expect(ensemble.leader.watchCount).toBe(141);
   });
 
-  it('of a full server cost only the connection that has the most, which is reported', () => {
+  it('of half the heap leave room for connections that have few, and close none', () => {
+    const { connect, fill, answer } = small();
+    const clients = times(3, () => connect());
+    for (const leaking of clients) fill(leaking, (name) => leaking.exists(name, true));
+    const modest = connect();
+    expect(answer(modest, modest.exists('/', true))).toBe('OK');
+    expect(clients.filter(({ isClosed }) => isClosed)).toEqual([]);
+  });
+
+  it('of many connections may take five eighths of the heap', () => {
+    const { ensemble, connect } = small();
+    for (const client of times(250, () => connect())) client.exists('/1000', true);
+    expect(ensemble.leader.watchCount).toBe(Math.ceil((HEAP_BYTES * 5) / 8 / 170));
+  });
+
+  it('that do not fit after a reconnection close only that connection, which is reported', () => {
     const reported: bigint[] = [];
-    const { ensemble, connect, fill } = small({ onTooManyWatches: ({ session }) => reported.push(session) });
-    const [modest, leaking, late] = [connect(), connect(), connect()];
-    modest.exists('/a', true);
-    fill(leaking, (name) => leaking.exists(name, true));
-    for (let n = 0; n < 100; n++) late.exists(`/${n}`, true);
-    expect([modest, leaking, late].map(({ isClosed }) => isClosed)).toEqual([false, true, false]);
-    expect(ensemble.leader.watchCount).toBe(101);
-    expect(reported).toEqual([leaking.sessionId]);
+    const { connect } = small({ heapBytes: 2 ** 17, onTooManyWatches: ({ session }) => reported.push(session) });
+    const clients = [Math.floor((2 ** 17 * 9) / 16 / 170), 2, 1].map((count) => {
+      const [client, existWatches] = [connect(), times(count, (n) => `/${1_000 + n}`)];
+      client.send({ type: OpCode.setWatches, relativeZxid: NO_ZXID, dataWatches: [], existWatches, childWatches: [] });
+      return client;
+    });
+    expect(clients.map(({ isClosed }) => isClosed)).toEqual([false, true, false]);
+    expect(reported).toEqual([clients[1]?.sessionId]);
   });
 });
 
@@ -169,4 +184,13 @@ it.each([
   isFull = false;
   retry?.();
   expect(client.replies.slice(2).map(({ xid }) => xid)).toEqual(xids);
+});
+
+it('reads behind a write count the data that it brings', () => {
+  const { ensemble, connect } = small({ heapBytes: Infinity });
+  const client = connect({ postpones: () => true });
+  client.create('/a', { data: 'x'.repeat(2 ** 17) });
+  times(100, () => client.getData('/a'));
+  ensemble.settle();
+  expect(client.replies.length - 1).toBe(32);
 });

@@ -14,10 +14,6 @@ export class MultiMap<K, V> {
     return this.entries.size;
   }
 
-  keys(): Iterable<K> {
-    return this.entries.keys();
-  }
-
   /** Returns the number of values of a key. */
   countAt(key: K): number {
     const held = this.entries.get(key);

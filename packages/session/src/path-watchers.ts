@@ -63,10 +63,6 @@ export class PathWatchers<W> {
     return this.paths.countAt(watcher);
   }
 
-  allWatchers(): Iterable<W> {
-    return this.paths.keys();
-  }
-
   /** Returns the watchers of a path. Their watches stay. */
   at(path: string): Iterable<W> {
     return this.watchers.at(this.keys.find(path));

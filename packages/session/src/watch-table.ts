@@ -142,11 +142,6 @@ export class WatchTable<W> {
     return this.tables.some(({ pathCount }) => pathCount >= PATHS_MAX);
   }
 
-  /** @internal Yields each watcher, once for each row. */
-  *watchers(): Generator<W> {
-    for (const table of this.tables) yield* table.allWatchers();
-  }
-
   /** The number of paths with a watch. A path counts once for each row. */
   get pathCount(): number {
     return this.tables.reduce((sum, { pathCount }) => sum + pathCount, 0);

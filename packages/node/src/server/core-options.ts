@@ -30,7 +30,7 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
     onTooManyWatches: ({ session, address }) =>
       limited.warn(
         { sid, address, session: formatSessionId(session) },
-        'a connection was closed for its watches: look for a leak in that client, or raise --max-old-space-size',
+        'a connection was closed, because its watches do not fit: look for a client that leaks watches, or raise --max-old-space-size',
       ),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
     ...(isAudited && {

@@ -1,40 +1,83 @@
 /**
- * Checks a long ACL, or many ids, without comparing each entry with each id. A client chooses both
+ * Matches a long ACL, or many ids, without comparing each entry with each id. A client chooses both
  * numbers, and one multi repeats the check thousands of times.
  */
 import type { Acl, Id } from '@quorate/protocol';
 import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
-import { networkKey, networkKeysOf } from './ip-auth.js';
+import { isInNetwork, networkKey, networkKeysOf } from './ip-auth.js';
 
-/** Caches that change no result, because ACLs and lists of ids are immutable. */
-const INDEXES = new WeakMap<readonly Acl[], AclIndex>();
-const CANDIDATES = new WeakMap<AuthIds, (id: string) => AuthIds>();
+/** The most entries of an ACL without an index, which would outweigh a shorter one. */
+const UNINDEXED_ENTRIES_MAX = 64;
 
 const EVERY_PERMISSION = -1;
 
-/** Returns all permissions that an ACL gives to these ids. */
-export function grantedBy(acl: readonly Acl[], ids: AuthIds): number {
-  let index = INDEXES.get(acl);
-  if (index === undefined) INDEXES.set(acl, (index = new AclIndex(acl)));
-  return index.granted(ids);
+/** The last check of an ACL. Its size does not depend on the number of connections. */
+interface LastCheck {
+  asker: symbol | undefined;
+  perms: number;
+  readonly index: AclIndex | undefined;
 }
 
-/** Returns a function that gives the ids that may match an entry, by the text of its id. */
-export function candidatesOf(ids: AuthIds): (id: string) => AuthIds {
-  const known = CANDIDATES.get(ids);
-  if (known !== undefined) return known;
-  const wide = ids.filter(({ scheme, id }) => scheme === 'ip' || scheme === SUPER_SCHEME || (scheme === 'sasl' && id === 'super'));
-  const byText = new Map<string, AuthIds>();
-  for (const own of ids) byText.set(own.id, [...(byText.get(own.id) ?? wide), own]);
-  const candidates = (id: string): AuthIds => byText.get(id) ?? wide;
-  CANDIDATES.set(ids, candidates);
-  return candidates;
+/** Caches that change no result, because ACLs and lists of ids are immutable. */
+const LAST_CHECKS = new WeakMap<readonly Acl[], LastCheck>();
+const ID_INDEXES = new WeakMap<AuthIds, IdIndex>();
+
+/** Returns all permissions that an ACL gives to these ids. */
+export function grantedBy(acl: readonly Acl[], ids: AuthIds): number {
+  let own = ID_INDEXES.get(ids);
+  if (own === undefined) ID_INDEXES.set(ids, (own = new IdIndex(ids)));
+  if (own.isSuper) return EVERY_PERMISSION;
+  let last = LAST_CHECKS.get(acl);
+  if (last === undefined)
+    LAST_CHECKS.set(
+      acl,
+      (last = { asker: undefined, perms: 0, index: acl.length > UNINDEXED_ENTRIES_MAX ? new AclIndex(acl) : undefined }),
+    );
+  if (last.asker !== own.token) {
+    last.asker = own.token;
+    last.perms =
+      last.index?.granted(own) ?? acl.reduce((all, { perms, id }) => ((perms & ~all) !== 0 && own.has(id) ? all | perms : all), 0);
+  }
+  return last.perms;
+}
+
+/** Returns true if an id of a connection matches the id of an entry. */
+export function matches(own: Id, scheme: string, id: string): boolean {
+  if (own.scheme !== scheme) return own.scheme === ANY_SASL_SCHEME && scheme === 'sasl' && own.id === id;
+  return own.id === id || (scheme === 'ip' && isInNetwork(own.id, id)) || (scheme === 'sasl' && own.id === 'super');
+}
+
+class IdIndex {
+  /** A name for these ids that does not keep them in memory. */
+  readonly token = Symbol();
+  readonly ids: AuthIds;
+  readonly isSuper: boolean;
+  /** The ids that may match an entry with another text. */
+  readonly #wide: AuthIds;
+  readonly #byText = new Map<string, AuthIds>();
+  #networks: readonly string[] | undefined;
+
+  constructor(ids: AuthIds) {
+    this.ids = ids;
+    this.isSuper = ids.some(({ scheme }) => scheme === SUPER_SCHEME);
+    this.#wide = ids.filter(({ scheme, id }) => scheme === 'ip' || (scheme === 'sasl' && id === 'super'));
+    for (const own of ids) this.#byText.set(own.id, [...(this.#byText.get(own.id) ?? this.#wide), own]);
+  }
+
+  has({ scheme, id }: Id): boolean {
+    return (scheme === 'world' && id === 'anyone') || (this.#byText.get(id) ?? this.#wide).some((own) => matches(own, scheme, id));
+  }
+
+  /** The keys of all networks in which one of the addresses lies. */
+  get networks(): readonly string[] {
+    this.#networks ??= this.#wide.flatMap(({ scheme, id }) => (scheme === 'ip' ? networkKeysOf(id) : []));
+    return this.#networks;
+  }
 }
 
 class AclIndex {
   /** The permissions by scheme and id. */
   readonly #schemes = new Map<string, Map<string, number>>();
-  readonly #granted = new WeakMap<AuthIds, number>();
   #ofAnySasl = 0;
 
   constructor(acl: readonly Acl[]) {
@@ -46,19 +89,14 @@ class AclIndex {
     }
   }
 
-  granted(ids: AuthIds): number {
-    let perms = this.#granted.get(ids);
-    if (perms !== undefined) return perms;
-    perms = ids.reduce((all, own) => all | this.#grantedTo(own), this.#at('world', 'anyone'));
-    this.#granted.set(ids, perms);
+  granted(own: IdIndex): number {
+    let perms = this.#at('world', 'anyone');
+    for (const { scheme, id } of own.ids) {
+      if (scheme === 'sasl' && id === 'super') perms |= this.#ofAnySasl;
+      else if (scheme !== 'ip') perms |= this.#at(scheme === ANY_SASL_SCHEME ? 'sasl' : scheme, id);
+    }
+    if (this.#schemes.has('ip')) for (const key of own.networks) perms |= this.#at('ip', key);
     return perms;
-  }
-
-  #grantedTo({ scheme, id }: Id): number {
-    if (scheme === SUPER_SCHEME) return EVERY_PERMISSION;
-    if (scheme === 'sasl' && id === 'super') return this.#ofAnySasl;
-    if (scheme === 'ip' && this.#schemes.has(scheme)) return networkKeysOf(id).reduce((all, key) => all | this.#at(scheme, key), 0);
-    return this.#at(scheme === ANY_SASL_SCHEME ? 'sasl' : scheme, id);
   }
 
   #at(scheme: string, id: string): number {

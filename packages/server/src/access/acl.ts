@@ -6,12 +6,12 @@
  * `auth`, `digest` and `x509`. An `ip` id also matches a network that contains the address, and
  * `sasl:super` matches every `sasl` id.
  */
-import { type Acl, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission, TextMap } from '@quorate/protocol/internal';
-import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME, withoutAliases } from '../messages/auth-ids.js';
+import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, Permission, TextMap } from '@quorate/protocol/internal';
+import { type AuthIds, SUPER_SCHEME, withoutAliases } from '../messages/auth-ids.js';
 import { aclEntryBytesMax, authIdsBytes, TXN_BYTES_MAX } from '../messages/sizes.js';
-import { candidatesOf, grantedBy } from './acl-index.js';
+import { grantedBy, matches } from './acl-index.js';
 import { isDigestId, userOf } from './digest-auth.js';
-import { isInNetwork, isIpId } from './ip-auth.js';
+import { isIpId } from './ip-auth.js';
 import { parsePrincipal } from './principal.js';
 
 /** The most ids, or entries, for which each id is compared with each entry. */
@@ -24,15 +24,14 @@ const UNINDEXED_MAX = 4;
 export function permits(acl: readonly Acl[], perms: number, ids: AuthIds): boolean {
   // An empty ACL is open, as in ZooKeeper. Only built-in znodes have one.
   if (acl === OPEN_ACL_UNSAFE || acl.length === 0) return true;
-  if (acl.length > UNINDEXED_MAX) return (grantedBy(acl, ids) & perms) !== 0;
-  const idsFor = ids.length > UNINDEXED_MAX ? candidatesOf(ids) : undefined;
+  if (acl.length > UNINDEXED_MAX || ids.length > UNINDEXED_MAX) return (grantedBy(acl, ids) & perms) !== 0;
   for (const entry of acl) {
     if ((entry.perms & perms) === 0) continue;
     const { scheme, id } = entry.id;
     if (scheme === 'world' && id === 'anyone') return true;
-    for (const own of idsFor?.(id) ?? ids) if (matches(own, scheme, id)) return true;
+    for (const own of ids) if (matches(own, scheme, id)) return true;
   }
-  for (const own of idsFor?.('') ?? ids) if (own.scheme === SUPER_SCHEME) return true;
+  for (const own of ids) if (own.scheme === SUPER_SCHEME) return true;
   return false;
 }
 
@@ -80,11 +79,6 @@ export function maskDigests(acl: readonly Acl[]): readonly Acl[] {
     if (entry.id.scheme !== 'digest') return entry;
     return { perms: entry.perms, id: { scheme: 'digest', id: `${userOf(entry.id.id)}:x` } };
   });
-}
-
-function matches(own: Id, scheme: string, id: string): boolean {
-  if (own.scheme !== scheme) return own.scheme === ANY_SASL_SCHEME && scheme === 'sasl' && own.id === id;
-  return own.id === id || (scheme === 'ip' && isInNetwork(own.id, id)) || (scheme === 'sasl' && own.id === 'super');
 }
 
 function isValidId(scheme: string, id: string, allowsSasl: boolean): boolean {

@@ -30,7 +30,7 @@ import type { ConnectionTraffic } from '../monitoring/traffic.js';
 import type { ListReceiver, LongList } from '../requests/long-lists.js';
 import { READ_COST_MAX } from '../requests/read-cost.js';
 import type { LocalAnswer } from '../requests/reads.js';
-import { bulkOf } from './bulky-requests.js';
+import { BULKY_BYTES_MIN, bulkOf } from './bulky-requests.js';
 import { Outbox } from './outbox.js';
 import type { ClientLink, PortHost } from './port-host.js';
 
@@ -52,6 +52,8 @@ export class ReplyQueue {
   #pendingBytes = 0;
   /** The work of the reads among them, which may all be answered in one turn. */
   #pendingCost = 0;
+  /** The size of the large writes among them. Each later read may return their data. */
+  #largeWritesBytes = 0;
   /** The number of syncs that later requests wait for. */
   #unansweredSyncs = 0;
   /** The unanswered renewal. A second one is an ordinary sync. */
@@ -107,7 +109,7 @@ export class ReplyQueue {
       this.#host.counts.largeRequestsRejected++;
       return false;
     }
-    if (!pending.waiting && pending.request !== undefined) pending.cost = this.#host.costOf(pending.request);
+    if (!pending.waiting && pending.request !== undefined) pending.cost = this.#host.costOf(pending.request) + this.#largeWritesBytes;
     this.#push(pending, bytes);
     return true;
   }
@@ -210,6 +212,7 @@ export class ReplyQueue {
     this.#pending.push(pending);
     this.#pendingBytes += bytes;
     this.#pendingCost += pending.cost ?? 0;
+    this.#largeWritesBytes += largeWriteBytes(pending);
     this.#host.load.begin(bytes);
     this.#host.bulky.begin(bulkOf(pending.request, bytes));
   }
@@ -219,6 +222,7 @@ export class ReplyQueue {
     if (pending === undefined) return undefined;
     this.#pendingBytes -= pending.bytes;
     this.#pendingCost -= pending.cost ?? 0;
+    this.#largeWritesBytes -= largeWriteBytes(pending);
     this.#host.load.end(pending.bytes);
     this.#host.bulky.end(bulkOf(pending.request, pending.bytes));
     return pending;
@@ -228,4 +232,8 @@ export class ReplyQueue {
 function bytesOf({ request, authIds }: PendingRequest): number {
   if (request === undefined) return MESSAGE_BYTES_MIN;
   return requestBytes(request) + (isWrite(request) ? idsBytes(request, authIds) : 0);
+}
+
+function largeWriteBytes({ request, bytes }: PendingRequest): number {
+  return bytes >= BULKY_BYTES_MIN && request !== undefined && isWrite(request) ? bytes : 0;
 }

@@ -10,6 +10,11 @@ export interface HeapLimits {
   readonly bulkBytesMax: number;
   readonly watchesBytesMax: number;
   readonly connectionWatchesBytesMax: number;
+  /** The size of all watches from which a connection may have only `fewWatchesBytesMax`. */
+  readonly manyWatchesBytes: number;
+  /** The same while it restores its watches. It is higher, so a client gets back all it had. */
+  readonly restoredWatchesBytesMax: number;
+  readonly fewWatchesBytesMax: number;
   /** The limit on what the end of one session needs for its ephemerals. */
   readonly ephemeralsBytesMax: number;
   /** The limit on the different ACLs of the tree. Names and data are not on the heap. */
@@ -20,8 +25,11 @@ export function heapLimits(heapBytes = Infinity): HeapLimits {
   return {
     requestsBytesMax: heapBytes / 32,
     bulkBytesMax: heapBytes / 128,
-    watchesBytesMax: heapBytes / 2,
+    watchesBytesMax: (heapBytes * 5) / 8,
     connectionWatchesBytesMax: (heapBytes * 3) / 8,
+    manyWatchesBytes: heapBytes / 2,
+    restoredWatchesBytesMax: (heapBytes * 9) / 16,
+    fewWatchesBytesMax: heapBytes / 512,
     ephemeralsBytesMax: heapBytes / 2,
     aclsBytesMax: heapBytes / 2,
   };

@@ -98,34 +98,44 @@ export class WatchEvents {
     this.#watches.add(kind, path, port);
   }
 
-  /** Makes room for another watch of a connection. Returns false if it has reached a limit. */
-  makeRoom(port: Connection): boolean {
-    return this.#bytesOf(port) < this.#heap.connectionWatchesBytesMax && this.#makeServerRoom(port);
+  /**
+   * Returns true if a connection may set no further watch. The last part of the room is for
+   * connections with few watches, so that the leaks of others do not refuse them.
+   */
+  isFull(port: Connection): boolean {
+    const { connectionWatchesBytesMax, manyWatchesBytes, fewWatchesBytesMax } = this.#heap;
+    return (
+      this.#bytesOf(port) >= (this.#bytes < manyWatchesBytes ? connectionWatchesBytesMax : fewWatchesBytesMax) || this.#isExhausted(port)
+    );
   }
 
-  /**
-   * Closes the connection with the most watches if the server is full, so that one client's leak
-   * refuses no other. Returns false instead if `port` is that connection.
-   */
-  #makeServerRoom(port: Connection): boolean {
-    const watches = this.#watches;
-    if (watches.pathLengthOf(port) >= WATCHED_PATHS_LENGTH_MAX) return false;
-    while (watchesBytes(watches.watchCount, watches.pathLength) >= this.#heap.watchesBytesMax || watches.isFull) {
-      let largest = port;
-      for (const other of watches.watchers()) if (this.#bytesOf(other) > this.#bytesOf(largest)) largest = other;
-      if (largest === port) return false;
-      this.#close(largest);
-    }
-    return true;
+  #mayRestore(request: SetWatchesRequest | SetWatches2Request, port: Connection): boolean {
+    const persistent = request.type === OpCode.setWatches ? [] : [request.persistentWatches, request.persistentRecursiveWatches];
+    let bytes = 0;
+    for (const paths of [request.dataWatches, request.existWatches, request.childWatches, ...persistent])
+      for (const path of paths) bytes += watchesBytes(1, path.length);
+    const { restoredWatchesBytesMax, fewWatchesBytesMax } = this.#heap;
+    return (
+      (this.#bytes + bytes <= restoredWatchesBytesMax || this.#bytesOf(port) + bytes <= fewWatchesBytesMax) && !this.#isExhausted(port)
+    );
   }
 
   #bytesOf(port: Connection): number {
     return watchesBytes(this.#watches.watchCountOf(port), this.#watches.pathLengthOf(port));
   }
 
+  #isExhausted(port: Connection): boolean {
+    return (
+      this.#bytes >= this.#heap.watchesBytesMax || this.#watches.isFull || this.#watches.pathLengthOf(port) >= WATCHED_PATHS_LENGTH_MAX
+    );
+  }
+
+  get #bytes(): number {
+    return watchesBytes(this.#watches.watchCount, this.#watches.pathLength);
+  }
+
   #close(port: Connection): void {
     this.#onTooMany?.({ session: port.sessionId, address: port.address });
-    this.removeAll(port);
     port.close();
   }
 
@@ -178,7 +188,7 @@ export class WatchEvents {
    * It may exceed its own share of the heap, so that a client gets back all that it had.
    */
   setAgain(request: SetWatchesRequest | SetWatches2Request, port: Connection): void {
-    if (!this.#makeServerRoom(port)) return this.#close(port);
+    if (!this.#mayRestore(request, port)) return this.#close(port);
     const tree = this.#tree;
     const { relativeZxid } = request;
     for (const path of request.dataWatches) {

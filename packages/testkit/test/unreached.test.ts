@@ -16,9 +16,9 @@ const play = ({ spawn }: Stage) =>
   });
 
 test.each([
-  ['a transport without breakMedium', CORRECT_TRANSPORTS.MemoryNetwork, /breakMedium/, 3],
+  ['a transport without breakMedium', CORRECT_TRANSPORTS['MemoryNetwork, with transferred bytes'], /breakMedium/, 4],
   ['a transport with breakMedium', CORRECT_TRANSPORTS['over a broker'], /breakMedium/, 0],
-  ['a transport without reconfigures', CORRECT_TRANSPORTS.MemoryNetwork, /reconfigures/, 1],
+  ['a transport without reconfigures', CORRECT_TRANSPORTS['MemoryNetwork, with transferred bytes'], /reconfigures/, 1],
   ['a store without onDisk', CORRECT_STORES.MemoryStorage, /onDisk/, 3],
 ])('a suite skips what it cannot run on %s, or else warns', async (_, suite, reason, count) => {
   const warnings = recordWarnings();

@@ -1,7 +1,7 @@
 /**
  * `npm run check greed` approaches the limits of a server, of its admin port and of its dashboard
  * with the input that is cheapest to send and dearest to serve. Each trial has a server of its own
- * with a heap of 128 MiB. `flood` tries the limits on connections.
+ * with a heap of 128 MiB.
  *
  *     --short        only the trials that CI runs
  *     --only TEXT    only the trials with this text in their names; may be repeated
@@ -14,6 +14,7 @@ import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command } from '../../harness/command-line.ts';
 import { PROGRAM } from '../../harness/quorate.ts';
+import { CONNECTION_TRIALS } from './connection-trials.ts';
 import { HTTP_TRIALS } from './http-trials.ts';
 import { READ_TRIALS } from './read-trials.ts';
 import { SmallServer, type Trial } from './small-server.ts';
@@ -21,8 +22,8 @@ import { WRITE_TRIALS } from './write-trials.ts';
 
 const WAIT_MS_MAX = 1_000;
 
-async function passes({ name, answers, run }: Trial, program: string, folder: string): Promise<boolean> {
-  const server = await SmallServer.start(program, folder);
+async function passes({ name, settings, answers, run }: Trial, program: string, folder: string): Promise<boolean> {
+  const server = await SmallServer.start(program, folder, settings);
   const got = await run(server).then((all) => [...new Set(all.flat())].sort().join(' '), String);
   const { waitMs, cpuMs, failure } = await server.finish();
   const fault = failure ?? (got !== answers ? `expected ${answers}` : waitMs >= WAIT_MS_MAX ? 'the wait is too long' : undefined);
@@ -32,7 +33,7 @@ async function passes({ name, answers, run }: Trial, program: string, folder: st
 
 await command(async () => {
   const { values } = parseArgs({ options: { short: { type: 'boolean' }, only: { type: 'string', multiple: true, default: [''] } } });
-  const trials = [...READ_TRIALS, ...WRITE_TRIALS, ...HTTP_TRIALS].filter(
+  const trials = [...READ_TRIALS, ...WRITE_TRIALS, ...CONNECTION_TRIALS, ...HTTP_TRIALS].filter(
     ({ name, isShort }) => (isShort || !values.short) && values.only.some((text) => name.includes(text)),
   );
   if (trials.length === 0) throw new RangeError('--only matches no trial');

@@ -1,5 +1,4 @@
 /** A client that sends many requests at once, and keeps nothing of a reply but its error code. */
-import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
@@ -17,6 +16,7 @@ import {
 
 const NAMES = new Map<number, string>(Object.entries(ErrorCode).map(([name, code]) => [code, name]));
 const ROUNDS_MAX = 200;
+const PING_EVERY_MS = 500;
 const HEADER_BYTES = 16;
 
 export const times = <T>(length: number, make: (index: number) => T): T[] => Array.from({ length }, (_, index) => make(index));
@@ -51,7 +51,7 @@ export class Pipeline {
     const socket = connect({ port, host: '127.0.0.1', noDelay: true }).on('error', () => {});
     const session = { timeOut: 600_000, sessionId: 0n, passwd: new Uint8Array(16) };
     socket.write(encodeClientMessage({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...session }));
-    await once(socket, 'data');
+    await new Promise((resolve) => socket.once('data', resolve).once('close', resolve));
     return new Pipeline(socket);
   }
 
@@ -66,6 +66,21 @@ export class Pipeline {
     this.#socket.write(Buffer.concat(requests.map((request) => frames.get(request) as Uint8Array)));
     if (!this.#socket.destroyed) await new Promise<void>((resolve) => (this.#onDone = resolve));
     return [...this.#answers, ...(this.#unanswered > 0 ? ['closed'] : [])];
+  }
+
+  /** Sends any bytes, and resolves when the server has closed the connection. */
+  async sendUntilClosed(bytes: Uint8Array): Promise<string[]> {
+    this.#socket.write(bytes);
+    if (!this.#socket.destroyed) await new Promise((resolve) => this.#socket.once('close', resolve));
+    return ['closed'];
+  }
+
+  /** Does the same without reading. Only a write then shows that the connection has ended. */
+  sendUnread(bytes: Uint8Array): Promise<string[]> {
+    const ping = encodeClientMessage({ kind: 'request', xid: Xid.ping, request: { type: OpCode.ping } });
+    const timer = setInterval(() => this.#socket.write(ping), PING_EVERY_MS);
+    this.#socket.pause();
+    return this.sendUntilClosed(bytes).finally(() => clearInterval(timer));
   }
 
   /** Sends rounds of requests until one has another answer than `usual`, and returns that. */

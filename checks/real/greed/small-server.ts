@@ -13,7 +13,9 @@ const HANG_MS = 10_000;
 
 export interface Trial {
   readonly name: string;
-  readonly isShort?: true;
+  readonly isShort?: boolean;
+  /** Further lines of `zoo.cfg`. */
+  readonly settings?: readonly string[];
   /** The different answers that `run` must return, sorted. */
   readonly answers: string;
   run(server: SmallServer): Promise<readonly (string | readonly string[])[]>;
@@ -33,10 +35,10 @@ export class SmallServer {
     this.#reads = this.#read(bystander);
   }
 
-  static async start(program: string, folder: string): Promise<SmallServer> {
+  static async start(program: string, folder: string, further: readonly string[] = []): Promise<SmallServer> {
     const [adminPort = 0] = await freePorts(1);
     const admin = ['admin.enableServer=true', 'admin.serverAddress=127.0.0.1', `admin.serverPort=${adminPort}`];
-    const settings = [...admin, 'quorate.adminUnrestricted=true', 'quorate.adminAllowChanges=true', 'maxSessionTimeout=600000'];
+    const settings = [...admin, ...further, 'quorate.adminUnrestricted=true', 'quorate.adminAllowChanges=true', 'maxSessionTimeout=600000'];
     const launcher = () => ['env', 'NODE_OPTIONS=--max-old-space-size=128'];
     const [process] = (await foundEnsemble({ program, folder, servers: 1, settings, launcher })) as [ServerProcess];
     await process.start();

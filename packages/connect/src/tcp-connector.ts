@@ -219,7 +219,7 @@ class TcpConnections {
       .catch((error: Error) => connection.fail(error));
   }
 
-  /** @param isWord true for a four-letter word, which has one attempt, and so tries each address. */
+  /** @param isWord true for a four-letter word, whose one attempt tries each address. */
   open({ host, port }: ServerAddress, connection: Carrier, isWord = false): void {
     if (connection.isClosed) return;
     connection.host = host;

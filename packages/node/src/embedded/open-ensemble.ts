@@ -12,7 +12,7 @@ import { TCP_OPTION_NAMES, type TcpConnectorOptions } from '@quorate/connect/int
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
 import { ignoringErrors } from '../ignoring-errors.js';
-import { type Logger } from '../logging/logger.js';
+import type { Logger } from '../logging/logger.js';
 import { placeLogger } from './places/host-logger.js';
 import { openPlace } from './places/open-place.js';
 import type { Place, PlaceOptions } from './places/place.js';

@@ -13,7 +13,7 @@ import {
   SID_MAX,
 } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
-import { type Logger } from '../logging/logger.js';
+import type { Logger } from '../logging/logger.js';
 import { checkProtection, PORT_RULES } from '../net/members/port-options.js';
 import { isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
 import type { PeerTls } from '../net/peers/peer-tls.js';

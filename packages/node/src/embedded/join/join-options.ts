@@ -15,7 +15,7 @@ import {
   type OptionRule,
   SID_MAX,
 } from '@quorate/protocol/internal';
-import { type Logger } from '../../logging/logger.js';
+import type { Logger } from '../../logging/logger.js';
 import { isAddress, parseAddress } from '../../net/members/member-address.js';
 import { checkProtection, PORT_RULES } from '../../net/members/port-options.js';
 import { isWildcard } from '../../net/peers/peer-address.js';

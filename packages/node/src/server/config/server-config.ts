@@ -24,7 +24,7 @@ import {
   type Storage,
   type Transport,
 } from '@quorate/server/internal';
-import { type Logger } from '../../logging/logger.js';
+import type { Logger } from '../../logging/logger.js';
 import type { HttpPort } from '../../net/http/http-port.js';
 import { isWildcard, type PeerAddress } from '../../net/peers/peer-address.js';
 import { checkPeerSasl, type PeerSasl } from '../../net/peers/peer-sasl.js';

@@ -11,7 +11,7 @@ import { noCounts } from '../listener-counts.js';
 import { isLoopback } from '../plain-address.js';
 import { TlsFailures } from '../tls/tls-failures.js';
 import { warnIfLoopback } from './own-name.js';
-import { type Endpoint, type PeerAddress } from './peer-address.js';
+import type { Endpoint, PeerAddress } from './peer-address.js';
 import type { PeerSasl } from './peer-sasl.js';
 import type { PeerContext, QuorumTls } from './peer-tls.js';
 

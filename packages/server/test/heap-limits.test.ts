@@ -67,22 +67,49 @@ describe('watches', () => {
     expect(clients.filter(({ isClosed }) => isClosed)).toEqual([]);
   });
 
-  it('of many connections may take five eighths of the heap', () => {
-    const { ensemble, connect } = small();
-    for (const client of times(250, () => connect())) client.exists('/1000', true);
-    expect(ensemble.leader.watchCount).toBe(Math.ceil((HEAP_BYTES * 5) / 8 / 170));
+  function fullServer(options: Partial<ServerOptions> = {}) {
+    const server = small(options);
+    const [honest, paths] = [server.connect(), times(20, (n) => `/${1_000 + n}`)];
+    for (const path of paths) honest.exists(path, true);
+    for (const client of times(250, () => server.connect())) client.exists('/9999', true);
+    return { ...server, honest, paths };
+  }
+  const restoring = (existWatches: string[]): Request => ({
+    type: OpCode.setWatches,
+    relativeZxid: NO_ZXID,
+    dataWatches: [],
+    existWatches,
+    childWatches: [],
   });
 
-  it('that do not fit after a reconnection close only that connection, which is reported', () => {
-    const reported: bigint[] = [];
-    const { connect } = small({ heapBytes: 2 ** 17, onTooManyWatches: ({ session }) => reported.push(session) });
-    const clients = [Math.floor((2 ** 17 * 9) / 16 / 170), 2, 1].map((count) => {
-      const [client, existWatches] = [connect(), times(count, (n) => `/${1_000 + n}`)];
-      client.send({ type: OpCode.setWatches, relativeZxid: NO_ZXID, dataWatches: [], existWatches, childWatches: [] });
-      return client;
-    });
-    expect(clients.map(({ isClosed }) => isClosed)).toEqual([false, true, false]);
-    expect(reported).toEqual([clients[1]?.sessionId]);
+  it('of many connections may take nine sixteenths of the heap, and each refusal is reported', () => {
+    let refusals = 0;
+    const { watchCount } = fullServer({ onTooManyWatches: () => refusals++ }).ensemble.leader;
+    expect(watchCount).toBe(Math.ceil((HEAP_BYTES * 9) / 16 / 170));
+    expect(refusals).toBe(270 - watchCount);
+  });
+
+  it('of a full server can be repeated, and set again after their event', () => {
+    const { honest, answer } = fullServer();
+    expect(answer(honest, honest.exists('/1001', true))).toBe('NO_NODE');
+    answer(honest, honest.create('/1000'));
+    expect(answer(honest, honest.exists('/1000', true))).toBe('OK');
+    expect(answer(honest, honest.exists('/2000', true))).toBe('QUOTA_EXCEEDED');
+  });
+
+  it('of a full server are restored up to five eighths, and then close only their own connection', () => {
+    const { honest, paths, connect, answer } = fullServer();
+    const [first, second] = [connect(), connect()];
+    for (const client of [first, second]) client.send(restoring(paths));
+    expect([honest, first, second].map(({ isClosed }) => isClosed)).toEqual([false, false, true]);
+    answer(first, first.create('/1000'));
+    expect(answer(first, first.exists('/1000', true))).toBe('OK');
+  });
+
+  it('that one connection restores may take half of the heap', () => {
+    const client = small().connect();
+    client.send(restoring(times(Math.ceil(HEAP_BYTES / 2 / 170), (n) => `/${1_000 + n}`)));
+    expect(client.isClosed).toBe(true);
   });
 });
 

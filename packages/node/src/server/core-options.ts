@@ -13,6 +13,7 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
   const { sid = 1 } = config;
   const ensemble = ensembleConfigOf(config);
   const limited = withoutRepeats(log);
+  const ofWatches = withoutRepeats(log, { keyOf: (_, message) => message });
   // A later subscriber of the channel receives this server's writes only if `audit` is set.
   const isAudited = config.audit === true || channels.audit.hasSubscribers;
   return {
@@ -28,9 +29,9 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
     onPassedOver: (zxid, err) =>
       log.warn({ sid, err }, `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`),
     onTooManyWatches: ({ session, address }) =>
-      limited.warn(
+      ofWatches.warn(
         { sid, address, session: formatSessionId(session) },
-        'a connection was closed, because its watches do not fit: look for a client that leaks watches, or raise --max-old-space-size',
+        'the watches of a client do not fit, and are refused: look for a client that leaks watches, or raise --max-old-space-size',
       ),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
     ...(isAudited && {

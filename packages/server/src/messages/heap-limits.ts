@@ -8,13 +8,18 @@ export interface HeapLimits {
   readonly requestsBytesMax: number;
   /** The same for the bulky ones, with those that wait. */
   readonly bulkBytesMax: number;
-  readonly watchesBytesMax: number;
-  readonly connectionWatchesBytesMax: number;
-  /** The size of all watches from which a connection may have only `fewWatchesBytesMax`. */
-  readonly manyWatchesBytes: number;
-  /** The same while it restores its watches. It is higher, so a client gets back all it had. */
-  readonly restoredWatchesBytesMax: number;
-  readonly fewWatchesBytesMax: number;
+  /** The limits on watches. Large connections that grow are the first to be refused. */
+  readonly watchBytesMax: {
+    readonly connection: number;
+    /** The size below which a connection has few watches. */
+    readonly few: number;
+    /** The size of all watches at which a connection may not get more than it has had. */
+    readonly growing: number;
+    /** The same for one with few watches. */
+    readonly growingFew: number;
+    /** The size at which watches are not even set again, after an event or a reconnection. */
+    readonly all: number;
+  };
   /** The limit on what the end of one session needs for its ephemerals. */
   readonly ephemeralsBytesMax: number;
   /** The limit on the different ACLs of the tree. Names and data are not on the heap. */
@@ -25,11 +30,13 @@ export function heapLimits(heapBytes = Infinity): HeapLimits {
   return {
     requestsBytesMax: heapBytes / 32,
     bulkBytesMax: heapBytes / 128,
-    watchesBytesMax: (heapBytes * 5) / 8,
-    connectionWatchesBytesMax: (heapBytes * 3) / 8,
-    manyWatchesBytes: heapBytes / 2,
-    restoredWatchesBytesMax: (heapBytes * 9) / 16,
-    fewWatchesBytesMax: heapBytes / 512,
+    watchBytesMax: {
+      connection: (heapBytes * 3) / 8,
+      few: heapBytes / 512,
+      growing: heapBytes / 2,
+      growingFew: (heapBytes * 9) / 16,
+      all: (heapBytes * 5) / 8,
+    },
     ephemeralsBytesMax: heapBytes / 2,
     aclsBytesMax: heapBytes / 2,
   };

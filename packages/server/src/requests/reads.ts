@@ -104,7 +104,8 @@ export function answerLocally(
 function answerRead(tree: DataTree, watches: WatchEvents, { port, authIds }: PendingRequest, request: ReadRequest): LocalAnswer {
   const { type, path, watch } = request;
   if (type === OpCode.exists && path.includes('\u0000')) return refused(ErrorCode.BAD_ARGUMENTS);
-  if (watch && watches.isFull(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
+  const isList = type === OpCode.getChildren || type === OpCode.getChildren2;
+  if (watch && !watches.admits(isList ? 'child' : 'data', path, port)) return refused(ErrorCode.QUOTA_EXCEEDED);
   const node = tree.find(path);
   if (node === undefined) {
     if (watch && type === OpCode.exists) watches.add('exist', path, port);
@@ -148,7 +149,7 @@ function answerLongList(
   const { type, path, watch } = request;
   const node = tree.find(path);
   if (node === undefined || tree.childCount(node) <= SHORT_LIST_MAX) return undefined;
-  if ((watch && watches.isFull(port)) || !permits(tree.acl(node), Permission.READ, authIds)) return undefined;
+  if ((watch && !watches.admits('child', path, port)) || !permits(tree.acl(node), Permission.READ, authIds)) return undefined;
   if (watch) watches.add('child', path, port);
   const stat = tree.stat(node);
   const steps = listInSteps(tree, node, port);
@@ -201,7 +202,7 @@ function answerGetChildrenPage(tree: DataTree, { authIds }: PendingRequest, requ
 
 /** Adds a watch without checking the znode or its ACL. The ACL is checked for each event. */
 function answerAddWatch(watches: WatchEvents, { port }: PendingRequest, { type, path, mode }: AddWatchRequest): LocalAnswer {
-  if (watches.isFull(port)) return refused(ErrorCode.QUOTA_EXCEEDED);
+  if (!watches.admits(mode === AddWatchMode.persistent ? 'persistent' : 'recursive', path, port)) return refused(ErrorCode.QUOTA_EXCEEDED);
   if (mode === AddWatchMode.persistent) watches.add('persistent', path, port);
   else if (mode === AddWatchMode.persistentRecursive) watches.add('recursive', path, port);
   else return refused(ErrorCode.MARSHALLING_ERROR);

@@ -53,7 +53,7 @@ export interface WatchEntry {
 
 export interface WatchOptions {
   readonly heap?: HeapLimits | undefined;
-  /** Called when a connection is closed because of its watches. */
+  /** Called when a watch is refused, or a connection is closed because its watches do not fit. */
   readonly onTooManyWatches?: ((watcher: { session: bigint; address: string | undefined }) => void) | undefined;
 }
 
@@ -64,6 +64,8 @@ export class WatchEvents {
   #nextDeleted = 0;
   readonly #counts: ServerCounts;
   readonly #heap: HeapLimits;
+  /** The most watches that each connection has had. Up to that, it only sets fired ones again. */
+  readonly #countsMax = new WeakMap<Connection, number>();
   readonly #onTooMany: WatchOptions['onTooManyWatches'];
   #tree: DataTree;
   #zxid = 0 as Zxid;
@@ -98,45 +100,45 @@ export class WatchEvents {
     this.#watches.add(kind, path, port);
   }
 
-  /**
-   * Returns true if a connection may set no further watch. The last part of the room is for
-   * connections with few watches, so that the leaks of others do not refuse them.
-   */
-  isFull(port: Connection): boolean {
-    const { connectionWatchesBytesMax, manyWatchesBytes, fewWatchesBytesMax } = this.#heap;
-    return (
-      this.#bytesOf(port) >= (this.#bytes < manyWatchesBytes ? connectionWatchesBytesMax : fewWatchesBytesMax) || this.#isExhausted(port)
-    );
+  /** Returns true if a connection may set this watch, and otherwise reports the refusal. */
+  admits(kind: WatchKind, path: string, port: Connection): boolean {
+    const count = this.#watches.watchCountOf(port);
+    const isGrowing = count >= (this.#countsMax.get(port) ?? 0);
+    const bytes = watchesBytes(count, this.#watches.pathLengthOf(port));
+    const { connection, few, growing, growingFew, all } = this.#heap.watchBytesMax;
+    const growingMax = bytes < few ? growingFew : growing;
+    if (bytes < connection && this.#bytes < (isGrowing ? growingMax : all) && this.#fitsTable(port)) {
+      if (isGrowing) this.#countsMax.set(port, count + 1);
+      return true;
+    }
+    if (this.#watches.has(kind, path, port)) return true;
+    this.#report(port);
+    return false;
   }
 
   #mayRestore(request: SetWatchesRequest | SetWatches2Request, port: Connection): boolean {
     const persistent = request.type === OpCode.setWatches ? [] : [request.persistentWatches, request.persistentRecursiveWatches];
-    let bytes = 0;
-    for (const paths of [request.dataWatches, request.existWatches, request.childWatches, ...persistent])
-      for (const path of paths) bytes += watchesBytes(1, path.length);
-    const { restoredWatchesBytesMax, fewWatchesBytesMax } = this.#heap;
-    return (
-      (this.#bytes + bytes <= restoredWatchesBytesMax || this.#bytesOf(port) + bytes <= fewWatchesBytesMax) && !this.#isExhausted(port)
-    );
+    const paths = [request.dataWatches, request.existWatches, request.childWatches, ...persistent].flat();
+    const bytes = paths.reduce((sum, path) => sum + watchesBytes(1, path.length), 0);
+    this.#countsMax.set(port, (this.#countsMax.get(port) ?? 0) + paths.length);
+    const { growing, all } = this.#heap.watchBytesMax;
+    return this.#bytesOf(port) + bytes <= growing && this.#bytes + bytes <= all && this.#fitsTable(port);
   }
 
   #bytesOf(port: Connection): number {
     return watchesBytes(this.#watches.watchCountOf(port), this.#watches.pathLengthOf(port));
   }
 
-  #isExhausted(port: Connection): boolean {
-    return (
-      this.#bytes >= this.#heap.watchesBytesMax || this.#watches.isFull || this.#watches.pathLengthOf(port) >= WATCHED_PATHS_LENGTH_MAX
-    );
+  #fitsTable(port: Connection): boolean {
+    return !this.#watches.isFull && this.#watches.pathLengthOf(port) < WATCHED_PATHS_LENGTH_MAX;
   }
 
   get #bytes(): number {
     return watchesBytes(this.#watches.watchCount, this.#watches.pathLength);
   }
 
-  #close(port: Connection): void {
+  #report(port: Connection): void {
     this.#onTooMany?.({ session: port.sessionId, address: port.address });
-    port.close();
   }
 
   has(kind: WatchKind, path: string, port: Connection): boolean {
@@ -188,7 +190,10 @@ export class WatchEvents {
    * It may exceed its own share of the heap, so that a client gets back all that it had.
    */
   setAgain(request: SetWatchesRequest | SetWatches2Request, port: Connection): void {
-    if (!this.#mayRestore(request, port)) return this.#close(port);
+    if (!this.#mayRestore(request, port)) {
+      this.#report(port);
+      return port.close();
+    }
     const tree = this.#tree;
     const { relativeZxid } = request;
     for (const path of request.dataWatches) {

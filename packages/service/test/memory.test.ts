@@ -3,7 +3,7 @@ import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { UNBOUNDED } from '../src/coordinator/limits/limit.js';
-import { BYTES_OF } from '../src/coordinator/memory/holdings.js';
+import { BYTES_OF } from '../src/coordinator/memory/heap-budget.js';
 import { footprintOf } from '../src/coordinator/queues/machine/footprint.js';
 import { queueMachine } from '../src/coordinator/queues/machine/queue-machine.js';
 import type { Coordinator, Queue, QueueOptions } from '../src/index.js';

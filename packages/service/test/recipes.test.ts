@@ -28,13 +28,17 @@ test('a member stays when its task has returned, is back after an expiry, and le
   });
   const first = await world.settled(loop.current());
   await world.pass(60_000);
-  expect([await idsIn(world), await loop.current()]).toEqual([['ann'], first]);
+  expect(await idsIn(world)).toEqual(['ann']);
+  expect(await loop.current()).toEqual(first);
   world.ensemble.expireSession(first);
   await world.pass(1_000);
-  expect([await idsIn(world), (await loop.current()).state]).toEqual([['ann'], 'CONNECTED']);
+  expect(await idsIn(world)).toEqual(['ann']);
+  expect((await loop.current()).state).toBe('CONNECTED');
   expect(signals.map(({ reason }) => reason?.code)).toEqual(['SESSION_EXPIRED', undefined]);
   await world.settled(loop.stop());
-  expect([await idsIn(world), signals[1]?.reason.code, log]).toEqual([[], 'DISPOSED', []]);
+  expect(await idsIn(world)).toEqual([]);
+  expect(signals[1]?.reason.code).toBe('DISPOSED');
+  expect(log).toEqual([]);
   await expect(loop.current()).rejects.toMatchObject({ code: 'DISPOSED' });
 });
 

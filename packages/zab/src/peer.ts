@@ -320,7 +320,7 @@ export class Peer implements RoleHost {
   #checkDisk(): void {
     const { role, disk, status } = this;
     const wasSick = disk.isSick;
-    disk.check(role.diskDuty);
+    disk.check(role.diskCheckContext);
     if (disk.isSick !== wasSick) this.setStatus({ ...status, serving: role instanceof Following ? role.state.serving : status.serving });
   }
 

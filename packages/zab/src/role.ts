@@ -1,6 +1,6 @@
 import type { Zxid } from '@quorate/protocol';
 import type { ServerState, Status } from './application.js';
-import type { DiskDuty, DiskWatch } from './disk/disk-watch.js';
+import type { DiskCheckContext, DiskWatch } from './disk/disk-watch.js';
 import type { FoundingOptions } from './founding/founding-plan.js';
 import type { ChannelId, Effect, Input, TimerName } from './io.js';
 import type { Limits } from './limits.js';
@@ -23,7 +23,7 @@ export interface Role {
   /** The vote with which this server answers a LOOKING peer. */
   readonly vote: Vote;
   /** The facts by which the disk is judged in this role; undefined without a leader. */
-  readonly diskDuty: DiskDuty | undefined;
+  readonly diskCheckContext: DiskCheckContext | undefined;
   enter(): void;
   onNotification(from: Sid, notification: Notification): void;
   onLearnerOpened(from: Sid, channel: ChannelId): void;

@@ -82,7 +82,7 @@ export class Load {
   }
 
   /** Returns false if a request of this size would exceed the limit on large requests. */
-  bears(bytes: number): boolean {
+  admits(bytes: number): boolean {
     return bytes < this.#largeRequestBytes || this.#largeBytes + bytes <= this.#largeRequestsBytesMax;
   }
 

@@ -105,7 +105,7 @@ export class ReplyQueue {
       return true;
     }
     const bytes = bytesOf(pending);
-    if (!this.#host.load.bears(bytes)) {
+    if (!this.#host.load.admits(bytes)) {
       this.#host.counts.largeRequestsRejected++;
       return false;
     }

@@ -22,7 +22,7 @@ import { type LockManager, lockManager } from './locks/lock-manager.js';
 import { LockTable } from './locks/lock-table.js';
 import { Machines, type ReplicaOptions } from './machines.js';
 import { Registry } from './members/registry.js';
-import { BYTES_OF, checkHoldings } from './memory/holdings.js';
+import { BYTES_OF, checkHeapBudget } from './memory/heap-budget.js';
 import { NamedLoops } from './named-loops.js';
 import { quoted } from './names.js';
 import { isolation, OpenQueue } from './queues/open-queue.js';
@@ -88,7 +88,7 @@ export class Coordinator implements AsyncDisposable {
     const withinMemory =
       <Open>(open: (name: string) => Open) =>
       (name: string): Open => {
-        checkHoldings(context.memory, (this.#queues.size + this.#limiters.size) * BYTES_OF.replica, 'open queues and limiters');
+        checkHeapBudget(context.memory, (this.#queues.size + this.#limiters.size) * BYTES_OF.replica, 'open queues and limiters');
         return open(name);
       };
     this.#queues = new Registry(
@@ -324,7 +324,7 @@ export class Coordinator implements AsyncDisposable {
   #openValue(name: string, schema: StandardSchema, initial: unknown): Promise<unknown> {
     if (this.#valueCount >= VALUES_MAX)
       throw new RecipeError('FULL', `${VALUES_MAX} values are open: open ${quoted(name)} once and keep it, or close those that are unused`);
-    checkHoldings(this.#context.memory, this.#valueCount * BYTES_OF.value, 'open values');
+    checkHeapBudget(this.#context.memory, this.#valueCount * BYTES_OF.value, 'open values');
     const bySchema = this.#values.get(name) ?? new Map();
     const onClose = (): void => {
       this.#valueCount--;

@@ -108,7 +108,7 @@ interface DiskHost {
 }
 
 /** The facts about a server's role on which the verdict depends. */
-export interface DiskDuty {
+export interface DiskCheckContext {
   /** True once the role has the history of an established leader, and takes new txns. */
   readonly seesCommits: boolean;
   /** True if no handshake is under way, which a probe of the disk would delay. */
@@ -202,18 +202,18 @@ export class DiskWatch {
     this.wake();
   }
 
-  /** Makes one check. A server without a leader has no `duty`. */
-  check(duty: DiskDuty | undefined): void {
+  /** Makes one check. A server without a leader has no `context`. */
+  check(context: DiskCheckContext | undefined): void {
     const state = this.#state;
     const { log, lastCommitted, lane } = this.#peer.state;
     state.isAwake = false;
     state.checks++;
-    if (duty?.seesCommits === true) this.commits.sample({ lastProposed: log.lastZxid, lastCommitted });
+    if (context?.seesCommits === true) this.commits.sample({ lastProposed: log.lastZxid, lastCommitted });
     this.#forgetSome();
     if (this.age >= STALL_CHECKS) state.slowChecks = MEMORY_CHECKS;
     // Without a leader there is no quorum to compare with, so a sickness lapses with its cause.
-    if (duty === undefined) state.isSick &&= state.slowChecks > 0;
-    else this.#judge(duty);
+    if (context === undefined) state.isSick &&= state.slowChecks > 0;
+    else this.#judge(context);
     state.worstAge = this.isSlow ? Math.max(state.worstAge, this.age) : 0;
     state.lastAge = this.age;
     state.hasCompleted = false;
@@ -233,10 +233,10 @@ export class DiskWatch {
     }
   }
 
-  #judge(duty: DiskDuty): void {
+  #judge(context: DiskCheckContext): void {
     const state = this.#state;
-    const lag = this.#measureLag(duty);
-    const hasStalled = lag >= STALL_CHECKS || (duty.isLeftOut && this.age >= STALL_CHECKS && this.age > this.commits.excusedWait);
+    const lag = this.#measureLag(context);
+    const hasStalled = lag >= STALL_CHECKS || (context.isLeftOut && this.age >= STALL_CHECKS && this.age > this.commits.excusedWait);
     if (hasStalled || state.lagSum >= LAG_SUM_MAX) {
       if (!state.isSick && state.checks < state.probationEnd) state.relapses = Math.min(state.relapses + 1, RELAPSES_MAX);
       state.probationEnd = state.checks + PROBATION_CHECKS;
@@ -244,11 +244,11 @@ export class DiskWatch {
       state.slowChecks = MEMORY_CHECKS;
       state.lagSum = 0;
       state.calmChecks = 0;
-    } else if (state.isSick) this.#awaitRecovery(duty, lag);
+    } else if (state.isSick) this.#awaitRecovery(context, lag);
   }
 
   /** Returns this server's lag if it counts, and else 0. Keeps the sum of the lags. */
-  #measureLag({ lagMin }: DiskDuty): number {
+  #measureLag({ lagMin }: DiskCheckContext): number {
     const state = this.#state;
     // Txns that were committed before they arrived have not waited for the disk all that time.
     const measured = Math.min(this.age, this.commits.lagOf(this.#peer.state.durable.lastZxid));
@@ -259,7 +259,7 @@ export class DiskWatch {
     return lag;
   }
 
-  #awaitRecovery({ lagMin, mayProbe }: DiskDuty, lag: number): void {
+  #awaitRecovery({ lagMin, mayProbe }: DiskCheckContext, lag: number): void {
     const state = this.#state;
     const { lane, currentEpoch } = this.#peer.state;
     // A store may need two flushes for a probe.

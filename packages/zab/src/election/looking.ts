@@ -69,7 +69,7 @@ interface LookingState {
 
 export class Looking implements Role {
   readonly name = 'LOOKING';
-  readonly diskDuty = undefined;
+  readonly diskCheckContext = undefined;
   readonly #peer: RoleHost;
   readonly #mending: Mending;
   readonly #founding: Founding;

@@ -13,7 +13,7 @@
 
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
-import type { DiskDuty } from '../disk/disk-watch.js';
+import type { DiskCheckContext } from '../disk/disk-watch.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
@@ -77,8 +77,8 @@ export class Leading implements Role {
     return establishedVote(elected, stage === 'PROMISING' ? historyEpoch : epoch);
   }
 
-  get diskDuty(): DiskDuty {
-    return this.#supervision.duty;
+  get diskCheckContext(): DiskCheckContext {
+    return this.#supervision.diskCheckContext;
   }
 
   invariants(): void {

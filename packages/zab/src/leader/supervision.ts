@@ -3,7 +3,7 @@
  * (docs/decisions/sick-disks.md). It gives up on a disk only if a quorum can do without that disk.
  */
 import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';
-import type { DiskDuty } from '../disk/disk-watch.js';
+import type { DiskCheckContext } from '../disk/disk-watch.js';
 import { isSynchronized, type Learner, mayPromise } from './learners.js';
 import type { Term } from './term.js';
 
@@ -17,7 +17,7 @@ export class Supervision {
     this.#term = term;
   }
 
-  get duty(): DiskDuty {
+  get diskCheckContext(): DiskCheckContext {
     const { established, stage } = this.#term.state;
     return { seesCommits: established, mayProbe: stage === 'BROADCAST', isLeftOut: false, lagMin: LAG_CHECKS_MIN };
   }

@@ -18,7 +18,7 @@
  */
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
-import type { DiskDuty } from '../disk/disk-watch.js';
+import type { DiskCheckContext } from '../disk/disk-watch.js';
 import { isFailedSuspect } from '../election/candidates.js';
 import { establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
@@ -70,7 +70,7 @@ export class Following implements Role {
     return this.state.elected.leader;
   }
 
-  get diskDuty(): DiskDuty {
+  get diskCheckContext(): DiskCheckContext {
     const { serving, stage } = this.state;
     // An observer gets only committed txns, so it cannot tell how long the quorum has taken.
     const seesCommits = serving && this.#peer.participates;

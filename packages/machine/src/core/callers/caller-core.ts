@@ -19,10 +19,10 @@ import { versionOf } from '../state/versions.js';
 import { pack } from '../values/tokens.js';
 import { type Answer, decodeAnswer, NOBODY, type Question, type Request } from './messages.js';
 import { type Query, Questions } from './questions.js';
-import { Relief } from './relief.js';
 import { isFinalRole, isLoading } from './role.js';
 import { RoleKeeper } from './role-keeper.js';
 import { BEFORE_STANDING_IN, BEFORE_STAYING, graceOf, Routing } from './routing.js';
+import { StepDownProbe } from './step-down-probe.js';
 
 /** The interval at which waiting calls are looked after. */
 const TICK_MS = 250;
@@ -99,7 +99,7 @@ export class CallerCore {
   readonly #parts: CallerParts;
   readonly #questions = new Questions();
   readonly #routing: Routing;
-  readonly #relief: Relief;
+  readonly #stepDownProbe: StepDownProbe;
   /** The last answer. Its refusal is the reason why the state must not grow. */
   #heard: { readonly atMs: number; readonly stateBytes: number; readonly refusal?: string | undefined } = { atMs: 0, stateBytes: 0 };
   /** True once a call has waited a tick for the own replica. The caller then opens a session. */
@@ -118,14 +118,14 @@ export class CallerCore {
 
   constructor(parts: CallerParts) {
     const { port, clock, random, standsIn, stepsDown } = parts;
-    const patience = stepsDown ? BEFORE_STANDING_IN : BEFORE_STAYING;
-    const routing = new Routing({ clock, random, patience, isWaiting: () => this.isWaiting, onLate: this.#onLate });
+    const thresholds = stepsDown ? BEFORE_STANDING_IN : BEFORE_STAYING;
+    const routing = new Routing({ clock, random, thresholds, isWaiting: () => this.isWaiting, onLate: this.#onLate });
     const others = (): string[] => routing.replicas?.filter((replica) => this.#isConnected && replica !== routing.own) ?? [];
     this.#parts = parts;
     this.#session = this.#noSession();
     this.#routing = routing;
-    this.#relief = new Relief({ clock, random, others, probe: this.#probe, onRelieved: () => port.onDue() });
-    this.roles = new RoleKeeper({ clock, routing, relief: this.#relief, standsIn, stepsDown, onRole: this.#onRole });
+    this.#stepDownProbe = new StepDownProbe({ clock, random, others, probe: this.#probe, onPassed: () => port.onDue() });
+    this.roles = new RoleKeeper({ clock, routing, stepDownProbe: this.#stepDownProbe, standsIn, stepsDown, onRole: this.#onRole });
   }
 
   /** The size that a new replica must hold at least: by the snapshot, and by a recent answer. */
@@ -195,26 +195,26 @@ export class CallerCore {
 
   onReplicas(replicas: readonly string[]): void {
     if (this.#routing.onReplicas(replicas)) this.#request();
-    this.#relief.resume();
+    this.#stepDownProbe.resume();
   }
 
   /** Notes that another caller has opened a replica, which has had no time to answer. */
   onStandIn(): void {
-    this.#routing.forgive();
+    this.#routing.resetLateness();
     this.#request();
   }
 
   /** Notes that entries can be appended. The servers may have gone back since the last ones. */
   onConnected(): void {
     this.#isConnected = true;
-    this.#relief.resume();
+    this.#stepDownProbe.resume();
     this.#doubt();
   }
 
   onDisconnected(): void {
     this.#isConnected = false;
     this.#routing.stopTiming();
-    this.#relief.suspend();
+    this.#stepDownProbe.suspend();
   }
 
   /** @throws MachineError if this caller cannot go on. */
@@ -222,7 +222,7 @@ export class CallerCore {
     const { machine, clock } = this.#parts;
     const answer = decodeAnswer(bytes);
     if (answer === undefined || answer.serial > this.#serial || isFinalRole(this.roles.role)) return;
-    if (this.#routing.own !== undefined && answer.replica !== this.#routing.own) return this.#relief.onAnswer(answer);
+    if (this.#routing.own !== undefined && answer.replica !== this.#routing.own) return this.#stepDownProbe.onAnswer(answer);
     // A slow replica may have replaced an answer that was still unread.
     if (answer.serial < Math.max(this.#session.doubtedAt, this.#routing.heard)) return this.#request();
     this.#routing.onAnswer(answer);

@@ -1,9 +1,9 @@
 /** Owns the role of a caller, and decides when it changes (docs/decisions/callers.md). */
 import type { Clock } from '@quorate/ports';
 import { assert } from '@quorate/protocol/internal';
-import type { Relief } from './relief.js';
 import { NEXT_ROLE, type Role, type RoleEvent } from './role.js';
 import type { Routing } from './routing.js';
+import type { StepDownProbe } from './step-down-probe.js';
 
 /** The time after which a caller that is too small for the state looks at its size again. */
 const REST_MS = 2_000;
@@ -15,7 +15,7 @@ const LOADED_BYTES_PER_MS = 4 * 1024;
 interface RoleKeeperParts {
   readonly clock: Clock;
   readonly routing: Routing;
-  readonly relief: Relief;
+  readonly stepDownProbe: StepDownProbe;
   readonly standsIn: boolean;
   /** False if a caller that has opened a replica stays one. */
   readonly stepsDown: boolean;
@@ -41,8 +41,8 @@ export class RoleKeeper {
 
   /** The change that this caller is to make, once it has the claim that all callers share. */
   get due(): 'standIn' | 'stepDown' | undefined {
-    const { clock, routing, relief, standsIn } = this.#parts;
-    if (this.#role === 'STAND_IN') return relief.isRelieved ? 'stepDown' : undefined;
+    const { clock, routing, stepDownProbe, standsIn } = this.#parts;
+    if (this.#role === 'STAND_IN') return stepDownProbe.hasPassed ? 'stepDown' : undefined;
     if (this.#role !== 'CALLER' || clock.now() < this.#restsUntilMs || (this.#isUnfit && routing.hasReplicas)) return undefined;
     return standsIn && routing.needsReplica ? 'standIn' : undefined;
   }
@@ -60,17 +60,17 @@ export class RoleKeeper {
 
   /** Returns false if the event means nothing in the present role. */
   take(event: RoleEvent): boolean {
-    const { routing, relief, onRole } = this.#parts;
+    const { routing, stepDownProbe, onRole } = this.#parts;
     const next = NEXT_ROLE[this.#role][event];
     if (next === undefined) return false;
     this.#role = next;
     if (next === 'LOADING') this.#wasAlone = !routing.hasReplicas;
     if (next === 'CALLER') {
       routing.own = undefined;
-      routing.forgive();
+      routing.resetLateness();
     }
-    if (next === 'STAND_IN') relief.begin();
-    else relief.end();
+    if (next === 'STAND_IN') stepDownProbe.begin();
+    else stepDownProbe.end();
     onRole();
     return true;
   }

@@ -15,7 +15,7 @@ const ASK_ALL_MS = 200;
 const ANSWER_MS = 100;
 /** The share of the time in which answers may be late for ever. */
 const TOLERATED_SHARE = 0.1;
-/** The size of state that earns a millisecond. Loading it and its snapshots take time. */
+/** A caller waits 1 ms longer for each 16 KiB of state, because loads and snapshots take time. */
 const STATE_BYTES_PER_MS = 16 * 1024;
 
 const GRACE_MS_MIN = 30;
@@ -25,7 +25,7 @@ const GRACE_ROUND_TRIPS = 4;
 const ENTRY_BYTES_PER_MS = 1024;
 
 /** The waits after which a caller wants a replica of its own, if the state is small. */
-export interface Patience {
+export interface StandInThresholds {
   /** The time without any answer. */
   readonly silenceMs: number;
   /**
@@ -36,8 +36,8 @@ export interface Patience {
   readonly delayMsPerReplica: number;
 }
 
-export const BEFORE_STANDING_IN: Patience = { silenceMs: 400, delayMs: 1_000, delayMsPerReplica: 500 };
-export const BEFORE_STAYING: Patience = { silenceMs: Infinity, delayMs: 0, delayMsPerReplica: 2_000 };
+export const BEFORE_STANDING_IN: StandInThresholds = { silenceMs: 400, delayMs: 1_000, delayMsPerReplica: 500 };
+export const BEFORE_STAYING: StandInThresholds = { silenceMs: Infinity, delayMs: 0, delayMsPerReplica: 2_000 };
 
 /** Returns the time after an append in which a replica that has nothing else to do answers. */
 export function graceOf(appendMs: number, entryBytes: number): number {
@@ -47,7 +47,7 @@ export function graceOf(appendMs: number, entryBytes: number): number {
 interface RoutingParts {
   readonly clock: Clock;
   readonly random: Random;
-  readonly patience: Patience;
+  readonly thresholds: StandInThresholds;
   isWaiting(): boolean;
   /** Reports a step of lateness. @param asksAgain true if it is time for another request. */
   onLate(asksAgain: boolean): void;
@@ -89,7 +89,7 @@ export class Routing {
   /** True if there is no replica, or if their answers have ceased or stay slow. */
   get needsReplica(): boolean {
     if (this.replicas === undefined) return false;
-    const { silenceMs, delayMs, delayMsPerReplica } = this.#parts.patience;
+    const { silenceMs, delayMs, delayMsPerReplica } = this.#parts.thresholds;
     const overdueMs = Math.max(this.#silenceMs - silenceMs, this.#delayMs - delayMs - this.#count * delayMsPerReplica);
     return this.#count === 0 || overdueMs >= Math.floor(this.stateBytes / STATE_BYTES_PER_MS);
   }
@@ -99,14 +99,14 @@ export class Routing {
     const isLate = this.#silenceMs > 0 && this.#count > 0;
     const hasNewcomer = replicas.some((name) => this.replicas?.includes(name) !== true);
     this.replicas = replicas;
-    if (hasNewcomer) this.forgive();
+    if (hasNewcomer) this.resetLateness();
     if (replicas.includes(this.#chosen) || (isLate && this.#chosen === EVERYBODY)) return false;
     this.#chosen = replicas[this.#parts.random.uint32() % replicas.length] ?? EVERYBODY;
     return this.own === undefined;
   }
 
-  /** Gives the replicas their whole time again. */
-  forgive(): void {
+  /** Forgets the silence and the delay that have been measured so far. */
+  resetLateness(): void {
     this.#silenceMs = this.#delayMs = 0;
     this.#unaskedMs = Infinity;
   }
@@ -148,7 +148,7 @@ export class Routing {
     const { clock, isWaiting, onLate } = this.#parts;
     if (this.#timed === undefined || !isWaiting() || !this.hasReplicas) return this.stopTiming();
     this.#timed.timer = clock.setTimer(STEP_MS, this.#step);
-    // A caller that cannot stand in must not remember a bad hour for ten more.
+    // Cap the accumulated delay, because it decays at a tenth of real time.
     if (!this.needsReplica) this.#delayMs += STEP_MS;
     this.#silenceMs += STEP_MS;
     this.#unaskedMs += STEP_MS;

@@ -3,7 +3,7 @@ import { onAbort } from '@quorate/client/internal';
 import { assert } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
+import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { quoted } from '../names.js';
 import { inTurns } from '../turns.js';
 import { type Job, ScheduledJob } from './job.js';
@@ -56,7 +56,7 @@ export class Jobs {
       throw new TypeError(`the job ${quoted(name)} is scheduled already: choose another name, or await its stop()`);
     if (former === undefined && this.#byName.size >= JOBS_MAX)
       throw new RecipeError('FULL', `${JOBS_MAX} jobs are scheduled: stop some, or let one job do the work of ${quoted(name)} and others`);
-    if (former === undefined) checkHoldings(this.context.memory, this.#byName.size * BYTES_OF.job, 'scheduled jobs');
+    if (former === undefined) checkHeapBudget(this.context.memory, this.#byName.size * BYTES_OF.job, 'scheduled jobs');
     const job = new ScheduledJob(this, name, rules, task, former?.withdraw());
     this.#byName.set(name, job);
     return job;

@@ -5,7 +5,7 @@ import type { Context, WaitOutcome } from '../context.js';
 import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
-import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
+import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { noRoomText } from '../memory/room.js';
 import { namedPath, quoted } from '../names.js';
 import type { Task } from '../tasks.js';
@@ -75,7 +75,7 @@ export class Permits implements Registered {
     const { memory } = this.#context;
     // A limiter keeps a small part, so that a flood at one does not close the others.
     if (calls * BYTES_OF.permitCall >= BYTES_OF.replica)
-      checkHoldings(memory, memory.use.permitCalls * BYTES_OF.permitCall, 'calls of limiters');
+      checkHeapBudget(memory, memory.use.permitCalls * BYTES_OF.permitCall, 'calls of limiters');
     memory.use.permitCalls++;
     const ticket = ++this.#lastTicket;
     this.#lastBounds = call.bounds;

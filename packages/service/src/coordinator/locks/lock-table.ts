@@ -4,7 +4,7 @@ import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert, TextMap } from '@quorate/protocol/internal';
 import { type LockMode, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
-import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
+import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { quoted } from '../names.js';
 import type { Task } from '../tasks.js';
 import { LockBatch } from './batch.js';
@@ -107,7 +107,7 @@ export class LockTable {
       throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);
     const names = this.#queues.size;
     const parts = this.#waiting + Math.min(this.#waiting, names * WAITING_ENTRIES_MAX) + names;
-    checkHoldings(this.#context.memory, parts * BYTES_OF.lockPart, 'requests for locks');
+    checkHeapBudget(this.#context.memory, parts * BYTES_OF.lockPart, 'requests for locks');
     this.#recentUse.onRequested();
     const queue = this.#queues.get(name) ?? this.#open(name);
     let stopListening = (): void => {};

@@ -10,7 +10,7 @@ import { onAbort } from '@quorate/client/internal';
 import { mibOf } from '@quorate/machine/internal';
 import type { Context, MemoryFigures } from '../context.js';
 import type { MachineSpec, OpenReplica, Submitter } from '../reopening-replica.js';
-import { BYTES_OF } from './holdings.js';
+import { BYTES_OF } from './heap-budget.js';
 import { MORE_MEMORY, type Room, type RoomCommands } from './room.js';
 
 /** The shares of the room at which the log warns, and below which it is ready to warn again. */

@@ -6,7 +6,7 @@ import { onAbort } from '@quorate/client/internal';
 import { mibOf, STRETCH, type StandInFacts, type StandInPolicy } from '@quorate/machine/internal';
 import type { Context } from '../context.js';
 import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
-import { BYTES_OF } from './holdings.js';
+import { BYTES_OF } from './heap-budget.js';
 import { type ReportedSize, reportedSize } from './shortage.js';
 
 /** The share of its memory up to which a process loads a state that may outgrow it. */

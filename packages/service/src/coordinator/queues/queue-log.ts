@@ -5,7 +5,7 @@ import { textOf } from '../runs/failure.js';
 import { LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
 import { USED_IDS_MAX } from './machine/ids.js';
 import { NOTICE_DEATHS_MAX } from './machine/notices.js';
-import type { Casualty } from './machine/runs.js';
+import type { PoisonTask } from './machine/runs.js';
 import type { LeftWorker } from './machine/worker-commands.js';
 
 /** The least time between two lines about the same lasting trouble. */
@@ -88,14 +88,14 @@ export class QueueLog {
     const tasks = failed === undefined ? runs : runs - 1;
     metrics?.countFailure(this.#queue, 'abandoned', tasks);
     if (tasks > 0) logger.warn({ ...fields, tasks }, `${worker}, so its tasks of ${this.#subject} run again`);
-    this.casualty({ error: `again, ${worker}: see whether it ends its process, or needs a longer sessionTimeoutMs`, ...left }, fields);
+    this.poisonTask({ error: `again, ${worker}: see whether it ends its process, or needs a longer sessionTimeoutMs`, ...left }, fields);
     if (unnotified === undefined) return;
     const fact = `onFailed is given up for the task ${quoted(unnotified)} of ${this.#subject}`;
     logger.error({ ...fields, task: unnotified }, `${fact} after ${NOTICE_DEATHS_MAX} deaths: see whether it ends its process`);
   }
 
-  /** Logs a task that has failed by a death, if there is one. */
-  casualty({ failed, error, dropped = 0 }: Casualty = {}, fields: object = { queue: this.#queue }): void {
+  /** Logs a task that has failed because its workers died, if there is one. */
+  poisonTask({ failed, error, dropped = 0 }: PoisonTask = {}, fields: object = { queue: this.#queue }): void {
     if (failed === undefined) return;
     this.#context.metrics?.countFailure(this.#queue, 'failed');
     this.#context.logger.error({ ...fields, task: failed }, `the task ${quoted(failed)} of ${this.#subject} has failed: ${error}`);

@@ -125,7 +125,7 @@ export class RunReports {
     for (const [end, cost] of new Map(runs.map(([, result]) => [result.end, result.cost]))) {
       const report = { member: this.#name, tokens: runs.filter(([, result]) => result.end === end).map(([token]) => token) };
       if (isVersion2(member.state))
-        void member.send('interrupt', { ...report, end, cost }).then((casualty) => queue.log.casualty(casualty));
+        void member.send('interrupt', { ...report, end, cost }).then((poisonTask) => queue.log.poisonTask(poisonTask));
       else void member.send('giveBack', report);
     }
   }

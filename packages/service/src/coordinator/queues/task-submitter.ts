@@ -2,7 +2,7 @@
 import { unreachable } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
-import { BYTES_OF, checkHoldings } from '../memory/holdings.js';
+import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { noRoomText, type Room } from '../memory/room.js';
 import type { AddResult, Capacity, NewTask } from './machine/admission.js';
 import { bytesOfContents } from './machine/footprint.js';
@@ -63,7 +63,7 @@ export class TaskSubmitter {
       const fact = `tasks of ${this.#unsettledBytes} bytes are on their way to ${this.#group.spec.subject}, and bytesMax is ${bytesMax}`;
       throw new RecipeError('FULL', `${fact}: await some before the next`);
     }
-    checkHoldings(this.#memory, this.#memory.use.sendingBytes, 'tasks on their way to a queue');
+    checkHeapBudget(this.#memory, this.#memory.use.sendingBytes, 'tasks on their way to a queue');
     this.#count(1, pending.bytes);
     this.#batch.add(pending);
   }

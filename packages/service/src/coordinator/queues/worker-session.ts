@@ -112,7 +112,7 @@ export class WorkerSession {
     live.leaveBehind();
     this.#notifier?.flush();
     await this.#reports.flush();
-    queue.log.casualty(await member.leave(reason));
+    queue.log.poisonTask(await member.leave(reason));
   }
 
   #onStateChange(state: AnyQueue): void {

@@ -33,8 +33,8 @@ interface EndedRun {
   readonly task: StoredTask;
 }
 
-/** A task that has failed by a death. Of a worker's tasks, only the one that ran alone can. */
-export interface Casualty {
+/** A task that has failed because its workers died. Only a task that ran alone is blamed. */
+export interface PoisonTask {
   readonly failed?: string | undefined;
   readonly error?: string;
   /** The number of failed tasks that were dropped for it. */
@@ -82,7 +82,7 @@ export function recordOwnEnd(state: QueueState, task: StoredTask, failure: Failu
 }
 
 /** Ends the runs of a worker that leaves without having reported them. */
-export function abandonRuns(state: QueueState, member: string, isShutdown: boolean, context: QueueContext): Casualty {
+export function abandonRuns(state: QueueState, member: string, isShutdown: boolean, context: QueueContext): PoisonTask {
   const tokens = [...existing(state.members, member).runs.keys()];
   const stop = isShutdown ? 'shutdown' : undefined;
   const endOfRun = ({ hasClosed }: StoredRun): RunEnd => endOf({ exit: 'lost', stop: hasClosed ? 'ownClose' : stop });
@@ -90,15 +90,20 @@ export function abandonRuns(state: QueueState, member: string, isShutdown: boole
 }
 
 /** Ends runs that were cut short. Their tasks keep their order. */
-export function repeatRuns(state: QueueState, runs: RunsArguments, endOfRun: (run: StoredRun) => RunEnd, context: QueueContext): Casualty {
-  let casualty: Casualty = {};
+export function repeatRuns(
+  state: QueueState,
+  runs: RunsArguments,
+  endOfRun: (run: StoredRun) => RunEnd,
+  context: QueueContext,
+): PoisonTask {
+  let poisonTask: PoisonTask = {};
   for (const ended of endUnfinished(state, runs, context).reverse()) {
     const { end, cost } = endOfRun(ended.run);
     if (ended.run.isUnannounced) enqueue(state, ended.task, context.now, 'front');
-    else if (cost === 'death') casualty = chargeDeath(state, ended, end, context) ?? casualty;
+    else if (cost === 'death') poisonTask = chargeDeath(state, ended, end, context) ?? poisonTask;
     else chargeInterruption(state, ended.task, context);
   }
-  return casualty;
+  return poisonTask;
 }
 
 /** Returns the place of a task after its pause. Only what can happen a few times goes first. */
@@ -114,7 +119,12 @@ function chargeInterruption(state: QueueState, task: StoredTask, context: QueueC
   else defer(state, task, { delayMs: Math.min(PAUSE_MS * 2 ** (earlier - FREE_INTERRUPTIONS), PAUSE_MS_MAX) }, context);
 }
 
-function chargeDeath(state: QueueState, { worker, run, task }: EndedRun, end: RunEnd['end'], context: QueueContext): Casualty | undefined {
+function chargeDeath(
+  state: QueueState,
+  { worker, run, task }: EndedRun,
+  end: RunEnd['end'],
+  context: QueueContext,
+): PoisonTask | undefined {
   const extras = extrasOf(task);
   const { attempt = 1, attempts = worker.attempts } = extras;
   extras.deaths = (extras.deaths ?? 0) + 1;

@@ -8,12 +8,21 @@ import { assign, onWorkersChanged, usePermits } from './assignment.js';
 import { keepId } from './ids.js';
 import { enqueue, freeKey } from './lines.js';
 import { dropNotice, returnNotices, takeNotices } from './notices.js';
-import { abandonRuns, type Casualty, endRuns, endUnfinished, endUnstarted, type RunsArguments, recordOwnEnd, repeatRuns } from './runs.js';
+import {
+  abandonRuns,
+  endRuns,
+  endUnfinished,
+  endUnstarted,
+  type PoisonTask,
+  type RunsArguments,
+  recordOwnEnd,
+  repeatRuns,
+} from './runs.js';
 import { enter, extrasOf, type JoinSettings, newWorker, type QueueContext, type QueueState, type StoredResult } from './state.js';
 import { defer, drop, giveUp, setFailure } from './tasks.js';
 import { answerWaiters, isAwaited } from './waiters.js';
 
-export interface LeftWorker extends InstanceId, Casualty {
+export interface LeftWorker extends InstanceId, PoisonTask {
   /** The number of runs that the worker had. */
   readonly runs: number;
   /** The id of a task whose `onFailed` is given up. */
@@ -84,11 +93,11 @@ export const workerCommands = {
     const { host, pid, slots } = worker;
     const runs = worker.runs.size;
     const isShutdown = isOrderly || slots === 0;
-    const casualty = abandonRuns(state, member, isShutdown, context);
+    const poisonTask = abandonRuns(state, member, isShutdown, context);
     const unnotified = returnNotices(state, worker, !isShutdown);
     state.members.delete(member);
     onWorkersChanged(state, context);
-    return { host, pid, runs, unnotified, ...casualty };
+    return { host, pid, runs, unnotified, ...poisonTask };
   },
 
   /** Announces that a task which has seen a death is about to start, so that another counts. */
@@ -147,10 +156,10 @@ export const workerCommands = {
   },
 
   /** Ends runs that cost an interruption or a death, although their worker is alive. */
-  interrupt(state: QueueState, { end, cost, ...runs }: RunsArguments & RunEnd, context: QueueContext): Casualty {
-    const casualty = repeatRuns(state, runs, () => ({ end, cost }), context);
+  interrupt(state: QueueState, { end, cost, ...runs }: RunsArguments & RunEnd, context: QueueContext): PoisonTask {
+    const poisonTask = repeatRuns(state, runs, () => ({ end, cost }), context);
     assign(state, context);
-    return casualty;
+    return poisonTask;
   },
 
   /** Ends runs that have not started. Their tasks go first, in their order. */

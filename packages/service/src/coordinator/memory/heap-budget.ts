@@ -23,7 +23,7 @@ const OWN_SHARE = 1 / 8;
  * @param bytes the memory that they take so far.
  * @throws RecipeError FULL
  */
-export function checkHoldings({ bytesMax, use }: MemoryBudget, bytes: number, things: string): void {
+export function checkHeapBudget({ bytesMax, use }: MemoryBudget, bytes: number, things: string): void {
   if (bytes < Math.max(bytesMax - use.footprints.bytes, OWN_SHARE * bytesMax)) return;
   const fact = `the ${things} have filled the ${mibOf(bytes)} MiB of memory that this process has for them`;
   const error = new RecipeError('FULL', `${fact}: have fewer at a time, or ${MORE_MEMORY}`);

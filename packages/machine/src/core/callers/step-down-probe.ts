@@ -8,24 +8,24 @@ import type { Answer } from './messages.js';
 /** The mean pause between two probes. */
 const PROBE_MS = 1_000;
 
-/** The number of prompt answers that relieve a stand-in. A late one takes back as many. */
+/** The prompt answers after which a stand-in steps down. A late one subtracts as many. */
 const PROMPT_ANSWERS = 10;
 /** If a process stands in again within this time, it stays twice as long, up to this time. */
 const RELAPSE_MS = 600_000;
 
-interface ReliefParts {
+interface StepDownProbeParts {
   readonly clock: Clock;
   readonly random: Random;
   /** Returns the replicas of other processes; none while the log is out of reach. */
   others(): readonly string[];
   /** Appends a probe, and returns its serial. */
   probe(replica: string, onAppended: (graceMs: number) => void): number;
-  /** Reports that `isRelieved` is true. */
-  onRelieved(): void;
+  /** Reports that `hasPassed` is true. */
+  onPassed(): void;
 }
 
-export class Relief {
-  readonly #parts: ReliefParts;
+export class StepDownProbe {
+  readonly #parts: StepDownProbeParts;
   #isStandingIn = false;
   #endedAtMs = -Infinity;
   #needed = PROMPT_ANSWERS;
@@ -36,11 +36,11 @@ export class Relief {
   #awaited: number | undefined;
   #timer: Timer | undefined;
 
-  constructor(parts: ReliefParts) {
+  constructor(parts: StepDownProbeParts) {
     this.#parts = parts;
   }
 
-  get isRelieved(): boolean {
+  get hasPassed(): boolean {
     return this.#prompt >= this.#needed && this.#parts.others().some((replica) => replica === this.#candidate);
   }
 
@@ -75,7 +75,7 @@ export class Relief {
     if (replica !== this.#candidate || serial < (this.#awaited ?? Infinity)) return;
     this.#prompt++;
     this.#probeLater();
-    if (this.isRelieved) this.#parts.onRelieved();
+    if (this.hasPassed) this.#parts.onPassed();
   }
 
   /** The pause varies, because a steady one could always hit the gap between two tasks. */

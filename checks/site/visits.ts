@@ -30,7 +30,7 @@ export async function checkSidebar(reader: Reader): Promise<void> {
   assert.equal(await page.locator('.VPSidebar a:not([href*="/api/"])').count(), PAGES.length, 'the sidebar has every page');
   assert.equal(await page.locator('.VPSidebar a:is([href*="/decisions/"], [href*="/internals/"]):visible').count(), 0);
   await reader.look('sidebar');
-  await page.locator('.VPSidebar h2', { hasText: 'Write a service' }).click();
+  await page.locator('.VPSidebar h2', { hasText: 'Services' }).click();
   await links.filter({ hasText: 'In a Node service' }).click();
   await page.getByRole('heading', { level: 1, name: 'In a Node service' }).waitFor();
 }

@@ -19,12 +19,10 @@ export function sidebarOf(pages: ReadonlyMap<string, string>): DefaultTheme.Side
     return below.length === 0 ? leaf(page) : { ...leaf(page), collapsed: true, items: below.map(leaf) };
   };
 
-  const [forNewcomers, ...otherRows] = rowsOf(pages.get(INDEX_PAGE) ?? '');
-  const start = take(['README.md', INDEX_PAGE, ...(forNewcomers?.linked ?? [])]);
-  const rows = otherRows.map(({ need, linked }) => ({ need, own: take(linked) }));
+  const front = take(['README.md', INDEX_PAGE]).map(leaf);
+  const rows = rowsOf(pages.get(INDEX_PAGE) ?? '').map(({ name, linked }) => ({ name, own: take(linked) }));
   const groups = [
-    { text: 'Start', items: start.map(leaf) },
-    ...rows.map(({ need, own }) => ({ text: need.charAt(0).toUpperCase() + need.slice(1), items: own.map(branch) })),
+    ...rows.map(({ name, own }, position) => ({ text: name, items: [...(position === 0 ? front : []), ...own.map(branch)] })),
     { text: 'API reference', items: takeBelow('api').map(leaf) },
     { text: 'Packages', items: takeBelow('packages').map(leaf) },
     { text: 'Other pages', items: [...unplaced].map(leaf) },
@@ -33,10 +31,10 @@ export function sidebarOf(pages: ReadonlyMap<string, string>): DefaultTheme.Side
   return groups.filter(({ items }) => items.length > 0).map((group, position) => ({ ...group, collapsed: position > 0 }));
 }
 
-function rowsOf(index: string): { need: string; linked: string[] }[] {
+function rowsOf(index: string): { name: string; linked: string[] }[] {
   const section = index.split(/^## /m).find((text) => text.startsWith('All pages'));
   assert(section !== undefined, `${INDEX_PAGE} needs the section "All pages": the sidebar is made from its table`);
-  return Array.from(section.matchAll(/^\| (.*?) \|(.*\]\(.*)/gm), ([, need = '', links = '']) => ({ need, linked: linkedPages(links) }));
+  return Array.from(section.matchAll(/^\| (.*?) \|(.*\]\(.*)/gm), ([, name = '', links = '']) => ({ name, linked: linkedPages(links) }));
 }
 
 function linkedPages(text: string): string[] {

@@ -1,12 +1,13 @@
 /** The parts of the site that need no browser. `npm run check site` reads the whole. */
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { createMarkdownRenderer } from 'vitepress';
 import { describe, expect } from 'vitest';
 import { test } from '../../checks/harness/fixtures.ts';
 import { writeFile } from '../package-folder.mjs';
 import { brokenLinks } from './broken-links.ts';
 import { markdownOptions } from './markdown.ts';
-import { basePath } from './paths.ts';
+import { basePath, INDEX_PAGE, routeOf } from './paths.ts';
 import { sidebarOf } from './sidebar.ts';
 
 test('a link to no file, to no anchor or out of the base path is broken', ({ folder }) => {
@@ -18,7 +19,7 @@ test('a link to no file, to no anchor or out of the base path is broken', ({ fol
 });
 
 test('the sidebar follows the index, and has each page once, also one that the index lacks', () => {
-  const table = '| if you … | read |\n|---|---|\n| are new | [b](b.md) |\n| test | [c](c/README.md), [a](a.md#x), [b](b.md) |';
+  const table = '| group | pages |\n|---|---|\n| Start | [b](b.md) |\n| Test | [c](c/README.md), [a](a.md#x), [b](b.md) |';
   const pages = new Map(['a', 'b', 'c/README', 'c/d', 'e'].map((name) => [`docs/${name}.md`, `# ${name}`]));
   pages.set('docs/README.md', `# Index\n## All pages\n${table}`);
   expect(sidebarOf(pages)).toMatchObject([
@@ -26,6 +27,15 @@ test('the sidebar follows the index, and has each page once, also one that the i
     { text: 'Test', items: [{ link: '/docs/c/', items: [{ link: '/docs/c/d.html' }] }, { text: 'a' }] },
     { text: 'Other pages', collapsed: true, items: [{ text: 'e' }] },
   ]);
+});
+
+test("the sidebar has the groups and pages of the manual's index, in the same order", () => {
+  const index = readFileSync(join(import.meta.dirname, '../..', INDEX_PAGE), 'utf8');
+  const rows = index.slice(index.indexOf('## All pages')).match(/^\|.*\.md.*/gm) ?? [];
+  const listed = (rows.join().match(/[\w./-]+\.md/g) ?? []).map((link) => posix.join('docs', link));
+  const sidebar = sidebarOf(new Map(listed.toSorted().map((page) => [page, ''])).set(INDEX_PAGE, index));
+  expect(sidebar.map(({ text }) => text)).toEqual(rows.map((row) => row.split('|')[1]?.trim()));
+  expect(sidebar.flatMap(({ items = [] }) => items.map(({ link }) => link))).toEqual([INDEX_PAGE, ...listed].map(routeOf));
 });
 
 test('a base path gets its slashes, and must be a path', () => {

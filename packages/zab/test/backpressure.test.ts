@@ -119,9 +119,11 @@ test('requests and syncs wait in order for room on the channel, but heartbeats d
   for (let i = 0; i < 9; i++) outbox.send({ type: 'REQUEST', payload: LARGE });
   outbox.send({ type: 'SYNC', tag: 1 });
   outbox.send({ type: 'PING', round: 1, payload: new Uint8Array() });
-  expect([sent, outbox.isBlocked]).toEqual([['REQUEST', 'PING'], true]);
+  expect(sent).toEqual(['REQUEST', 'PING']);
+  expect(outbox.isBlocked).toBe(true);
   while (waiters.length > 0) waiters.shift()?.();
-  expect([sent.slice(9), outbox.isBlocked]).toEqual([['REQUEST', 'SYNC'], false]);
+  expect(sent.slice(9)).toEqual(['REQUEST', 'SYNC']);
+  expect(outbox.isBlocked).toBe(false);
 });
 
 test('a backlog that takes many seconds makes no sound follower sick', () => {

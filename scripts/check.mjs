@@ -49,7 +49,6 @@ const GROUPS = {
     storage: { shows: 'a store survives or reports lost power, flipped bits and failing calls' },
     mutants: { shows: 'the checks catch known bugs that are put back' },
     rules: { shows: 'breaking a rule of Zab fails the test with its number' },
-    numbers: { shows: 'the formulas of the manual agree with simulations' },
     engines: {
       shows: 'a seed gives the same trace on another version of Node',
       needs: 'the npm registry',

@@ -8,7 +8,7 @@ import { Discarding } from '../../../examples/src/messaging/discarding.ts';
 import { EmbeddedBroker } from '../../../examples/src/messaging/embedded-broker.ts';
 import { Producer, producersOf } from '../../../examples/src/messaging/producer.ts';
 import { deadLettersOf, openGroup, pathOf, type TopicSettings, Topics } from '../../../examples/src/messaging/topics.ts';
-import { settled } from '../../simulated/numbers/virtual-time.ts';
+import { settled } from '../../harness/settled.ts';
 
 const TOPIC = 'orders';
 const SESSION_TIMEOUT_MS = 1_000;

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { Message, Partition } from '../../../examples/src/messaging/broker.ts';
 import { EmbeddedBroker } from '../../../examples/src/messaging/embedded-broker.ts';
 import { type Delivery, type Handler, type Tries, type WorkOptions, work } from '../../../examples/src/messaging/partition-worker.ts';
-import { settled } from '../../simulated/numbers/virtual-time.ts';
+import { settled } from '../../harness/settled.ts';
 
 const partition: Partition = { topic: 'orders', index: 0 };
 const progressPath = '/progress';

@@ -33,7 +33,6 @@ describe('no campaign is forgotten', () => {
     moves: 'needs Apache ZooKeeper',
     mutants: 'tests the checks',
     network: 'runs in real time',
-    numbers: 'compares estimates, which some seeds miss by chance',
     rules: 'tests the tests',
   };
   /** The options that choose the amount of work, or among cases that the seeds go through. */

@@ -5,8 +5,7 @@
  * The method is rendezvous hashing. Each pair of a key and a member has a weight, which is a hash
  * of the two. A key belongs to the member with which it has the greatest weight. When a member
  * goes, only its own keys move. When a member comes, only the keys that it gets move.
- * docs/operating/numbers.md of the repository compares this with a hash ring. All arithmetic is on
- * 32-bit whole numbers, so every engine gets the same result.
+ * All arithmetic is on 32-bit whole numbers, so every engine gets the same result.
  */
 
 /**

@@ -21,6 +21,8 @@ export default defineConfig({
     'tasks/coordinator': 'bench/src/compare/tasks/programs/coordinator.ts',
     'tasks/peer': 'bench/src/compare/tasks/programs/peer.ts',
     'tasks/fleet-member': 'bench/src/compare/tasks/programs/fleet-member.ts',
+    cost: 'bench/src/cost.ts',
+    'cost/probe': 'bench/src/cost/probe.ts',
     timeline: 'bench/src/timeline.ts',
     'timeline/probe': 'bench/src/timeline/probe.ts',
     'timeline/bare-server': 'bench/src/timeline/bare-server.ts',

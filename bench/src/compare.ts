@@ -37,10 +37,8 @@
  *
  * `--peer` and `--load` may be repeated.
  */
-import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { command, whole } from '../../checks/harness/command-line.ts';
 import { isCommit } from './compare/builds.js';
@@ -53,6 +51,7 @@ import { compareLocks } from './compare/locks/compare-locks.js';
 import { LOCKS } from './compare/locks/entrants.js';
 import { compareSessions } from './compare/many-sessions.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
+import { isOtherNode, runOnNode } from './compare/other-node.js';
 import { compareOnSlowDisks, compareRates, type RateRow } from './compare/rates.js';
 import { compareRestart } from './compare/restart.js';
 import { compareSickLeader } from './compare/sick-leader.js';
@@ -131,8 +130,7 @@ async function compare(): Promise<boolean> {
     allowPositionals: true,
   });
   const { quick, rounds = quick ? '2' : '10', ms = quick ? '500' : '1000', 'warmup-ms': warmupMs = quick ? '1000' : '10000' } = values;
-  if (values.node !== undefined && Number.parseInt(process.versions.node, 10) !== whole('node', values.node, 20))
-    return runOnNode(values.node);
+  if (isOtherNode(values.node)) return runOnNode(values.node);
   const chosen = positionals.length > 0 ? positionals : ['writes', 'memory', 'lists', 'start'];
   const names = chosen.flatMap((name) => (name === 'rates' ? MAIN_RATES : name));
   const known = ['rates', ...WITH_OWN_PEERS, ...Object.keys({ ...RATES, ...EVENTS, ...works })];
@@ -173,11 +171,6 @@ function someOf<Name extends string>(option: string, text: string | undefined, k
   const unknown = names.find((name) => !known.includes(name as Name));
   if (unknown !== undefined) throw new RangeError(`--${option} takes some of ${known.join(',')}, not "${unknown}"`);
   return known.filter((name) => names.includes(name));
-}
-
-function runOnNode(version: string): boolean {
-  const program = ['node', fileURLToPath(import.meta.url), ...process.argv.slice(2)];
-  return spawnSync('npx', ['-y', '-p', `node@${version}`, ...program], { stdio: 'inherit' }).status === 0;
 }
 
 function peerOf(name: string): Contestant {

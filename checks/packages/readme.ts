@@ -54,5 +54,6 @@ export function readmeOf(project: string, name: string, page = 'README.md'): str
 }
 
 function asCommonJs(code: string): string {
-  return `(async () => {${code.replace(/^import (.*) from (.*);$/gm, 'const $1 = require($2);')}})();`;
+  const asRequire = (_: string, names: string, from: string) => `const ${names.replaceAll(' as ', ': ')} = require(${from});`;
+  return `(async () => {${code.replace(/^import (.*) from (.*);$/gm, asRequire)}})();`;
 }

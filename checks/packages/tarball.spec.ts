@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { run } from '../../scripts/run.ts';
 import { tryBundler } from './bundlers.ts';
+import { tryDatabase } from './database.ts';
 import { checkDeclarations } from './declarations.ts';
 import { project, WORK } from './installed.ts';
 import { tryWithoutKoffi } from './kerberos.ts';
@@ -30,6 +31,7 @@ describe.concurrent('the tarball', () => {
     checkVersion(join(folder, 'node_modules/quorate'), await run(folder, 'npx', '--no-install', 'quorate', '--version'));
   });
   test('has a key-value store that loses no write', () => tryKeyValue(folder, { kills: 4, changes: 2 }));
+  test('has an application that applies each payload to SQLite once', () => tryDatabase(folder, WORK));
   test("runs on a network of one's own, and loses no write there", async () => {
     await tryOwnNetwork(folder);
     await loadOwnNetwork(folder, 'NATS', { kills: 2, writesMin: 0 });

@@ -10,6 +10,7 @@ export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';
 export { FOUNDING_NAMES } from './founding/founding-plan.js';
 export * from './index.js';
+export { isProbe } from './learner/link-watch.js';
 export { LIMIT_NAMES } from './limits.js';
 export { cutRun, follows, lastZxidOf } from './log.js';
 export { CONFIG_NAMES, checkConfig, checkSid, hasSameQuorums, readConfig } from './membership/config.js';

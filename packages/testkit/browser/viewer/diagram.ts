@@ -3,7 +3,8 @@ import { html, svg } from './dom.js';
 import { Drawing, ROW_HEIGHT, type Scene, TIME_WIDTH, y } from './drawing.js';
 import type { RunState } from './run-state.js';
 
-const LANE_WIDTH_MIN = 116;
+/** The least width of a lane, unless the servers and one client would then not fit. */
+const LANE_WIDTH = 116;
 const ZOOM_MIN = 0.25;
 const ZOOM_MAX = 2;
 
@@ -28,7 +29,7 @@ export class Diagram {
     this.#scene = scene;
     const heads = scene.layout.lanes.map(({ name, kind }) => {
       const role = servers.get(name)?.role ?? kind;
-      return html('div', {}, html('span', { class: `head ${role}` }, html('b', {}, name), ` ${role}`));
+      return html('div', {}, html('span', { class: `head ${role}` }, html('b', {}, name), html('span', {}, ` ${role}`)));
     });
     this.#heads.replaceChildren(...heads);
     if (hasMoved) this.#revealCursor();
@@ -52,7 +53,9 @@ export class Diagram {
     if (this.#scene === undefined) return;
     const { lanes, rows } = this.#scene.layout;
     const zoom = this.#zoom;
-    const width = Math.max(this.element.clientWidth / zoom, TIME_WIDTH + lanes.length * LANE_WIDTH_MIN);
+    const servers = lanes.filter(({ kind }) => kind === 'server').length;
+    const laneWidth = Math.min(LANE_WIDTH, Math.floor((this.element.clientWidth - TIME_WIDTH) / (servers + 1)));
+    const width = Math.max(this.element.clientWidth / zoom, TIME_WIDTH + lanes.length * laneWidth);
     this.#heads.style.cssText = `width: ${width * zoom}px; padding-left: ${TIME_WIDTH * zoom}px`;
     this.#canvas.style.cssText = `width: ${width * zoom}px; height: ${y(rows.length) * zoom}px`;
     const firstRow = Math.max(0, Math.floor(this.element.scrollTop / zoom / ROW_HEIGHT) - 1);

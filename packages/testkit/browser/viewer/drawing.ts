@@ -10,6 +10,8 @@ export const ROW_HEIGHT = 38;
 export const TIME_WIDTH = 90;
 const CHARACTER_WIDTH = 7.6;
 const ARROW_GAP = 7;
+const LABEL_GAP = 13;
+const BADGE_WIDTH = 112;
 
 export interface Scene {
   readonly record: RunRecord;
@@ -99,10 +101,9 @@ export class Drawing {
     const x = this.#x(lane);
     const label = from === undefined || topic === 'client' ? text : `receives ${text}`;
     const meaning = to !== undefined && this.#scene.record.txns !== undefined ? MESSAGE_MEANINGS.get(text.split(' ')[0] ?? '') : undefined;
-    const gloss = meaning === undefined ? '' : ` “${meaning}”`;
-    const room = this.#viewport.width - x;
-    const isLeft = (label.length + gloss.length) * CHARACTER_WIDTH > room - 14 && x - TIME_WIDTH > room;
-    const place = { x: x + (isLeft ? -13 : 13), y: this.#labelOffset(row, isLeft), 'text-anchor': isLeft ? 'end' : 'start' };
+    const quoted = meaning === undefined ? '' : ` “${meaning}”`;
+    const gloss = widthOf(label + quoted) <= this.#viewport.width - TIME_WIDTH ? quoted : '';
+    const place = this.#placeLabel(label + gloss, x, row);
     return svg(
       'g',
       { class: `event ${styleOf(event)}`, transform: `translate(0 ${y(row)})` },
@@ -114,6 +115,15 @@ export class Drawing {
       topic === 'commit' ? svg('path', { d: `M${x} -9l9 9l-9 9l-9 -9z` }) : svg('circle', { cx: x, r: topic === 'disk' ? 5.5 : 3.5 }),
       svg('text', place, label, svg('tspan', {}, gloss)),
     );
+  }
+
+  /** Places a label beside its event, or above it if neither side has room. */
+  #placeLabel(text: string, x: number, row: number): Record<string, string | number> {
+    const { width } = this.#viewport;
+    const needed = widthOf(text) + LABEL_GAP;
+    if (needed <= width - x) return { x: x + LABEL_GAP, y: this.#labelOffset(row, false) };
+    if (needed <= x - TIME_WIDTH) return { x: x - LABEL_GAP, y: this.#labelOffset(row, true), 'text-anchor': 'end' };
+    return { x: Math.max(LABEL_GAP, Math.min(Math.max(TIME_WIDTH, x - needed / 2), width - widthOf(text))), y: -11 };
   }
 
   /** Returns the baseline of a label: above an arrow that leaves, below one that arrives. */
@@ -134,13 +144,15 @@ export class Drawing {
     for (const { name } of layout.lanes.filter(({ kind }) => kind === 'server')) {
       const isStored = (servers.get(name)?.onDisk ?? 0) >= unsafeZxid;
       const x = this.#x(name);
-      const badge = svg('rect', { x: x - 56, y: y(row) - 12, width: 112, height: 24, rx: 12 });
+      const width = Math.min(BADGE_WIDTH, this.#laneWidth - 4);
+      const verdict = isStored ? '✓ on disk' : '✗ not on disk';
+      const badge = svg('rect', { x: x - width / 2, y: y(row) - 12, width, height: 24, rx: 12 });
       group.append(
         svg(
           'g',
           { class: isStored ? 'badge stored' : 'badge' },
           badge,
-          svg('text', { x, y: baseline }, isStored ? '✓ on disk' : '✗ not on disk'),
+          svg('text', { x, y: baseline }, widthOf(verdict) <= width ? verdict : verdict.charAt(0)),
         ),
       );
     }
@@ -151,6 +163,10 @@ export class Drawing {
 /** Returns the vertical centre of a row. */
 export function y(row: number): number {
   return (row + 1) * ROW_HEIGHT;
+}
+
+function widthOf(text: string): number {
+  return text.length * CHARACTER_WIDTH;
 }
 
 function styleOf({ topic, text, state }: RunEvent): string {

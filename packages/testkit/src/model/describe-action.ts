@@ -1,7 +1,7 @@
 /** Describes the steps of a counterexample. */
 
-import type { Notification, Sid } from '@quorate/zab';
-import { describeMessage, describeRun } from '../trace/describe-message.js';
+import type { Sid } from '@quorate/zab';
+import { describeMessage, describeNotification, describeRun } from '../trace/describe-message.js';
 import type { DiskOrder } from '../world/disk-content.js';
 import type { Action } from './actions.js';
 import { nameZxid } from './properties.js';
@@ -14,7 +14,7 @@ export function describeAction(world: World, action: Action): string {
       return describeChannelAction(world, action);
     case 'notify': {
       const notification = world.mail[(action.from - 1) * world.servers.length + action.to - 1];
-      return `S${action.from} → S${action.to} ${notification === undefined ? '' : describeNotification(notification)}`;
+      return `S${action.from} → S${action.to} ${notification === undefined ? '' : describeNotification(action.from, notification, nameZxid)}`;
     }
     case 'complete':
       return `S${action.sid} flushed: ${ordersOf(world, action.sid).slice(0, action.count).map(describeOrder).join(', ')}`;
@@ -63,10 +63,6 @@ function describeChannelAction(world: World, action: Action & { readonly type: '
 
 function ordersOf(world: World, sid: Sid): readonly DiskOrder[] {
   return world.servers[sid - 1]?.lane ?? [];
-}
-
-function describeNotification({ state, electionEpoch, vote }: Notification): string {
-  return `${state} round ${electionEpoch} vote ${vote.leader} (${nameZxid(vote.zxid)} of epoch ${vote.peerEpoch})`;
 }
 
 function describeOrder(order: DiskOrder): string {

@@ -1,6 +1,6 @@
 /** Describes Zab's inputs and effects for the report of a failure. */
 import { formatZxid } from '@quorate/protocol';
-import type { ChannelId, Effect, Input, Message } from '@quorate/zab';
+import type { ChannelId, Effect, Input, Message, Sid } from '@quorate/zab';
 import { describeMessage, describeNotification, describeRun } from './describe-message.js';
 
 /** Returns the name of the learner at the other end of a leader's channel. */
@@ -12,7 +12,7 @@ export function describeInput(input: Input, all: boolean, nameOf: LearnerName): 
     case 'start':
       return 'starts';
     case 'notification':
-      return all ? `<- S${input.from} ${describeNotification(input.notification)}` : undefined;
+      return all ? `<- S${input.from} ${describeNotification(input.from, input.notification)}` : undefined;
     case 'learnerOpened':
       return `<- S${input.from} opens learner channel ${input.channel}`;
     case 'learnerMessage':
@@ -63,10 +63,10 @@ export function describeInput(input: Input, all: boolean, nameOf: LearnerName): 
 }
 
 /** Describes an effect. Returns undefined for votes, heartbeats and timers unless `all` is true. */
-export function describeEffect(effect: Effect, all: boolean, nameOf: LearnerName): string | undefined {
+export function describeEffect(sid: Sid, effect: Effect, all: boolean, nameOf: LearnerName): string | undefined {
   switch (effect.type) {
     case 'notify':
-      return all ? `-> S${effect.to} ${describeNotification(effect.notification)}` : undefined;
+      return all ? `-> S${effect.to} ${describeNotification(sid, effect.notification)}` : undefined;
     case 'setConfigs':
       return `knows the voters ${effect.configs.map(({ voters }) => voters.join(',')).join(' and ')}`;
     case 'openToLeader':

@@ -36,7 +36,7 @@ export class PeerMessages {
   onEffect(sid: Sid, effect: Effect): void {
     const lane = `S${sid}`;
     if (effect.type === 'notify') {
-      const text = describeNotification(effect.notification);
+      const text = describeNotification(sid, effect.notification);
       this.#votes.set(`${sid} ${effect.to} ${text}`, this.#add({ lane, topic: 'vote', text, to: `S${effect.to}` }));
     } else if (effect.type === 'openToLeader') {
       const end = { lane, peer: `S${effect.to}`, outgoing: [], incoming: [] };
@@ -49,7 +49,7 @@ export class PeerMessages {
   onInput(sid: Sid, input: Input): void {
     const lane = `S${sid}`;
     if (input.type === 'notification') {
-      const text = describeNotification(input.notification);
+      const text = describeNotification(input.from, input.notification);
       this.#add({ lane, topic: 'vote', text, from: `S${input.from}`, sent: this.#votes.get(`${input.from} ${sid} ${text}`) });
     } else if (input.type === 'learnerOpened') {
       const far = this.#dialed.get(`${input.from} ${sid}`);

@@ -118,7 +118,7 @@ export class Trace {
       case 'input':
         return describeInput(event as Input, all, nameOf);
       case 'effect':
-        return describeEffect(event as Effect, all, nameOf);
+        return describeEffect(this.#sids[slot] as Sid, event as Effect, all, nameOf);
       case 'sent':
         return `-> S${(this.#sids[slot] as number) % CLIENTS_FROM} ${describeClientMessage(event as ClientMessage)}`;
       case 'received':

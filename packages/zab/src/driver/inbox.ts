@@ -3,7 +3,7 @@
 import type { Zxid } from '@quorate/protocol';
 import { empty } from '../empty.js';
 import type { Input } from '../io.js';
-import { PROBE_TAG } from '../learner/link-watch.js';
+import { isProbe } from '../learner/link-watch.js';
 import { PAYLOAD_OVERHEAD_BYTES, ProposalWindow, WINDOW_BYTES } from './proposal-window.js';
 
 export class Inbox {
@@ -100,5 +100,5 @@ export class Inbox {
 }
 
 function isSync(input: Input): boolean {
-  return input.type === 'sync' || (input.type === 'learnerMessage' && input.message.type === 'SYNC' && input.message.tag !== PROBE_TAG);
+  return input.type === 'sync' || (input.type === 'learnerMessage' && input.message.type === 'SYNC' && !isProbe(input.message));
 }

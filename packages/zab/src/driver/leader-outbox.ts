@@ -1,6 +1,6 @@
 /** Flow control for what a learner's application sends to its leader. */
 import { Fifo } from '@quorate/protocol/internal';
-import { PROBE_TAG } from '../learner/link-watch.js';
+import { isProbe } from '../learner/link-watch.js';
 import type { Message } from '../messages.js';
 import type { Channel } from '../transport.js';
 import { PAYLOAD_OVERHEAD_BYTES, WINDOW_BYTES } from './proposal-window.js';
@@ -60,5 +60,5 @@ function costOf(message: ApplicationMessage): number {
 }
 
 function isFromApplication(message: Message): message is ApplicationMessage {
-  return message.type === 'SYNC' ? message.tag !== PROBE_TAG : message.type === 'REQUEST' || message.type === 'REVALIDATE';
+  return message.type === 'SYNC' ? !isProbe(message) : message.type === 'REQUEST' || message.type === 'REVALIDATE';
 }

@@ -14,6 +14,7 @@
 import type { Zxid } from '@quorate/protocol';
 import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';
 import type { Run } from '../log.js';
+import type { Message } from '../messages.js';
 import type { RoleHost } from '../role.js';
 
 /** The time for which a reply may stay overdue. After a pause, a leader needs a moment for it. */
@@ -27,6 +28,11 @@ const PROBE_EVERY_CHECKS = 2 * STALL_CHECKS;
  * in memory, because that wait is not the link's fault. The value fits any codec of 32 bits.
  */
 export const PROBE_TAG = 0x7fff_ffff;
+
+/** Returns true for a probe of the link, and for the reply to it. */
+export function isProbe(message: Message): boolean {
+  return message.type === 'SYNC' && message.tag === PROBE_TAG;
+}
 
 /** The probe that is under way. */
 interface Trip {

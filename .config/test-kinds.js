@@ -11,7 +11,7 @@ export const QUICK = [
 
 /** Tests of the repository's pages, tables and settings. `npm run lint` runs them. */
 export const PROSE = [
-  'checks/repository/{architecture,ci,completeness,cves,links,lint,mutants,public-api,public-options,tables,wording}.test.ts',
+  'checks/repository/{architecture,ci,completeness,cves,deprecations,links,lint,mutants,public-api,public-options,tables,wording}.test.ts',
   'packages/node/test/zoo-cfg-page.test.ts',
   'scripts/site/site.test.ts',
 ];

@@ -4,6 +4,7 @@
  */
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
 import ts from 'typescript';
+import { markDeprecated } from './deprecated-declarations.mjs';
 import { writeFile } from './package-folder.mjs';
 import { ROOT, sourcesOf } from './workspace.mjs';
 
@@ -80,10 +81,14 @@ function compile() {
   const { fileNames, options, errors } = ts.parseJsonConfigFileContent(config, ts.sys, ROOT);
   const host = ts.createCompilerHost(options);
   const texts = new Map();
-  const { diagnostics } = ts
-    .createProgram(fileNames, options, host)
-    .emit(undefined, (path, text) => texts.set(pathFrom(resolve(ROOT, 'packages'), path), text));
+  const packages = resolve(ROOT, 'packages');
+  const program = ts.createProgram(fileNames, options, host);
+  const { diagnostics } = program.emit(undefined, (path, text) => texts.set(pathFrom(packages, path), text));
   if (errors.length + diagnostics.length > 0) throw new Error(ts.formatDiagnostics([...errors, ...diagnostics], host));
+  markDeprecated(program, ({ fileName }, change) => {
+    const file = declarationOf(pathFrom(packages, fileName));
+    texts.set(file, change(texts.get(file)));
+  });
   return texts;
 }
 

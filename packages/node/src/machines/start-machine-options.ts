@@ -35,7 +35,7 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   readonly insecurePeers?: boolean | undefined;
   /** The address to bind, or `'*'` for all. Default: this replica's host in `peers`. */
   readonly bindHost?: string | undefined;
-  /** @deprecated It has no effect. */
+  /** @deprecated Remove it: it has no effect. */
   readonly blockingFlush?: boolean | undefined;
   /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;

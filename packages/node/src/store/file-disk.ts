@@ -31,7 +31,7 @@ const DATA_FILE = 'manifest-a';
 const BACKGROUND = Number.POSITIVE_INFINITY;
 
 export interface FileDiskOptions {
-  /** @deprecated It has no effect. */
+  /** @deprecated Remove it: it has no effect. */
   readonly blockingFlush?: boolean | undefined;
   /** @internal True if the event loop has nothing to do while the log of this store hangs. */
   readonly ownsLoop?: boolean | undefined;

@@ -109,7 +109,7 @@ export interface ServerConfig extends ChosenOptions {
   readonly dataDir?: string | undefined;
   /** False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default. */
   readonly createDataDir?: boolean | undefined;
-  /** @deprecated It has no effect. */
+  /** @deprecated Remove it: it has no effect. */
   readonly blockingFlush?: boolean | undefined;
   /** True to keep all data in memory. It is lost when the process exits. */
   readonly memory?: boolean | undefined;

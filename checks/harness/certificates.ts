@@ -57,10 +57,13 @@ export class Authority {
   }
 
   /** Issues a key and a certificate for one host. Without `host`, it is valid for no host. */
-  async issue(host?: string, { commonName = 'server', isExpired = false } = {}): Promise<Issued> {
+  async issue(host?: string, { commonName = 'server', organization = '', isExpired = false } = {}): Promise<Issued> {
     const keys = await newKeys();
     const certificate = await this.#sign(keys, {
-      subject: new x509.Name([{ CN: [{ utf8String: commonName }] }]),
+      subject: new x509.Name([
+        ...(organization === '' ? [] : [{ O: [{ utf8String: organization }] }]),
+        { CN: [{ utf8String: commonName }] },
+      ]),
       extensions: host === undefined ? [] : [new x509.SubjectAlternativeNameExtension([{ type: isIP(host) ? 'ip' : 'dns', value: host }])],
       ...(isExpired && { notAfter: new Date(Date.now() - DAY_MS / 2) }),
     });

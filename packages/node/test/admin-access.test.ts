@@ -4,20 +4,19 @@ import type { RequestOptions } from 'node:https';
 import { connect as connectTcp } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { CreateMode, Permission } from 'quorate';
-import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { fetched as request } from '../../../checks/harness/http.ts';
 import { connect, type RunningServer, readZooCfg, type ServerConfig, startServer } from '../src/index.js';
-import { CertificateAuthority } from './support/client-certificates.ts';
 
-const authority = new CertificateAuthority();
+const authority = await Authority.found('Test CA');
 const ca = authority.cert;
-const own = authority.sign('/CN=server', 'subjectAltName=IP:127.0.0.1');
-const operator = authority.sign('/CN=operator');
+const own = await authority.issue('127.0.0.1');
+const operator = await authority.issue(undefined, { commonName: 'operator' });
 const closers: (() => unknown)[] = [];
 const warnings: string[] = [];
 
-afterAll(() => authority.remove());
 afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
   warnings.length = 0;

@@ -2,13 +2,13 @@
 import { createHash } from 'node:crypto';
 import { type Acl, Ensemble, formatSessionId, Permission } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { fetched, posting } from '../../../checks/harness/http.ts';
 import { servedHandler } from '../../../checks/harness/served-handler.ts';
 import { SUPER_DIGEST, SUPER_PROOF } from '../../../checks/harness/settings.ts';
 import { type AdminConfig, connect, type ServerConfig, startServer } from '../src/index.js';
 import { adminDashboard } from '../src/server/monitoring/admin-dashboard.js';
 import type { ServerView } from '../src/server/monitoring/server-view.js';
-import { CertificateAuthority } from './support/client-certificates.ts';
 
 const as = (login: string) => ({ authorization: `digest ${login}` });
 
@@ -82,9 +82,8 @@ test('a wrong login at the dashboard is logged, and a missing one is not', async
 });
 
 test('a browser logs in by its certificate, without a header', async () => {
-  const authority = new CertificateAuthority();
-  onTestFinished(() => authority.remove());
-  const [ca, own] = [authority.cert, authority.sign('/CN=operator', 'subjectAltName=IP:127.0.0.1')];
+  const authority = await Authority.found('Test CA');
+  const [ca, own] = [authority.cert, await authority.issue('127.0.0.1', { commonName: 'operator' })];
   const admin = { port: 0, tls: { ...own, ca, clientCertificates: 'OPTIONAL' } } as const;
   await using server = await startServer({ memory: true, client: { port: 0 }, superX509: 'CN=operator', admin });
   await server.ready();

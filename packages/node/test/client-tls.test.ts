@@ -1,37 +1,26 @@
 /** TLS clients, and the identities that their certificates prove. */
 
+import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
 import { CreateMode, Ensemble, Permission } from 'quorate';
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
+import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
 import { type ClientTls, connect, type Listener, listen, openEnsemble, startServer, type TlsFiles, tlsFiles } from '../src/index.js';
 import { subjectNames } from '../src/net/tls/x500-name.js';
-import { CertificateAuthority, type Signed } from './support/client-certificates.ts';
 import { failedConnect } from './support/failed-connect.ts';
 import { until } from './support/peer-world.ts';
 
-let ca: CertificateAuthority;
-let stranger: CertificateAuthority;
-let server: Signed;
-let alice: Signed;
-let mallory: Signed;
-
-beforeAll(() => {
-  ca = new CertificateAuthority();
-  stranger = new CertificateAuthority();
-  server = ca.sign('/CN=server', 'subjectAltName=IP:127.0.0.1');
-  alice = ca.sign('/C=DE/O=Example/CN=alice');
-  mallory = stranger.sign('/C=DE/O=Example/CN=alice');
-});
-
-afterAll(() => {
-  ca.remove();
-  stranger.remove();
-});
+const ca = await Authority.found('Test CA');
+const stranger = await Authority.found('Test CA');
+const server = await ca.issue('127.0.0.1');
+const alice = await ca.issue(undefined, { commonName: 'alice', organization: 'Example' });
+const mallory = await stranger.issue(undefined, { commonName: 'alice', organization: 'Example' });
 
 const closers: (() => unknown)[] = [];
 
@@ -43,7 +32,7 @@ afterEach(async () => {
 async function served(tls: Partial<ClientTls> = {}, handshakeTimeoutMs = 30_000): Promise<Listener> {
   const ensemble = await Ensemble.start({ servers: 1 });
   const words = (word: string): string | undefined => (word === 'ruok' ? 'imok' : undefined);
-  const listener = await listen(ensemble, { port: 0, handshakeTimeoutMs, words, tls: { ...server, ca: ca.cert, ...tls } });
+  const listener = await listen(ensemble, { port: 0, handshakeTimeoutMs, words, tls: { ...server, ...tls } });
   closers.push(async () => {
     await listener.close();
     await ensemble.close();
@@ -52,8 +41,8 @@ async function served(tls: Partial<ClientTls> = {}, handshakeTimeoutMs = 30_000)
 }
 
 /** Connects with a certificate, and returns the ids that the server reports. */
-async function idsOf(listener: Listener, certificate: Partial<Signed>): Promise<readonly string[]> {
-  const client = await connect(listener.address, { tls: { ca: ca.cert, ...certificate } });
+async function idsOf(listener: Listener, certificate: Partial<Issued>): Promise<readonly string[]> {
+  const client = await connect(listener.address, { tls: { ...certificate, ca: ca.cert } });
   closers.push(() => client.close());
   return (await client.whoAmI()).map(({ scheme, id }) => `${scheme}:${id}`);
 }
@@ -63,12 +52,12 @@ const DISTRUSTED = { code: 'CONNECTION_LOSS', message: expect.stringContaining('
 describe('a port for TLS', () => {
   test('accepts a trusted certificate, and uses its subject as an id', async () => {
     const listener = await served();
-    expect(await idsOf(listener, alice)).toEqual(['ip:127.0.0.1', 'x509:CN=alice,O=Example,C=DE']);
+    expect(await idsOf(listener, alice)).toEqual(['ip:127.0.0.1', 'x509:CN=alice,O=Example']);
   });
 
   test('rejects an untrusted or missing certificate, and the client says so', async () => {
     const listener = await served();
-    expect(await failedConnect(listener.address, { tls: { ca: ca.cert, ...mallory } })).toMatchObject(DISTRUSTED);
+    expect(await failedConnect(listener.address, { tls: { ...mallory, ca: ca.cert } })).toMatchObject(DISTRUSTED);
     expect(await failedConnect(listener.address, { tls: { ca: ca.cert } })).toMatchObject({ code: 'REFUSED' });
     await until(() => listener.connectionCount === 0);
   });
@@ -79,23 +68,23 @@ describe('a port for TLS', () => {
     ['webSocket', 'REQUIRED'],
   ] as const)('logs an untrusted certificate once: %s, %s', async (port, clientCertificates) => {
     const log = { info() {}, warn: vi.fn(), error() {} };
-    const tls = { ...server, ca: ca.cert, clientCertificates };
+    const tls = { ...server, clientCertificates };
     await using running = await startServer({ memory: true, client: false, log, [port]: { port: 0, tls } });
     for (let attempt = 0; attempt < 3; attempt++)
-      await failedConnect(running[`${port}Address`] as string, { tls: { ca: ca.cert, ...mallory } });
+      await failedConnect(running[`${port}Address`] as string, { tls: { ...mallory, ca: ca.cert } });
     expect(log.warn.mock.calls).toEqual([
       [{ address: '127.0.0.1', code: expect.stringContaining('SIGNATURE') }, 'a client certificate is not trusted'],
     ]);
   });
 
   test.each<[NonNullable<ClientTls['clientCertificates']>, readonly (readonly string[] | undefined)[]]>([
-    ['OPTIONAL', [['ip:127.0.0.1', 'x509:CN=alice,O=Example,C=DE'], ['ip:127.0.0.1']]],
+    ['OPTIONAL', [['ip:127.0.0.1', 'x509:CN=alice,O=Example'], ['ip:127.0.0.1']]],
     ['NONE', [['ip:127.0.0.1'], ['ip:127.0.0.1']]],
   ])('with clientCertificates %s', async (clientCertificates, expected) => {
     const listener = await served({ clientCertificates });
     expect([await idsOf(listener, alice), await idsOf(listener, {})]).toEqual(expected);
     if (clientCertificates === 'NONE') expect(await idsOf(listener, mallory)).toEqual(['ip:127.0.0.1']);
-    else expect(await failedConnect(listener.address, { tls: { ca: ca.cert, ...mallory } })).toMatchObject(DISTRUSTED);
+    else expect(await failedConnect(listener.address, { tls: { ...mallory, ca: ca.cert } })).toMatchObject(DISTRUSTED);
   });
 
   test('closes plain and silent connections', async () => {
@@ -106,7 +95,7 @@ describe('a port for TLS', () => {
 
   test('answers words', async () => {
     const listener = await served();
-    const socket = connectTls({ port: listener.port, host: '127.0.0.1', ca: ca.cert, ...alice }, () => socket.write('ruok'));
+    const socket = connectTls({ port: listener.port, host: '127.0.0.1', ...alice }, () => socket.write('ruok'));
     const [data] = await once(socket, 'data');
     expect(String(data)).toBe('imok');
     await once(socket, 'close');
@@ -116,7 +105,7 @@ describe('a port for TLS', () => {
 describe('a port for both TLS and plain clients', () => {
   test('tells them apart by the first byte', async () => {
     const listener = await served({ alsoPlain: true });
-    expect(await idsOf(listener, alice)).toContain('x509:CN=alice,O=Example,C=DE');
+    expect(await idsOf(listener, alice)).toContain('x509:CN=alice,O=Example');
     expect(await ask(listener.address, 'ruok')).toBe('imok');
     const plain = await connect(listener.address);
     closers.push(() => plain.close());
@@ -129,7 +118,7 @@ describe('a port for both TLS and plain clients', () => {
 describe('a client', () => {
   test('gives up if every server certificate is invalid, and says why', async () => {
     const listener = await served({ clientCertificates: 'NONE' });
-    const elsewhere = await served({ ...ca.sign('/CN=127.0.0.1', 'subjectAltName=IP:10.0.0.1'), clientCertificates: 'NONE' });
+    const elsewhere = await served({ ...(await ca.issue('10.0.0.1', { commonName: '127.0.0.1' })), clientCertificates: 'NONE' });
     await expect(connect(listener.address, { tls: { ca: stranger.cert } })).rejects.toMatchObject({
       name: 'CertificateError',
       code: 'UNKNOWN_AUTHORITY',
@@ -159,7 +148,7 @@ async function closerOf(client: ReturnType<typeof connect>): Promise<() => Promi
 test('certificates are read again when their files change, at both ends', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
   closers.push(() => rmSync(folder, { recursive: true }));
-  const write = (name: string, { key, cert }: Signed): TlsFiles => {
+  const write = (name: string, { key, cert }: Issued): TlsFiles => {
     const files = { key: join(folder, `${name}.key`), cert: join(folder, `${name}.pem`) };
     writeFileSync(files.key, key);
     writeFileSync(files.cert, cert);
@@ -171,8 +160,8 @@ test('certificates are read again when their files change, at both ends', async 
   const tls = { ...own, ca: ca.cert };
   await expect(connect(listener.address, { tls })).rejects.toThrow('no authority in tls.ca has signed');
   write('server', server);
-  expect(await idsOf(listener, tls)).toContain('x509:CN=alice,O=Example,C=DE');
-  write('client', ca.sign('/CN=bob'));
+  expect(await idsOf(listener, tls)).toContain('x509:CN=alice,O=Example');
+  write('client', await ca.issue(undefined, { commonName: 'bob' }));
   expect(await idsOf(listener, tls)).toContain('x509:CN=bob');
   // An invalid file leaves the previous certificate in use.
   const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
@@ -191,9 +180,9 @@ test('an ACL can name a certificate by its subject, or through the scheme auth',
     () => other.close(),
   );
   await owner.create('/auth', '', { acl: [{ perms: Permission.ALL, id: { scheme: 'auth', id: '' } }] });
-  expect((await owner.getACL('/auth')).acl).toEqual([{ perms: Permission.ALL, id: { scheme: 'x509', id: 'CN=alice,O=Example,C=DE' } }]);
+  expect((await owner.getACL('/auth')).acl).toEqual([{ perms: Permission.ALL, id: { scheme: 'x509', id: 'CN=alice,O=Example' } }]);
   await owner.create('/own', '', {
-    acl: [{ perms: Permission.ALL, id: { scheme: 'x509', id: 'CN=alice,O=Example,C=DE' } }],
+    acl: [{ perms: Permission.ALL, id: { scheme: 'x509', id: 'CN=alice,O=Example' } }],
     mode: CreateMode.EPHEMERAL,
   });
   for (const path of ['/auth', '/own']) {
@@ -206,7 +195,9 @@ test('an ACL can name a certificate by its subject, or through the scheme auth',
 
 test('an ACL matches either spelling of a subject, and a client sees only that of Java', async () => {
   const listener = await served();
-  await using client = await connect(listener.address, { tls: { ca: ca.cert, ...ca.sign('/O=Team #1/CN=env=prod') } });
+  await using client = await connect(listener.address, {
+    tls: { ...(await ca.issue(undefined, { commonName: 'env=prod', organization: 'Team #1' })) },
+  });
   const aclOf = (scheme: string, id: string) => [{ perms: Permission.ALL, id: { scheme, id } }];
   const java = String.raw`CN=env\=prod,O=Team \#1`;
   const readWith = async (id: string): Promise<string> => {
@@ -222,15 +213,25 @@ test('an ACL matches either spelling of a subject, and a client sees only that o
   expect((await client.getACL('/auth')).acl).toEqual(aclOf('x509', java));
 });
 
+/** Returns a certificate as DER, whose subject OpenSSL has encoded. */
+function selfSigned(subject: string): Buffer {
+  const args = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout - -utf8 -subj'.split(' ');
+  return new X509Certificate(execFileSync('openssl', [...args, subject], { stdio: 'pipe' })).raw;
+}
+
 test.each([
   '/CN=client',
   '/C=DE/ST=Berlin/L=Berlin/O=Example, Inc./CN=x "y" <z>; a=b#',
   '/DC=com/DC=example/UID=jd/CN= leading and trailing ',
   '/CN=#hash/O=Müller & Söhne',
 ])('the last spelling of the subject %j is that of OpenSSL', (subject) => {
-  const { cert } = ca.sign(subject);
-  const der = Buffer.from(cert.replace(/-----[A-Z ]+-----|\n/g, ''), 'base64');
-  expect(subjectNames(der).at(-1)).toBe(ca.subjectOf(cert));
+  const der = selfSigned(subject);
+  const printed = execFileSync('openssl', 'x509 -inform DER -noout -subject -nameopt RFC2253,-esc_msb,utf8'.split(' '), { input: der });
+  expect(subjectNames(der).at(-1)).toBe(
+    String(printed)
+      .trim()
+      .replace(/^subject= ?/, ''),
+  );
 });
 
 // OpenSSL formats these differently. The expected values come from Java's X500Principal.getName.
@@ -239,8 +240,7 @@ test.each([
   ['/CN=one+OU=two/O=three', 'O=three,CN=one+OU=two'],
   ['/O=Team #1/CN=  env=prod  ', String.raw`CN=\ \ env\=prod\ \ ,O=Team \#1`],
 ])('the subject %j is written as Java writes it', (subject, expected) => {
-  const { cert } = ca.sign(subject);
-  const der = Buffer.from(cert.replace(/-----[A-Z ]+-----|\n/g, ''), 'base64');
+  const der = selfSigned(subject);
   expect(subjectNames(der)[0]).toBe(expected);
 });
 

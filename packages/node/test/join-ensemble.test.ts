@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { VirtualClock } from '@quorate/ports';
 import { ErrorCode } from '@quorate/protocol';
 import { describe, expect, test, vi } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
 import { settingsOf } from '../src/embedded/join/join-options.js';
 import { MemberLog } from '../src/embedded/join/member-log.js';
 import type { JoinOptions, RunningServer } from '../src/index.js';
 import { silent } from '../src/logging/logger.js';
-import { CertificateAuthority } from './support/client-certificates.js';
 import { type InstanceOptions, Service } from './support/service.js';
 
 const SECRET = '0123456789abcdef'.repeat(2);
@@ -159,10 +159,9 @@ describe.concurrent('admission', () => {
   });
 
   test('needs a certificate of the authority', async () => {
-    const [own, other] = [new CertificateAuthority(), new CertificateAuthority()];
-    const signedBy = (authority: CertificateAuthority) => ({ tls: { ...authority.sign('/CN=shop'), ca: own.cert } });
-    const [inside, outside] = [signedBy(own), signedBy(other)];
-    for (const authority of [own, other]) authority.remove();
+    const [own, other] = [await Authority.found('Test CA'), await Authority.found('Test CA')];
+    const signedBy = async (authority: Authority) => ({ tls: { ...(await authority.issue()), ca: own.cert } });
+    const [inside, outside] = [await signedBy(own), await signedBy(other)];
     await expectOnlyInsiders(inside, [outside, { secret: SECRET }]);
   });
 

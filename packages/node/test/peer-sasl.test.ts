@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { connect, type PeerSasl, type RunningServer, readZooCfg, type ServerConfig, startServer } from '../src/index.js';
 import { checkExposure } from '../src/net/peers/peer-ports.js';
-import { CertificateAuthority } from './support/client-certificates.ts';
 import { addresses, until, VOTERS } from './support/peer-world.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-peer-sasl-'));
@@ -64,9 +64,8 @@ test('SASL is switched on in three rounds of restarts', async () => {
 });
 
 test('within TLS, a server with a wrong password stays out, and both sides say why', async () => {
-  const authority = new CertificateAuthority();
-  const peerTls = { ...authority.sign('/CN=peer', 'subjectAltName=IP:127.0.0.1'), ca: authority.cert };
-  authority.remove();
+  const authority = await Authority.found('Test CA');
+  const peerTls = await authority.issue('127.0.0.1');
   const start = await starter({ peerTls, peerSasl: { accept, login } });
   await Promise.all(VOTERS.map(async (sid) => (await start(sid, {})).ready()));
   const stranger = await start(1, { peerSasl: { accept, login: { ...login, password: 'canary?' } } });

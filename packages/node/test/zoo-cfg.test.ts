@@ -3,14 +3,13 @@ import { createPrivateKey, randomUUID, X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { readZooCfg, startServer, type ZooCfg, ZooCfgError } from '../src/index.js';
 import { parseProperties } from '../src/server/config/java-properties.js';
-import { CertificateAuthority } from './support/client-certificates.ts';
 
-const authority = new CertificateAuthority();
-const own = authority.sign('/CN=zk1');
-afterAll(() => authority.remove());
+const authority = await Authority.found('Test CA');
+const own = await authority.issue();
 /** A PEM key store as ZooKeeper expects it: the key and its certificate in one file. */
 const PEM = `${own.key}${own.cert}`;
 

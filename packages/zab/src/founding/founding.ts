@@ -8,73 +8,51 @@
  */
 
 import type { Zxid } from '@quorate/protocol';
-import type { ChannelId, TimerName } from '../io.js';
 import type { Sid } from '../membership/config.js';
 import type { Message } from '../messages.js';
-import type { RoleHost } from '../role.js';
 import type { Mark } from '../storage.js';
 import { backOffMs } from '../timing.js';
 import type { FoundingState } from './founding-plan.js';
 import { markOfAgreement, unanimity } from './founding-plan.js';
+import { type Found, PeerPoll } from './peer-poll.js';
 
-export class Founding {
-  readonly #peer: RoleHost;
-
-  constructor(peer: RoleHost) {
-    this.#peer = peer;
-  }
-
+export class Founding extends PeerPoll<FoundingState> {
   /** The founding in progress; undefined if this server is not a founder or all have agreed. */
-  get #state(): FoundingState | undefined {
-    const { founding } = this.#peer.state;
-    return founding?.greatest === undefined && !this.#peer.membership.isDynamic ? founding : undefined;
+  protected get state(): FoundingState | undefined {
+    const { founding } = this.peer.state;
+    return founding?.greatest === undefined && !this.peer.membership.isDynamic ? founding : undefined;
   }
 
   get #others(): readonly Sid[] {
-    return this.#peer.config.voters.filter((sid) => sid !== this.#peer.sid);
+    return this.peer.config.voters.filter((sid) => sid !== this.peer.sid);
   }
 
   begin(): void {
-    const state = this.#state;
-    if (state !== undefined && this.#peer.config.voters.includes(this.#peer.sid)) this.#beginRound(state);
+    const state = this.state;
+    if (state !== undefined && this.peer.config.voters.includes(this.peer.sid)) this.#beginRound(state);
   }
 
   end(): void {
-    const { founding } = this.#peer.state;
-    if (founding === undefined) return;
-    this.#peer.cancelTimer('mend');
-    this.#close(founding);
-  }
-
-  onTimer(name: TimerName): void {
-    const state = this.#state;
-    if (name !== 'mend' || state === undefined) return;
-    // Either the back-off is over or the request has timed out.
-    if (state.channel === undefined) this.#beginRound(state);
-    else this.#askNext(state);
+    this.stop(this.peer.state.founding);
   }
 
   /** Starts a new round at once if a voter appears that this round has failed to reach. */
   onAppeared(sid: Sid): void {
-    const state = this.#state;
+    const state = this.state;
     const index = this.#others.indexOf(sid);
     if (state === undefined || index === -1 || index > state.asked || state.standings.has(sid)) return;
-    this.#close(state);
+    this.close(state);
     this.begin();
   }
 
-  onClosed(channel: ChannelId): void {
-    const state = this.#state;
-    if (state?.channel === channel) this.#askNext(state);
+  protected afterBackOff(state: FoundingState): void {
+    this.#beginRound(state);
   }
 
-  onMessage(channel: ChannelId, message: Message): void {
-    const state = this.#state;
-    if (state === undefined || state.channel !== channel) return;
-    if (message.type !== 'FOUND') return this.#askNext(state, `${message.type} is not an answer to MEND`);
-    if (message.standing === undefined) return this.#askNext(state, 'FOUND does not say whether the store is new');
+  protected onFound(state: FoundingState, message: Found): void {
+    if (message.standing === undefined) return this.askNext(state, 'FOUND does not say whether the store is new');
     state.standings.set(this.#others[state.asked] as Sid, message.standing);
-    this.#askNext(state);
+    this.askNext(state);
   }
 
   #beginRound(state: FoundingState): void {
@@ -84,25 +62,24 @@ export class Founding {
   }
 
   #ask(state: FoundingState): void {
-    const peer = this.#peer;
+    const peer = this.peer;
     const to = this.#others[state.asked];
     if (to === undefined) return this.#endRound(state);
-    state.channel = ++peer.state.channelsOpened;
-    peer.effects.push({ type: 'openToLeader', to, channel: state.channel });
+    const channel = this.open(state, to);
     const question: Message = { type: 'MEND', ensembleId: '', after: 0 as Zxid, before: 0 as Zxid, standing: peer.standing };
-    peer.effects.push({ type: 'sendToLeader', channel: state.channel, message: question });
+    peer.effects.push({ type: 'sendToLeader', channel, message: question });
     // The timeout includes connecting. It grows, so that slow servers can found an ensemble too.
     peer.setTimer('mend', Math.min(peer.timing.syncLimit, 1 + state.rounds) * peer.timing.tickTimeMs);
   }
 
-  #askNext(state: FoundingState, reason?: string): void {
-    this.#close(state, reason);
+  protected askNext(state: FoundingState, reason?: string): void {
+    this.close(state, reason);
     state.asked++;
     this.#ask(state);
   }
 
   #endRound(state: FoundingState): void {
-    const peer = this.#peer;
+    const peer = this.peer;
     state.standings.set(peer.sid, peer.standing);
     const greatest = unanimity(peer.config, state.standings);
     if (greatest === undefined) {
@@ -116,11 +93,5 @@ export class Founding {
     // Reset the back-off: this server had no vote in its earlier elections.
     peer.state.failedTries = 0;
     peer.becomeLooking();
-  }
-
-  #close(state: FoundingState, reason?: string): void {
-    if (state.channel === undefined) return;
-    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel, reason });
-    state.channel = undefined;
   }
 }

@@ -8,77 +8,55 @@
  * do so once every quorum includes a peer that reports no later txn.
  */
 import { membersOf, type Zxid } from '@quorate/protocol/internal';
-import type { ChannelId, TimerName } from '../io.js';
+import { type Found, PeerPoll } from '../founding/peer-poll.js';
+import type { ChannelId } from '../io.js';
 import type { Run } from '../log.js';
 import { hasQuorum, type Sid } from '../membership/config.js';
 import { afterAppend } from '../membership/config-history.js';
-import type { Message } from '../messages.js';
 import type { MendingState } from '../peer-state.js';
-import type { RoleHost } from '../role.js';
 import { backOffMs } from '../timing.js';
 import { endOf, isProven, mended } from './gaps.js';
 
-export class Mending {
-  readonly #peer: RoleHost;
-
-  constructor(peer: RoleHost) {
-    this.#peer = peer;
-  }
-
+export class Mending extends PeerPoll<MendingState> {
   /** Undefined if there is nothing to mend, or nothing left to ask for. */
-  get #state(): MendingState | undefined {
-    const { mending } = this.#peer.state;
+  protected get state(): MendingState | undefined {
+    const { mending } = this.peer.state;
     return mending?.ordered === false ? mending : undefined;
   }
 
   get #others(): readonly Sid[] {
-    return [...new Set(this.#peer.membership.own.flatMap(membersOf))].filter((sid) => sid !== this.#peer.sid);
+    return [...new Set(this.peer.membership.own.flatMap(membersOf))].filter((sid) => sid !== this.peer.sid);
   }
 
   begin(): void {
-    const state = this.#state;
+    const state = this.state;
     if (state === undefined) return;
     this.#mendIfComplete(state);
     if (!state.ordered) this.#ask(state);
   }
 
   end(): void {
-    const { mending } = this.#peer.state;
-    if (mending === undefined) return;
-    this.#peer.cancelTimer('mend');
-    this.#close(mending);
-  }
-
-  onTimer(name: TimerName): void {
-    const state = this.#state;
-    if (name !== 'mend' || state === undefined) return;
-    // Either the back-off is over or the request has timed out.
-    if (state.channel === undefined) this.#ask(state);
-    else this.#askNext(state);
-  }
-
-  onClosed(channel: ChannelId): void {
-    const state = this.#state;
-    if (state?.channel === channel) this.#askNext(state);
+    this.stop(this.peer.state.mending);
   }
 
   onProgress(channel: ChannelId): void {
-    if (this.#state?.channel === channel) this.#awaitAnswer();
+    if (this.state?.channel === channel) this.#awaitAnswer();
   }
 
-  onMessage(channel: ChannelId, message: Message): void {
-    const state = this.#state;
-    if (state === undefined || state.channel !== channel) return;
-    if (message.type !== 'FOUND') return this.#askNext(state, `${message.type} is not an answer to MEND`);
-    if (!this.#recordAnswer(state, message)) return this.#askNext(state, 'FOUND contains txns that were not requested');
+  protected afterBackOff(state: MendingState): void {
+    this.#ask(state);
+  }
+
+  protected onFound(state: MendingState, message: Found): void {
+    if (!this.#recordAnswer(state, message)) return this.askNext(state, 'FOUND contains txns that were not requested');
     this.#mendIfComplete(state);
     if (state.ordered) return;
     if (state.gap < state.salvage.gaps.length) this.#sendQuestion(state);
-    else this.#askNext(state);
+    else this.askNext(state);
   }
 
   /** Records an answer. Returns false if it contains txns that were not requested. */
-  #recordAnswer(state: MendingState, { runs, more, end }: Message & { readonly type: 'FOUND' }): boolean {
+  #recordAnswer(state: MendingState, { runs, more, end }: Found): boolean {
     const { gaps } = state.salvage;
     const gap = gaps[state.gap];
     // Txns that the other server got after its first answer were committed without this server.
@@ -97,18 +75,18 @@ export class Mending {
 
   #mendIfComplete(state: MendingState): void {
     if (state.closed.includes(false)) return;
-    const runs = mended(state, this.#peer.state.log.lastZxid);
+    const runs = mended(state, this.peer.state.log.lastZxid);
     // The store contradicts itself, so it stays as it is.
     if (runs === undefined) return;
     if (!this.#endIsKnown(state, runs)) return;
     state.ordered = true;
     this.end();
-    this.#peer.mend(runs);
+    this.peer.mend(runs);
   }
 
   /** Returns true if this server cannot have helped to commit a txn beyond its known history. */
   #endIsKnown({ salvage, ends }: MendingState, runs: readonly Run[]): boolean {
-    const { membership, configReader, sid, state } = this.#peer;
+    const { membership, configReader, sid, state } = this.peer;
     // The first lost txn needed a quorum of the last configuration before it, committed or not.
     const { committed, pending } = runs.reduce((history, run) => afterAppend(history, configReader, run), membership.history);
     const config = pending ?? committed ?? membership.initial;
@@ -127,8 +105,7 @@ export class Mending {
   /** Opens a channel to the server whose turn it is, and sends the first request. */
   #ask(state: MendingState): void {
     if (this.#others.length === 0) return;
-    state.channel = ++this.#peer.state.channelsOpened;
-    this.#peer.effects.push({ type: 'openToLeader', to: this.#askedServer(state), channel: state.channel });
+    this.open(state, this.#askedServer(state));
     this.#selectOpenGap(state, 0);
     this.#sendQuestion(state);
   }
@@ -136,38 +113,32 @@ export class Mending {
   #selectOpenGap(state: MendingState, from: number): void {
     state.gap = from;
     while (state.closed[state.gap] === true) state.gap++;
-    state.after = state.salvage.gaps[state.gap]?.after ?? endOf(state.salvage, this.#peer.state.log.lastZxid);
+    state.after = state.salvage.gaps[state.gap]?.after ?? endOf(state.salvage, this.peer.state.log.lastZxid);
   }
 
   /** Requests the rest of a gap. If all gaps are closed, it requests only the peer's last zxid. */
   #sendQuestion({ salvage, after, gap, channel }: MendingState): void {
-    const { ensembleId } = this.#peer.state;
+    const { ensembleId } = this.peer.state;
     if (channel === undefined) return;
     const before = salvage.gaps[gap]?.before ?? ((after + 1) as Zxid);
-    this.#peer.effects.push({ type: 'sendToLeader', channel, message: { type: 'MEND', ensembleId, after, before } });
+    this.peer.effects.push({ type: 'sendToLeader', channel, message: { type: 'MEND', ensembleId, after, before } });
     this.#awaitAnswer();
   }
 
   #awaitAnswer(): void {
-    this.#peer.setTimer('mend', this.#peer.timing.tickTimeMs);
+    this.peer.setTimer('mend', this.peer.timing.tickTimeMs);
   }
 
   /** Moves on to the next server. Backs off after each full round. */
-  #askNext(state: MendingState, reason?: string): void {
+  protected askNext(state: MendingState, reason?: string): void {
     const { length } = this.#others;
-    this.#close(state, reason);
+    this.close(state, reason);
     state.asked++;
     const round = Math.floor(state.asked / length);
     // One server may still hold txns that the others have truncated, and they would spoil the
     // checksum. So every second round verifies each server's answer by itself.
     if (round % 2 === 1 || state.asked % length === 0) for (const [i, found] of state.found.entries()) if (!state.closed[i]) found.clear();
-    if (state.asked % length === 0) this.#peer.setTimer('mend', backOffMs(this.#peer.timing, round));
+    if (state.asked % length === 0) this.peer.setTimer('mend', backOffMs(this.peer.timing, round));
     else this.#ask(state);
-  }
-
-  #close(state: MendingState, reason?: string): void {
-    if (state.channel === undefined) return;
-    this.#peer.effects.push({ type: 'closeToLeader', channel: state.channel, reason });
-    state.channel = undefined;
   }
 }

@@ -4,7 +4,10 @@
  * V8 hashes a string of more than 16,383 characters by its length alone, so a map compares it with
  * every other key of that length. A long text therefore gets an object as its key. The objects are
  * the leaves of a radix tree, which finds a text and all its ancestors in one walk. That takes at
- * most one step for each character.
+ * most one step for each byte of the text in UTF-16.
+ *
+ * The tree branches on bytes, so that a branch has few children. V8 finds the first entry of a map
+ * by passing the deleted ones, which would take quadratic time in a branch on whole code units.
  */
 import { assert } from './assert.js';
 import { parentOf } from './path.js';
@@ -12,7 +15,7 @@ import { parentOf } from './path.js';
 /** The longest text that is its own key. It also bounds the ancestors that are hashed. */
 export const SHORT_TEXT_MAX = 256;
 
-/** The code unit that stands for the end of a text. */
+/** The value that stands for the end of a text. */
 const END = -1;
 
 /** A short text itself, or the one object of a long text. */
@@ -24,10 +27,10 @@ interface Leaf {
   parent: Branch | undefined;
 }
 
-/** The first position at which the texts below differ. Invariant: it has two children or more. */
+/** The offset of the first byte at which the texts below differ. It has two children or more. */
 interface Branch {
   readonly at: number;
-  /** The nodes below, by their code unit at that position. */
+  /** The nodes below, by their byte at that offset. */
   readonly children: Map<number, Node>;
   /** The sample of one of the children. It shows the common beginning of all texts below. */
   sample: Leaf;
@@ -54,13 +57,13 @@ export class TextKeys {
     const branches: Branch[] = [];
     const other = nearest(this.#root, text, branches);
     if (other.text === text) return other;
-    const at = commonLength(text, other.text);
+    const at = commonBytes(text, other.text);
     const parent = branches.findLast((branch) => branch.at <= at);
     if (parent?.at === at) {
       this.#attach(parent, leaf);
       return leaf;
     }
-    const below = parent?.children.get(unitAt(text, parent.at)) ?? this.#root;
+    const below = parent?.children.get(byteAt(text, parent.at)) ?? this.#root;
     const branch: Branch = { at, children: new Map(), sample: sampleOf(below), parent };
     this.#attach(branch, below);
     this.#attach(branch, leaf);
@@ -71,12 +74,12 @@ export class TextKeys {
   delete(key: TextKey): void {
     if (typeof key === 'string') return;
     const { parent } = key;
-    assert(key === (parent?.children.get(unitAt(key.text, parent.at)) ?? this.#root), 'a deleted key was added');
+    assert(key === (parent?.children.get(byteAt(key.text, parent.at)) ?? this.#root), 'a deleted key was added');
     if (parent === undefined) {
       this.#root = undefined;
       return;
     }
-    parent.children.delete(unitAt(key.text, parent.at));
+    parent.children.delete(byteAt(key.text, parent.at));
     const sibling = parent.children.values().next().value as Node;
     const sample = sampleOf(sibling);
     for (let above: Branch | undefined = parent; above?.sample === key; above = above.parent) above.sample = sample;
@@ -97,7 +100,7 @@ export class TextKeys {
   #attach(parent: Branch | undefined, node: Node): void {
     node.parent = parent;
     if (parent === undefined) this.#root = node;
-    else parent.children.set(unitAt(sampleOf(node).text, parent.at), node);
+    else parent.children.set(byteAt(sampleOf(node).text, parent.at), node);
   }
 }
 
@@ -114,7 +117,7 @@ function nearest(root: Node, text: string, passed?: Branch[]): Leaf {
   let node = root;
   while ('children' in node) {
     passed?.push(node);
-    node = node.children.get(unitAt(text, node.at)) ?? node.sample;
+    node = node.children.get(byteAt(text, node.at)) ?? node.sample;
   }
   return node;
 }
@@ -122,10 +125,12 @@ function nearest(root: Node, text: string, passed?: Branch[]): Leaf {
 function leavesUpFrom(root: Node, path: string): Leaf[] {
   const branches: Branch[] = [];
   const last = nearest(root, path, branches);
-  const common = commonLength(path, last.text);
-  const isAncestor = (length: number): boolean => length <= common && (length === path.length || path[length] === '/');
+  const common = commonBytes(path, last.text);
+  const isAncestor = (length: number): boolean => 2 * length <= common && (length === path.length || path[length] === '/');
   // A text that ends at a branch is the beginning of all other texts below it.
-  const prefixes = branches.filter(({ at }) => isAncestor(at)).map(({ children }) => children.get(END) as Leaf | undefined);
+  const prefixes = branches
+    .filter(({ at }) => at % 2 === 0 && isAncestor(at / 2))
+    .map(({ children }) => children.get(END) as Leaf | undefined);
   if (isAncestor(last.length) && prefixes.at(-1) !== last) prefixes.push(last);
   return prefixes.filter((leaf) => leaf !== undefined).reverse();
 }
@@ -134,13 +139,15 @@ function sampleOf(node: Node): Leaf {
   return 'children' in node ? node.sample : node;
 }
 
-function unitAt(text: string, at: number): number {
-  return at < text.length ? text.charCodeAt(at) : END;
+function byteAt(text: string, at: number): number {
+  if (at >= 2 * text.length) return END;
+  const unit = text.charCodeAt(at >> 1);
+  return at % 2 === 0 ? unit >> 8 : unit & 0xff;
 }
 
-function commonLength(left: string, right: string): number {
+function commonBytes(left: string, right: string): number {
   const end = Math.min(left.length, right.length);
   let at = 0;
   while (at < end && left.charCodeAt(at) === right.charCodeAt(at)) at++;
-  return at;
+  return at < end && byteAt(left, 2 * at) === byteAt(right, 2 * at) ? 2 * at + 1 : 2 * at;
 }

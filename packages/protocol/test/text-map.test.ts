@@ -5,7 +5,7 @@ import { TextMap } from '../src/text-map.js';
 
 /** Paths around the longest short text, many of which begin with each other. */
 const paths = fc
-  .tuple(fc.constantFrom('/a', '/b'), fc.array(fc.constantFrom('/a', 'a', '/b', '\0', '\uffff'), { maxLength: 4 }))
+  .tuple(fc.constantFrom('/a', '/b'), fc.array(fc.constantFrom('/a', 'a', '/b', '\0', '\uffff', '\uff61'), { maxLength: 4 }))
   .map(([start, rest]) => start.padEnd(SHORT_TEXT_MAX - 2, '/a') + rest.join(''));
 const steps = fc.array(fc.tuple(fc.nat(2), paths, paths), { minLength: 80, maxLength: 120 });
 
@@ -27,6 +27,13 @@ test('a TextMap behaves as a Map, and finds the ancestors of a path', () => {
 
 test('a text that V8 hashes by its length is not its own key', () => {
   expect(new TextKeys().add('a'.repeat(16_384))).toBeTypeOf('object');
+});
+
+test('a branch has few children, so that a deletion passes few deleted ones', () => {
+  const keys = new TextKeys();
+  const added = Array.from({ length: 2_000 }, (_, unit) => keys.add('a'.repeat(SHORT_TEXT_MAX) + String.fromCharCode(unit)));
+  const widths = added.map((key) => (typeof key === 'string' ? 0 : (key.parent?.children.size ?? 0)));
+  expect(Math.max(...widths)).toBe(256);
 });
 
 test('the number of keys to look up does not grow with the depth of a path', () => {

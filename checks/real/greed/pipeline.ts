@@ -3,8 +3,8 @@ import { connect, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   type Acl,
-  ErrorCode,
   encodeClientMessage,
+  errorName,
   FrameSplitter,
   type MultiOp,
   NO_ZXID,
@@ -12,9 +12,8 @@ import {
   OpCode,
   type Request,
   Xid,
-} from '@quorate/protocol';
+} from '@quorate/protocol/internal';
 
-const NAMES = new Map<number, string>(Object.entries(ErrorCode).map(([name, code]) => [code, name]));
 const ROUNDS_MAX = 200;
 const PING_EVERY_MS = 500;
 const HEADER_BYTES = 16;
@@ -114,7 +113,7 @@ export class Pipeline {
     ) {
       const header = Buffer.from(frame.head);
       if (header.readInt32BE(0) === Xid.notification) continue;
-      this.#answers.add(NAMES.get(header.readInt32BE(12)) as string);
+      this.#answers.add(errorName(header.readInt32BE(12)) as string);
       if (--this.#unanswered === 0) this.#onDone();
     }
   }

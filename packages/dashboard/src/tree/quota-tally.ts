@@ -1,6 +1,6 @@
 /** Adds up what an import takes of each hard quota. No single request would show that. */
 import { type CallOptions, type Client, type QuotaRoom, unless } from '@quorate/client/internal';
-import { joinPath, limitsPathOf, parentOf, QUOTA_PATH } from '@quorate/protocol/internal';
+import { joinPath, limitsPathOf, QUOTA_PATH, TextMap } from '@quorate/protocol/internal';
 import { ApiError } from '../api-error.js';
 
 interface Tally {
@@ -15,8 +15,7 @@ interface Tally {
 export class QuotaTally {
   readonly #client: Client;
   readonly #options: CallOptions;
-  readonly #tallies = new Map<string, Tally>();
-  #lengthMax = 0;
+  readonly #tallies = new TextMap<Tally>();
 
   constructor(client: Client, options: CallOptions) {
     this.#client = client;
@@ -40,7 +39,7 @@ export class QuotaTally {
 
   /** Counts a write. `formerBytes` is undefined for a new znode. */
   add(path: string, bytes: number, formerBytes: number | undefined): void {
-    const tally = this.#tallyOver(path);
+    const [tally] = this.#tallies.upFrom(path);
     if (tally === undefined) return;
     if (formerBytes === undefined) {
       tally.created++;
@@ -53,7 +52,7 @@ export class QuotaTally {
 
   /** Counts new znodes without data below a path. */
   addEmpty(path: string, count: number): void {
-    const tally = this.#tallyOver(path);
+    const [tally] = this.#tallies.upFrom(path);
     if (tally !== undefined) tally.created += count;
   }
 
@@ -70,17 +69,9 @@ export class QuotaTally {
     }
   }
 
-  #tallyOver(path: string): Tally | undefined {
-    // A deep path costs no more than the longest quota.
-    let at = path.length > this.#lengthMax ? path.slice(0, path.lastIndexOf('/', this.#lengthMax)) || '/' : path;
-    while (at !== '/' && !this.#tallies.has(at)) at = parentOf(at);
-    return this.#tallies.get(at);
-  }
-
   /** Counts the writes below `subtree` against the quota that covers `path`. */
   async #readRoom(path: string, subtree: string): Promise<void> {
     const room = await unless('NO_AUTH', this.#client.quotaRoom(path, this.#options));
-    this.#lengthMax = Math.max(this.#lengthMax, subtree.length);
     if (room !== undefined) this.#tallies.set(subtree, { room, created: 0, createdBytes: 0, changedBytes: 0, changedBytesMax: 0 });
   }
 }

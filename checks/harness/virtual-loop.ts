@@ -1,4 +1,4 @@
-/** The event loop of one process in virtual time. Its code takes no time, unless it says so. */
+/** The event loop of one process in virtual time. Code takes only the time that it declares. */
 import { type Clock, nextTick, Pacer, type Runtime, type Timer, withRuntime } from '@quorate/ports/internal';
 
 /** The work after which deferred tasks wait for the next turn, as those of the real clock do. */

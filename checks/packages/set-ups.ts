@@ -76,7 +76,7 @@ for (const [, guest] of pairs) await guest.close();`,
 /** The files that those programs load. */
 const INSTALLED = ['quorate/package.json', 'quorate/dist', 'croner', 'ws', 'prom-client', 'tdigest', 'bintrees', '@opentelemetry/api'];
 
-/** Runs a program in a release of its own, and returns what it has printed. */
+/** Runs a program in a directory of its own, and returns what it has printed. */
 export async function trySetUp(project: string, work: string, program: string): Promise<string> {
   const folder = mkdtempSync(join(work, 'set-up-'));
   const release = join(folder, 'release');

@@ -102,7 +102,7 @@ describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('re
     const shown = programs.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/\/\/ → (.*)$/gm)].map(([, line]) => line));
     // One program pauses a job, which is logged.
     const printed = (await printedBy(programs)).replace(/^Quorate: the job "cleanup" is paused.*\n/m, '');
-    // Another finds a bug on purpose, which is told before it is shrunk.
+    // Another finds a bug on purpose, which is reported before it is shrunk.
     const shrinking = /^\(node:\d+\) Warning: run .* is being shrunk.*\n\(Use .*\n/m;
     expect(printed.replace(shrinking, '').trimEnd().split('\n')).toEqual(shown);
   });

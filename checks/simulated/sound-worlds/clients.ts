@@ -1,4 +1,4 @@
-/** Clients on a line to their server. None may be sent away. */
+/** Clients on a simulated link to their server. The server must disconnect none. */
 import { Client, type Connector } from '@quorate/client';
 import type { Random } from '@quorate/ports';
 import type { Server } from '@quorate/server';

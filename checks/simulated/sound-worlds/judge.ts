@@ -30,7 +30,7 @@ export async function judge(subject: Build, releases: ReadonlyMap<string, Build>
   return { outcome, earlier, faults };
 }
 
-/** Compares two runs. A run that has failed sets no standard: a refusal is quick and small. */
+/** Compares two runs. A failed run is no baseline, because failing takes little time and memory. */
 export function regressions(kind: Kind, outcome: Outcome, version: string, old: Outcome): string[] {
   if (Object.keys(old.violations).length > 0) return [];
   const excused = EXCEPTIONS.filter((each) => each.kind === kind && version.localeCompare(each.since, 'en', { numeric: true }) < 0);

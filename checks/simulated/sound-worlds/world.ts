@@ -7,10 +7,10 @@ const RUN_MS_MAX = 3_600_000;
 /** The number of steps in one real turn. Node ends all promises and ticks between any two. */
 const STEPS = 256;
 
-/** Something that a user sees, and of which less is better. */
+/** A metric that users notice. Lower is better. */
 export interface Figure {
   readonly value: number;
-  /** The difference that the mere phase of a timer or a turn can make. */
+  /** The noise that the phase of a timer or of the event loop can cause. */
   readonly noise: number;
 }
 

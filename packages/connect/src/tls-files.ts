@@ -45,9 +45,9 @@ export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name
   return identityOf(parts, names.map((name) => files[name]).join(', ')) as ReturnType<typeof tlsFiles<Files>>;
 }
 
-/** Keeps the meaning of a path when the working directory changes. A URL needs no change. */
+/** Makes a path absolute, because the working directory may change. A URL is returned as it is. */
 function absolute(path: string): string {
-  // `resolve` would remove `..` as text, which is wrong behind a link.
+  // `resolve` would remove `..` as text, which is wrong after a symbolic link.
   return typeof path === 'string' && !isAbsolute(path) ? process.cwd() + sep + path : path;
 }
 

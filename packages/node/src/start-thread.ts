@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { Worker, type WorkerOptions } from 'node:worker_threads';
 
-/** The lines that give a module what a script expects. Threads use only absolute paths. */
+/** Defines `require` in an ES module, and stubs `cwd`. Threads use only absolute paths. */
 const PRELUDE = `process.cwd = () => '/'; const require = process.getBuiltinModule('node:module').createRequire(process.execPath);`;
 
 /** Runs a CommonJS script. It gets none of the options on the service's command line. */
@@ -12,12 +12,12 @@ export function startThread(script: string, options: Omit<WorkerOptions, 'eval' 
   // Without this option, Node parses the code twice, to find out whether it is an ES module.
   if (hasWorkingDirectory()) return start(script, '--input-type=commonjs');
   // Node asks for the working directory before it runs a thread's code, and dies of the error. But
-  // only the first question throws, and a preload catches that. Node does not document this.
+  // only the first call throws, and a preload catches that. Node does not document this.
   // `process.chdir` would instead give the application's relative paths a new meaning.
   return start(PRELUDE + script, '--input-type=module', '--require=node:os');
 }
 
-/** Asks the system, because `process.cwd` remembers its answer. */
+/** Makes a system call, because `process.cwd` caches its result. */
 function hasWorkingDirectory(): boolean {
   try {
     realpathSync.native('.');

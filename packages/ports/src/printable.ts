@@ -1,10 +1,10 @@
-/** Controls, separators of lines, and the marks that reverse the direction of a line. */
+/** Control characters, line separators, and bidirectional overrides. */
 const UNPRINTABLE = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 
 const SHORT_ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /**
- * Returns a text that can neither forge a line nor steer a terminal. The escapes are JSON's, and
+ * Returns a text that is safe from log and terminal injection. The escapes are JSON's, and
  * backslashes stay, so a line of JSON keeps its value and a second call changes nothing.
  */
 export function printable(text: string): string {

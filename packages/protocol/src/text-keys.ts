@@ -32,7 +32,7 @@ interface Branch {
   readonly at: number;
   /** The nodes below, by their byte at that offset. */
   readonly children: Map<number, Node>;
-  /** The sample of one of the children. It shows the common beginning of all texts below. */
+  /** The sample leaf of one child. It supplies the common prefix of all texts below. */
   sample: Leaf;
   parent: Branch | undefined;
 }
@@ -109,7 +109,7 @@ export function textOfKey(key: TextKey): string {
 }
 
 /**
- * Returns a leaf that has the longest beginning in common with a text.
+ * Returns a leaf that shares the longest prefix with a text.
  *
  * @param passed collects the branches on the way.
  */
@@ -127,7 +127,7 @@ function leavesUpFrom(root: Node, path: string): Leaf[] {
   const last = nearest(root, path, branches);
   const common = commonBytes(path, last.text);
   const isAncestor = (length: number): boolean => 2 * length <= common && (length === path.length || path[length] === '/');
-  // A text that ends at a branch is the beginning of all other texts below it.
+  // A text that ends at a branch is a prefix of all other texts below it.
   const prefixes = branches
     .filter(({ at }) => at % 2 === 0 && isAncestor(at / 2))
     .map(({ children }) => children.get(END) as Leaf | undefined);

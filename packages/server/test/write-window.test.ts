@@ -6,7 +6,7 @@ import type { PendingRequest } from '../src/messages/pending-request.js';
 /** Lets each port ask for its number of writes. Each fills the window, except those of port s. */
 function start(left: Record<string, number>) {
   const clock = new VirtualClock();
-  const scene = { order: '', isLifted: false, writes: [] as PendingRequest[] };
+  const scene = { order: '', isDisabled: false, writes: [] as PendingRequest[] };
   const wake = (port: string): void => {
     const bytes = port === 's' ? 100_000 : 1_000_000;
     for (; left[port] !== 0 && (window.isOpen || window.takeTurn(port, bytes)); (left[port] as number)--) {
@@ -16,7 +16,7 @@ function start(left: Record<string, number>) {
       scene.order += port;
     }
   };
-  const window = new WriteWindow({ clock, isLifted: () => scene.isLifted, wake });
+  const window = new WriteWindow({ clock, isDisabled: () => scene.isDisabled, wake });
   for (const port of Object.keys(left)) wake(port);
   return { clock, scene, window };
 }
@@ -69,7 +69,7 @@ test('a port that does not use its turn holds up nobody', () => {
 
 test('a window that is lifted lets all writes go', () => {
   const { clock, scene, window } = start({ a: 1, b: 1, c: 1 });
-  scene.isLifted = true;
+  scene.isDisabled = true;
   window.review();
   clock.advance(0);
   expect(scene.order).toBe('abc');

@@ -43,7 +43,7 @@ export function standBack({ config, sid, state, timing }: Host): void {
   state.setbacks.standsBackFor = suspicionLength(timing, mayAlternate || hasFailedBefore ? timing.syncLimit : 0);
 }
 
-/** Leaves one election to the others, although this server is sound. */
+/** Withdraws this server's candidacy for one election, although it is healthy. */
 export function standBackBriefly({ state, timing }: Host): void {
   state.setbacks.standsBackFor = suspicionLength(timing, 0);
 }

@@ -71,7 +71,7 @@ export interface Channel {
 /** The callbacks of a channel. None runs after `onClose`, or after this end has called `close`. */
 export interface ChannelHandler {
   onMessage(message: Message): void;
-  /** @internal Reports bytes that complete no message, so that a long one is not a silence. */
+  /** @internal Reports a part of a message, so that a long message does not cause a timeout. */
   onProgress?(): void;
   onClose(): void;
 }

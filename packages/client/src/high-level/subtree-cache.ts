@@ -29,7 +29,7 @@ export const CACHE_NODES_MAX = 100_000;
 
 /** The number of paths that a cache reads at a time. */
 const READS_MAX = 256;
-/** The length of their paths at which no further read begins. */
+/** The limit on the total length of the paths that are being read. */
 const READS_LENGTH_MAX = 1024 * 1024;
 
 /** A znode in a cache. Callers must not write to it. */

@@ -81,7 +81,7 @@ export class Lease {
   #pingsUnanswered = 0;
   #timer: Timer | undefined;
   #timerDueAt = Infinity;
-  /** The end of the last stall that has taken half of a lease. */
+  /** The end of the last event loop stall that lasted over half a lease. */
   #stalledUntil = -Infinity;
 
   constructor(options: LeaseOptions) {
@@ -250,7 +250,7 @@ export class Lease {
   }
 
   get #nextAt(): number {
-    // Only a late timer shows a stall, so the timer is set even while an answer is owed.
+    // A late timer is the only sign of a stall, so it is set even while a renewal is pending.
     const awaitsDue = this.#mayAsk || this.#options.clock.now() < this.#dueAt;
     return Math.min(this.#isOverTold ? Infinity : this.#endsAt, awaitsDue ? this.#dueAt : Infinity, this.#moveAt);
   }

@@ -402,7 +402,7 @@ export class ClientMachine {
 
   #onIdle(now: number): void {
     if (this.#lease.idle()) return;
-    // The answer to a ping could be taken for that to the renewal.
+    // A ping has the xid of the pending renewal, so their replies could be confused. Send a sync.
     if (this.#renewal?.queue === this.#sent) return this.#send(new OwnCall(SYNC));
     this.#lease.sent(Xid.ping, now);
     this.#link.send(Xid.ping, { type: OpCode.ping });

@@ -27,12 +27,12 @@ export async function parseBody(bytes: Uint8Array): Promise<unknown> {
   const scan = new Scan(bytes);
   while (scan.advance()) await nextTurn();
   const { lists } = scan;
-  // In the rest, each list has its number as its only item.
+  // Parse the body with each list replaced by `[index]`, then put the lazy lists in.
   const parts: Uint8Array[] = [];
   let from = 0;
-  for (const [number, marks] of lists.entries()) {
-    parts.push(bytes.subarray(from, marks[0]), Buffer.from(`[${number}`));
-    from = marks.at(-1) as number;
+  for (const [number, offsets] of lists.entries()) {
+    parts.push(bytes.subarray(from, offsets[0]), Buffer.from(`[${number}`));
+    from = offsets.at(-1) as number;
   }
   const body = parsePiece([...parts, bytes.subarray(from)], 'the body');
   for (const field of objectsIn(body).values())
@@ -47,10 +47,10 @@ function objectsIn(value: unknown): Map<string, object> {
   return new Map(isObject(value) ? Object.entries(value).filter(([, field]) => isObject(field)) : []);
 }
 
-function listAt(bytes: Uint8Array, marks: readonly number[], name: string): LazyList {
-  const item = (index: number): Uint8Array => bytes.subarray((marks[index] as number) + 1, marks[index + 1]);
-  const isEmpty = marks.length === 2 && item(0).every((byte) => byte <= 0x20);
-  return new LazyList(isEmpty ? 0 : marks.length - 1, (index) => parsePiece([item(index)], `${name}[${index}]`));
+function listAt(bytes: Uint8Array, offsets: readonly number[], name: string): LazyList {
+  const item = (index: number): Uint8Array => bytes.subarray((offsets[index] as number) + 1, offsets[index + 1]);
+  const isEmpty = offsets.length === 2 && item(0).every((byte) => byte <= 0x20);
+  return new LazyList(isEmpty ? 0 : offsets.length - 1, (index) => parsePiece([item(index)], `${name}[${index}]`));
 }
 
 function parsePiece(parts: readonly Uint8Array[], name: string): unknown {
@@ -72,7 +72,7 @@ class Scan {
   #isInString = false;
   #depth = 0;
   /** The list that has begun and not ended. */
-  #marks: number[] | undefined;
+  #offsets: number[] | undefined;
   #items = 0;
   #itemValues = 0;
   #restValues = 0;
@@ -91,33 +91,33 @@ class Scan {
       else if (byte === BACKSLASH) this.#at++;
     }
     if (this.#at < bytes.length) return true;
-    if (this.#marks !== undefined) throw badRequest('the body must be JSON in UTF-8: it ends within a list');
+    if (this.#offsets !== undefined) throw badRequest('the body must be JSON in UTF-8: it ends within a list');
     return false;
   }
 
   #onSyntax(byte: number | undefined): void {
     if (byte === OPEN_LIST || byte === OPEN_OBJECT) {
       this.#countValue();
-      if (this.#depth++ === LIST_DEPTH && byte === OPEN_LIST) this.#marks = [this.#at];
+      if (this.#depth++ === LIST_DEPTH && byte === OPEN_LIST) this.#offsets = [this.#at];
     } else if (byte === COMMA) {
-      if (this.#marks !== undefined && this.#depth === LIST_DEPTH + 1) this.#endItem(this.#marks);
+      if (this.#offsets !== undefined && this.#depth === LIST_DEPTH + 1) this.#endItem(this.#offsets);
       else this.#countValue();
-    } else if ((byte === CLOSE_LIST || byte === CLOSE_OBJECT) && --this.#depth === LIST_DEPTH && this.#marks !== undefined) {
-      this.#endItem(this.#marks);
-      if (this.lists.push(this.#marks) > LISTS_MAX) throw new ApiError('TOO_LARGE', `the body must have at most ${LISTS_MAX} lists`);
-      this.#marks = undefined;
+    } else if ((byte === CLOSE_LIST || byte === CLOSE_OBJECT) && --this.#depth === LIST_DEPTH && this.#offsets !== undefined) {
+      this.#endItem(this.#offsets);
+      if (this.lists.push(this.#offsets) > LISTS_MAX) throw new ApiError('TOO_LARGE', `the body must have at most ${LISTS_MAX} lists`);
+      this.#offsets = undefined;
     }
   }
 
-  #endItem(marks: number[]): void {
-    marks.push(this.#at);
+  #endItem(offsets: number[]): void {
+    offsets.push(this.#at);
     this.#itemValues = 0;
     if (++this.#items > ITEMS_MAX)
       throw new ApiError('TOO_LARGE', `the lists of the body have more than ${ITEMS_MAX} items: import it in parts`);
   }
 
   #countValue(): void {
-    if ((this.#marks === undefined ? ++this.#restValues : ++this.#itemValues) > PIECE_VALUES_MAX)
+    if ((this.#offsets === undefined ? ++this.#restValues : ++this.#itemValues) > PIECE_VALUES_MAX)
       throw new ApiError('TOO_LARGE', `each znode, and the rest of the body, must have at most ${PIECE_VALUES_MAX} values`);
   }
 }

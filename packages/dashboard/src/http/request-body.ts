@@ -6,10 +6,10 @@ import { PIECE_BYTES_MAX, parseBody } from './parse-body.js';
 /** The largest body of an import. It has room for the largest export. */
 export const IMPORT_BYTES_MAX = 48 * 2 ** 20;
 
-/** The largest body of another change. */
+/** The largest body of any change but an import. */
 export const BODY_BYTES_MAX = PIECE_BYTES_MAX;
 
-/** The largest body that is read without a turn. */
+/** The largest body that is read without waiting in the queue of transfers. */
 const SMALL_BODY_BYTES_MAX = 32 * 2 ** 10;
 
 /**

@@ -22,7 +22,7 @@ export interface Transfer {
   readonly ended: AbortSignal;
   /** Drops the caller, and so ends the transfer. */
   destroy(): void;
-  /** Returns the work on the answer. It may outlast its caller, and keeps the turn. */
+  /** Returns the handler's promise. The slot is held until it settles, even if the caller left. */
   work?(): Promise<unknown>;
 }
 

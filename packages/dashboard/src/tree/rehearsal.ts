@@ -11,11 +11,11 @@ import { shortKey } from './short-key.js';
 import type { ImportedZnode } from './subtree-file.js';
 import { withPartialResult } from './znodes.js';
 
-/** The end of each multi. No znode has two versions. */
-const NEVER: readonly Operation[] = [0, 1].map((version) => ({ op: 'check', path: '/', version }));
+/** Two contradictory version checks. They end each multi, so that it never commits. */
+const FAILING_CHECKS: readonly Operation[] = [0, 1].map((version) => ({ op: 'check', path: '/', version }));
 
-/** The distance to a version that no znode reaches during a trial. */
-const FAR_VERSIONS = 2 ** 30;
+/** An offset to a znode's version, so large that the version check is sure to fail. */
+const VERSION_OFFSET = 2 ** 30;
 
 const ADVICE: Partial<Record<ErrorName, string>> = {
   INVALID_ACL: 'correct its "acl". Schemes are in lower case, like "world" with the id "anyone", and "auth" needs a login',
@@ -62,7 +62,7 @@ export class Rehearsal {
     if (this.#largest === undefined) return;
     this.#quotas.check();
     const { path, stat } = this.#largest.write;
-    const version = (Math.abs(stat?.version ?? 0) + FAR_VERSIONS) % (2 * FAR_VERSIONS);
+    const version = (Math.abs(stat?.version ?? 0) + VERSION_OFFSET) % (2 * VERSION_OFFSET);
     const padding = new Uint8Array(payloadBytes(this.#largest.write));
     await this.#client.setData(path, padding, { ...this.#options, version }).catch((error) => {
       if (isZooKeeperError(error) && ['NO_NODE', 'BAD_VERSION', 'QUOTA_EXCEEDED'].includes(error.code)) return;
@@ -109,7 +109,7 @@ export class Rehearsal {
 
   /** Returns false if an ACL forbids a later operation. @throws ApiError if the first one fails. */
   async #ask(path: string, ...operations: readonly Operation[]): Promise<boolean> {
-    const error: unknown = await this.#client.multi([...operations, ...NEVER], this.#options).catch((error) => error);
+    const error: unknown = await this.#client.multi([...operations, ...FAILING_CHECKS], this.#options).catch((error) => error);
     if (!isMultiError(error)) throw withPartialResult(error, `Nothing was imported, because ${path} could not be tried`);
     if (error.index === 0) throw refusalOf(path, error);
     return error.index >= operations.length || error.code !== 'NO_AUTH';

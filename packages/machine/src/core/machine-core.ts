@@ -227,7 +227,7 @@ export class MachineCore implements LogHandler {
     this.dispatcher.abort(error);
   }
 
-  /** Frees a single copy after its end. An error or a stopped worker may still refer to it. */
+  /** Frees the only state copy of an ended replica, which an error or a worker may still retain. */
   discard(): void {
     if (this.#copies.isSingle) this.#copies.live.discard();
   }

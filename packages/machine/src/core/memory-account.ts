@@ -1,16 +1,18 @@
-/** The one account of a process, in which all its replicas note their memory. */
+/** Memory accounting for one process, shared by all its replicas. */
 
-/** The change of a sum of which listeners hear. */
-const NOTABLE_BYTES = 256 * 1024;
+/** Listeners are notified once a sum has changed by this much. */
+const NOTIFY_BYTES = 256 * 1024;
 
-/** A sum of bytes, to which each replica gives its part. */
+/** A total of bytes, with one entry for each replica. */
 export class Footprints {
-  readonly #byOwner = new Map<object, { readonly bytes: number; readonly lentBytes: number }>();
+  readonly #byOwner = new Map<object, { readonly bytes: number; readonly standInBytes: number }>();
   readonly #listeners = new Set<() => void>();
-  #notedBytes = 0;
+  #notifiedBytes = 0;
   bytes = 0;
-  /** The part of the stand-ins. It limits no other replica, because they step down for it. */
-  lentBytes = 0;
+  /**
+   * The bytes of stand-ins. They limit no other replica, because stand-ins step down to make room.
+   */
+  standInBytes = 0;
 
   get count(): number {
     return this.#byOwner.size;
@@ -19,13 +21,13 @@ export class Footprints {
   /** @param bytes undefined if the replica has stopped. */
   set(owner: object, bytes: number | undefined, isStandIn = false): void {
     const before = this.#byOwner.get(owner);
-    const lentBytes = isStandIn ? (bytes ?? 0) : 0;
+    const standInBytes = isStandIn ? (bytes ?? 0) : 0;
     this.bytes += (bytes ?? 0) - (before?.bytes ?? 0);
-    this.lentBytes += lentBytes - (before?.lentBytes ?? 0);
+    this.standInBytes += standInBytes - (before?.standInBytes ?? 0);
     if (bytes === undefined) this.#byOwner.delete(owner);
-    else this.#byOwner.set(owner, { bytes, lentBytes });
-    if (Math.abs(this.bytes - this.#notedBytes) < NOTABLE_BYTES) return;
-    this.#notedBytes = this.bytes;
+    else this.#byOwner.set(owner, { bytes, standInBytes });
+    if (Math.abs(this.bytes - this.#notifiedBytes) < NOTIFY_BYTES) return;
+    this.#notifiedBytes = this.bytes;
     for (const listener of this.#listeners) listener();
   }
 
@@ -48,7 +50,7 @@ export class MemoryAccount {
   readonly snapshots = new Footprints();
   /** The parts of the footprints that restores have reserved. No measurement shows them yet. */
   readonly unbuilt = new Footprints();
-  /** The room that tasks will claim, which are on their way to the queues of this process. */
+  /** The room reserved for tasks in flight to the queues of this process. */
   arrivingBytes = 0;
   /** The memory of the calls that are on their way to a state. */
   sendingBytes = 0;

@@ -16,7 +16,7 @@ import { type Footprints, MemoryAccount } from './memory-account.js';
 const MIB = 1024 * 1024;
 
 export const STRETCH = 1.5;
-/** The same with the errors that a full queue keeps whole. */
+/** The most that a queue outgrows its room: `STRETCH`, plus the errors that it stores uncut. */
 const GROWTH_MAX = 1.6;
 
 /** The memory that a process needs without a state, and for each byte of a level. */
@@ -32,7 +32,7 @@ const HEAP: Cost = { baseBytes: 24 * MIB, roomBytes: 2.1, bytesMax: 1.25 };
 const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 /** A server holds up to two snapshots and two segments of the log, and at its start all twice. */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
-/** The memory of a container for a byte of overhead and its garbage. No server has a copy of it. */
+/** The resident bytes for each byte of overhead, garbage included. No server has a copy of it. */
 const OVERHEAD_COST = 5;
 
 /** The shares of the heap and of the container from which on a measured process counts as full. */
@@ -83,7 +83,7 @@ export class MemoryBudget {
 
   /** Returns the footprint up to which a state may grow, if it counts with `ownBytes` now. */
   roomFor(ownBytes: number, stretch = 1): number {
-    return this.#roomFor(ownBytes, stretch, (sum) => sum.bytes - sum.lentBytes);
+    return this.#roomFor(ownBytes, stretch, (sum) => sum.bytes - sum.standInBytes);
   }
 
   /** Returns the same for a stand-in, for which the other stand-ins count too. */

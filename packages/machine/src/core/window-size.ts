@@ -10,7 +10,7 @@ const WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 /** The share of the session's timeout that a full window may take. A lease allows a third. */
 const TIMEOUT_SHARE = 1 / 10;
 
-/** The number of reads in one turn of the event loop, and the time that they are taken to need. */
+/** The least number of reads in one turn of the event loop, and their assumed duration. */
 export const TURN_READS = 64;
 const TURN_MS = 4;
 const TURN_READS_MAX = 4_096;

@@ -30,7 +30,7 @@ export function safeLogger(given: ClientLogger = CONSOLE): ClientLogger {
   return { info: at('info'), warn: at('warn'), error: at('error') };
 }
 
-/** Returns the error itself, unless the console would print a user's controls with it. */
+/** Returns the error itself, or its escaped text if it contains control characters. */
 function shownError(err: unknown): unknown {
   if (typeof err === 'string') return printable(err);
   const text = inspect(err);

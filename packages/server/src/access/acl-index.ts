@@ -6,14 +6,14 @@ import type { Acl, Id } from '@quorate/protocol';
 import { ANY_SASL_SCHEME, type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
 import { isInNetwork, networkKey, networkKeysOf } from './ip-auth.js';
 
-/** The most entries of an ACL without an index, which would outweigh a shorter one. */
+/** Up to this many entries, an ACL is scanned. An index would take more memory than the ACL. */
 const UNINDEXED_ENTRIES_MAX = 64;
 
 const EVERY_PERMISSION = -1;
 
 /** The last check of an ACL. Its size does not depend on the number of connections. */
 interface LastCheck {
-  asker: symbol | undefined;
+  idsToken: symbol | undefined;
   perms: number;
   readonly index: AclIndex | undefined;
 }
@@ -31,10 +31,10 @@ export function grantedBy(acl: readonly Acl[], ids: AuthIds): number {
   if (last === undefined)
     LAST_CHECKS.set(
       acl,
-      (last = { asker: undefined, perms: 0, index: acl.length > UNINDEXED_ENTRIES_MAX ? new AclIndex(acl) : undefined }),
+      (last = { idsToken: undefined, perms: 0, index: acl.length > UNINDEXED_ENTRIES_MAX ? new AclIndex(acl) : undefined }),
     );
-  if (last.asker !== own.token) {
-    last.asker = own.token;
+  if (last.idsToken !== own.token) {
+    last.idsToken = own.token;
     last.perms =
       last.index?.granted(own) ?? acl.reduce((all, { perms, id }) => ((perms & ~all) !== 0 && own.has(id) ? all | perms : all), 0);
   }
@@ -53,24 +53,24 @@ class IdIndex {
   readonly ids: AuthIds;
   readonly isSuper: boolean;
   /** The ids that may match an entry with another text. */
-  readonly #wide: AuthIds;
+  readonly #wildcards: AuthIds;
   readonly #byText = new Map<string, AuthIds>();
   #networks: readonly string[] | undefined;
 
   constructor(ids: AuthIds) {
     this.ids = ids;
     this.isSuper = ids.some(({ scheme }) => scheme === SUPER_SCHEME);
-    this.#wide = ids.filter(({ scheme, id }) => scheme === 'ip' || (scheme === 'sasl' && id === 'super'));
-    for (const own of ids) this.#byText.set(own.id, [...(this.#byText.get(own.id) ?? this.#wide), own]);
+    this.#wildcards = ids.filter(({ scheme, id }) => scheme === 'ip' || (scheme === 'sasl' && id === 'super'));
+    for (const own of ids) this.#byText.set(own.id, [...(this.#byText.get(own.id) ?? this.#wildcards), own]);
   }
 
   has({ scheme, id }: Id): boolean {
-    return (scheme === 'world' && id === 'anyone') || (this.#byText.get(id) ?? this.#wide).some((own) => matches(own, scheme, id));
+    return (scheme === 'world' && id === 'anyone') || (this.#byText.get(id) ?? this.#wildcards).some((own) => matches(own, scheme, id));
   }
 
   /** The keys of all networks in which one of the addresses lies. */
   get networks(): readonly string[] {
-    this.#networks ??= this.#wide.flatMap(({ scheme, id }) => (scheme === 'ip' ? networkKeysOf(id) : []));
+    this.#networks ??= this.#wildcards.flatMap(({ scheme, id }) => (scheme === 'ip' ? networkKeysOf(id) : []));
     return this.#networks;
   }
 }

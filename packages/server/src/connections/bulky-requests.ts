@@ -6,10 +6,10 @@
 import type { Clock } from '@quorate/ports';
 import { OpCode, type Request } from '@quorate/protocol';
 
-/** The size from which a frame may have to wait, and a request counts. */
+/** Smaller frames never wait, and smaller requests do not count towards the limit. */
 export const BULKY_BYTES_MIN = 16 * 1024;
 
-/** Returns what a request of this size counts. Data is not on the heap. */
+/** Returns a large request's size without its data, which is off the heap; 0 for a small one. */
 export function bulkOf(request: Request | undefined, bytes: number): number {
   if (request === undefined || bytes < BULKY_BYTES_MIN) return 0;
   let bulk = bytes;
@@ -21,7 +21,7 @@ export class BulkyRequests<Port extends { run(): void }> {
   readonly #clock: Clock;
   readonly #bytesMax: number;
   #bytes = 0;
-  /** The ports that were refused, the first one first. */
+  /** The ports that were refused, oldest first. */
   #waiting = new Set<Port>();
 
   constructor(clock: Clock, bytesMax: number) {

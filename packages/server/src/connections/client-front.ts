@@ -131,7 +131,7 @@ export class ClientFront {
     this.#writes = new WriteWindow({
       clock,
       // An observer sees its writes again only once they are committed.
-      isLifted: () => isAlone() || host.status.state === 'OBSERVING',
+      isDisabled: () => isAlone() || host.status.state === 'OBSERVING',
       wake: (port) => this.#clients.later(port),
     });
     this.#portHost = this.#makePortHost(heap);
@@ -289,7 +289,7 @@ export class ClientFront {
 
   // Results of requests
 
-  /** Frees the window of the writes whose txns have crossed the links, and now wait for disks. */
+  /** Removes writes from the window once their txns are transmitted, and only wait for disks. */
   onTransmitted(payloads: readonly Uint8Array[]): void {
     if (!this.#writes.isInUse) return;
     for (const payload of payloads.toReversed()) {

@@ -21,7 +21,7 @@ export class HeldMessages {
   readonly #setPaused: (paused: boolean) => void;
   readonly #held = new Fifo<Held>();
   #heldBytes = 0;
-  /** The bulk of the first message. A link decodes no large frame behind another message. */
+  /** `bulkOf` the first message. A link decodes no large frame while a message is held. */
   #bulk = 0;
   #paused = false;
 

@@ -21,8 +21,8 @@ export const FREE_BYTES = 4 * 1024;
 
 export interface WriteWindowOptions<Port> {
   readonly clock: Clock;
-  /** Returns true if the server has no link, or cannot tell its pace from that of the disks. */
-  readonly isLifted: () => boolean;
+  /** Returns true if the server has no peers, or cannot tell network delay from disk delay. */
+  readonly isDisabled: () => boolean;
   /** Lets a port that was refused ask again. */
   readonly wake: (port: Port) => void;
 }
@@ -42,8 +42,8 @@ export class WriteWindow<Port> {
   #bytesMax = WINDOW_BYTES_MIN;
   /** The size of the largest write that has passed since ports began to wait. */
   #largestBytes = 0;
-  /** The time that a write takes if it meets no queue. */
-  #tripMs = Number.POSITIVE_INFINITY;
+  /** The round-trip time of a write, without queueing delay. */
+  #roundTripMs = Number.POSITIVE_INFINITY;
   /** The time at which the last write passed, or that of the first write after a pause. */
   #movedAtMs = 0;
 
@@ -62,7 +62,7 @@ export class WriteWindow<Port> {
   }
 
   get #hasRoom(): boolean {
-    return this.#bytes < this.#bytesMax || this.#options.isLifted();
+    return this.#bytes < this.#bytesMax || this.#options.isDisabled();
   }
 
   /** Returns true if it is this port's turn to write. Otherwise the port is woken at its turn. */
@@ -91,7 +91,7 @@ export class WriteWindow<Port> {
     this.#writes.push(write);
   }
 
-  /** Notes that a write has crossed the links, and so have all before it. It may be told twice. */
+  /** Notes that a write has crossed the links, and so have all before it. It is idempotent. */
   onPassed(write: PendingRequest): void {
     if (write.departure === undefined) return;
     this.#movedAtMs = this.#options.clock.now();
@@ -106,12 +106,12 @@ export class WriteWindow<Port> {
     const { atMs, movedAtMs, bytesAhead } = write.departure;
     const nowMs = this.#movedAtMs;
     this.#release(write);
-    this.#tripMs = bytesAhead > 0 ? Math.min(this.#tripMs, nowMs - atMs) : nowMs - atMs;
+    this.#roundTripMs = bytesAhead > 0 ? Math.min(this.#roundTripMs, nowMs - atMs) : nowMs - atMs;
     const bytesPerMs = (bytesAhead + write.bytes) / Math.max(1, nowMs - movedAtMs);
     this.#largestBytes = Math.max(write.bytes, this.#waiting.size > 0 ? this.#largestBytes : 0);
-    // On a busy link, the next write must fit too. Two may always go, one for each direction.
+    // On a busy link, leave room for the next write. Always admit two, one for each direction.
     const nextBytes = this.#bytes > 0 ? write.bytes : 0;
-    this.#bytesMax = Math.max(WINDOW_BYTES_MIN, 1.5 * this.#largestBytes, bytesPerMs * (this.#tripMs + QUEUE_MS) - nextBytes);
+    this.#bytesMax = Math.max(WINDOW_BYTES_MIN, 1.5 * this.#largestBytes, bytesPerMs * (this.#roundTripMs + QUEUE_MS) - nextBytes);
   }
 
   #release(write: PendingRequest): void {

@@ -165,7 +165,7 @@ export class PendingChanges {
     draft.content = this.#digest !== undefined && isDigested(path) ? contentRemainder(path, data) : 0;
   }
 
-  /** Judges by the applied txns. The limits on requests in flight bound the others. */
+  /** Counts only applied txns. The limits on requests in flight bound the pending ones. */
   hasRoomForAcl(acl: readonly Acl[], heapBytesMax = Infinity): boolean {
     return this.#tree.hasRoomForAcl(acl, heapBytesMax);
   }

@@ -201,7 +201,7 @@ function prepareCreate(changes: PendingChanges, request: CreateRequest | CreateT
   if (!changes.hasRoomForAcl(acl, context.heap?.aclsBytesMax)) return ErrorCode.QUOTA_EXCEEDED;
   const ephemeral = isEphemeral(mode);
   if (ephemeral) {
-    // A session that is too large to end would stop each leader in turn.
+    // Closing a session with too many ephemerals would exhaust the heap of each leader in turn.
     if (changes.ephemeralsBytes(session) >= (context.heap?.ephemeralsBytesMax ?? Infinity)) return ErrorCode.QUOTA_EXCEEDED;
     changes.countEphemeral(session, ephemeralBytes(path));
   }

@@ -6,21 +6,21 @@
 export interface HeapLimits {
   /** The limit on requests in flight, by `requestBytes`. Their objects are many times as large. */
   readonly requestsBytesMax: number;
-  /** The same for the bulky ones, with those that wait. */
+  /** The limit on large decoded requests, in flight or held (`BulkyRequests`). */
   readonly bulkBytesMax: number;
   /** The limits on watches. Large connections that grow are the first to be refused. */
   readonly watchBytesMax: {
     readonly connection: number;
     /** The size below which a connection has few watches. */
     readonly few: number;
-    /** The size of all watches at which a connection may not get more than it has had. */
+    /** The total size of watches from which no connection may exceed its own peak count. */
     readonly growing: number;
-    /** The same for one with few watches. */
+    /** The same threshold for a connection with few watches. */
     readonly growingFew: number;
     /** The size at which watches are not even set again, after an event or a reconnection. */
     readonly all: number;
   };
-  /** The limit on what the end of one session needs for its ephemerals. */
+  /** The limit on the heap that closing one session needs to delete its ephemerals. */
   readonly ephemeralsBytesMax: number;
   /** The limit on the different ACLs of the tree. Names and data are not on the heap. */
   readonly aclsBytesMax: number;

@@ -7,7 +7,7 @@ import { fitsReply, listEntryBytes, REPLY_BYTES_MAX } from '../messages/sizes.js
 /** The names of one step, which takes about a millisecond. */
 export const NAMES_PER_STEP = 2048;
 
-/** A new object, which becomes the response by gaining the other fields. */
+/** A fresh object, to which the caller assigns the other fields of the response. */
 export interface Listing {
   readonly children: readonly string[];
 }

@@ -64,7 +64,7 @@ export class WatchEvents {
   #nextDeleted = 0;
   readonly #counts: ServerCounts;
   readonly #heap: HeapLimits;
-  /** The most watches that each connection has had. Up to that, it only sets fired ones again. */
+  /** The peak watch count of each connection. Below it, a new watch replaces one that has fired. */
   readonly #countsMax = new WeakMap<Connection, number>();
   readonly #onTooMany: WatchOptions['onTooManyWatches'];
   #tree: DataTree;

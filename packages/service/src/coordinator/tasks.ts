@@ -12,9 +12,9 @@ interface Abort {
   readonly reason: unknown;
 }
 
-/** An abort of which the application may know. */
+/** An abort that the application may have observed. */
 interface Notice extends Abort {
-  /** True if it is a stall, and has reached only listeners. A finished call may have left those. */
+  /** True if a stall caused it and only listeners saw it. They may belong to a finished call. */
   readonly isUncertain: boolean;
 }
 

@@ -134,7 +134,7 @@ async function explainFailure(failed: Outcome, runs: number, options: Seeded): P
   await announceFailure(runs, { property: first.rule, message: first.detail }, options.seed, first.waitAdvice);
   const confirm = async (steps: Steps, left = CONFIRMATIONS): Promise<Outcome> => {
     const outcome = await play(steps, options);
-    // A wait that runs out takes too long to be confirmed.
+    // A timeout is not confirmed by a second run, which would take too long.
     const isDecided = left === 1 || outcome.error === undefined || outcome.error.waitAdvice !== undefined;
     return isDecided ? outcome : confirm(steps, left - 1);
   };

@@ -52,7 +52,7 @@ const LATE_SETTLES_MAX = 30;
 const VIRTUAL_SETTLE_STEP_MS = 10;
 /** The time in which servers with the default times overcome a loss: initLimit and syncLimit. */
 const RECOVERY_MS = 30_000;
-/** The polls after some progress that wait for no timer, because more is likely to follow. */
+/** After progress, this many polls follow without a delay, because more progress is likely. */
 const QUICK_POLLS = 4;
 /** The most real time that counts for one poll. The rest is a stall of the process. */
 const MOMENT_MS_MAX = 50;
@@ -167,13 +167,13 @@ export class Trial {
    * Waits for code that has timeouts and retries of its own, and so takes longer than one event.
    *
    * @param holds gets the time since its last call, in which a stall of the process does not count.
-   * @param isHopeful returns false once progress must no longer prolong the wait.
+   * @param mayExtend returns false once progress must no longer prolong the wait.
    */
-  async drive(holds: (elapsedMs: number) => boolean, explain: () => TrialFinding, isHopeful = (): boolean => true): Promise<void> {
+  async drive(holds: (elapsedMs: number) => boolean, explain: () => TrialFinding, mayExtend = (): boolean => true): Promise<void> {
     const limitMs = this.timeoutMs + RECOVERY_MS;
     let [seen, polls, waitedMs, elapsedMs] = [this.progress(), 0, 0, 0];
     while (!this.hasFailed && !holds(elapsedMs)) {
-      if (seen !== this.progress() && isHopeful()) [seen, polls, waitedMs] = [this.progress(), 0, 0];
+      if (seen !== this.progress() && mayExtend()) [seen, polls, waitedMs] = [this.progress(), 0, 0];
       if (waitedMs >= limitMs) throw this.timeout(explain(), limitMs);
       elapsedMs = await this.#passMoment(polls++);
       waitedMs += elapsedMs;

@@ -7,7 +7,7 @@ import { PAYLOAD_OVERHEAD_BYTES, WINDOW_BYTES } from './proposal-window.js';
 
 type ApplicationMessage = Message & { readonly type: 'REQUEST' | 'REVALIDATE' | 'SYNC' };
 
-/** The cost that is sent each time the channel has room. ACKs and heartbeats queue behind it. */
+/** The bytes that are sent whenever the channel has room. ACKs and heartbeats queue behind it. */
 const BURST_BYTES = 1024 * 1024;
 
 export class LeaderOutbox {

@@ -67,7 +67,7 @@ export function isPowerless(peer: RoleHost, sid: Sid): boolean {
   return peer.membership.isVoter(sid) && !isCandidate(peer, sid);
 }
 
-/** Returns true for a suspect that this server has followed in vain. */
+/** Returns true for a suspected leader that this server has tried and failed to follow. */
 export function isFailedSuspect(peer: RoleHost, leader: Sid): boolean {
   const { state } = peer;
   return state.suspects.has(leader) && state.setbacks.failures.has(leader) && apache.mayRefuseBestVote(peer);

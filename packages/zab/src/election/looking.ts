@@ -299,7 +299,7 @@ export class Looking implements Role {
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
     if (isFailedSuspect(this.#peer, leader)) return this.#mayReturnTo(vote, supporters);
-    // This server's candidate has counted a quorum, of which this server may not hear everybody.
+    // This server's candidate has a quorum, whose members this server may not all be able to reach.
     if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
     // This server counts too, if it would vote for that leader in this round.
     const maySupport = this.#votes && (isInRound || apache.isSupportedInAnyRound(this.#peer, leader));

@@ -297,7 +297,7 @@ export class Leading implements Role {
     if (learner.stage === 'SYNCHRONIZING') {
       this.#onNewLeaderAck(learner, zxid);
     } else if (this.#broadcast.onAck(learner, zxid)) {
-      // A backlog may take any time to drain while it gets shorter.
+      // Each commit restarts the timeout for draining the backlog.
       if (this.state.stage === 'DRAINING' && this.#peer.state.lastCommitted > lastCommitted) this.#succession.awaitStage();
       this.#deliver();
     } else {

@@ -43,7 +43,7 @@ export interface ReadBarrierState {
   lastTransmitted: Zxid;
 }
 
-/** The size of proposals behind which a round begins. It is half of a server's least window. */
+/** A heartbeat round begins after this many proposed bytes: half of the smallest write window. */
 const MARK_EVERY_BYTES = 128 * 1024;
 
 const NOTHING = new Uint8Array();
@@ -78,7 +78,7 @@ export class ReadBarrier {
     }
   }
 
-  /** Begins a round behind many bytes. Unlike an ACK, its replies wait for the links alone. */
+  /** Begins a round every `MARK_EVERY_BYTES`. Unlike ACKs, its replies do not wait for a disk. */
   onProposed(payloads: readonly Uint8Array[]): void {
     const state = this.#state;
     for (const { length } of payloads) state.unmarkedBytes += length;

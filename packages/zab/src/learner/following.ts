@@ -99,7 +99,9 @@ export class Following implements Role {
     if (this.#peer.votes && isFailedSuspect(this.#peer, this.#leader)) this.#doubtFromStart();
   }
 
-  /** Doubts a suspect until it answers. If it dies, the election may need this server. */
+  /**
+   * Treats a suspected leader as silent until it answers, because an election may need this vote.
+   */
   #doubtFromStart(): void {
     this.state.doubters = new Set([this.#peer.sid]);
     this.#peer.setTimer('tick', this.#peer.timing.tickTimeMs / 2);
@@ -179,7 +181,9 @@ export class Following implements Role {
     }
   }
 
-  /** Lets a message take any time until this server serves. From then on its data would age. */
+  /**
+   * Counts a partial message as a sign of life, unless this server serves and could become stale.
+   */
   onLeaderProgress(channel: ChannelId): void {
     if (channel === this.state.channel && !this.state.serving) this.#noteHeard();
   }

@@ -26,7 +26,7 @@ export interface MemoryOptions {
   readonly overheadOf?: ((state: never) => number) | undefined;
   /** Returns true while the replica only stands in, and gives its memory to any other. */
   readonly isStandIn?: () => boolean;
-  /** Is told each new footprint before it counts. Returns false if the replica must stop. */
+  /** Checks each new footprint before it is accounted. Returns false if the replica must stop. */
   readonly mayTake?: (bytes: number, unbuiltBytes: number) => boolean;
 }
 
@@ -49,7 +49,7 @@ export class StateMemory {
   readonly #isStandIn: () => boolean;
   readonly #mayTake: MemoryOptions['mayTake'];
   /** True if the budget counts this replica as a stand-in. */
-  #isLent = false;
+  #countsAsStandIn = false;
   #measured: Measured = { heapBytes: 0, expansion: 1, growth: 0, position: 0 };
   /** The size of all entries that the live copy has applied. */
   #position = 0;
@@ -160,8 +160,8 @@ export class StateMemory {
   }
 
   get #othersBytes(): number {
-    const { bytes, lentBytes } = this.#budget.use.footprints;
-    return bytes - this.bytes - (this.#isLent || this.#isStandIn() ? 0 : lentBytes);
+    const { bytes, standInBytes } = this.#budget.use.footprints;
+    return bytes - this.bytes - (this.#countsAsStandIn || this.#isStandIn() ? 0 : standInBytes);
   }
 
   #fits(bytes: number): boolean {
@@ -177,11 +177,11 @@ export class StateMemory {
   }
 
   #set(bytes: number, overheadBytes = 0): void {
-    if (this.#isReleased || (bytes === this.bytes && this.#isLent === this.#isStandIn())) return;
+    if (this.#isReleased || (bytes === this.bytes && this.#countsAsStandIn === this.#isStandIn())) return;
     this.bytes = bytes;
     this.#overheadBytes = overheadBytes;
-    this.#isLent = this.#isStandIn();
-    this.#budget.use.overheads.set(this, overheadBytes, this.#isLent);
-    this.#budget.use.footprints.set(this, bytes, this.#isLent);
+    this.#countsAsStandIn = this.#isStandIn();
+    this.#budget.use.overheads.set(this, overheadBytes, this.#countsAsStandIn);
+    this.#budget.use.footprints.set(this, bytes, this.#countsAsStandIn);
   }
 }

@@ -64,7 +64,7 @@ export interface LinkShare {
   readonly memory: LinkMemory;
   readonly counts: ListenerCounts;
   readonly turns: Pick<ReadTurns, 'isOver' | 'isLate' | 'wait'>;
-  /** The turns of four-letter words, so that no session waits behind a line of long answers. */
+  /** A separate queue for four-letter words, so that their long answers delay no session. */
   readonly wordTurns: Pick<ReadTurns, 'isOver' | 'wait'>;
   /** Returns the reply to a four-letter word, or undefined for an unknown word. */
   readonly answerWord: (word: string) => string | undefined;
@@ -225,7 +225,7 @@ export class StreamLink implements ClientLink {
     const bytes = before.length === 0 ? chunk : Buffer.concat([before, chunk]);
     this.#opening = bytes.length < WORD_BYTES ? bytes : undefined;
     if (bytes.length < WORD_BYTES) return undefined;
-    // The length of any frame begins with a zero.
+    // The first byte of a frame's length is always zero, and that of a word never is.
     if (bytes[0] === 0) return bytes;
     const word = String.fromCharCode(...bytes.subarray(0, WORD_BYTES));
     const { wordTurns } = this.#share;

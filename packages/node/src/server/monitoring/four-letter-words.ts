@@ -19,7 +19,7 @@ import { isEnsemble, isRunning, modeOf, monitorValues, type ServerView } from '.
 
 /** The maximum number of connections, watches or ephemerals in a reply. */
 export const WORD_LINES_MAX = 10_000;
-/** The length of their paths at which a reply ends early. */
+/** The total length of paths at which a reply is truncated. */
 const WORD_LENGTH_MAX = 1024 * 1024;
 
 type Answer = (view: ServerView) => string;

@@ -73,7 +73,7 @@ export class Permits implements Registered {
     if (calls >= CALLS_MAX)
       throw new RecipeError('FULL', `${CALLS_MAX} calls of ${this.group.spec.subject} wait or run here: await some, or use a queue`);
     const { memory } = this.#context;
-    // A limiter keeps a small part, so that a flood at one does not close the others.
+    // Each limiter may always have a few calls, so that a flood at one does not starve the others.
     if (calls * BYTES_OF.permitCall >= BYTES_OF.replica)
       checkHeapBudget(memory, memory.use.permitCalls * BYTES_OF.permitCall, 'calls of limiters');
     memory.use.permitCalls++;

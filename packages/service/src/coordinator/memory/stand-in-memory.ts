@@ -13,8 +13,8 @@ import { type ReportedSize, reportedSize } from './shortage.js';
 const LOADING_SHARE = 0.8;
 /** The share of the memory that the other states of a process may take, and still count as none. */
 const NEGLIGIBLE_SHARE = 1 / 8;
-/** The size of all stand-ins together that ends no process, however full that is. */
-const HARMLESS_BYTES = 2 * 1024 * 1024;
+/** Up to this total size, stand-ins are admitted without measuring the free memory. */
+const NEGLIGIBLE_BYTES = 2 * 1024 * 1024;
 /** The memory of a container for a byte of state, with its garbage and its snapshot. */
 const RESIDENT_COST = 2;
 /** The least time between two measurements while the state does not grow. */
@@ -84,7 +84,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
     load.takenBytes = bytes;
     this.#context.memory.use.loads.set(this, Math.max(0, load.bytes - bytes));
     if (bytes <= load.bytes || !this.#canWait(this.#reported.bytesMax, load.hasOthers)) return true;
-    return this.#isHarmless(bytes, moreBytes) || unbuiltBytes <= this.#measuredBytes(load.hasOthers);
+    return this.#isNegligible(bytes, moreBytes) || unbuiltBytes <= this.#measuredBytes(load.hasOthers);
   }
 
   watch(onOutgrown: () => void): void {
@@ -101,7 +101,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
       const bytesMax = this.#spec.memory.storedRoomOf(opened.state)?.bytes ?? 0;
       const { stateBytes } = opened.replica.status;
       const isLast = opened.names.replicas.length === 1;
-      const measuredBytes = this.#canWait(bytesMax, !isLast) && !this.#isHarmless(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;
+      const measuredBytes = this.#canWait(bytesMax, !isLast) && !this.#isNegligible(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;
       const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
       if (freeBytes >= 0) return;
       // The measurement may be garbage, which must not lead to one load after the other.
@@ -148,20 +148,21 @@ export class StandInMemory<State, C> implements StandInPolicy {
     const bytes = Math.max(footprintBytes, knownBytes, this.#wasMisled ? this.#outgrownBytes : 0);
     const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
     const estimatedBytes = (mayOutgrow ? LOADING_SHARE : 1) * (this.#freeBytes(bytesMax) - loads.bytes);
-    // Node keeps resident memory that it has freed. That must not lock stored data away.
+    // RSS includes memory that Node has freed. If nobody else can load the state, check only the
+    // heap.
     const unusedBytes = this.#canWait(bytesMax, hasReplicas)
       ? LOADING_SHARE * this.#measuredBytes(hasReplicas)
       : (memory.measureFree()?.heapBytes ?? Infinity);
-    const freeBytes = Math.min(estimatedBytes, this.#isHarmless(bytes, bytes) ? Infinity : unusedBytes - loads.bytes - unbuilt.bytes);
+    const freeBytes = Math.min(estimatedBytes, this.#isNegligible(bytes, bytes) ? Infinity : unusedBytes - loads.bytes - unbuilt.bytes);
     if (bytes <= freeBytes) return bytes;
     this.#warnOfMemory(sizesText(bytes, freeBytes));
     return undefined;
   }
 
   /** @param uncountedBytes the part of the state that the account does not have yet. */
-  #isHarmless(stateBytes: number, uncountedBytes: number): boolean {
+  #isNegligible(stateBytes: number, uncountedBytes: number): boolean {
     const { footprints, loads } = this.#context.memory.use;
-    return stateBytes <= BYTES_OF.replica || footprints.lentBytes + loads.bytes + uncountedBytes <= HARMLESS_BYTES;
+    return stateBytes <= BYTES_OF.replica || footprints.standInBytes + loads.bytes + uncountedBytes <= NEGLIGIBLE_BYTES;
   }
 
   #backOff(): void {
@@ -184,9 +185,9 @@ export class StandInMemory<State, C> implements StandInPolicy {
    */
   #freeBytes(bytesMax: number): number {
     const { memory } = this.#context;
-    const { bytes, lentBytes } = memory.use.footprints;
+    const { bytes, standInBytes } = memory.use.footprints;
     if (this.#isForLarger(bytesMax)) return Math.max(STRETCH * memory.roomBytes, memory.bytesMax / 2) - bytes;
-    const mayTry = this.#outgrownBytes === 0 && bytes - lentBytes < NEGLIGIBLE_SHARE * memory.bytesMax;
+    const mayTry = this.#outgrownBytes === 0 && bytes - standInBytes < NEGLIGIBLE_SHARE * memory.bytesMax;
     return mayTry ? Infinity : memory.bytesMax - bytes;
   }
 
@@ -195,7 +196,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
     return hasOthers || this.#isForLarger(bytesMax);
   }
 
-  /** Returns the size of a state for which the application leaves the memory. */
+  /** Returns the size of the largest state that fits in the measured free memory. */
   #measuredBytes(hasOthers: boolean): number {
     const free = this.#context.memory.measureFree({ withinStated: hasOthers });
     return free === undefined ? Infinity : Math.min(free.heapBytes, free.residentBytes / RESIDENT_COST);

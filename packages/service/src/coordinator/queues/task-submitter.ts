@@ -128,7 +128,7 @@ export class TaskSubmitter {
   }
 }
 
-/** Returns about the room that tasks will claim, and rather less. A known id claims none. */
+/** Returns a low estimate of the room that tasks will take. A duplicate id takes none. */
 function claimOf(batch: readonly PendingAdd[], state: AnyQueue | undefined): number {
   let bytes = 0;
   for (const { task } of batch) {

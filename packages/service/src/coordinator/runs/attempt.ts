@@ -20,7 +20,7 @@ export interface AttemptResult extends RunEnd {
   readonly reason: unknown;
   /** True if what it has thrown only repeats such a reason. */
   readonly repeatsReason: boolean;
-  /** True if it has succeeded although a stall has reached the listeners of a signal. */
+  /** True if the run counts as a success, although a stall has aborted a signal with listeners. */
   readonly isLateSuccess: boolean;
 }
 

@@ -7,7 +7,7 @@
 const STALL = 'this process was blocked or frozen';
 const CURE = 'Raise sessionTimeoutMs to three times the longest block, or compute in a worker thread';
 
-/** The words by which the next run knows of it. They must not change. */
+/** The stored prefix by which the next run recognises a late return. It must not change. */
 const MARK = `it has returned after its signal aborted, because ${STALL}`;
 
 /** The text that is stored with such a run. */

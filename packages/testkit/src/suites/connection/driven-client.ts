@@ -1,6 +1,6 @@
 /**
  * A real client on the connector under test. It has a clock of its own, which stands still while it
- * waits for the connector. So it never hides a fault by a timeout, and accuses no slow connector.
+ * waits for the connector. So it never hides a fault by a timeout, and fails no slow connector.
  */
 import { abort, Client, type Connection, type ConnectionHandler, type Connector } from '@quorate/client/internal';
 import { VirtualClock } from '@quorate/ports';
@@ -89,7 +89,7 @@ export class DrivenClient {
 
   #skipUntilPending(): void {
     const endMs = this.#clock.now() + SESSION_TIMEOUT_MS;
-    while (this.#pending === undefined && this.#clock.step(endMs));
+    while (this.#pending === undefined) if (!this.#clock.step(endMs)) return;
   }
 
   get #pending(): string | undefined {

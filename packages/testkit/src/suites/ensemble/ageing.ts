@@ -10,7 +10,7 @@ const FIRST_BURSTS = BURSTS >> 3;
 /** The virtual time between bursts. The channel outlasts the usual timeouts of up to a minute. */
 const VIRTUAL_PAUSE_MS = 100;
 
-/** Makes a channel old by bursts of messages. A slow part is spared most, with a warning. */
+/** Sends bursts until a 16-bit counter would overflow. If that is slow, stops early and warns. */
 export async function age(trial: Trial, burst: () => Promise<unknown>): Promise<void> {
   const startMs = realClock.now();
   for (let count = 1; count <= BURSTS; count++) {

@@ -47,7 +47,7 @@ async function failOver(trio: Trio, trial: Trial, sid: Sid): Promise<void> {
   await trio.start(sid);
 }
 
-/** Lets the first learner miss much, and the second little. */
+/** Lets the first learner miss several snapshots, and the second only some txns. */
 async function catchUp(trio: Trio, trial: Trial, { leader, learners }: { leader: Sid; learners: readonly [Sid, Sid] }): Promise<void> {
   const [far, near] = learners;
   trial.step(`server ${far} misses several snapshots, and catches up with leader ${leader}`);

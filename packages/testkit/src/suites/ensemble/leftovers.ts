@@ -5,7 +5,7 @@ import type { SuiteWorld, Trial } from '../trial.js';
 
 const RULE = 'no timer outlives stop or close';
 /** The time for which real timers are observed, to see whether they set others. */
-const LOOK_MS = 1_500;
+const OBSERVE_MS = 1_500;
 /** The multiple of `timeoutMs` for which a stopped part may retry, for example to send a close. */
 const LINGER_TIMEOUTS = 5;
 const POLL_MS = 10;
@@ -58,17 +58,17 @@ async function inRealTime(trial: Trial, task: () => Promise<void>): Promise<void
   trial.onCleanUp(() => watch.stop());
   await watch.run(task);
   await trial.closeWorld();
-  const outwait = async (limitMs: number, timers: () => PendingTimer[]): Promise<PendingTimer[]> => {
+  const awaitTimers = async (limitMs: number, timers: () => PendingTimer[]): Promise<PendingTimer[]> => {
     for (let ms = 0; ms < limitMs && timers().length > 0; ms += POLL_MS) await trial.wait(POLL_MS);
     return timers();
   };
   const repeatingSince = (old: PendingTimer[]) => () => watch.pending().filter((timer) => timer.isInterval || !old.includes(timer));
 
   const sinceClose = repeatingSince(watch.pending());
-  const sinceLook = repeatingSince(await outwait(Math.min(LOOK_MS, trial.timeoutMs), watch.pending));
+  const sinceObserved = repeatingSince(await awaitTimers(Math.min(OBSERVE_MS, trial.timeoutMs), watch.pending));
   const lingerMs = LINGER_TIMEOUTS * trial.timeoutMs;
-  await outwait(lingerMs, sinceClose);
-  const [[repeating], [single]] = [sinceLook(), watch.pending()];
+  await awaitTimers(lingerMs, sinceClose);
+  const [[repeating], [single]] = [sinceObserved(), watch.pending()];
   const detail = `a timer still repeats after ${lingerMs} ms. The cause shows where it was set. If it ends later, raise timeoutMs`;
   if (repeating !== undefined) throw trial.error({ rule: RULE, detail, cause: repeating.origin });
   if (single !== undefined) platformWarning(`a timer keeps the process alive after stop or close. Cancel it. ${single.origin.stack}`);

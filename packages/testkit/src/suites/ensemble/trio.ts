@@ -21,7 +21,7 @@ export interface TestedPart {
   pending(): string | undefined;
   /** True if that may be lost. The servers' time then passes meanwhile, so that they retry. */
   readonly mayLose: boolean;
-  /** Describes the losses that may be why the servers do not get on. */
+  /** Describes lost messages that may explain why the servers make no progress. */
   losses?(): string[];
 }
 
@@ -113,7 +113,7 @@ export class Trio {
     );
   }
 
-  /** Waits for the calls to a store. The clauses test a close among them, with the due pauses. */
+  /** Waits for a store's pending calls. Other clauses test a close while calls are pending. */
   async #finishCalls(): Promise<void> {
     if (!this.#part.mayLose) await this.untilIdle();
   }

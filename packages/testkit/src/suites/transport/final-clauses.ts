@@ -57,7 +57,7 @@ export const finalClauses: readonly TrafficClause[] = [
   },
 ];
 
-/** Borrows a channel from the servers, whose time stands still meanwhile, and returns it old. */
+/** Runs `age` on one of the servers' channels, while their clock is stopped. */
 async function ageChannel(trio: Trio, driver: Driver, trial: Trial): Promise<void> {
   trial.step('a channel grows old');
   await trio.untilIdle();

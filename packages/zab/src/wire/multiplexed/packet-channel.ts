@@ -7,8 +7,8 @@ import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
 import { CONFIRM_BYTES, SendWindow, WINDOW_BYTES } from '../send-window.js';
 import { HEADER_BYTES, type Packet } from './packet.js';
 
-/** The number of looks within the timeout. A stall of this process counts as only one of them. */
-const LOOKS = 4;
+/** The number of ticks within the timeout. A stall of this process counts as only one tick. */
+const TIMEOUT_TICKS = 4;
 
 /** The limit on bytes that wait for the window. Above it, the channel closes. */
 export const QUEUE_BYTES_MAX = 64 * 1024 * 1024;
@@ -45,15 +45,15 @@ export class PacketChannel implements ByteChannel {
   /** The number of bytes received since the last packet was sent. */
   #receivedBytes = 0;
   #waitingForRoom: (() => void)[] = [];
-  /** The number of looks since the last packet arrived. */
-  #silentLooks = 0;
+  /** The number of ticks since the last packet arrived. */
+  #silentTicks = 0;
   #timer: Timer;
 
   constructor(host: ChannelHost, peer: number, id: number) {
     this.#host = host;
     this.peer = peer;
     this.id = id;
-    this.#timer = this.#lookLater();
+    this.#timer = this.#scheduleTick();
   }
 
   get hasEnded(): boolean {
@@ -62,7 +62,7 @@ export class PacketChannel implements ByteChannel {
 
   open(handler: ByteChannelHandler): void {
     this.handler = handler;
-    this.#silentLooks = 1;
+    this.#silentTicks = 1;
     this.#sendSoon('OPEN');
   }
 
@@ -104,7 +104,7 @@ export class PacketChannel implements ByteChannel {
     if (!this.#window.confirm(confirmedBytes)) return this.#host.fail(this, 'unsent bytes were confirmed. Pass each packet on unchanged');
     this.#receivedPackets++;
     this.#receivedBytes += payload.length;
-    this.#silentLooks = 0;
+    this.#silentTicks = 0;
     if (type === 'PROBE' || this.#receivedBytes >= CONFIRM_BYTES) this.#sendSoon('DATA');
     else if (this.#window.maySend || this.#waitingForRoom.length > 0) this.#host.schedule(this);
     if (payload.length > 0 && this.#stage === 'OPEN') this.handler?.onBytes(payload);
@@ -137,17 +137,17 @@ export class PacketChannel implements ByteChannel {
     this.#host.transmit(this, { type, sequence: this.#sentPackets++, confirmedBytes, payload: this.#window.take(bytesMax) });
   }
 
-  #lookLater(): Timer {
+  #scheduleTick(): Timer {
     const { clock, timeoutMs } = this.#host;
-    return clock.setTimer(timeoutMs / LOOKS, () => {
-      this.#timer = this.#lookLater();
-      this.#silentLooks++;
-      if (this.#silentLooks > LOOKS)
+    return clock.setTimer(timeoutMs / TIMEOUT_TICKS, () => {
+      this.#timer = this.#scheduleTick();
+      this.#silentTicks++;
+      if (this.#silentTicks > TIMEOUT_TICKS)
         this.#host.fail(
           this,
           `nothing has arrived for ${timeoutMs} ms. Check that a process listens there, or raise timeoutMs if the medium is slow`,
         );
-      else if (this.#silentLooks > 1) this.#sendSoon('PROBE');
+      else if (this.#silentTicks > 1) this.#sendSoon('PROBE');
     });
   }
 }

@@ -3,15 +3,12 @@ import type { AttemptResult } from '../runs/attempt.js';
 import { failureOf, restorableFailureOf, textOf } from '../runs/failure.js';
 import { LATE_RETURN } from '../runs/late-return.js';
 import { pauseAfter, postponedBy } from '../runs/retries.js';
+import { rerunPauseMs } from './machine/runs.js';
 import type { StoredResult } from './machine/state.js';
 import { storedResultOf } from './results.js';
 import { TurnBatch } from './turn-batch.js';
 import { isVersion2, successesOf } from './view.js';
 import type { AssignedRun, SessionParts } from './worker-session.js';
-
-/** The pause before a repeat. It doubles, because the task may block its process in every run. */
-const REPEAT_PAUSE_MS = 1_000;
-const REPEAT_PAUSE_MS_MAX = 60_000;
 
 /** A run, and what its task has returned. */
 type Success = readonly [token: number, value: unknown];
@@ -112,7 +109,8 @@ export class RunReports {
   /** Postpones a task, which uses up no attempt and stores the reason for its next run. */
   #sendRepeat(run: AssignedRun): void {
     const { member, queue } = this.#parts;
-    const pauseMs = Math.min(REPEAT_PAUSE_MS * 2 ** (run.repeatsLateReturn ? run.postponements : 0), REPEAT_PAUSE_MS_MAX);
+    // The pause doubles, because the task may block its process in every run.
+    const pauseMs = rerunPauseMs(run.repeatsLateReturn ? run.postponements : 0);
     const report = { member: this.#name, tokens: [run.token], failure: { error: LATE_RETURN }, pauseMs, postpones: 'task' as const };
     if (run.withdrawn === undefined) queue.log.returnedLate(run);
     void member.send('fail', report);

@@ -5,7 +5,7 @@ import type { Context } from '../context.js';
 import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { noRoomText, type Room } from '../memory/room.js';
 import type { AddResult, Capacity, NewTask } from './machine/admission.js';
-import { bytesOfContents } from './machine/footprint.js';
+import { bytesOfContents, TASK_LOAD_MIN } from './machine/footprint.js';
 import { OWN_ID_PREFIX } from './machine/ids.js';
 import type { QueueGroup } from './open-queue.js';
 import { TurnBatch } from './turn-batch.js';
@@ -13,9 +13,6 @@ import type { AnyQueue } from './view.js';
 
 /** The size of the tasks that share a command. */
 const BATCH_BYTES = 32 * 1024;
-
-/** The room that the smallest task claims. */
-const CLAIM_BYTES_MIN = 840;
 
 const STEP_IF_FULL = 'add workers, remove failed and rejected tasks';
 
@@ -134,7 +131,7 @@ function claimOf(batch: readonly PendingAdd[], state: AnyQueue | undefined): num
   for (const { task } of batch) {
     const id = typeof task === 'string' ? undefined : task.id;
     if (id !== undefined && (state?.ids.has(id) || state?.usedIds.has(id))) continue;
-    bytes += Math.max(CLAIM_BYTES_MIN, typeof task === 'string' ? bytesOfContents(task, null) : bytesOfContents(task.data, task));
+    bytes += Math.max(TASK_LOAD_MIN, typeof task === 'string' ? bytesOfContents(task, null) : bytesOfContents(task.data, task));
   }
   return bytes;
 }

@@ -35,6 +35,9 @@ const WHOLE_ERRORS_SHARE = 1.05;
 /** The multiple of its room to which a queue may grow by what it has accepted. */
 const STRETCH = 1.5;
 
+/** The room that an empty task claims, by `withReserve`. */
+export const TASK_LOAD_MIN = Math.ceil((TASK_BYTES + STRING_BYTES + TIMER_BYTES + BRIEF_FAILURE_BYTES) / STRETCH);
+
 type Sizes<Name extends string> = Readonly<Record<Name, { readonly size: number }>>;
 
 /** Returns the size of a task, as `bytesMax` counts it. */

@@ -41,6 +41,11 @@ export interface PoisonTask {
   readonly dropped?: number;
 }
 
+/** Returns the pause before an interrupted task runs again. */
+export function rerunPauseMs(doublings: number): number {
+  return Math.min(PAUSE_MS * 2 ** doublings, PAUSE_MS_MAX);
+}
+
 /** Ends runs, if the worker still has them. */
 export function endRuns(state: QueueState, { member, tokens }: RunsArguments, now: number): EndedRun[] {
   const worker = state.members.get(member);
@@ -116,7 +121,7 @@ function chargeInterruption(state: QueueState, task: StoredTask, context: QueueC
   const earlier = extras.interruptions ?? 0;
   extras.interruptions = earlier + 1;
   if (earlier < FREE_INTERRUPTIONS) enqueue(state, task, context.now, 'front');
-  else defer(state, task, { delayMs: Math.min(PAUSE_MS * 2 ** (earlier - FREE_INTERRUPTIONS), PAUSE_MS_MAX) }, context);
+  else defer(state, task, { delayMs: rerunPauseMs(earlier - FREE_INTERRUPTIONS) }, context);
 }
 
 function chargeDeath(

@@ -167,7 +167,7 @@ test('a slow transport is spared the old channel, with a warning', async () => {
 test.each([
   ['stale pieces of an older snapshot', STORE_BUGS['keeps the surplus pieces of an older snapshot']],
   ['out of order', STORE_BUGS['sorts its pieces by name']],
-  ['its end is missing', only(/^(?!equal pieces)/, tableStore(recoveringPieces((pieces) => pieces.slice(0, 3))))],
+  ['its end is missing', tableStore(recoveringPieces((pieces) => pieces.slice(0, 3)))],
 ])('a wrong snapshot is not blamed on the log: %s', async (cause, suite) => {
   expect((await firstFailure(suite))?.detail).toMatch(new RegExp(`the snapshot at .* ${cause}`));
 });

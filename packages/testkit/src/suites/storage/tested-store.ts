@@ -6,6 +6,7 @@ import type { Clause } from '../suite.js';
 import type { SuiteWorld, Trial } from '../trial.js';
 import { Stepper } from './stepper.js';
 import { type Act, entriesOf } from './storage-model.js';
+import { explainContents } from './timeline.js';
 
 /** An empty store. */
 export interface StorageSuiteWorld extends SuiteWorld {
@@ -115,9 +116,11 @@ export class TestedStore {
 
   /** Restarts the store and compares its history, however the snapshot is cut into pieces. */
   async expectAfterRestart(runs: readonly Run[], snapshot?: Snapshot): Promise<void> {
-    const join = (whole: Snapshot | undefined): unknown => whole && { zxid: formatZxid(whole.zxid), bytes: concatBytes(whole.pieces) };
+    const zxidOf = (whole: Snapshot | undefined): unknown => whole && formatZxid(whole.zxid);
     const image = await this.restart();
-    this.#trial.equal(join(image.snapshot), join(snapshot), 'the snapshot after a restart');
+    this.#trial.equal(zxidOf(image.snapshot), zxidOf(snapshot), 'the zxid of the snapshot after a restart');
+    const fault = snapshot && explainContents(snapshot.zxid, concatBytes(image.snapshot?.pieces ?? []), concatBytes(snapshot.pieces));
+    this.#trial.check(fault === undefined, `after a restart, ${fault}`);
     this.expectLog(image.runs, runs, 'the log after a restart');
   }
 }

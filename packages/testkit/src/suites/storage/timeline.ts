@@ -1,5 +1,5 @@
 /** The states that a store passes through, and which of them a crash may leave behind. */
-import { formatZxid } from '@quorate/protocol';
+import { formatZxid, type Zxid } from '@quorate/protocol';
 import type { StoredImage } from '@quorate/zab';
 import { explainHistory, StorageModel, type StoreState } from './storage-model.js';
 
@@ -75,7 +75,14 @@ function explainSnapshot(image: StoredImage, states: readonly StoreState[]): str
     return first && first.zxid <= snapshot.zxid ? `the log has txn ${formatZxid(first.zxid)}, which ${subject} covers` : undefined;
   const expected = saved.find((text) => found.startsWith(text) || text.startsWith(found)) ?? saved.at(-1);
   if (expected === undefined) return `${subject} was replaced, or was not saved at that zxid`;
-  const sizes = `${subject} has ${found.length} bytes, and ${expected.length} were saved`;
-  if (found.startsWith(expected)) return `${sizes}: more follow its end, such as stale pieces of an older snapshot`;
-  return `${sizes}: ${expected.startsWith(found) ? 'its end is missing' : 'pieces are changed, missing or out of order'}`;
+  return explainContents(snapshot.zxid, found, expected);
+}
+
+/** Returns how a recovered snapshot differs from the saved one; undefined if they are equal. */
+export function explainContents<T>(zxid: Zxid, found: ArrayLike<T>, saved: ArrayLike<T>): string | undefined {
+  const sizes = `the snapshot at ${formatZxid(zxid)} has ${found.length} bytes, and ${saved.length} were saved`;
+  for (let at = 0; at < Math.min(found.length, saved.length); at++)
+    if (found[at] !== saved[at]) return `${sizes}: from byte ${at} on, pieces are changed, missing or out of order`;
+  if (found.length > saved.length) return `${sizes}: more follow its end, such as stale pieces of an older snapshot`;
+  return found.length < saved.length ? `${sizes}: its end is missing` : undefined;
 }

@@ -37,6 +37,10 @@ const abortListeners = [
     selector: 'CallExpression[callee.property.name="addEventListener"][arguments.0.value="abort"]',
     message: 'Use onAbort, waitFor or forwardAbort of @quorate/client/internal, which remove their listeners.',
   },
+  {
+    selector: 'MemberExpression[optional=true][property.name="throwIfAborted"]',
+    message: "A user's signal may be a polyfill without this method. Use throwIfAborted of @quorate/client/internal.",
+  },
 ];
 
 const portableCalls = [

@@ -11,7 +11,7 @@ import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
 import { clientUnlessAborted, nextClient } from './next-client.js';
-import { onAbort } from './waiting/aborts.js';
+import { onAbort, throwIfAborted } from './waiting/aborts.js';
 
 /** The pause after a failed attempt to make a new client, in milliseconds. */
 const PAUSE_MS = 500;
@@ -47,16 +47,16 @@ export async function forEachSession<T>(
   const signal = signalOf(options, takes('forEachSession'));
   let last: Client | undefined;
   for (;;) {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     const connecting = last === undefined ? connect() : nextClient(connect, { clock: last.clock, pauseMs: PAUSE_MS, signal });
     const client: Client = await clientUnlessAborted(Promise.resolve(connecting), signal);
     const ignoreSignal = onAbort(signal, () => void client.close());
     try {
-      if (signal?.aborted === true) throw signal.reason;
+      throwIfAborted(signal);
       const result = await live(client);
       if (client.state !== 'EXPIRED') return result;
     } catch (error) {
-      if (signal?.aborted === true) throw signal.reason;
+      throwIfAborted(signal);
       if (client.state !== 'EXPIRED' || !isEndOfSession(error)) throw error;
     } finally {
       ignoreSignal();

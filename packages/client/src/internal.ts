@@ -26,7 +26,18 @@ export { ClientMachine } from './machine/client-machine.js';
 export { GoneBackError } from './machine/ephemeral-audit.js';
 export { clientUnlessAborted, closeWithin, nextClient, onEnd } from './next-client.js';
 export type { Blueprint } from './session-holder.js';
-export { type Abortable, firstOf, forwardAbort, onAbort, unlessAborted, untilAborted, waitFor, withSignals } from './waiting/aborts.js';
+export {
+  type Abortable,
+  abortReason,
+  firstOf,
+  forwardAbort,
+  onAbort,
+  throwIfAborted,
+  unlessAborted,
+  untilAborted,
+  waitFor,
+  withSignals,
+} from './waiting/aborts.js';
 export { leavableLoop } from './waiting/loops.js';
 export { backOff, backOffMs, endsWithin, pause, withDeadline } from './waiting/timers.js';
 export { EventStream } from './watches/event-stream.js';

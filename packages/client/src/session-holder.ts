@@ -22,7 +22,7 @@ import { Listeners } from './listeners.js';
 import { ClientMachine } from './machine/client-machine.js';
 import { Dispatch } from './machine/dispatch.js';
 import { PersistentWatches } from './persistent-watches/persistent-watches.js';
-import { onAbort, waitFor } from './waiting/aborts.js';
+import { onAbort, throwIfAborted, waitFor } from './waiting/aborts.js';
 import { EventStream } from './watches/event-stream.js';
 
 /** The things from which another client with the same servers and the same rights is made. */
@@ -240,7 +240,7 @@ export abstract class SessionHolder {
     const signal = options?.signal;
     this.#closed ??= new Promise((resolve) => this.#machine.close(resolve));
     await this.#closed.finally(onAbort(signal, () => this.#machine.abandon()));
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,5 +1,5 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
-import { CALL_OPTION_NAMES, type CallOptions, Client, type Connector, onEnd } from '@quorate/client/internal';
+import { CALL_OPTION_NAMES, type CallOptions, Client, type Connector, onEnd, throwIfAborted } from '@quorate/client/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { checkMs, checkOption, checkOptions, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
@@ -50,7 +50,7 @@ export class Ensemble {
    */
   static async start(options: EnsembleOptions & CallOptions = {}): Promise<Ensemble> {
     checkEnsembleOptions(options);
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     const ensemble = new Ensemble(options);
     try {
       ensemble.#group.startAll();
@@ -290,7 +290,7 @@ export class Ensemble {
   async handOver(options: HandOverOptions = {}): Promise<Sid> {
     warnOfUnknown('Ensemble.handOver', options, { to: true, ...CALL_OPTION_NAMES });
     const { to, signal } = options;
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     if (this.#group.isClosed) throw closedError();
     if (to !== undefined) this.#group.place(to);
     const place = this.#servingLeader;

@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { onAbort, unlessAborted } from '@quorate/client/internal';
+import { onAbort, throwIfAborted, unlessAborted } from '@quorate/client/internal';
 import { parseWhere, type Where } from '@quorate/node/internal';
 import { DEFAULT_ROOT } from '@quorate/recipes/internal';
 import type { Coordinator } from './coordinator/coordinator.js';
@@ -45,7 +45,7 @@ interface Sharing {
  */
 export async function sharedCoordinator(where: Where, options: CoordinatorOptions = {}): Promise<Coordinator> {
   checkCoordinatorOptions('sharedCoordinator', options);
-  options.signal?.throwIfAborted();
+  throwIfAborted(options.signal);
   const [place, root] = [identityOf(where), options.root ?? DEFAULT_ROOT];
   const global = globalThis as { [SHARES]?: Map<unknown, Map<string, Sharing>> };
   global[SHARES] ??= new Map();

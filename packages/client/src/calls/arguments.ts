@@ -26,6 +26,7 @@ import {
   WatcherType,
   ZooKeeperError,
 } from '@quorate/protocol/internal';
+import { abortReason } from '../waiting/aborts.js';
 import type { RetryPolicy } from './retries.js';
 import type { Watcher } from './watcher.js';
 
@@ -257,6 +258,6 @@ export function takes(call: string, ...own: readonly string[]): Takes {
 export function signalOf(options: CallOptions | undefined, taken: Takes): AbortSignal | undefined {
   checkOptions(taken.call, options, taken.options);
   const signal = options?.signal;
-  if (signal?.aborted === true) throw signal.reason;
+  if (signal?.aborted === true) throw abortReason(signal);
   return signal;
 }

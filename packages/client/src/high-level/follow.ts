@@ -16,7 +16,7 @@ import { WHILE_IT_LIVES } from '../calls/retries.js';
 import type { WatchEvent, Watcher } from '../calls/watcher.js';
 import type { Client } from '../client.js';
 import { isFinal } from '../connection/client-state.js';
-import { onAbort } from '../waiting/aborts.js';
+import { onAbort, throwIfAborted } from '../waiting/aborts.js';
 import { leavableLoop } from '../waiting/loops.js';
 
 /**
@@ -138,7 +138,7 @@ export function nextChange(client: Client, path: string, signal: AbortSignal | u
     watcher,
     async happened() {
       const event = await woken;
-      if (event === undefined) signal?.throwIfAborted();
+      if (event === undefined) throwIfAborted(signal);
       return event;
     },
     stop() {

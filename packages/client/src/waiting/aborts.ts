@@ -1,4 +1,5 @@
 /** Waits that end when a signal aborts. Every package listens to signals through this file. */
+import { checkSignal } from '@quorate/protocol/internal';
 
 /** The options of anything that a signal can end. */
 export interface Abortable {
@@ -19,7 +20,24 @@ interface Listeners {
  */
 const listenersBySignal = new WeakMap<AbortSignal, Listeners>();
 
+/** The errors that stand for the reasons of polyfilled signals, one for each signal. */
+const polyfillReasons = new WeakMap<AbortSignal, Error>();
+
 function nothing(): void {}
+
+/** Returns the reason of an aborted signal; an `AbortError` for a polyfill that has no reasons. */
+export function abortReason(signal: AbortSignal): unknown {
+  if (signal.reason !== undefined) return signal.reason;
+  if (!polyfillReasons.has(signal))
+    polyfillReasons.set(signal, Object.assign(new Error('This operation was aborted'), { name: 'AbortError' }));
+  return polyfillReasons.get(signal);
+}
+
+/** Throws the reason of a user's signal if it has aborted. Polyfills lack the method for this. */
+export function throwIfAborted(signal: AbortSignal | undefined): void {
+  checkSignal(signal ?? undefined);
+  if (signal?.aborted === true) throw abortReason(signal);
+}
 
 /**
  * Calls `listener` with the reason when the signal aborts, or at once if it has. Returns the
@@ -30,11 +48,11 @@ function nothing(): void {}
 export function onAbort(signal: AbortSignal | undefined, listener: (reason: unknown) => void): () => void {
   if (signal === undefined) return nothing;
   if (signal.aborted) {
-    listener(signal.reason);
+    listener(abortReason(signal));
     return nothing;
   }
   const { all, callAll } = listenersOf(signal);
-  const call = (): void => listener(signal.reason);
+  const call = (): void => listener(abortReason(signal));
   if (all.size === 0) signal.addEventListener('abort', callAll, { once: true });
   all.add(call);
   return () => {
@@ -85,7 +103,7 @@ export function waitFor<T>(
   subscribe: (resolve: (value: T) => void, reject: (reason: unknown) => void) => () => void,
 ): Promise<T> {
   return new Promise((resolve, reject) => {
-    if (signal?.aborted === true) return reject(signal.reason);
+    if (signal?.aborted === true) return reject(abortReason(signal));
     let isSettled = false;
     let unsubscribe = nothing;
     let ignoreSignal = nothing;
@@ -124,7 +142,7 @@ export function unlessAborted<T>(work: Promise<T>, options: Abortable | undefine
  * aborts, so that the others end.
  */
 export async function firstOf<T>(options: Abortable | undefined, tasks: readonly ((options: Abortable) => Promise<T>)[]): Promise<T> {
-  options?.signal?.throwIfAborted();
+  throwIfAborted(options?.signal);
   const controller = new AbortController();
   const stop = forwardAbort(controller, options?.signal);
   try {

@@ -2,6 +2,8 @@
  * Loads MIT Kerberos (`libgssapi_krb5`) through the optional package `koffi`, and declares the
  * functions that are used (RFC 2744, and MIT's `gssapi_ext.h` and `krb5.h`).
  */
+
+import { throwIfAborted } from '@quorate/client/internal';
 import { ReplayCache } from './replay-cache.js';
 
 /** An address in the library's memory. */
@@ -134,7 +136,7 @@ class Lane {
   /** Runs the task after the earlier ones, unless the signal has aborted by then. */
   run<T>(task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     const result = this.#last.then(() => {
-      signal?.throwIfAborted();
+      throwIfAborted(signal);
       return task();
     });
     this.#last = result.catch(() => {});

@@ -7,6 +7,8 @@
  *     bytes   a snapshot of the machine
  *     int     CRC-32 of everything before it
  */
+
+import { throwIfAborted } from '@quorate/client/internal';
 import { type Clock, onceClosed, type PlatformFile, type PlatformFiles, platformFiles, realRandom } from '@quorate/ports/internal';
 import { CRC32_START, crc32Of, crc32OfBytes } from '@quorate/protocol/internal';
 import { type Machine, versionsOf } from '../core/definition.js';
@@ -61,7 +63,7 @@ export async function writeBackup(file: string, writing: Writing): Promise<void>
     // A rename would replace a device or a pipe.
     if ((await fs.stat(target).catch(() => undefined))?.isFile() === false) throw new Error('it is not a regular file');
     await withFile(fs.open(partial, 'wx', 0o600), (handle) => writeContents(handle, writing));
-    await withFile(fs.open(partial, 'r'), (handle) => readContents(handle, () => writing.signal?.throwIfAborted()));
+    await withFile(fs.open(partial, 'r'), (handle) => readContents(handle, () => throwIfAborted(writing.signal)));
     await onceClosed(() => fs.rename(partial, target));
     await flushDirectory(path.dirname(target));
   } catch (cause) {

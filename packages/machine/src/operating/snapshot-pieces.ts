@@ -1,4 +1,6 @@
 /** Reads snapshots for those who store them. */
+
+import { throwIfAborted } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { concatBytes } from '@quorate/protocol/internal';
 import { decodeFormatted } from '../core/state/records.js';
@@ -16,7 +18,7 @@ export const BLOCK_BYTES = 448 * 1024;
 export async function nextBlock(pieces: Iterator<Uint8Array>, clock: Clock, signal: AbortSignal | undefined): Promise<Uint8Array> {
   const taken: Uint8Array[] = [];
   for (let bytes = 0; bytes < BLOCK_BYTES; ) {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     const next = pieces.next();
     if (next.done === true) break;
     if (next.value.length > 0) taken.push(next.value);

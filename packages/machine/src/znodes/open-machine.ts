@@ -1,5 +1,5 @@
 /** Opens a replica of a machine whose log is kept in znodes. */
-import type { Client, ClientLogger } from '@quorate/client';
+import { type Client, type ClientLogger, throwIfAborted } from '@quorate/client/internal';
 import { type Acl, checkOptions, checkString, checkWhole, formatSessionId, pathFault } from '@quorate/protocol/internal';
 import { checkMachine, type Machine } from '../core/definition.js';
 import type { ReplicaInternals } from '../core/machine-core.js';
@@ -140,7 +140,7 @@ export async function clientsOf(
 
 async function firstClient(current: CurrentClient, signal = new AbortController().signal): Promise<Client> {
   try {
-    signal.throwIfAborted();
+    throwIfAborted(signal);
     return await current({ signal });
   } catch (cause) {
     throw signal.aborted ? abortError(cause) : cause;

@@ -2,7 +2,7 @@
  * The `join` option of a server. It asks a member for the configuration, follows as a non-member,
  * and then adds itself with an ordinary reconfig request (docs/decisions/joining-servers.md).
  */
-import { type Client, closeWithin, isCurableLogin, pause, withSignals } from '@quorate/client/internal';
+import { type Client, closeWithin, isCurableLogin, pause, throwIfAborted, withSignals } from '@quorate/client/internal';
 import { connect } from '@quorate/connect';
 import { realClock } from '@quorate/ports';
 import { CONFIG_PATH, formatServerLine, isZooKeeperError, type MemberAddress } from '@quorate/protocol/internal';
@@ -88,7 +88,7 @@ export class ServerJoin {
     try {
       current = await withSignals([timeout, signal], (either) => this.#retry(either, (_, config) => config));
     } catch (error) {
-      signal?.throwIfAborted();
+      throwIfAborted(signal);
       if (recorded !== undefined) return recorded;
       throw timeout.aborted ? this.#refusal(`no member has answered within ${ANSWER_MS_MAX / 1_000} s. ${FIRST_SERVER}`) : error;
     }

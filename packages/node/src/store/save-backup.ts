@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs';
 import { open, rm, writeFile } from 'node:fs/promises';
 import { dirname, resolve, sep } from 'node:path';
+import { throwIfAborted } from '@quorate/client/internal';
 import { formatZxid } from '@quorate/protocol';
 import { readBackup } from './backup-file.js';
 import { move } from './directory-entries.js';
@@ -35,7 +36,7 @@ export async function saveBackup(
     await writeFile(handle, bytes, { signal })
       .then(() => handle.sync())
       .finally(() => handle.close());
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     const { zxid } = readBackup(partial);
     await move(partial, file);
     await sync(dirname(file));

@@ -2,7 +2,16 @@
  * Partitions that are divided among the members of a group. Each partition has one owner at a time,
  * and few partitions move when members come and go.
  */
-import { CALL_OPTION_NAMES, type CallOptions, type Client, EventStream, forwardAbort, untilAborted } from '@quorate/client/internal';
+import {
+  abortReason,
+  CALL_OPTION_NAMES,
+  type CallOptions,
+  type Client,
+  EventStream,
+  forwardAbort,
+  throwIfAborted,
+  untilAborted,
+} from '@quorate/client/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { checkFunction, checkOptions, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { type Hold, runHolding } from '../locks/hold.js';
@@ -122,14 +131,14 @@ export class Partitioner {
     warnOfUnknown('Partitioner.run', options, CALL_OPTION_NAMES, this.#client.logger);
     const { signal } = options;
     if (this.#hasRun) throw new RecipeError('CONFLICT', `this member has taken part in ${this.path} already: make another Partitioner`);
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     this.#hasRun = true;
     try {
       await using view = await this.#membership.view({ signal });
       await using joined = await this.#membership.join(this.#options.id, { signal });
       await this.#takePart(view, joined, signal);
     } catch (error) {
-      if (signal?.aborted !== true || error !== signal.reason) throw error;
+      if (signal?.aborted !== true || error !== abortReason(signal)) throw error;
     } finally {
       this.#changes.end();
     }

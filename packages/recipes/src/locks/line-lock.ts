@@ -1,5 +1,5 @@
 /** The common part of all locks: a client waits in line until no earlier member blocks it. */
-import type { CallOptions, Client, Data } from '@quorate/client';
+import { type CallOptions, type Client, type Data, throwIfAborted } from '@quorate/client/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { obstacleOf } from '../formats/lock-entries.js';
 import { ownData } from '../parts/arguments.js';
@@ -77,7 +77,7 @@ export class LineLock<Kind extends string = string> {
    * @throws as `acquire`.
    */
   async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     const { line } = this.#options;
     return this.#standInLine(async (place) => {
       const isFree = obstacleOf(await line.before(place, options), place.mode) === undefined;

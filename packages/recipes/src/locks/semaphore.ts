@@ -1,5 +1,5 @@
 /** A semaphore: a limited number of permits. */
-import type { CallOptions, Client, Data, WatchOptions } from '@quorate/client';
+import { type CallOptions, type Client, type Data, throwIfAborted, type WatchOptions } from '@quorate/client/internal';
 import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
@@ -79,7 +79,7 @@ export class Semaphore {
    * @throws as `acquire`.
    */
   async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     return this.#leases.stand('lease', this.#data, (place) => this.#takeIfLeft(place, options), options);
   }
 

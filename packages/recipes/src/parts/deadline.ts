@@ -1,6 +1,6 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 
-import { CALL_OPTION_NAMES, type CallOptions, type Client } from '@quorate/client/internal';
+import { CALL_OPTION_NAMES, type CallOptions, type Client, throwIfAborted } from '@quorate/client/internal';
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { checkMs, checkOptions } from '@quorate/protocol/internal';
 import { type FindHolders, inquiryOf, withInquiry } from './timeout-inquiry.js';
@@ -36,7 +36,7 @@ export async function beforeDeadline<T>(
   warnOfUnknown('a call that waits', options, WAIT_OPTION_NAMES, client.logger);
   const { signal, timeoutMs } = options ?? {};
   if (timeoutMs !== undefined) checkMs('timeoutMs', timeoutMs);
-  signal?.throwIfAborted();
+  throwIfAborted(signal);
   if (timeoutMs === undefined) return task({ signal });
   const wait = { what, clock: client.clock, timeoutMs, signal };
   return withInquiry(wait, inquiryOf(client, findHolders), (limited) => task({ signal: limited }));

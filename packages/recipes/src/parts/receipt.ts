@@ -13,7 +13,7 @@
  * If the session ends before the answer comes, the receipt is gone too, and the outcome stays
  * unknown.
  */
-import { type Client, isMultiError, isTransient, type Operation, retryAfterNoNode } from '@quorate/client/internal';
+import { type Client, isMultiError, isTransient, type Operation, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
@@ -84,7 +84,7 @@ export class Receipt {
       await onCreated?.();
     }
     const path = this.#path;
-    basis?.throwIfAborted();
+    throwIfAborted(basis);
     try {
       await this.#client.multi([stamp(path, this.#version), ...operations], { signal: basis });
       this.#version++;

@@ -1,5 +1,5 @@
 /** A queue whose items are delivered until a consumer has acknowledged them. */
-import { type CallOptions, type Client, type Data, firstOf, type Operation } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, firstOf, type Operation, throwIfAborted } from '@quorate/client/internal';
 import { CreateMode, checkOptions, isZooKeeperError, joinPath, type Stat } from '@quorate/protocol/internal';
 import { untilLeaseIsGood } from '../locks/hold.js';
 import type { WaitOptions } from '../parts/deadline.js';
@@ -109,7 +109,7 @@ export class AckQueue implements AsyncDisposable {
       try {
         const { data, stat } = await persevere(this.#client, () => this.#client.getData(item.path, options), options);
         const connection = this.#client.connectionSignal;
-        options.signal?.throwIfAborted();
+        throwIfAborted(options.signal);
         const operation: Operation = { op: 'create', path: claim, mode: CreateMode.EPHEMERAL, ...this.#options };
         const attempt = await this.#countDelivery(item, data, stat, operation);
         await untilLeaseIsGood(this.#client);

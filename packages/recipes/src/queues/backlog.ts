@@ -1,5 +1,5 @@
 /** The part that all queues share: the directory of their items, and the line of takers. */
-import { type CallOptions, type Client, type Data, retryAfterNoNode } from '@quorate/client/internal';
+import { type CallOptions, type Client, type Data, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
 import { CreateMode, checkOptions, checkWhole, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
 import { Line, type OwnMember } from '../locks/line.js';
 import { ownData } from '../parts/arguments.js';
@@ -109,7 +109,7 @@ export class Backlog {
     const own = ownData('data', data);
     if ((await this.#count(options)) >= this.#itemsMax)
       throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
-    options?.signal?.throwIfAborted();
+    throwIfAborted(options?.signal);
     const path = joinPath(this.directory, `${word}${rank === undefined ? '' : String(rank).padStart(RANK_DIGITS, '0')}-`);
     await retryAfterNoNode(
       () => this.receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]),
@@ -145,7 +145,7 @@ export class Backlog {
 
   /** Takes an item if the source has one; otherwise returns undefined. */
   async tryTake<T>(source: Source<T>, options: CallOptions | undefined): Promise<T | undefined> {
-    options?.signal?.throwIfAborted();
+    throwIfAborted(options?.signal);
     const taken = await source.tryTake({ ...options });
     if (taken !== undefined) return taken;
     // A server that lags behind may not know yet what was put elsewhere.

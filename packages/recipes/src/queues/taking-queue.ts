@@ -1,5 +1,5 @@
 /** The common part of the queues whose items are removed when they are taken. */
-import { type CallOptions, type Client, firstOf, isMultiError, pause } from '@quorate/client/internal';
+import { type CallOptions, type Client, firstOf, isMultiError, pause, throwIfAborted } from '@quorate/client/internal';
 import type { WaitOptions } from '../parts/deadline.js';
 import { persevere } from '../parts/persevere.js';
 import { znodeAt } from '../parts/znodes.js';
@@ -87,7 +87,7 @@ export abstract class TakingQueue implements AsyncDisposable {
   #tryTake(options: CallOptions): Promise<Uint8Array | undefined> {
     const takeItem = async (item: Item): Promise<Uint8Array | undefined> => {
       const data = (await znodeAt(this.#client, item.path, options))?.data;
-      options.signal?.throwIfAborted();
+      throwIfAborted(options.signal);
       return data !== undefined && (await this.#removeItem(item)) ? data : undefined;
     };
     return this.#shortlist.take((item) => persevere(this.#client, () => takeItem(item), options), options);

@@ -9,6 +9,7 @@ import {
   isTransient,
   leavableLoop,
   type Operation,
+  throwIfAborted,
   unlessAborted,
 } from '@quorate/client/internal';
 import { CreateMode, hasSameItems, isZooKeeperError, type Stat, validatePath, ZooKeeperError } from '@quorate/protocol/internal';
@@ -124,7 +125,7 @@ export class Cell {
   async #updateNow(changer: Changer, options: CallOptions | undefined): Promise<number> {
     let content = await this.#readFromServer(options);
     for (let attempt = 0; ; attempt++) {
-      options?.signal?.throwIfAborted();
+      throwIfAborted(options?.signal);
       const ask = async (): Promise<Change | undefined> => changer(content);
       let change = await unlessAborted(ask(), options);
       if (change === undefined) {

@@ -1,5 +1,5 @@
 /** The one object through which a service coordinates with its other instances. */
-import { type Client, checkSchema, endsWithin, type StandardSchema, unlessAborted } from '@quorate/client/internal';
+import { type Client, checkSchema, endsWithin, type StandardSchema, throwIfAborted, unlessAborted } from '@quorate/client/internal';
 import type { Machine, MachineReplica } from '@quorate/machine';
 import type { Place } from '@quorate/node/internal';
 import { allowManyListeners } from '@quorate/ports/internal';
@@ -236,7 +236,7 @@ export class Coordinator implements AsyncDisposable {
     checkName('a queue', name);
     checkSchema('schema', schema);
     const settings = queueSettingsOf(schema, options);
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     const queue = this.#queues.get(name);
     await this.#answer(unlessAborted(queue.group.replica.ready(), options));
     return queueOf({ context: this.#context, queues: this.#queues, checkOpen: () => this.#checkOpen() }, queue, settings);

@@ -1,5 +1,5 @@
 /** The replicas of a coordinator. They go on from one of its sessions to the next. */
-import { unlessAborted, withSignals } from '@quorate/client/internal';
+import { throwIfAborted, unlessAborted, withSignals } from '@quorate/client/internal';
 import {
   MACHINE_OPTIONS,
   type Machine,
@@ -49,7 +49,7 @@ export class Machines {
     checkOption(typeof machine?.name === 'string' && 'commands' in machine, 'the machine', 'a result of defineMachine', machine);
     checkOptions('machine', options, OPTIONS);
     const { signal, ...limits } = options;
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     this.#closing.signal.throwIfAborted();
     this.#context.sessions.ended.throwIfAborted();
     // With `replacesByName`, there is one replica for each name, with the latest version given.

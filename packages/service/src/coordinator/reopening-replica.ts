@@ -2,7 +2,7 @@
  * This instance's way to a machine of the coordinator's own: a `ZnodeCaller`, which has a replica
  * whenever the state is needed here. If that fails, another takes its place.
  */
-import { pause, unlessAborted, withSignals } from '@quorate/client/internal';
+import { pause, throwIfAborted, unlessAborted, withSignals } from '@quorate/client/internal';
 import {
   type ArgumentsOf,
   ASK_OWN_REPLICA,
@@ -230,7 +230,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
       try {
         return (await this.#ask(link, { name, args, waits: true }, signal)) as Exclude<ResultOf<Q[Name]>, undefined>;
       } catch (error) {
-        for (const each of [signal, this.#closing.signal, this.#context.sessions.ended]) each?.throwIfAborted();
+        for (const each of [signal, this.#closing.signal, this.#context.sessions.ended]) throwIfAborted(each);
         if (isMachineError(error, 'FAILED') || isMachineError(error, 'DIVERGED')) await caller.ended;
         if (link === this.#link) this.#explain(error);
       }

@@ -12,6 +12,7 @@ import {
   isFinal,
   onEnd,
   pause,
+  throwIfAborted,
   unlessAborted,
   untilAborted,
   waitFor,
@@ -98,7 +99,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
   async current(options?: AbortOptions): Promise<T> {
     const { sessions } = this.#context;
     const callers = signalOf('current', options);
-    for (const signal of [callers, this.#stopping.signal, sessions.ended]) signal?.throwIfAborted();
+    for (const signal of [callers, this.#stopping.signal, sessions.ended]) throwIfAborted(signal);
     // A job that finishes during `close` may still need the recipes.
     if (this.#current?.result !== undefined && !isFinal(this.#current.client.state)) return this.#current.result.value;
     const next = (signal: AbortSignal): Promise<T> =>

@@ -11,6 +11,7 @@ import {
   onAbort,
   onEnd,
   pause,
+  throwIfAborted,
   waitFor,
   withSignals,
 } from '@quorate/client/internal';
@@ -146,7 +147,7 @@ export class Sessions {
    * @throws the reason of the signal, or that of `ended`.
    */
   async connected(signal?: AbortSignal): Promise<Client> {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     this.ended.throwIfAborted();
     if (this.isConnected) return this.#client;
     const next = (either: AbortSignal): Promise<Client> => waitFor(either, (resolve) => this.onConnected(resolve));

@@ -1,5 +1,14 @@
 /** A `SharedValue` with a local copy, which outlives sessions. */
-import { type CallOptions, type Client, EventStream, type StandardSchema, unless, validate, withSignals } from '@quorate/client/internal';
+import {
+  type CallOptions,
+  type Client,
+  EventStream,
+  type StandardSchema,
+  throwIfAborted,
+  unless,
+  validate,
+  withSignals,
+} from '@quorate/client/internal';
 import { bindContext, pace } from '@quorate/ports/internal';
 import { assert, checkFunction, checkOptions, isZooKeeperError, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import {
@@ -237,7 +246,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
         found = await this.#fetch(client, bound);
       }
       // The connection may have ended while a slow schema was checking the value.
-      bound.signal?.throwIfAborted();
+      throwIfAborted(bound.signal);
       // The read shows every earlier change, so a lower version means that the znode was deleted.
       if (this.#copy === before) this.#take(found);
       else this.#learn(found);

@@ -1,5 +1,5 @@
 /** An ensemble inside the instances of a service (docs/operating/in-your-service.md). */
-import type { Client } from '@quorate/client';
+import { type Client, throwIfAborted } from '@quorate/client/internal';
 import { TLS_NAMES } from '@quorate/connect/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { warnOfInnerOptions } from '../../server/config/inner-options.js';
@@ -42,7 +42,7 @@ export async function joinWatched(options: JoinOptions, watch: (member: Ensemble
   warnOfUnknown('joinEnsemble', { tls: options.tls }, { tls: TLS_NAMES }, logger);
   warnOfInnerOptions('server of joinEnsemble', options.server ?? {}, logger);
   const { signal } = settings;
-  signal?.throwIfAborted();
+  throwIfAborted(signal);
   const member = await startMember(settings);
   try {
     watch(member);

@@ -2,7 +2,7 @@
  * The requests of an operator at the port of an instance. A request takes the place of a greeting,
  * so it needs the same secret or certificate as a member.
  */
-import { type Connector, waitFor } from '@quorate/client/internal';
+import { type Connector, throwIfAborted, waitFor } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { formatZxid } from '@quorate/protocol';
 import type { Outlook } from '@quorate/server/internal';
@@ -121,7 +121,7 @@ function stream(pieces: Generator<Uint8Array>, call: InstanceCall): void {
 export function ask(access: Target, request: Request['request'], rest?: ByteChannelHandler): Promise<[Answer, InstanceCall]> {
   checkAccess(access);
   const { name, address, id, signal } = access;
-  signal?.throwIfAborted();
+  throwIfAborted(signal);
   const { connect } = memberSockets(access);
   const what = request === 'outlook' ? 'the call' : request;
   return waitFor(signal, (resolve, reject) => {

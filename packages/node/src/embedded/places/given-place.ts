@@ -1,5 +1,5 @@
 /** An ensemble, or another source of sessions, that the caller has started and will close. */
-import { CONNECT_TIMEOUT_MS, clientUnlessAborted } from '@quorate/client/internal';
+import { CONNECT_TIMEOUT_MS, clientUnlessAborted, throwIfAborted } from '@quorate/client/internal';
 import type { Ensemble } from 'quorate';
 import type { Place } from './place.js';
 import type { SessionSource } from './where.js';
@@ -27,7 +27,7 @@ function isEnsemble(source: SessionSource): source is Ensemble {
 function connectBy(source: SessionSource): Place['connect'] {
   let hasWarned = false;
   return async ({ sessionTimeoutMs, logger, signal }) => {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     const connecting = sessionTimeoutMs === undefined ? source.connect() : source.connect({ sessionTimeoutMs });
     const client = await clientUnlessAborted(Promise.resolve(connecting), signal);
     if (typeof client?.onState !== 'function') throw new TypeError('where.connect() must return a Client of Quorate');

@@ -1,4 +1,6 @@
 /** Opens the place that a `where` names. */
+
+import { throwIfAborted } from '@quorate/client/internal';
 import { givenPlace } from './given-place.js';
 import type { Place, PlaceOptions } from './place.js';
 import { isLocal, type ParsedWhere } from './where.js';
@@ -9,7 +11,7 @@ export async function openPlace(where: ParsedWhere, options: PlaceOptions): Prom
     throw new TypeError(
       "minFencingToken is for file: and join: give it to Quorate's servers instead, as in quorate serve --min-fencing-token",
     );
-  options.signal?.throwIfAborted();
+  throwIfAborted(options.signal);
   // Each place is loaded on demand, because loading is most of a start.
   switch (where.kind) {
     case 'memory':

@@ -1,5 +1,5 @@
 /** The jobs that one instance schedules. A job that waits has no timer, promise or call. */
-import { onAbort } from '@quorate/client/internal';
+import { onAbort, throwIfAborted } from '@quorate/client/internal';
 import { assert } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
@@ -65,7 +65,7 @@ export class Jobs {
   /** Stops a job here, and deletes it for all instances. */
   async delete(name: string, signal: AbortSignal | undefined): Promise<void> {
     const { context } = this;
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     const job = this.#byName.get(name);
     const ended = job?.withdraw() ?? Promise.resolve();
     if (job?.isCalledByRun !== true) return deleteJob(context, name, ended, signal);

@@ -1,4 +1,6 @@
 /** The calls of a limiter. */
+
+import { throwIfAborted } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { checkBoolean, checkFunction, checkOptions } from '@quorate/protocol/internal';
 import { type AbortOptions, checkOptionalKey } from '../arguments.js';
@@ -48,7 +50,7 @@ export function limiterOf({ sessions, scopes }: Context, { bounds, total }: Limi
       const { key, ifAvailable = false, signal } = options;
       checkOptionalKey('key', key);
       checkBoolean('ifAvailable', ifAvailable);
-      signal?.throwIfAborted();
+      throwIfAborted(signal);
       const perform = async (task: Task, release: () => void): Promise<unknown> => {
         try {
           const value = await work({

@@ -1,5 +1,5 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
-import { onAbort } from '@quorate/client/internal';
+import { onAbort, throwIfAborted } from '@quorate/client/internal';
 import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert, TextMap } from '@quorate/protocol/internal';
 import { type LockMode, RecipeError } from '@quorate/recipes/internal';
@@ -101,7 +101,7 @@ export class LockTable {
   }
 
   async #request(name: string, wanted: LockRequest): Promise<Grant | undefined> {
-    wanted.signal?.throwIfAborted();
+    throwIfAborted(wanted.signal);
     if (this.#closedBy !== undefined) throw this.#closedBy;
     if (this.#waiting >= WAITING_MAX)
       throw new RecipeError('FULL', `the lock ${quoted(name)} was not requested, because ${WAITING_MAX} requests are waiting already`);

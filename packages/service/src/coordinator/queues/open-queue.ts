@@ -1,4 +1,6 @@
 /** A queue as this instance has it open. Its producers and workers share one caller or replica. */
+
+import { throwIfAborted } from '@quorate/client/internal';
 import { machineDeletion } from '@quorate/machine/internal';
 import { RecipeError } from '@quorate/recipes';
 import type { Context } from '../context.js';
@@ -79,7 +81,7 @@ export class OpenQueue implements Registered {
     // The next queue would begin in a form that release 0.4 cannot open.
     replica.requireVersion(2, 'delete()');
     await replica.flushed();
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     if (this.#workers.size === 0 && !this.isDropped) {
       const reason = new RecipeError('DISPOSED', `${spec.subject} is being deleted`);
       this.isDropped = true;

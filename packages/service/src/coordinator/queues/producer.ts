@@ -1,5 +1,5 @@
 /** Checks the tasks for a queue, and hands them on in the order of the calls. */
-import { type SchemaResult, type StandardSchema, validate } from '@quorate/client/internal';
+import { type SchemaResult, type StandardSchema, throwIfAborted, validate } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
@@ -79,7 +79,7 @@ export class Producer {
       const bytes = sizeOf(data, typeof task === 'string' ? null : task);
       const accept = (result: SchemaResult<unknown>): void => {
         outputOf(`${subject}, as JSON,`, result);
-        options?.signal?.throwIfAborted();
+        throwIfAborted(options?.signal);
         this.#queue().submitter.add({ task, bytes, capacity: this.#settings, resolve, reject });
       };
       const result = validate(subject, this.#settings.schema, JSON.parse(data));

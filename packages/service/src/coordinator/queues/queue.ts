@@ -1,5 +1,5 @@
 /** The calls of a queue. Each object has its own schema and options. */
-import { checkSchema, type StandardSchema, unlessAborted } from '@quorate/client/internal';
+import { checkSchema, type StandardSchema, throwIfAborted, unlessAborted } from '@quorate/client/internal';
 import { checkFunction, checkMs, checkOneOf, checkOptions, checkString, checkWhole } from '@quorate/protocol/internal';
 import { KEY_LENGTH_MAX, TASK_STATES, type TaskCounts, type TaskState } from '@quorate/recipes/internal';
 import { type AbortOptions, signalOf } from '../arguments.js';
@@ -124,7 +124,7 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
 
   /** Makes a call after the tasks that were added before it. */
   const call = async <Result>(signal: AbortSignal | undefined, begin: () => Promise<Result>): Promise<Result> => {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     queue().submitter.flush();
     return sessions.paced(unlessAborted(begin(), { signal }).catch(sessions.explain));
   };
@@ -159,7 +159,7 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
       sessions.paced(
         telemetry.observe('queue.add', first.name, () => {
           const added = producer.add(data, options, { trace: telemetry.traceContext() });
-          return typeof options?.signal?.throwIfAborted === 'function' ? unlessAborted(added, options).catch(sessions.explain) : added;
+          return typeof options?.signal?.addEventListener === 'function' ? unlessAborted(added, options).catch(sessions.explain) : added;
         }),
       ),
     async run(data, options) {

@@ -1,5 +1,5 @@
 /** The summary of a machine in its znodes, and the limits that keep it small. */
-import { type CallOptions, type Client, unless } from '@quorate/client/internal';
+import { type CallOptions, type Client, throwIfAborted, unless } from '@quorate/client/internal';
 import { type Acl, joinPath } from '@quorate/protocol';
 import { SUMMARY_FORMAT } from '@quorate/recipes/internal';
 import { jsonBytes } from '../runs/failure.js';
@@ -42,7 +42,7 @@ export function summaryWriter(client: Client, path: string, acl: readonly Acl[] 
   let last = Promise.resolve();
 
   async function write(options: CallOptions): Promise<void> {
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     const { fields, children = {} } = summarize();
     // The server answers in order, so a missing parent is created before its children.
     const parent = put(path, fields, options);

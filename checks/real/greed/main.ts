@@ -1,8 +1,7 @@
 /**
  * `npm run check greed` approaches the limits of a server, of its admin port and of its dashboard
  * with the input that is cheapest to send and costliest to serve. Each trial has a server of its
- * own
- * with a heap of 128 MiB.
+ * own with a heap of 128 MiB.
  *
  *     --short        only the trials that CI runs
  *     --only TEXT    only the trials with this text in their names; may be repeated

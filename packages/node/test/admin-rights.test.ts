@@ -83,12 +83,12 @@ test('a wrong login at the dashboard is logged, and a missing one is not', async
 
 test('a browser logs in by its certificate, without a header', async () => {
   const authority = await Authority.found('Test CA');
-  const [ca, own] = [authority.cert, await authority.issue('127.0.0.1', { commonName: 'operator' })];
-  const admin = { port: 0, tls: { ...own, ca, clientCertificates: 'OPTIONAL' } } as const;
+  const own = await authority.issue('127.0.0.1', { commonName: 'operator' });
+  const admin = { port: 0, tls: { ...own, clientCertificates: 'OPTIONAL' } } as const;
   await using server = await startServer({ memory: true, client: { port: 0 }, superX509: 'CN=operator', admin });
   await server.ready();
   const url = `https://${server.adminAddress}/dashboard/api/znode?path=/`;
-  expect([await fetched(url, { ca, ...own }), await fetched(url, { ca })]).toMatchObject([{ status: 200 }, { status: 401 }]);
+  expect([await fetched(url, own), await fetched(url, { ca: own.ca })]).toMatchObject([{ status: 200 }, { status: 401 }]);
 });
 
 describe('a dashboard at a public address', () => {

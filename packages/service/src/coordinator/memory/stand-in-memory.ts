@@ -101,7 +101,8 @@ export class StandInMemory<State, C> implements StandInPolicy {
       const bytesMax = this.#spec.memory.storedRoomOf(opened.state)?.bytes ?? 0;
       const { stateBytes } = opened.replica.status;
       const isLast = opened.names.replicas.length === 1;
-      const measuredBytes = this.#canWait(bytesMax, !isLast) && !this.#isNegligible(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;
+      const measuredBytes =
+        this.#canWait(bytesMax, !isLast) && !this.#isNegligible(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;
       const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
       if (freeBytes >= 0) return;
       // The measurement may be garbage, which must not lead to one load after the other.

@@ -6,26 +6,27 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
 }
 
 const DISK = 'packages/node/src/store/ordered-file.ts';
-const THREAD = 'packages/node/src/store/disk-thread.ts';
-const FLUSH = `this.#unflushedBytes = 0;`;
+const THREAD = 'packages/node/src/store/disk-thread-protocol.ts';
+const DURABLE_WRITE = 'this.#write(write, true, (error, isNoted) => {';
 const RECOVERY = 'packages/log/src/recovery.ts';
 
 /** Bugs that only `--trace` can find, because the page cache survives a killed process. */
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   mutant('flush-nothing', 'a flush flushes nothing', {
     file: DISK,
-    find: FLUSH,
-    replace: `if (this.#descriptor >= 0) return void setImmediate(() => callback(null));`,
+    find: DURABLE_WRITE,
+    replace: 'this.#write(write, false, (error, isNoted) => {',
   }),
-  mutant('flush-ahead-left-out', 'a thread leaves out the flush after its write', {
+  mutant('thread-flush-left-out', 'a thread leaves out the flush after its write', {
     file: THREAD,
-    find: `samples, flushes] satisfies PackedCall`,
-    replace: `samples, flushes && false] satisfies PackedCall`,
+    find: 'if (flushes !== true || length < bytes.length)',
+    replace: 'if (flushes !== true || length <= bytes.length)',
   }),
   mutant('flush-late', 'a flush completes before it has run', {
     file: DISK,
-    find: FLUSH,
-    replace: `if (setTimeout(() => calls.call({ name: 'fdatasync', args: [this.#descriptor] }, () => {}), 20)) return callback(null);`,
+    find: DURABLE_WRITE,
+    replace: `this.#write(write, false, (error, isNoted) => {
+      setTimeout(() => this.#owner.calls.call({ name: 'fdatasync', args: [this.#descriptor] }, () => {}), 20);`,
   }),
 ];
 
@@ -33,8 +34,9 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 export const MUTANTS: readonly Mutant[] = [
   mutant('write-behind', 'a write of records completes before it reaches the kernel', {
     file: DISK,
-    find: `this.#writtenTo = offset + bytes.length;`,
-    replace: `// A server reads a snapshot back, and would stop before it could lose anything.
+    find: 'flushes: boolean, callback: Callback<boolean>): void {',
+    replace: `flushes: boolean, callback: Callback<boolean>): void {
+    // A server reads a snapshot back, and would stop before it could lose anything.
     if (String.fromCharCode(...bytes.subarray(0, 4)) === 'QREC') {
       setTimeout(() => this.#owner.calls.call({ name: 'write', args: [this.#descriptor, offset], bytes }, () => {}), 50);
       return process.nextTick(callback, null);

@@ -26,7 +26,7 @@ export const MUTANTS: readonly StoreMutant[] = [
     'power',
     'append-unflushed',
     'an append completes when it is written',
-    edit('lane', 'if (!this.#areVolatile(runs.length))', 'if (runs.length === 0)'),
+    edit('lane', 'if (this.#areVolatile(runs.length))', 'if (runs.length > 0)'),
   ),
   mutant(
     'power',
@@ -54,7 +54,7 @@ export const MUTANTS: readonly StoreMutant[] = [
     'rot',
     'no-note',
     'nothing says that the last batch is safe',
-    edit('segment-writer', 'if (this.#notedTo === end.offset) return;', 'if (id > 0) return;'),
+    edit('segment-writer', 'return this.#notedTo === this.#flushed.offset;', 'return this.#notedTo > 0;'),
   ),
   mutant(
     'rot',
@@ -119,13 +119,14 @@ export const MUTANTS: readonly StoreMutant[] = [
     'locks',
     'volatile-reported',
     'a record reports unflushed records before it as durable',
-    edit('segment-writer', 'durableTo: this.#flushed.offset', 'durableTo: start'),
+    edit('segment-writer', 'durableTo: this.#flushed.offset', 'durableTo: segment.end.offset'),
   ),
   mutant(
     'locks',
     'volatile-noted',
     'a note reports unflushed records as durable',
     edit('segment-writer', 'const end = this.#flushed;', 'const end = this.segment.end;'),
+    edit('segment-writer', 'this.#notedTo === this.#flushed.offset', 'this.#notedTo === this.segment.end.offset'),
   ),
   mutant(
     'locks',

@@ -4,10 +4,17 @@ import { crc32 } from '@quorate/protocol/internal';
 export function encodeWords(words: readonly number[]): Uint8Array {
   const end = 4 * words.length;
   const bytes = new Uint8Array(end + 4);
-  const view = new DataView(bytes.buffer);
-  for (const [i, word] of words.entries()) view.setUint32(4 * i, word);
-  view.setUint32(end, crc32(bytes, 0, end));
+  for (let i = 0; i < words.length; i++) setWord(bytes, 4 * i, words[i] as number);
+  setWord(bytes, end, crc32(bytes, 0, end));
   return bytes;
+}
+
+/** Writes a big-endian word. For a few words, making a `DataView` would cost far more. */
+export function setWord(bytes: Uint8Array, at: number, word: number): void {
+  bytes[at] = word >>> 24;
+  bytes[at + 1] = word >>> 16;
+  bytes[at + 2] = word >>> 8;
+  bytes[at + 3] = word;
 }
 
 /** Returns the words in `length` bytes. Returns none if they are cut short or corrupt. */

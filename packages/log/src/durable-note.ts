@@ -1,6 +1,6 @@
 /**
- * A note records how much of a segment is durable. It is written, without a flush, when the log
- * becomes idle. Without it, a corrupted last record would look like a write torn by a crash.
+ * A note records how much of a segment is durable. An idle log has written one, without a flush.
+ * Without it, a corrupted last record would look like a write torn by a crash.
  *
  * A segment has two slots for notes and alternates between them. If a crash tears one note, the
  * previous one remains. Each slot has its own sector, so a bad sector destroys at most one note and

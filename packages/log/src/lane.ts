@@ -2,13 +2,17 @@
  * The writes to the log (*orders*). They run one at a time, so a crash always leaves a prefix of
  * them. Appends that arrive during a flush are written and flushed together afterwards. Volatile
  * appends are only written, and the next order of another kind flushes them.
+ *
+ * Each record says how much of the log was flushed before it, so a busy log needs no notes. A note
+ * follows the batch that ends a pause, which is often the only one, and the last batch before the
+ * next pause.
  */
 import type { Clock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Completion, Run } from '@quorate/zab';
 import { BATCH_BYTES_MAX } from './limits.js';
 import { recordBytes } from './record.js';
-import { type Batch, batchOf } from './segment-writer.js';
+import { type Batch, batchOf, type Durability } from './segment-writer.js';
 import { type Steps, wait } from './steps.js';
 import type { Tasks } from './tasks.js';
 
@@ -26,10 +30,10 @@ interface LaneHost {
   readonly clock: Pick<Clock, 'defer'>;
   readonly tasks: Tasks;
   /** Writes a batch. */
-  append(batch: Batch): Steps<void>;
+  append(batch: Batch, durability: Durability): Steps<void>;
   /** Returns the steps that flush what is written; undefined if no segment is open. */
   flush(): Steps<void> | undefined;
-  /** Returns the steps that note what is safe; undefined if no segment is open. */
+  /** Returns the steps that note what is flushed; undefined if no note is due. */
   note(): Steps<void> | undefined;
 }
 
@@ -69,22 +73,30 @@ export class Lane {
     if (this.#working) return;
     this.#working = true;
     // Everything that is ordered in one turn is written together.
-    this.#host.clock.defer(() => {
-      this.#host.tasks.run(this.#performOrders(), () => {
-        this.#working = false;
-      });
-    });
+    this.#host.clock.defer(this.#start);
   }
 
+  readonly #start = (): void =>
+    this.#host.tasks.run(this.#performOrders(), () => {
+      this.#working = false;
+    });
+
   *#performOrders(): Steps<void> {
+    let wasIdle = true;
     while (this.#orders.length > 0) {
       const first = this.#orders[0] as Order;
       const runs = this.#nextRuns();
-      if (first.run !== undefined) yield* this.#host.append(batchOf(runs));
-      if (!this.#areVolatile(runs.length)) yield* this.#host.flush() ?? [];
-      if (first.run === undefined) yield* first.steps();
+      if (first.run === undefined) {
+        yield* this.#host.flush() ?? [];
+        yield* first.steps();
+      } else if (this.#areVolatile(runs.length)) yield* this.#host.append(batchOf(runs), 'written');
+      else yield* this.#host.append(batchOf(runs), wasIdle ? 'noted' : 'flushed');
       this.#complete(Math.max(1, runs.length));
-      if (this.#orders.length === 0) yield* this.#noteWhenIdle();
+      // The callbacks of those orders may add more.
+      if (this.#orders.length === 0) yield* wait<void>((done) => this.#host.clock.defer(done));
+      wasIdle = this.#orders.length === 0;
+      const note = wasIdle ? this.#host.note() : undefined;
+      if (note !== undefined) yield* note;
     }
   }
 
@@ -101,16 +113,10 @@ export class Lane {
     return runs;
   }
 
-  /** Returns true if the lane begins with this many volatile appends, and at least one. */
+  /** Returns true if the lane begins with this many volatile appends. */
   #areVolatile(count: number): boolean {
     const lasting = this.#orders.findIndex((order) => order.run === undefined || !order.isVolatile);
-    return count > 0 && (lasting === -1 || lasting >= count);
-  }
-
-  /** Writes a note of what is safe, unless a new order comes in the next turn. */
-  *#noteWhenIdle(): Steps<void> {
-    yield* wait<void>((done) => this.#host.clock.defer(done));
-    if (this.#orders.length === 0) yield* this.#host.note() ?? [];
+    return lasting === -1 || lasting >= count;
   }
 
   #complete(count: number): void {

@@ -26,7 +26,7 @@ import { ManifestStore } from './manifest-store.js';
 import type { Notice } from './notice.js';
 import { type Recovered, recover } from './recovery.js';
 import { type Segment, segmentAfter } from './segment.js';
-import { type Batch, batchOf, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
+import { type Batch, batchOf, type Durability, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
 import { writeSnapshot } from './snapshot-file.js';
 import { SnapshotPace } from './snapshot-pace.js';
 import { Space } from './space.js';
@@ -119,9 +119,9 @@ export class LogStorage implements Storage {
     this.#lane = new Lane({
       clock,
       tasks: this.#tasks,
-      append: (batch) => this.#append(batch),
+      append: (batch, durability) => this.#append(batch, durability),
       flush: () => this.#writer?.flush(),
-      note: () => this.#writer?.note(),
+      note: () => (this.#writer?.isNoted ? undefined : this.#writer?.note()),
     });
   }
 
@@ -240,21 +240,24 @@ export class LogStorage implements Storage {
     this.#lane.add(order);
   }
 
-  *#append(batch: Batch): Steps<void> {
+  #append(batch: Batch, durability: Durability): Steps<void> {
     assert(!this.#damaged, 'a damaged log is cut before it is continued');
-    let writer = this.#writer;
-    if (writer === undefined || !writer.hasRoomFor(batch)) {
-      // The next manifest names the end of this segment.
-      yield* writer?.flush() ?? [];
-      const next = yield* this.#newWriter(this.#lastZxid, batch);
-      yield* this.#restructure(() => {
-        this.#segments.push(next.segment);
-        this.#useWriter(next);
-      });
-      writer = next;
-    }
+    if (!this.#writer?.hasRoomFor(batch)) return this.#appendToNextSegment(batch, durability);
     this.#pace.onLogged(batch.bytes);
-    yield* writer.append(batch);
+    return this.#writer.append(batch, durability);
+  }
+
+  *#appendToNextSegment(batch: Batch, durability: Durability): Steps<void> {
+    const writer = this.#writer;
+    // The next manifest names the end of this segment.
+    yield* writer?.flush() ?? [];
+    const next = yield* this.#newWriter(this.#lastZxid, batch);
+    yield* this.#restructure(() => {
+      this.#segments.push(next.segment);
+      this.#useWriter(next);
+    });
+    assert(next.hasRoomFor(batch), 'a new segment has room for its first batch');
+    yield* this.#append(batch, durability);
   }
 
   *#truncate(zxid: Zxid): Steps<void> {
@@ -298,11 +301,8 @@ export class LogStorage implements Storage {
   *#writeSegment(base: Zxid, runs: readonly Run[]): Steps<SegmentWriter> {
     const all = batchOf(runs);
     const writer = yield* this.#newWriter(base, all);
-    for (const batch of partsOf(all)) {
-      yield* writer.append(batch);
-      yield* writer.flush();
-    }
-    yield* writer.note();
+    for (const batch of partsOf(all)) yield* writer.append(batch, 'flushed');
+    if (!writer.isNoted) yield* writer.note();
     return writer;
   }
 

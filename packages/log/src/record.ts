@@ -25,6 +25,7 @@ import {
   type Zxid,
 } from '@quorate/protocol/internal';
 import { extendChain } from '@quorate/zab/internal';
+import { setWord } from './checked-words.js';
 
 export interface Record {
   readonly offset: number;
@@ -85,27 +86,26 @@ export function writeRecord(
   { zxid, payloads, durableTo }: RecordContent,
 ): SegmentPosition {
   const at = place.offset - start;
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
   const body = at + RECORD_HEADER_BYTES;
   let end = body + 4 * payloads.length;
   let chain = place.chain;
   for (let i = 0; i < payloads.length; i++) {
     const payload = payloads[i] as Uint8Array;
-    view.setUint32(body + 4 * i, payload.length);
+    setWord(bytes, body + 4 * i, payload.length);
     bytes.set(payload, end);
     end += payload.length;
     chain = extendChain(chain, (zxid + i) as Zxid, payload);
   }
-  view.setUint32(at, MAGIC);
-  view.setUint32(at + 4, end - body);
-  view.setUint32(at + 8, epochOf(zxid));
-  view.setUint32(at + 12, counterOf(zxid));
-  view.setUint32(at + 16, payloads.length);
-  view.setUint32(at + 20, durableTo);
-  view.setUint32(at + 24, place.chain);
-  view.setUint32(at + 28, chain);
-  view.setUint32(at + 32, file);
-  view.setUint32(at + 36, headerChecksum(bytes, at, file, place.offset));
+  setWord(bytes, at, MAGIC);
+  setWord(bytes, at + 4, end - body);
+  setWord(bytes, at + 8, epochOf(zxid));
+  setWord(bytes, at + 12, counterOf(zxid));
+  setWord(bytes, at + 16, payloads.length);
+  setWord(bytes, at + 20, durableTo);
+  setWord(bytes, at + 24, place.chain);
+  setWord(bytes, at + 28, chain);
+  setWord(bytes, at + 32, file);
+  setWord(bytes, at + 36, headerChecksum(bytes, at, file, place.offset));
   return { offset: start + aligned(end), chain };
 }
 

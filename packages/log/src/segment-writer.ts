@@ -1,12 +1,12 @@
 /** Writes the last segment of the log, which grows. */
-import type { Disk, DiskFile } from '@quorate/ports';
-import { handOutTo, type Zxid } from '@quorate/protocol/internal';
+import type { Disk, DiskFile, LogFile, PlacedBytes } from '@quorate/ports/internal';
+import { borrows, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import { cutRun, lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
 import { BATCH_BYTES_MAX, RECORD_BYTES_MAX } from './limits.js';
 import type { SegmentEnd } from './manifest.js';
-import { recordBytes, type SegmentPosition, writeRecord } from './record.js';
+import { recordBytes, writeRecord } from './record.js';
 import { Segment } from './segment.js';
 import { encodeSegmentHeader, noteOffset, SEGMENT_HEAD_BYTES } from './segment-header.js';
 import type { Read } from './segment-reader.js';
@@ -30,9 +30,14 @@ export function batchOf(runs: readonly Run[]): Batch {
   return { records, bytes: records.reduce((bytes, { payloads }) => bytes + recordBytes(payloads), 0) };
 }
 
+/** How far an append goes. With 'noted', it adds the note if that needs no further call. */
+export type Durability = 'written' | 'flushed' | 'noted';
+
 export class SegmentWriter {
   readonly segment: Segment;
-  readonly #file: DiskFile;
+  readonly #file: LogFile;
+  /** False for a user's wrapper, which may inherit `writeDurably` but must see each call. */
+  readonly #joinsCalls: boolean;
   readonly #reserved: number;
   /** The place up to which the segment is known to be flushed. */
   #flushed: SegmentEnd;
@@ -42,6 +47,7 @@ export class SegmentWriter {
 
   private constructor({ id, file, reserved }: SegmentFile, base: Zxid) {
     this.#file = file;
+    this.#joinsCalls = borrows(file) && this.#file.writeDurably !== undefined;
     this.#reserved = reserved;
     this.segment = new Segment(id, base);
     this.#flushed = this.segment.end;
@@ -67,19 +73,34 @@ export class SegmentWriter {
   }
 
   /** Writes a batch at the end of the segment, in one call. */
-  *append({ records, bytes: length }: Batch): Steps<void> {
-    const { segment } = this;
-    const start = segment.end.offset;
-    const bytes = new Uint8Array(length);
-    let place: SegmentPosition = segment.end;
-    let last = segment.end.zxid;
-    for (const { zxid, payloads } of records) {
-      segment.pass({ offset: place.offset, chain: place.chain, zxid: last });
-      last = lastZxidOf({ zxid, payloads });
-      place = writeRecord(bytes, start, segment.id, place, { zxid, payloads, durableTo: this.#flushed.offset });
+  *append(batch: Batch, durability: Durability): Steps<void> {
+    const { offset } = this.segment.end;
+    const bytes = new Uint8Array(batch.bytes);
+    const end = this.#encode(batch, bytes);
+    if (durability === 'written' || !this.#joinsCalls) {
+      yield* wait<void>((done) => this.#file.write(offset, handOutTo(this.#file)(bytes), done));
+      this.segment.end = end;
+      if (durability !== 'written') yield* this.flush();
+      return;
     }
-    yield* wait<void>((done) => this.#file.write(start, handOutTo(this.#file)(bytes), done));
-    segment.end = { offset: place.offset, chain: place.chain, zxid: last };
+    const note = durability === 'noted' ? this.#noteOf(end) : undefined;
+    const isNoted = yield* wait<boolean>((done) => this.#file.writeDurably?.({ offset, bytes, note }, done));
+    this.segment.end = end;
+    this.#flushed = end;
+    if (isNoted) this.#onNoted(end);
+  }
+
+  /** Encodes a batch for the end of the segment. Returns the end after it. */
+  #encode({ records }: Batch, bytes: Uint8Array): SegmentEnd {
+    const { segment } = this;
+    let { end } = segment;
+    for (const { zxid, payloads } of records) {
+      segment.pass(end);
+      const content = { zxid, payloads, durableTo: this.#flushed.offset };
+      const { offset, chain } = writeRecord(bytes, segment.end.offset, segment.id, end, content);
+      end = { offset, chain, zxid: lastZxidOf(content) };
+    }
+    return end;
   }
 
   /** Flushes what is written. No append may begin meanwhile. */
@@ -96,18 +117,29 @@ export class SegmentWriter {
     if (this.#flushed.zxid < zxid) yield* wait<void>((done) => this.#file.flush(done));
   }
 
+  /** True if the last note says how much is flushed. */
+  get isNoted(): boolean {
+    return this.#notedTo === this.#flushed.offset;
+  }
+
   /**
-   * Writes a note of what is flushed, unless the last note says so already. The note itself is not
-   * flushed. Until the next flush, a loss of power may remove it.
+   * Writes a note of what is flushed. The note itself is not flushed. Until the next flush, a loss
+   * of power may remove it.
    */
   *note(): Steps<void> {
-    const { id } = this.segment;
     const end = this.#flushed;
-    if (this.#notedTo === end.offset) return;
-    this.#notedTo = end.offset;
-    const slot = this.#nextNote;
-    this.#nextNote = slot === 0 ? 1 : 0;
-    yield* wait<void>((done) => this.#file.write(noteOffset(slot), encodeNote(end, id, slot), done));
+    const { offset, bytes } = this.#noteOf(end);
+    yield* wait<void>((done) => this.#file.write(offset, bytes, done));
+    this.#onNoted(end);
+  }
+
+  #noteOf(end: SegmentEnd): PlacedBytes {
+    return { offset: noteOffset(this.#nextNote), bytes: encodeNote(end, this.segment.id, this.#nextNote) };
+  }
+
+  #onNoted({ offset }: SegmentEnd): void {
+    this.#notedTo = offset;
+    this.#nextNote = this.#nextNote === 0 ? 1 : 0;
   }
 
   close(): void {

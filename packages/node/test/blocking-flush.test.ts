@@ -3,12 +3,13 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { type DiskFile, realClock, VirtualClock } from '@quorate/ports';
+import { realClock, VirtualClock } from '@quorate/ports';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
 import { DiskThread } from '../src/store/disk-thread.js';
 import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
+import type { OrderedFile } from '../src/store/ordered-file.js';
 
 vi.mock('node:fs', async (original) => {
   const real = await original<typeof fs>();
@@ -111,6 +112,8 @@ describe('BlockingBudget', () => {
 });
 
 describe('FileDisk', () => {
+  const APPEND = { offset: 4, bytes: Buffer.from('record'), note: { offset: 0, bytes: Buffer.from('note') } };
+
   async function newFile(options: FileDiskOptions) {
     // The clock stands still, so that a busy machine cannot use up the budget.
     const now = vi.spyOn(realClock, 'now').mockReturnValue(0);
@@ -123,11 +126,13 @@ describe('FileDisk', () => {
       fs.rmSync(directory, { recursive: true });
     });
     await new Promise((resolve) => disk.lock(resolve));
-    const file = (await new Promise<unknown>((resolve) => disk.create('a', resolve))) as DiskFile;
+    const file = (await new Promise<unknown>((resolve) => disk.create('a', resolve))) as OrderedFile;
     vi.clearAllMocks();
     return {
       disk,
       file,
+      path: join(directory, 'a'),
+      append: () => new Promise((resolve) => file.writeDurably(APPEND, resolve)),
       write: (length: number) => new Promise((resolve) => file.write(10, new Uint8Array(length), resolve)),
       flush: () => new Promise((resolve) => file.flush(resolve)),
     };
@@ -144,23 +149,32 @@ describe('FileDisk', () => {
     expect(fs.fdatasyncSync).toHaveBeenCalledTimes(inThreads.length === 0 ? 1 : 0);
   });
 
-  test('flushes an append ahead, and leaves out only a flush that has nothing more to do', async () => {
-    const { file, flush } = await newFile({});
-    const append = (offset: number) => new Promise((resolve) => file.write(offset, Uint8Array.of(1), () => file.flush(resolve)));
-    const calls = (): string[] => run.mock.calls.splice(0).map(([{ name, flushes }]) => (flushes ? 'both' : name));
-    for (const offset of [0, 1, 5]) await append(offset);
-    expect(calls()).toEqual(['write', 'fdatasync', 'both', 'write', 'fdatasync']);
-    for (const offset of [6, 0]) file.write(offset, Uint8Array.of(1), () => {});
-    await flush();
-    expect(calls()).toEqual(['both', 'write', 'fdatasync']);
+  test('writes a record and its note in one trip', async () => {
+    const { append, path } = await newFile({});
+    expect(await append()).toBe(true);
+    expect(run).toHaveBeenCalledOnce();
+    expect(fs.readFileSync(path, 'utf8')).toBe('noterecord');
   });
 
-  test('fails the next flush if a flush ahead has failed', async () => {
-    const { write, flush } = await newFile({});
-    await write(0);
-    await flush();
-    run.mockImplementationOnce((_, done) => void setImmediate(done, Object.assign(new Error('EIO'), { syscall: 'fdatasync' })));
-    expect([await write(1), await flush()]).toMatchObject([{ code: 'IO' }, { code: 'IO' }]);
+  test('writes no note into a backup that was copied over the file during the flush', async () => {
+    const { append, path } = await newFile({ ownsLoop: true });
+    vi.mocked(fs.fdatasyncSync).mockImplementationOnce(() => fs.writeFileSync(path, 'an old backup'));
+    expect(String(await append())).toContain('a was removed or overwritten');
+    expect(fs.readFileSync(path, 'utf8')).toBe('an old backup');
+  });
+
+  test('does not count a note whose write was short', async () => {
+    const { append } = await newFile({ ownsLoop: true });
+    vi.mocked(fs.fdatasyncSync).mockImplementationOnce(() => void vi.mocked(fs.writeSync).mockReturnValueOnce(2));
+    expect(await append()).toBe(false);
+  });
+
+  test('leaves a small append to a thread if its flush has much to do', async () => {
+    const { write, append } = await newFile({ ownsLoop: true });
+    for (const length of [2_000_000, 2_000_000]) await write(length);
+    await append();
+    await append();
+    expect(run).toHaveBeenCalledOnce();
   });
 
   test('goes on if it has itself overwritten a sample that a thread was about to read', async () => {
@@ -174,7 +188,7 @@ describe('FileDisk', () => {
   test('writes and flushes in one turn of an event loop that it owns', async () => {
     const { file } = await newFile({ ownsLoop: true });
     const flushed = vi.fn();
-    file.write(0, new Uint8Array(100), () => file.flush(flushed));
+    file.writeDurably(APPEND, flushed);
     await new Promise(setImmediate);
     expect(flushed).toHaveBeenCalledAfter(vi.mocked(fs.fdatasyncSync));
   });

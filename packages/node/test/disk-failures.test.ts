@@ -4,7 +4,6 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
-import type { DiskFile } from '@quorate/ports';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
@@ -12,6 +11,7 @@ import { DiskCalls } from '../src/store/disk-calls.js';
 import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
 import { type Callback, type CallName, callInPool, type FileCall } from '../src/store/file-call.js';
 import { FileDisk, type FileDiskOptions } from '../src/store/file-disk.js';
+import type { OrderedFile } from '../src/store/ordered-file.js';
 
 const threads = new DiskThreads();
 let directory: string;
@@ -53,7 +53,12 @@ describe.each<[string, (call: FileCall, done: Callback<unknown>) => void]>([
 
   test('writes nothing if a file lacks its sample', async () => {
     const descriptor = open();
-    const call = { name: 'write', args: [descriptor, 0], bytes: Uint8Array.of(1), samples: [[descriptor, 0, '00']] } as const;
+    const call = {
+      name: 'write',
+      args: [descriptor, 0],
+      bytes: Uint8Array.of(1),
+      samples: [{ descriptor, offset: 0, bytes: Uint8Array.of(0) }],
+    } as const;
     expect([await outcome(call), fs.fstatSync(descriptor).size]).toMatchObject([{ missing: 0 }, 0]);
   });
 });
@@ -105,11 +110,11 @@ describe('a FileDisk', () => {
     return disk;
   }
 
-  /** Returns a file whose next write, at the offset 1, is flushed ahead. */
-  async function newLog(options?: FileDiskOptions): Promise<{ disk: FileDisk; file: DiskFile }> {
+  /** Returns a file with one flushed byte. */
+  async function newLog(options?: FileDiskOptions): Promise<{ disk: FileDisk; file: OrderedFile }> {
     const disk = newDisk(options);
     await answer((done) => disk.lock(done));
-    const file = (await answer((done) => disk.create('log', done))) as DiskFile;
+    const file = (await answer((done) => disk.create('log', done))) as OrderedFile;
     await answer((done) => file.write(0, Uint8Array.of(1), () => file.flush(done)));
     return { disk, file };
   }
@@ -135,32 +140,30 @@ describe('a FileDisk', () => {
     expect(await answer((done) => disk.flushDirectory(done))).toMatchObject({ code: 'IO' });
   });
 
-  test('writes and flushes every part of an append that takes several trips', async () => {
+  test('writes every part of an append that takes several trips, and then its note', async () => {
     const { file } = await newLog();
-    const [run, bytes] = [vi.spyOn(diskThreads, 'run'), Buffer.alloc(2_500_000, 'pattern')];
-    await answer((done) => file.write(1, bytes, () => file.flush(done)));
-    expect(run.mock.calls.map(([{ flushes }]) => flushes)).toEqual([true, true, true]);
-    expect(bytes.equals((await answer((done) => file.read(1, bytes.length, done))) as Uint8Array)).toBe(true);
+    const bytes = Buffer.alloc(2_500_000, 'pattern');
+    const note = { offset: 0, bytes: Buffer.from('n') };
+    expect(await answer((done) => file.writeDurably({ offset: 1, bytes, note }, done))).toBe(true);
+    expect(fs.readFileSync(join(directory, 'log')).equals(Buffer.concat([note.bytes, bytes]))).toBe(true);
   });
 
-  test.each(['a flush ahead', 'a flush', 'a flush of the directory'])('fails %s that ends after the loss of its lock', async (kind) => {
+  test.each(['a durable write', 'a flush', 'a flush of the directory'])('fails %s that ends after the loss of its lock', async (kind) => {
     const { disk, file } = await newLog();
     // No look at the lock grows old, so only the flush's own look can find the loss.
     for (const clock of [performance, Date]) vi.spyOn(clock, 'now').mockReturnValue(0);
-    const result = await answer((done) =>
-      file.write(kind === 'a flush ahead' ? 1 : 5, Uint8Array.of(1), () => {
-        fs.unlinkSync(join(directory, 'lock-1'));
-        if (kind.endsWith('directory')) disk.flushDirectory(done);
-        else file.flush(done);
-      }),
-    );
+    const result = await answer((done) => {
+      if (kind === 'a durable write') file.writeDurably({ offset: 1, bytes: Uint8Array.of(1) }, done);
+      else if (kind === 'a flush') file.flush(done);
+      else disk.flushDirectory(done);
+      fs.unlinkSync(join(directory, 'lock-1'));
+    });
     expect(String(result)).toContain('was deleted');
   });
 
-  test('looks at its lock again if only the write has blocked, and not its flush', async () => {
+  test('looks at its lock after a blocking flush too', async () => {
     const { file } = await newLog({ ownsLoop: true });
     for (const clock of [performance, Date]) vi.spyOn(clock, 'now').mockReturnValue(0);
-    vi.spyOn(BlockingBudget.prototype, 'allows', 'get').mockReturnValueOnce(true).mockReturnValue(false);
     const result = await answer((done) =>
       file.write(1, Uint8Array.of(1), () => {
         file.flush(done);

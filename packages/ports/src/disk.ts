@@ -68,6 +68,25 @@ export interface DiskFile {
   close(): void;
 }
 
+/** A file of Quorate's own disks. A trip to a thread is costly, so it may join several calls. */
+export interface LogFile extends DiskFile {
+  /**
+   * Does what `write` and then `flush` do. After the flush, it may also write the note, which it
+   * does not flush. Answers true if it has.
+   */
+  readonly writeDurably?: ((write: DurableWrite, done: Answered<boolean>) => void) | undefined;
+}
+
+export interface DurableWrite extends PlacedBytes {
+  readonly note?: PlacedBytes | undefined;
+}
+
+/** Bytes, and their place in a file. */
+export interface PlacedBytes {
+  readonly offset: number;
+  readonly bytes: Uint8Array;
+}
+
 export type Finished = (error?: DiskError) => void;
 export type Answered<T> = (result: T | DiskError) => void;
 

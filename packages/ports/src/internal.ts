@@ -1,7 +1,7 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { adaptLogger, checkLogger } from './adapt-logger.js';
-export { isDiskError } from './disk.js';
+export { type DurableWrite, isDiskError, type LogFile, type PlacedBytes } from './disk.js';
 export * from './index.js';
 export { isError } from './is-error.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';

@@ -27,8 +27,8 @@ export class BlockingBudget {
     return this.#clock.now() >= this.#pausedUntilMs;
   }
 
-  /** Runs a blocking call and charges its duration. Returns its error, or null. */
-  spend(call: () => void): Error | null {
+  /** Makes `count` blocking calls and charges their duration. Returns their error, or null. */
+  spend(call: () => void, count = 1): Error | null {
     const startMs = this.#clock.now();
     try {
       call();
@@ -37,7 +37,7 @@ export class BlockingBudget {
     }
     const endMs = this.#clock.now();
     const tookMs = endMs - startMs;
-    const creditMs = this.#creditMs + AVERAGE_MS_MAX - tookMs;
+    const creditMs = this.#creditMs + count * AVERAGE_MS_MAX - tookMs;
     if (creditMs < 0) this.#pausedUntilMs = endMs + PAUSE_FACTOR * tookMs;
     this.#creditMs = Math.max(0, Math.min(CREDIT_MS_MAX, creditMs));
     return null;

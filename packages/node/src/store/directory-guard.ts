@@ -40,7 +40,9 @@ export class DirectoryGuard {
   /** Returns an error if the directory, its lock or a written file is no longer in its place. */
   checkEntries(): DiskError | undefined {
     if (this.#tampering !== undefined) return this.#tampering;
-    const [nowMs, wallMs, { isDirect }] = [performance.now(), Date.now(), this.#directory];
+    const nowMs = performance.now();
+    const wallMs = Date.now();
+    const { isDirect } = this.#directory;
     const looksAtAll = this.#mayHaveChanged(nowMs) || (!isDirect && this.#isStale());
     if (looksAtAll) this.#tampering = this.#directory.loss() ?? changeOf(this.#written.findMoved());
     if (this.#tampering === undefined && (looksAtAll || isDirect)) {
@@ -78,7 +80,8 @@ export class DirectoryGuard {
   }
 
   #mayHaveChanged(nowMs: number): boolean {
-    const [before, found] = [this.#seen, ignoringErrors(() => statSync(this.#directory.path))];
+    const before = this.#seen;
+    const found = ignoringErrors(() => statSync(this.#directory.path));
     if (found === undefined || found.ctimeMs !== before?.ctimeMs || found.ino !== before.ino) {
       this.#seen = found;
       this.#distinctFromMs = performance.now() + GRAIN_MS[(found?.ctimeMs ?? 0) % 1_000 === 0 ? 'coarse' : 'fine'];

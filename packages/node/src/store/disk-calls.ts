@@ -18,7 +18,6 @@ export interface CallPlan<Name extends CallName> {
 export class DiskCalls {
   /** Undefined if no call may block. */
   readonly #budget: BlockingBudget | undefined;
-  #blockedFor: CallName | undefined;
 
   /**
    * @param options.ownsLoop true if the event loop makes most calls itself. That saves a thread,
@@ -26,11 +25,6 @@ export class DiskCalls {
    */
   constructor({ ownsLoop = false } = {}) {
     this.#budget = ownsLoop ? new BlockingBudget(realClock) : undefined;
-  }
-
-  /** The call whose callback is running, if the event loop has done nothing since it began. */
-  get blockedFor(): CallName | undefined {
-    return this.#blockedFor;
   }
 
   /** Makes a call that needs no preparation. */
@@ -58,23 +52,18 @@ export class DiskCalls {
       const call = plan.prepare();
       return call instanceof Error ? nextTick(done, call) : diskThreads.run(call, done);
     }
-    const block = (): void => this.#block(plan.prepare(), budget, done);
-    // In the turn of its write, a flush need not wait for the sockets.
-    if (plan.name === 'fdatasync' && this.#blockedFor === 'write') nextTick(block);
-    else macrotask(block);
+    macrotask(() => block(plan.prepare(), budget, done));
   }
+}
 
-  #block<Name extends CallName>(call: FileCall<Name> | Error, budget: BlockingBudget, done: Callback<FileResults[Name]>): void {
-    if (call instanceof Error) return done(call);
-    let result: FileResults[Name] | undefined;
-    const error = budget.spend(() => {
-      result = callHere(call);
-    });
-    if (error !== null) return done(error);
-    this.#blockedFor = call.name;
-    done(null, result);
-    this.#blockedFor = undefined;
-  }
+function block<Name extends CallName>(call: FileCall<Name> | Error, budget: BlockingBudget, done: Callback<FileResults[Name]>): void {
+  if (call instanceof Error) return done(call);
+  const count = 1 + (call.flushes ? 1 : 0) + (call.note ? 1 : 0);
+  let result: FileResults[Name] | undefined;
+  const error = budget.spend(() => {
+    result = callHere(call);
+  }, count);
+  done(error, result);
 }
 
 function mayBlock({ name, weight = 0 }: CallPlan<CallName>, budget: BlockingBudget): boolean {

@@ -3,29 +3,25 @@
  * generated-disk-thread.ts, which no bundler or minifier changes, and which needs no loader.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
-import { Cell, type Message, type PackedCall, type Reply, type SharedMemory, State } from './disk-thread-protocol.js';
+import { type Message, type Reply, SharedCall, type SharedMemory, State } from './disk-thread-protocol.js';
 import { type CallError, callHere, type FileCall } from './file-call.js';
 
 /** The time without a call after which a thread says that it is idle. */
 const IDLE_MS = 10_000;
 
-const { cells, text, data } = workerData as SharedMemory;
-const json = Buffer.from(text.buffer);
+const { state, call: memory } = workerData as SharedMemory;
+const shared = new SharedCall(memory);
 
 post('ready');
 for (;;) {
-  if (Atomics.load(cells, Cell.STATE) === State.IN_CALL) send(replyTo(readCall()));
-  else if (Atomics.wait(cells, Cell.STATE, State.FREE, IDLE_MS) === 'timed-out') post('idle');
+  if (Atomics.load(state, 0) === State.IN_CALL) send(replyTo(shared.unpack()));
+  else if (Atomics.wait(state, 0, State.FREE, IDLE_MS) === 'timed-out') post('idle');
 }
 
-function readCall(): FileCall {
-  const [name, args, length, samples, flushes]: PackedCall = JSON.parse(json.toString('utf8', 0, cells[Cell.TEXT_BYTES]));
-  return { name, args, bytes: length === null ? undefined : data.subarray(0, length), samples: samples ?? undefined, flushes };
-}
-
-function replyTo(call: FileCall): Reply {
+function replyTo(call: FileCall): Reply | number {
   try {
-    return { result: callHere(call) };
+    const result = callHere(call);
+    return typeof result === 'number' ? result : { result };
   } catch (thrown) {
     // The clone of an error would lack its code.
     const error = thrown as CallError;
@@ -33,9 +29,9 @@ function replyTo(call: FileCall): Reply {
   }
 }
 
-function send(reply: Reply): void {
-  Atomics.store(cells, Cell.STATE, State.FREE);
-  post(typeof reply.result === 'number' ? reply.result : reply);
+function send(reply: Reply | number): void {
+  Atomics.store(state, 0, State.FREE);
+  post(reply);
 }
 
 function post(message: Message): void {

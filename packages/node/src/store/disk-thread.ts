@@ -6,15 +6,9 @@
 import type { Worker } from 'node:worker_threads';
 import { assert } from '@quorate/protocol';
 import { startThread } from '../start-thread.js';
-import { Cell, type Message, type PackedCall, type SharedMemory, State } from './disk-thread-protocol.js';
+import { type Message, SharedCall, type SharedMemory, State } from './disk-thread-protocol.js';
 import type { Callback, CallError, FileCall } from './file-call.js';
 import { PROGRAM } from './generated-disk-thread.js';
-
-/** The most bytes that one call reads or writes. */
-const DATA_BYTES_MAX = 1024 * 1024;
-
-/** The longest call as JSON, in bytes. Only the pages that were used take up memory. */
-const TEXT_BYTES_MAX = 1024 * 1024;
 
 export interface Job {
   readonly call: FileCall;
@@ -31,9 +25,8 @@ interface ThreadHandler {
 }
 
 export class DiskThread {
-  readonly #cells = new Int32Array(new SharedArrayBuffer(Object.keys(Cell).length * Int32Array.BYTES_PER_ELEMENT));
-  readonly #text = Buffer.from(new SharedArrayBuffer(TEXT_BYTES_MAX));
-  readonly #data = Buffer.from(new SharedArrayBuffer(DATA_BYTES_MAX));
+  readonly #state = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  readonly #call = new SharedCall();
   readonly #handler: ThreadHandler;
   readonly #worker: Worker;
   /** The jobs that only this thread may do. There is at most one for each of its open files. */
@@ -46,7 +39,7 @@ export class DiskThread {
     this.#handler = handler;
     this.#worker = startThread(PROGRAM, {
       name: 'quorate-disk',
-      workerData: { cells: this.#cells, text: this.#text, data: this.#data } satisfies SharedMemory,
+      workerData: { state: this.#state, call: this.#call.memory } satisfies SharedMemory,
       // The service's loaders and preloaded modules must not run again in this thread.
       env: {},
       // A file stays open after the thread that has opened it has ended.
@@ -60,7 +53,7 @@ export class DiskThread {
   }
 
   get isInCall(): boolean {
-    return Atomics.load(this.#cells, Cell.STATE) === State.IN_CALL;
+    return Atomics.load(this.#state, 0) === State.IN_CALL;
   }
 
   get isFree(): boolean {
@@ -69,15 +62,10 @@ export class DiskThread {
 
   run(job: Job): void {
     assert(this.isFree, 'a thread has one job at a time');
-    const { name, args, bytes, samples = null, flushes = false } = job.call;
-    const cells = this.#cells;
-    const length = bytes && Math.min(bytes.length, DATA_BYTES_MAX);
+    this.#call.pack(job.call);
     this.#job = job;
-    // `set` copies to shared memory byte by byte, unless both arrays are aligned alike.
-    if (name === 'write' && bytes?.length) this.#data.fill(bytes, 0, length);
-    cells[Cell.TEXT_BYTES] = this.#text.write(JSON.stringify([name, args, length ?? null, samples, flushes] satisfies PackedCall));
-    Atomics.store(cells, Cell.STATE, State.IN_CALL);
-    Atomics.notify(cells, Cell.STATE);
+    Atomics.store(this.#state, 0, State.IN_CALL);
+    Atomics.notify(this.#state, 0);
     this.#worker.ref();
   }
 
@@ -106,7 +94,7 @@ export class DiskThread {
   #finish(error: CallError | null, result: unknown): void {
     assert(this.#job !== undefined, 'a job has one reply');
     const { call, done } = this.#job;
-    if (call.name === 'read' && error === null) call.bytes?.set(this.#data.subarray(0, result as number));
+    if (call.name === 'read' && error === null) call.bytes?.set(this.#call.data(result as number));
     if (call.name === 'open' && error === null) this.#handler.onOpened(this, result as number);
     this.#job = undefined;
     const next = this.#queue.shift();

@@ -1,5 +1,12 @@
 /** A call of the file system as a value, so that any thread can make it. */
 import * as fs from 'node:fs';
+import type { PlacedBytes } from '@quorate/ports/internal';
+
+/** The bytes of a write that are read back. A store begins each with a checksum or a number. */
+export const SAMPLE_BYTES = 64;
+
+/** Receives the bytes that are read back. */
+const found = new Uint8Array(SAMPLE_BYTES);
 
 /** The functions of `node:fs` that may be called, and their results. */
 export interface FileResults {
@@ -15,6 +22,7 @@ export interface FileResults {
   rm: undefined;
   statfs: fs.StatsFs;
   unlink: undefined;
+  /** The number of bytes that were written, with those of a note. */
   write: number;
 }
 
@@ -26,17 +34,21 @@ export interface FileCall<Name extends CallName = CallName> {
   readonly args: readonly unknown[];
   /** The target of `read`, or the source of `write`. Either may move only the first part. */
   readonly bytes?: Uint8Array | undefined;
-  /** True if a write is followed by an fdatasync. It saves a trip to another thread. */
+  /** True if a write is followed by an fdatasync, unless it was short. */
   readonly flushes?: boolean | undefined;
+  /** A write after that fdatasync. The pool leaves it out, because it would save no trip. */
+  readonly note?: PlacedBytes | undefined;
   /** The bytes that files must contain. If one does not, the call is not made, and fails. */
   readonly samples?: readonly Sample[] | undefined;
 }
 
-export type Sample = readonly [descriptor: number, position: number, hex: string];
+export interface Sample extends PlacedBytes {
+  readonly descriptor: number;
+}
 
 export interface CallError extends NodeJS.ErrnoException {
-  /** The index of the sample that a file does not contain. */
-  readonly missing?: number;
+  /** The index of the sample that a file does not contain, or 'written' for the call's bytes. */
+  readonly missing?: number | 'written';
 }
 
 /** On success, Node passes null as the error and Deno passes undefined. */
@@ -45,15 +57,26 @@ export type Callback<T> = (error: CallError | null, result?: T) => void;
 /** Makes a call in this thread, and returns its result. @throws CallError */
 export function callHere<Name extends CallName>(call: FileCall<Name>): FileResults[Name] {
   checkSamples(call);
-  const result = Reflect.apply(fs[`${call.name}Sync`], undefined, argumentsOf(call));
-  if (call.flushes === true) fs.fdatasyncSync(call.args[0] as number);
-  return result;
+  if (call.name === 'write') return writeHere(call) as FileResults[Name];
+  return Reflect.apply(fs[`${call.name}Sync`], undefined, argumentsOf(call));
+}
+
+function writeHere({ args, bytes = new Uint8Array(), flushes, note }: FileCall): number {
+  const descriptor = args[0] as number;
+  const offset = args[1] as number;
+  const count = fs.writeSync(descriptor, bytes, 0, bytes.length, offset);
+  if (flushes !== true || count < bytes.length) return count;
+  fs.fdatasyncSync(descriptor);
+  if (note === undefined) return count;
+  // A flush can take long. A note would damage a backup that was copied over the file meanwhile.
+  if (isMissing({ descriptor, offset, bytes })) throw changedFile('written');
+  return count + fs.writeSync(descriptor, note.bytes, 0, note.bytes.length, note.offset);
 }
 
 /** Makes a call in the thread pool of the runtime. */
 export function callInPool(call: FileCall, done: Callback<never>): void {
   const onEnd: typeof done = (error, result) => {
-    if (error || call.flushes !== true) done(error, result);
+    if (error || call.flushes !== true || result !== call.bytes?.length) done(error, result);
     else fs.fdatasync(call.args[0] as number, (failure) => done(failure, result));
   };
   try {
@@ -70,13 +93,19 @@ function argumentsOf({ args, bytes }: FileCall): readonly unknown[] {
 
 function checkSamples({ samples }: FileCall): void {
   const missing = samples?.findIndex(isMissing) ?? -1;
-  if (missing >= 0) throw Object.assign(new Error('a file has changed'), { missing });
+  if (missing >= 0) throw changedFile(missing);
 }
 
-function isMissing([descriptor, position, hex]: Sample): boolean {
-  const found = Buffer.allocUnsafe(hex.length / 2);
+function changedFile(missing: number | 'written'): CallError {
+  return Object.assign(new Error('a file has changed'), { missing });
+}
+
+function isMissing({ descriptor, offset, bytes }: Sample): boolean {
+  const length = Math.min(bytes.length, SAMPLE_BYTES);
   try {
-    return found.toString('hex', 0, fs.readSync(descriptor, found, 0, found.length, position)) !== hex;
+    if (fs.readSync(descriptor, found, 0, length, offset) < length) return true;
+    for (let i = 0; i < length; i++) if (found[i] !== bytes[i]) return true;
+    return false;
   } catch {
     // If the device fails, the store's own calls report that with the device's error.
     return false;

@@ -132,7 +132,6 @@ export class FileDisk implements Disk {
       call: (done, begin) => this.#call(name, done, begin),
       calls: this.#calls,
       leastWeight: weightOf(name) ?? 0,
-      flushesAhead: !this.#ownsLoop && weightOf(name) === undefined,
       write: (call, weight, callback) => this.#change(call, { weight, target: opened }, callback),
       onWritten: (offset, bytes) => this.#written.noteWrite(opened, offset, bytes),
       lostPlace: () => this.#lostPlace(),
@@ -208,7 +207,7 @@ export class FileDisk implements Disk {
 
   /** Makes a change, unless it could damage what somebody else has put into the directory. */
   #change<Name extends CallName>(call: FileCall<Name>, change: Change, callback: Callback<FileResults[Name]>): void {
-    const { name, args, bytes, flushes } = call;
+    const { name, args, bytes, flushes, note } = call;
     const { weight, target, removed } = change;
     let samples: readonly Sample[] | undefined;
     const prepare = (): FileCall<Name> | Error => {
@@ -217,13 +216,14 @@ export class FileDisk implements Disk {
       samples = this.#guard?.samplesBefore(target === undefined ? 'entry' : 'write');
       if (target !== undefined) this.#written.forget(target.path);
       if (removed !== undefined) this.#written.remove(removed);
-      return { name, args, bytes, flushes, samples };
+      return { name, args, bytes, flushes, note, samples };
     };
     this.#calls.run({ name, weight, prepare }, (error, result) => {
-      const missing = error?.missing === undefined ? undefined : samples?.[error.missing];
-      if (missing === undefined) return callback(error, result);
+      if (error?.missing === undefined) return callback(error, result);
+      const sample = error.missing === 'written' ? undefined : samples?.[error.missing];
+      const isInTarget = sample === undefined || sample.descriptor === target?.descriptor;
       // The store may have written to another file meanwhile. Only then does the next try succeed.
-      this.#guard?.onMissing(missing[0] === target?.descriptor ? target.path : this.#written.pathOf(missing));
+      this.#guard?.onMissing(isInTarget ? target?.path : this.#written.pathOf(sample));
       this.#change(call, change, callback);
     });
   }

@@ -1,40 +1,33 @@
-import type { Disk, DiskFile } from '@quorate/ports';
+import type { Disk, LogFile } from '@quorate/ports/internal';
 import { borrowingLike } from '@quorate/protocol/internal';
 
 export interface DiskMeter {
   /** Called with the number of bytes of each read. */
   readonly onBytes?: (count: number) => void;
-  /** Called when a flush may start. Returns the callback for its end. */
+  /** Called when a flush or a durable write starts. Returns the callback for its end. */
   readonly onFlush?: () => () => void;
 }
 
 /** Wraps a disk to report its reads and flushes. */
 export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
-  /** Defined in a write's callback. A `FileDisk` may have done the next flush in that write. */
-  let sinceWrite: (() => void) | undefined;
-  const metered = (file: DiskFile): DiskFile => ({
+  const timed = <T>(done: (result: T) => void): ((result?: T) => void) => {
+    const ended = onFlush?.();
+    return (result) => {
+      ended?.();
+      done(result as T);
+    };
+  };
+  const metered = (file: LogFile): LogFile => ({
     size: (done) => file.size(done),
     read: (offset, length, done) =>
       file.read(offset, length, (result) => {
         if (!(result instanceof Error)) onBytes?.(result.length);
         done(result);
       }),
-    write: (offset, bytes, done) => {
-      const ended = onFlush?.();
-      file.write(offset, bytes, (error) => {
-        sinceWrite = ended;
-        done(error);
-        sinceWrite = undefined;
-      });
-    },
+    write: (offset, bytes, done) => file.write(offset, bytes, done),
+    writeDurably: file.writeDurably && ((write, done) => file.writeDurably?.(write, timed(done))),
     reserve: (length, done) => file.reserve(length, done),
-    flush: (done) => {
-      const ended = sinceWrite ?? onFlush?.();
-      file.flush((error) => {
-        ended?.();
-        done(error);
-      });
-    },
+    flush: (done) => file.flush(timed(done)),
     close: () => file.close(),
   });
   return {

@@ -1,5 +1,5 @@
 /** An open file of a `FileDisk`. */
-import { type Answered, type DiskError, type DiskFile, type Finished, nextTick } from '@quorate/ports/internal';
+import type { Answered, DiskError, DurableWrite, Finished, LogFile } from '@quorate/ports/internal';
 import { borrowing } from '@quorate/protocol/internal';
 import type { DiskCalls } from './disk-calls.js';
 import type { Callback, FileCall } from './file-call.js';
@@ -15,7 +15,6 @@ const ZEROS = new Uint8Array(ZEROS_BYTES);
 interface FileOwner {
   readonly calls: DiskCalls;
   readonly leastWeight: number;
-  readonly flushesAhead: boolean;
   call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void;
   /** Makes a call that writes, if the file may be changed. */
   write(call: FileCall<'write'>, weight: number, callback: Callback<number>): void;
@@ -26,27 +25,14 @@ interface FileOwner {
   close(): void;
 }
 
-/**
- * A file that runs one call at a time, so that calls take effect in order.
- *
- * A log appends and flushes in turns, and each trip to a thread costs about a quarter of a fast
- * flush. So a write that continues the last flushed one is *flushed ahead*, in the same trip. If
- * the caller then asks for a flush at once, nothing is left to do.
- */
-export class OrderedFile implements DiskFile {
+/** A file that runs one call at a time, so that calls take effect in order. */
+export class OrderedFile implements LogFile {
   readonly #descriptor: number;
   readonly #owner: FileOwner;
   readonly #calls: (() => void)[] = [];
   #unflushedBytes = 0;
   /** The size that the file is known to have. A read within it begins at once. */
   #leastBytes = 0;
-  /** The end of the last write, and of the last write before a flush. */
-  #writtenTo: number | undefined;
-  #flushedTo: number | undefined;
-  /** True during the callback of a write that was flushed ahead, until another write begins. */
-  #isFlushedAhead = false;
-  /** The error of a write that was to be flushed ahead. Linux reports a failed flush only once. */
-  #errorAhead: Error | undefined;
   #closing = false;
   #ended = false;
 
@@ -89,27 +75,34 @@ export class OrderedFile implements DiskFile {
   }
 
   write(offset: number, bytes: Uint8Array, done: Finished): void {
-    this.#call<undefined>(done as Answered<undefined>, (callback) => {
-      const flushes = this.#owner.flushesAhead && offset === this.#flushedTo;
-      this.#writtenTo = offset + bytes.length;
-      this.#write(bytes, offset, flushes, (error) => {
+    this.#call<undefined>(done as Answered<undefined>, (callback) =>
+      this.#write({ offset, bytes }, false, (error) => {
         if (!error) this.#owner.onWritten(offset, bytes);
-        else if (flushes && error.syscall !== 'write') this.#errorAhead = error;
-        this.#isFlushedAhead = flushes && !error;
         callback(error);
-        this.#isFlushedAhead = false;
-      });
-    });
+      }),
+    );
   }
 
-  /** Writes all bytes, continuing after short writes. */
-  #write(bytes: Uint8Array, offset: number, flushes: boolean, callback: Callback<undefined>): void {
-    const weight = Math.max(this.#owner.leastWeight, bytes.length);
-    this.#isFlushedAhead = false;
-    this.#owner.write({ name: 'write', args: [this.#descriptor, offset], bytes, flushes }, weight, (error, count = 0) => {
+  writeDurably(write: DurableWrite, done: Answered<boolean>): void {
+    this.#call<boolean>(done, (callback) =>
+      this.#write(write, true, (error, isNoted) => {
+        if (error) return callback(error);
+        const last = (isNoted && write.note) || write;
+        this.#owner.onWritten(last.offset, last.bytes);
+        this.#unflushedBytes = 0;
+        callback(this.#owner.lostPlace(), isNoted);
+      }),
+    );
+  }
+
+  /** Writes all bytes, continuing after short writes. Reports true if it has written a note too. */
+  #write({ offset, bytes, note }: DurableWrite, flushes: boolean, callback: Callback<boolean>): void {
+    const weight = Math.max(this.#owner.leastWeight, bytes.length + (flushes ? this.#unflushedBytes : 0));
+    this.#owner.write({ name: 'write', args: [this.#descriptor, offset], bytes, flushes, note }, weight, (error, count = 0) => {
+      if (error) return callback(error);
       this.#unflushedBytes += count;
-      if (error || count === bytes.length) return callback(error);
-      this.#write(bytes.subarray(count), offset + count, flushes, callback);
+      if (count >= bytes.length) return callback(null, count - bytes.length === note?.bytes.length);
+      this.#write({ offset: offset + count, bytes: bytes.subarray(count), note }, flushes, callback);
     });
   }
 
@@ -129,7 +122,7 @@ export class OrderedFile implements DiskFile {
   #writeZeros(from: number, to: number, callback: Callback<undefined>): void {
     if (from >= to || this.#owner.isClosed()) return callback(null);
     const zeros = ZEROS.subarray(0, Math.min(ZEROS_BYTES, to - from));
-    this.#write(zeros, from, false, (error) => {
+    this.#write({ offset: from, bytes: zeros }, false, (error) => {
       if (error) return callback(error);
       this.#writeZeros(from + zeros.length, to, callback);
     });
@@ -139,15 +132,8 @@ export class OrderedFile implements DiskFile {
     this.#call<undefined>(done as Answered<undefined>, (callback) => {
       const { calls, leastWeight } = this.#owner;
       const weight = Math.max(leastWeight, this.#unflushedBytes);
-      const followsWrite = calls.blockedFor === 'write';
       this.#unflushedBytes = 0;
-      this.#flushedTo = this.#writtenTo;
-      if (this.#errorAhead !== undefined) return nextTick(callback, this.#errorAhead);
-      if (this.#isFlushedAhead) return nextTick(callback, this.#owner.lostPlace());
-      // In the turn of its write, a flush relies on the check that the write has made.
-      const finish = (error: Error | null): void =>
-        callback(error ?? (followsWrite && calls.blockedFor !== undefined ? null : this.#owner.lostPlace()));
-      calls.call({ name: 'fdatasync', args: [this.#descriptor] }, finish, weight);
+      calls.call({ name: 'fdatasync', args: [this.#descriptor] }, (error) => callback(error ?? this.#owner.lostPlace()), weight);
     });
   }
 

@@ -4,10 +4,7 @@
  * because they are coarse and archives set them.
  */
 import { isSameFile } from '../system.js';
-import type { Sample } from './file-call.js';
-
-/** The bytes that are kept of a write. A store begins each write with a checksum or a number. */
-const SAMPLE_BYTES = 64;
+import { SAMPLE_BYTES, type Sample } from './file-call.js';
 
 /** An open file, and the path that leads to it. */
 export interface OpenFile {
@@ -28,7 +25,7 @@ export class WrittenFiles {
 
   close(file: OpenFile): void {
     this.#files.delete(file);
-    if (this.#samples.get(file.path)?.[0] === file.descriptor) this.forget(file.path);
+    if (this.#samples.get(file.path)?.descriptor === file.descriptor) this.forget(file.path);
   }
 
   remove(path: string): void {
@@ -43,7 +40,9 @@ export class WrittenFiles {
   noteWrite(file: OpenFile, offset: number, bytes: Uint8Array): void {
     if (!this.#files.has(file)) return;
     this.#files.set(file, true);
-    this.#samples.set(file.path, [file.descriptor, offset, Buffer.from(bytes.subarray(0, SAMPLE_BYTES)).toString('hex')]);
+    // The `slice` of Node's Buffer makes no copy.
+    const start = Uint8Array.prototype.slice.call(bytes, 0, SAMPLE_BYTES);
+    this.#samples.set(file.path, { descriptor: file.descriptor, offset, bytes: start });
   }
 
   /** Returns the path of a written file that is gone. A file that is only read may be removed. */

@@ -26,7 +26,7 @@ export const MUTANTS: readonly StoreMutant[] = [
     'power',
     'append-unflushed',
     'an append completes when it is written',
-    edit('lane', 'if (this.#areVolatile(runs.length))', 'if (runs.length > 0)'),
+    edit('lane', 'if (appends.every(({ isVolatile }) => isVolatile))', 'if (count > 0)'),
   ),
   mutant(
     'power',
@@ -108,7 +108,7 @@ export const MUTANTS: readonly StoreMutant[] = [
     'locks',
     'volatile-batch',
     'a batch stays unflushed if its first append is volatile',
-    edit('lane', 'lasting === -1 || lasting >= count', 'lasting !== 0'),
+    edit('lane', 'appends.every(', 'appends.some('),
   ),
   mutant('locks', 'volatile-run', 'a run stays unflushed if its last txn is volatile', {
     file: 'packages/server/src/leader/leadership.ts',

@@ -16,9 +16,13 @@ import { type Batch, batchOf, type Durability } from './segment-writer.js';
 import { type Steps, wait } from './steps.js';
 import type { Tasks } from './tasks.js';
 
-export type Order =
-  | { readonly run: Run; readonly isVolatile: boolean; readonly done: Completion }
-  | { readonly run: undefined; readonly steps: () => Steps<void>; readonly done: Completion };
+interface Append {
+  readonly run: Run;
+  readonly isVolatile: boolean;
+  readonly done: Completion;
+}
+
+export type Order = Append | { readonly run: undefined; readonly steps: () => Steps<void>; readonly done: Completion };
 
 interface Waiting {
   /** The number of orders that must have completed. */
@@ -40,7 +44,8 @@ interface LaneHost {
 export class Lane {
   readonly #host: LaneHost;
   readonly #orders: Order[] = [];
-  #working = false;
+  /** Starts or resumes the work on orders; undefined while that is under way. */
+  #wake: (() => void) | undefined = () => this.#host.tasks.run(this.#performOrders(), () => {});
   /** The number of orders since the start. */
   ordered = 0;
   completed = 0;
@@ -70,53 +75,54 @@ export class Lane {
     if (this.#host.tasks.refuses(order.done)) return;
     this.ordered++;
     this.#orders.push(order);
-    if (this.#working) return;
-    this.#working = true;
     // Everything that is ordered in one turn is written together.
-    this.#host.clock.defer(this.#start);
+    if (this.#wake !== undefined) this.#host.clock.defer(this.#wake);
+    this.#wake = undefined;
   }
 
-  readonly #start = (): void =>
-    this.#host.tasks.run(this.#performOrders(), () => {
-      this.#working = false;
-    });
-
-  *#performOrders(): Steps<void> {
+  /** Runs until the store closes or fails. */
+  *#performOrders(): Steps<never> {
+    const nextTurn = (resume: () => void): void => this.#host.clock.defer(resume);
+    const nextOrder = (resume: () => void): void => {
+      this.#wake = resume;
+    };
     let wasIdle = true;
-    while (this.#orders.length > 0) {
-      const first = this.#orders[0] as Order;
-      const runs = this.#nextRuns();
-      if (first.run === undefined) {
-        yield* this.#host.flush() ?? [];
-        yield* first.steps();
-      } else if (this.#areVolatile(runs.length)) yield* this.#host.append(batchOf(runs), 'written');
-      else yield* this.#host.append(batchOf(runs), wasIdle ? 'noted' : 'flushed');
-      this.#complete(Math.max(1, runs.length));
+    for (;;) {
+      if (this.#orders.length === 0) yield nextOrder;
+      const appends = this.#countAppends();
+      yield* appends === 0 ? this.#performSteps() : this.#append(appends, wasIdle);
+      this.#complete(Math.max(1, appends));
       // The callbacks of those orders may add more.
-      if (this.#orders.length === 0) yield* wait<void>((done) => this.#host.clock.defer(done));
+      if (this.#orders.length === 0) yield nextTurn;
       wasIdle = this.#orders.length === 0;
       const note = wasIdle ? this.#host.note() : undefined;
       if (note !== undefined) yield* note;
     }
   }
 
-  /** Returns the appends at the head of the lane, as many as may be written together. */
-  #nextRuns(): Run[] {
-    const runs: Run[] = [];
-    let bytes = 0;
-    for (const { run: next } of this.#orders) {
-      if (next === undefined) break;
-      bytes += recordBytes(next.payloads);
-      if (bytes > BATCH_BYTES_MAX && runs.length > 0) break;
-      runs.push(next);
-    }
-    return runs;
+  /** Performs the first order, which is not an append. */
+  *#performSteps(): Steps<void> {
+    const { steps } = this.#orders[0] as Exclude<Order, Append>;
+    yield* this.#host.flush() ?? [];
+    yield* steps();
   }
 
-  /** Returns true if the lane begins with this many volatile appends. */
-  #areVolatile(count: number): boolean {
-    const lasting = this.#orders.findIndex((order) => order.run === undefined || !order.isVolatile);
-    return lasting === -1 || lasting >= count;
+  #append(count: number, wasIdle: boolean): Steps<void> {
+    const appends = this.#orders.slice(0, count) as Append[];
+    const batch = batchOf(appends.map(({ run }) => run));
+    if (appends.every(({ isVolatile }) => isVolatile)) return this.#host.append(batch, 'written');
+    return this.#host.append(batch, wasIdle ? 'noted' : 'flushed');
+  }
+
+  /** Returns how many appends at the head of the lane may be written together. */
+  #countAppends(): number {
+    let bytes = 0;
+    for (let count = 0; ; count++) {
+      const run = this.#orders[count]?.run;
+      if (run === undefined) return count;
+      bytes += recordBytes(run.payloads);
+      if (bytes > BATCH_BYTES_MAX && count > 0) return count;
+    }
   }
 
   #complete(count: number): void {

@@ -7,7 +7,7 @@
 import { type Disk, type DiskError, type DiskFile, isDiskError } from '@quorate/ports/internal';
 
 /** A call of the disk that needs only its callback. */
-type DiskCall = (done: (result: unknown) => void) => void;
+type DiskCall = (done: (result?: unknown) => void) => void;
 
 export type Steps<T> = Generator<DiskCall, T, unknown>;
 

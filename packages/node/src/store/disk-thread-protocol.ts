@@ -59,7 +59,8 @@ export class SharedCall {
     if (length > 0) this.#bytes.fill(bytes, 0, length);
     if (flushes !== true || length < bytes.length) this.#putNumber(Form.WRITE);
     else this.#putNumber(note === undefined ? Form.WRITE_FLUSH : Form.WRITE_FLUSH_NOTE);
-    for (const number of args) this.#putNumber(number as number);
+    this.#putNumber(args[0] as number);
+    this.#putNumber(args[1] as number);
     if (note !== undefined) this.#putPlaced(note);
   }
 

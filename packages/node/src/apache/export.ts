@@ -1,11 +1,11 @@
 /** Exports a Quorate store as an Apache ZooKeeper data directory. */
 
 import { mkdir, stat, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { describeDamage } from '@quorate/log';
 import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
-import { sync } from '../store/locked-directory.js';
+import { sync, syncParents } from '../store/locked-directory.js';
 import { readStore } from '../store/read-store.js';
 import { refuseMachine } from '../store/refuse-machine.js';
 import { databaseOf, forgetMembers, membersIn } from '../store/stored-database.js';
@@ -74,7 +74,7 @@ export async function exportApache(options: ExportOptions): Promise<Exported> {
   await writeFlushed(join(folder, 'acceptedEpoch'), String(acceptedEpoch));
   await writeFlushed(join(folder, 'currentEpoch'), String(currentEpoch));
   await sync(folder);
-  await sync(directory);
+  await syncParents(resolve(folder));
   return { snapshot, lastZxid, acceptedEpoch, currentEpoch, znodes: tree.nodeCount, sessions: sessions.size, voters };
 }
 

@@ -95,7 +95,7 @@ async function writeStore(source: ApacheDirectory, { dataDir, ensembleId, onProg
   };
   const fill = async (store: Storage): Promise<void> => {
     await recovered(store);
-    saveFormerVoters(dataDir, voters);
+    await saveFormerVoters(dataDir, voters);
     await completed((done) => store.saveSnapshot(lastZxid, pieces, done));
     if (skipped !== undefined) throw new DiskError('NO_SPACE', `there is no room for the snapshot in ${dataDir}`);
     await completed((done) => store.saveAcceptedEpoch(acceptedEpoch, done));

@@ -53,15 +53,9 @@ export class LockedDirectory {
     }
   }
 
-  /**
-   * Makes the way to this directory survive a loss of power, before it gets its first data. Any of
-   * its parents may be new, and whoever has created them may not have synced them.
-   */
-  async syncParents(calls?: DiskCalls): Promise<void> {
-    for (let at = this.path; at !== dirname(at); at = dirname(at))
-      await sync(dirname(at), calls).catch((error: NodeJS.ErrnoException) => {
-        if (!UNSYNCABLE.includes(error.code ?? '')) throw error;
-      });
+  /** Must be called before this directory gets its first data. */
+  syncParents(calls?: DiskCalls): Promise<void> {
+    return syncParents(this.path, calls);
   }
 
   /** False if `stat` may answer from a cache. `loss` looks past that cache. */
@@ -81,6 +75,17 @@ export class LockedDirectory {
     this.#released ??= this.#lock.release().then(() => closeSync(this.descriptor));
     return this.#released;
   }
+}
+
+/**
+ * Makes the way to an absolute path survive a loss of power. Any of its parents may be new, and
+ * whoever has created them may not have synced them.
+ */
+export async function syncParents(path: string, calls?: DiskCalls): Promise<void> {
+  for (let at = path; at !== dirname(at); at = dirname(at))
+    await sync(dirname(at), calls).catch((error: NodeJS.ErrnoException) => {
+      if (!UNSYNCABLE.includes(error.code ?? '')) throw error;
+    });
 }
 
 /** Flushes a directory. */

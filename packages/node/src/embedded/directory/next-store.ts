@@ -8,7 +8,7 @@ import type { Snapshot } from '@quorate/server';
 import { formatStore } from '../../server/store/format-store.js';
 import { backupBytesOf } from '../../store/backup-file.js';
 import { move, removeFolder } from '../../store/directory-entries.js';
-import { removeFormerVoters } from '../../store/former-voters.js';
+import { saveFormerVoters } from '../../store/former-voters.js';
 import { sync } from '../../store/locked-directory.js';
 import { STORE } from '../join/instance-files.js';
 import { NEXT_STORE } from './directory-place.js';
@@ -29,8 +29,7 @@ export async function installStore(directory: string, data: Snapshot, { command,
   await sync(directory);
   await formatStore(next, ENSEMBLE_NAME, backupBytesOf(data));
   // The server of `file:` is meant to be alone, whatever ensemble the data comes from.
-  removeFormerVoters(next);
-  await sync(next);
+  await saveFormerVoters(next, []);
   await makeWay();
   await move(next, join(directory, STORE));
   for (const stale of Object.values(NEXT_STORE)) await removeFolder(join(directory, stale));

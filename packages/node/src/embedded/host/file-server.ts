@@ -5,7 +5,9 @@ import type { ChosenOptions, TokenPolicy } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
 import type { EarlyParts, RunningServer } from '../../server/running-server.js';
 import { startWatchedServer } from '../../server/start-server.js';
+import { DiskCalls } from '../../store/disk-calls.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
+import { sync } from '../../store/locked-directory.js';
 import { readStore } from '../../store/read-store.js';
 import { interruptedCommand } from '../directory/directory-place.js';
 import { damageAdvice, interruptionAdvice } from '../directory/file-advice.js';
@@ -40,6 +42,8 @@ export async function startFileServer(
   // The data is as private as the socket, even in a directory that other users can enter.
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   ignoreInGit(directory);
+  // A command that was killed may have renamed the store without a flush.
+  await sync(directory, new DiskCalls({ ownsLoop: true }));
   let hasServed = false;
   const config = {
     dataDir,

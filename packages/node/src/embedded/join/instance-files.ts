@@ -60,11 +60,7 @@ export class InstanceFiles {
 
   async saveIdentity(identity: Identity): Promise<void> {
     const { name, text } = changeFor(identity, this.#stored);
-    await this.#change(async (directory) => {
-      const path = join(directory, name);
-      await this.#writeFile(`${path}.new`, [Buffer.from(text)], 0o666);
-      await this.#move(`${path}.new`, path);
-    });
+    await this.#change((directory) => this.#replaceFile(join(directory, name), [Buffer.from(text)], 0o666));
     this.#stored.set(name, text);
     this.#identity = identity;
     if (name === TERMS_FILE || !this.#stored.has(TERMS_FILE)) return;
@@ -96,7 +92,7 @@ export class InstanceFiles {
 
   /** Keeps a copy of a backup, under the name that the founders compare. */
   async saveBackup(bytes: Iterable<Uint8Array>, name: string): Promise<void> {
-    await this.#change((directory) => this.#writeFile(join(directory, BACKUP), bytes, 0o600));
+    await this.#change((directory) => this.#replaceFile(join(directory, BACKUP), bytes, 0o600));
     await this.saveIdentity({ name: this.#identity.name, id: randomId(realRandom), backup: name });
   }
 
@@ -142,8 +138,8 @@ export class InstanceFiles {
     return system().hasSoundRmSync ? this.#calls.promise('rm', [path, { recursive: true, force: true }]) : removeFolder(path);
   }
 
-  async #writeFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
-    const descriptor = await onceClosed(() => this.#calls.promise('open', [path, 'w', mode]));
+  async #replaceFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
+    const descriptor = await onceClosed(() => this.#calls.promise('open', [`${path}.new`, 'w', mode]));
     try {
       for (const piece of pieces)
         for (let at = 0; at < piece.length; ) at += await this.#calls.promise('write', [descriptor, null], piece.subarray(at));
@@ -151,6 +147,7 @@ export class InstanceFiles {
     } finally {
       await this.#calls.promise('close', [descriptor]);
     }
+    await this.#move(`${path}.new`, path);
   }
 
   async #load(): Promise<void> {
@@ -167,6 +164,8 @@ export class InstanceFiles {
     const stored = identityIn(this.#stored);
     if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
     if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);
+    // The last process may have ended between a change and its flush.
+    await sync(path);
     this.#identity = stored;
   }
 }

@@ -54,14 +54,14 @@ export async function prepareStore(
   storage: Storage,
   ensembleId: string,
   backup?: Uint8Array | string,
-  onFormerVoters?: (voters: readonly Sid[]) => void,
+  onFormerVoters?: (voters: readonly Sid[]) => Promise<void>,
 ): Promise<string> {
   checkName(ensembleId);
   const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
   const restored = begin && restoredFrom(begin);
-  onFormerVoters?.(restored?.voters ?? []);
+  await onFormerVoters?.(restored?.voters ?? []);
   if (restored !== undefined) await fillStore(storage, restored.snapshot, restored.acceptedEpoch, epochOf(restored.snapshot.zxid));
   // Write the mark last, so that a partly filled store belongs to no ensemble.
   await completed((done) => storage.saveMark(founderMark(name, begin?.zxid ?? (0 as Zxid)), done));

@@ -23,7 +23,7 @@ export const ISOLATED = [
   'packages/service/test/places/development.test.ts',
   'packages/node/test/{disk-failures,host-hand-over,local-socket,take-over,windows-files}.test.ts',
   'packages/tree/test/memory.test.ts',
-  'packages/{machine,node}/test/flushed-*.test.ts',
+  'packages/{log,machine,node}/test/flushed-*.test.ts',
 ];
 
 /** Tests that take seconds: they start programs, wait for real ensembles or simulate many runs. */

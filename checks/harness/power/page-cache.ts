@@ -59,7 +59,10 @@ export class Inode {
   }
 
   onFailedFlush(): void {
-    this.#dropped = new Uint8Array(this.bytes).map((byte, at) => Number(byte !== (this.flushedBytes[at] ?? 0)));
+    const { bytes } = this;
+    const old = Buffer.concat([this.flushedBytes], bytes.length);
+    this.#dropped = new Uint8Array(bytes.length);
+    for (let at = 0; at < bytes.length; at++) if (bytes[at] !== old[at]) this.#dropped[at] = 1;
   }
 
   /** Returns the bytes with only the first and the last unflushed byte lost. */
@@ -90,9 +93,10 @@ export class PageCache {
     for (const inode of this.#inodes.values()) inode.beginFlush()();
   }
 
-  /** Reads the real files again. */
-  refresh(): void {
-    this.#scan('');
+  /** Reads one real file again, or else all. */
+  refresh(inode = this.#root): void {
+    if (inode.isDirectory) this.#scan('');
+    else inode.read();
   }
 
   /** Returns undefined for a file outside the folder. */

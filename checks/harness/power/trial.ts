@@ -4,7 +4,7 @@
  */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Call, handleCalls, isFlush, perform } from './file-calls.ts';
 import { type Image, type Inode, keyOf, PageCache } from './page-cache.ts';
@@ -12,8 +12,13 @@ import { type Image, type Inode, keyOf, PageCache } from './page-cache.ts';
 /** `short` writes half of the bytes. After `death`, no call has an effect until the restart. */
 export type Fault = 'EIO' | 'ENOSPC' | 'short' | 'death';
 
+interface FileCall extends Call {
+  /** The path in the folder, without the random part of a temporary name. */
+  readonly path: string;
+}
+
 /** Chooses the fault of a call. The index counts from `beginFaults`. */
-export type Plan = (index: number, call: Call) => Fault | undefined;
+type Plan = (index: number, call: FileCall) => Fault | undefined;
 
 export interface Scenario<State> {
   /** A folder with the files that exist at the start. */
@@ -31,31 +36,33 @@ export interface Scenario<State> {
 export class Trial<State> {
   readonly folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   /** The calls that could have had a fault. */
-  readonly calls: Call[] = [];
+  readonly calls: FileCall[] = [];
   readonly #scenario: Scenario<State>;
   readonly #plan: Plan;
-  /** The number of calls that an earlier trial has checked. */
-  readonly #knownCalls: number;
+  /** False until the first fault, if an earlier trial has checked the way there. */
+  #isNew: boolean;
   readonly #cache: PageCache;
   readonly #transcript: string[] = [];
+  /** The directories whose flush has failed. No later flush of this process makes up for that. */
+  readonly #broken = new Set<Inode>();
   /** The acknowledged state, and those that may follow it. */
   #allowed: State[];
   #phase: 'sound' | 'faulty' | 'dead' = 'sound';
   #hasFailedCall = false;
   #violation: string | undefined;
 
-  private constructor(scenario: Scenario<State>, plan: Plan, knownCalls: number) {
+  private constructor(scenario: Scenario<State>, plan: Plan, isNew: boolean) {
     if (scenario.template !== undefined) cpSync(scenario.template, this.folder, { recursive: true });
     this.#scenario = scenario;
     this.#plan = plan;
-    this.#knownCalls = knownCalls;
+    this.#isNew = isNew;
     this.#cache = new PageCache(this.folder);
     this.#allowed = [...this.#cache.images()].map(([, image]) => scenario.stateOf(image));
   }
 
   /** Runs a scenario once, and returns its calls. @throws Error with the calls up to a violation. */
-  static async run<State>(scenario: Scenario<State>, plan: Plan = () => undefined, knownCalls = 0): Promise<readonly Call[]> {
-    const trial = new Trial(scenario, plan, knownCalls);
+  static async run<State>(scenario: Scenario<State>, plan: Plan = () => undefined, isNew = true): Promise<readonly FileCall[]> {
+    const trial = new Trial(scenario, plan, isNew);
     handleCalls((call) => trial.#begin(call));
     await trial.#play().catch((error: Error) => trial.fail(`${error.stack}`));
     handleCalls(undefined);
@@ -90,6 +97,12 @@ export class Trial<State> {
     this.#check(`a start from ${JSON.stringify(state)}`);
   }
 
+  /** Requires that nothing in the folder is unflushed. */
+  relyOnAll(): void {
+    this.#cache.refresh();
+    if ([...this.#cache.images()].length > 1) this.fail('something is not flushed at the answer');
+  }
+
   /** Returns the files as they are if nothing unflushed survives. */
   flushed(): Image {
     const [first] = this.#cache.images();
@@ -106,14 +119,15 @@ export class Trial<State> {
       if (!this.#hasFailedCall) throw error;
     });
     this.#phase = 'sound';
+    this.#broken.clear();
     this.#transcript.push('the end of the process');
     await this.#scenario.restart?.(this);
     this.#check('the end');
   }
 
   #check(moment: string): void {
+    if (!this.#isNew) return;
     this.#cache.refresh();
-    if (this.calls.length < this.#knownCalls) return;
     for (const [survivors, image] of this.#cache.images()) {
       const state = this.#scenario.stateOf(image);
       if (!this.#allowed.some((allowed) => isDeepStrictEqual(allowed, state)))
@@ -130,18 +144,22 @@ export class Trial<State> {
     const isOutside =
       typeof target === 'number' ? inode === undefined : /lock-\d[^/]*$|\/\.\w{8}$|\/local\//.test(String(call.args.at(-1)));
     if (isOutside) return () => (isFlush(call) ? undefined : perform(call));
-    const fault = this.#faultOf(call);
-    const text = `${call.name} ${inode?.path ?? target}`;
+    const path = (inode?.path ?? basename(String(target))).replace(/\w+(?=\.partial)|(?<=scratch\.)\w+/, '');
+    const fault = this.#faultOf({ ...call, path });
+    const text = `${call.name} ${path}`;
     if (call.name !== 'write') this.#check(text);
+    if (isFlush(call) && !this.#isNew) this.#cache.refresh(inode);
     this.#transcript.push(`${call.caller}: ${text} ${call.args.slice(3).join(' at ')} ${fault ?? ''}`);
     if (fault !== undefined && fault !== 'short') return () => this.#refuse(call, inode, fault);
     if (inode === undefined) return () => perform(call);
-    return isFlush(call) ? inode.beginFlush() : this.#beginWrite(call, inode, fault === 'short');
+    if (!isFlush(call)) return this.#beginWrite(call, inode, fault === 'short');
+    return this.#broken.has(inode) ? () => {} : inode.beginFlush();
   }
 
-  #faultOf(call: Call): Fault | undefined {
+  #faultOf(call: FileCall): Fault | undefined {
     if (this.#phase !== 'faulty') return this.#phase === 'dead' ? 'death' : undefined;
     const fault = this.#plan(this.calls.push(call) - 1, call);
+    this.#isNew ||= fault !== undefined;
     if (fault === 'death') this.#phase = 'dead';
     return fault;
   }
@@ -149,6 +167,7 @@ export class Trial<State> {
   #refuse(call: Call, inode: Inode | undefined, fault: Fault): never {
     this.#hasFailedCall = true;
     if (isFlush(call) && fault !== 'death') inode?.onFailedFlush();
+    if (inode?.isDirectory === true && fault === 'EIO') this.#broken.add(inode);
     const code = fault === 'death' ? 'EIO' : fault;
     throw Object.assign(new Error(`${code}: injected, ${call.name}`), { code, syscall: call.name });
   }
@@ -166,21 +185,36 @@ export class Trial<State> {
 }
 
 /** Runs a scenario without a fault, and with short writes. Returns the calls of the first run. */
-export async function trySoundDisk<State>(scenario: Scenario<State>): Promise<readonly Call[]> {
+export async function trySoundDisk<State>(scenario: Scenario<State>): Promise<readonly FileCall[]> {
   const calls = await Trial.run(scenario);
   let writes = 0;
   await Trial.run(scenario, (_, { name }) => (name === 'write' && ++writes % 3 > 0 ? 'short' : undefined));
   return calls;
 }
 
-/** Also runs it once for each fault of each call. A full disk first makes a write short. */
-export async function tryEveryFault<State>(scenario: Scenario<State>): Promise<readonly Call[]> {
+/**
+ * Also runs it once for each fault of each call. A full disk first makes a write short.
+ *
+ * @param mayFail chooses the files whose calls fail.
+ */
+export async function tryEveryFault<State>(scenario: Scenario<State>, mayFail = (_path: string) => true): Promise<readonly FileCall[]> {
   const calls = await trySoundDisk(scenario);
-  for (const [at, { name }] of calls.entries()) {
-    const series: Fault[][] = name === 'write' ? [['EIO'], ['short', 'ENOSPC']] : [['EIO'], ['ENOSPC'], ['death']];
-    for (const faults of series) await Trial.run(scenario, (index) => faults[index - at], at + 1);
+  for (const [at, call] of calls.entries()) {
+    if (!mayFail(call.path)) continue;
+    // Calls of different files may overtake each other, so the call is found among its like.
+    const isLike = ({ name, path }: FileCall): boolean => name === call.name && path === call.path;
+    const before = calls.slice(0, at).filter(isLike).length;
+    for (const faults of faultsOf(call)) {
+      let seen = 0;
+      await Trial.run(scenario, (_, next) => (isLike(next) ? faults[seen++ - before] : undefined), false);
+    }
   }
   return calls;
+}
+
+function faultsOf(call: Call): Fault[][] {
+  if (call.name === 'write') return [['EIO'], ['short', 'ENOSPC']];
+  return isFlush(call) ? [['EIO'], ['ENOSPC'], ['death']] : [['EIO']];
 }
 
 /** Makes a costly reader read equal images only once. */

@@ -4,7 +4,7 @@ export { CALL_OPTION_NAMES, ownBytes } from './calls/arguments.js';
 export { Call } from './calls/call.js';
 export { isTransient, retryAfterNoNode, unless } from './calls/expected-errors.js';
 export { inBatches } from './calls/in-batches.js';
-export { isMultiError } from './calls/multi.js';
+export { isMultiError, zxidOfMulti } from './calls/multi.js';
 export { pathBatches } from './calls/path-batches.js';
 export type { QuotaRoom } from './calls/quota-room.js';
 export { CONNECT_TIMEOUT_MS, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { Socket } from 'node:net';
 import { hostname } from 'node:os';
-import { checkedController } from '@quorate/client/internal';
+import { checkedController, type OperationResult } from '@quorate/client/internal';
 import { listen } from '@quorate/node';
 import fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
@@ -196,6 +196,22 @@ test('a lock that is taken fails no other lock of its multi, and the next reques
   reader.release();
   await world.pass(100);
   expect(await world.children('/quorate/locks')).toEqual([]);
+});
+
+test.each([
+  ['shows', (results: OperationResult[]) => results],
+  ['does not show', (results: OperationResult[]) => [...results]],
+])('the token of a free lock is the czxid of its only entry, if the answer to the claim %s it', async (_, answerOf) => {
+  const world = await World.start();
+  const member = await world.join();
+  const multi = member.client().multi.bind(member.client());
+  vi.spyOn(member.client(), 'multi').mockImplementation(async (operations) => answerOf(await multi(operations)));
+  const holder = hold(member, 'x');
+  await world.pass(10);
+  const entries = await world.children('/quorate/locks/x');
+  const stats = await world.settled(Promise.all(entries.map((entry) => world.operator.exists(`/quorate/locks/x/${entry}`))));
+  expect(stats).toMatchObject([{ czxid: holder.lock?.fencingToken }]);
+  holder.release();
 });
 
 test('takes a lock, and leaves nothing, if the answer to its first multi is lost', async () => {

@@ -19,10 +19,14 @@ import {
   type Stat,
   unreachable,
   ZooKeeperError,
+  type Zxid,
 } from '@quorate/protocol/internal';
 import type { CreateOptions, Data } from './arguments.js';
 import { readableStat } from './readable.js';
 import { checkRequest, createRequest, deleteRequest, setDataRequest } from './requests.js';
+
+/** The key of the zxid in results. It is registered: a client may come from the other build. */
+const ZXID = Symbol.for('quorate.multi.zxid');
 
 /** An operation of a multi. Versions are as in `Client.delete` and `Client.setData`. */
 export type Operation =
@@ -119,7 +123,17 @@ export function multiResults(body: Response | undefined, request: Request, chroo
   const { results } = body as MultiResponse;
   const failed = results.findIndex((result) => result.type === OpCode.error && result.err !== ErrorCode.OK);
   if (failed !== -1) throw new MultiError(failed, results.map(codeOf), (request as MultiRequest).ops[failed], chroot);
-  return results.map(resultOf);
+  const shown = results.map(resultOf);
+  const created = results.find((result) => result.type === OpCode.create2);
+  return created === undefined ? shown : Object.defineProperty(shown, ZXID, { value: created.stat.czxid });
+}
+
+/**
+ * Returns the zxid of a multi that has created a container. A server answers that operation with a
+ * Stat (ZooKeeper: `FinalRequestProcessor`).
+ */
+export function zxidOfMulti(results: readonly OperationResult[]): Zxid | undefined {
+  return (results as { readonly [ZXID]?: Zxid })[ZXID];
 }
 
 /** The names of the fields that each operation takes. */

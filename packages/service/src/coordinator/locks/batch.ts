@@ -8,8 +8,8 @@
  *
  * A loop that competes with other instances gets less: its release travels with its next entry.
  */
-import { type Client, isMultiError, type Operation } from '@quorate/client/internal';
-import { NO_ZXID, type Zxid } from '@quorate/protocol';
+import { type Client, isMultiError, type Operation, zxidOfMulti } from '@quorate/client/internal';
+import type { Zxid } from '@quorate/protocol';
 import type { LockMode } from '@quorate/recipes/internal';
 import type { LockDirectory, OwnEntry } from './directory.js';
 
@@ -23,10 +23,8 @@ export type InContext = <T>(call: () => T) => T;
 interface MultiPart {
   readonly operations: readonly Operation[];
   readonly inContext: InContext;
-  /** The path of the entry that a claim creates. */
-  readonly claimed?: string;
   /** @param zxid is known only if the multi has a claim. */
-  onDone(zxid: Zxid): void;
+  onDone(zxid: Zxid | undefined): void;
   onFailed(error: unknown): void;
 }
 
@@ -54,17 +52,14 @@ export class LockBatch {
     const { entry, operations } = directory.planClaim(client, mode, this.#claimCount++);
     this.#needsSending();
     return new Promise((resolve) => {
-      this.#claims.push({
-        operations,
-        inContext,
-        claimed: entry.path,
-        onDone: (czxid) => resolve({ ...entry, czxid }),
-        onFailed(error) {
-          // Without an answer the entry may exist. Its name is unique, so deleting it is safe.
-          if (!isMultiError(error)) directory.leave(entry);
-          resolve(undefined);
-        },
-      });
+      const onFailed = (error?: unknown): void => {
+        // Without a refusal the entry may exist. Its name is unique, so deleting it is safe.
+        if (!isMultiError(error)) directory.leave(entry);
+        resolve(undefined);
+      };
+      // The fencing token is the zxid of the multi.
+      const onDone = (czxid: Zxid | undefined): void => (czxid === undefined ? onFailed() : resolve({ ...entry, czxid }));
+      this.#claims.push({ operations, inContext, onDone, onFailed });
     });
   }
 
@@ -126,13 +121,10 @@ function partsOf({ directory, entry, inContext }: Release): [leaving: MultiPart,
 function sendMulti(client: Client, parts: readonly MultiPart[]): void {
   const operations: Operation[] = [];
   for (const part of parts) operations.push(...part.operations);
-  const { claimed, inContext } = parts.at(-1) as MultiPart;
-  // The fencing token is the zxid of the multi, and only the result of a setData shows it.
-  if (claimed !== undefined) operations.push({ op: 'setData', path: claimed, data: '' });
+  const { inContext } = parts.at(-1) as MultiPart;
   inContext(() => client.multi(operations)).then(
     (results) => {
-      const last = results.at(-1);
-      for (const part of parts) part.onDone(last?.op === 'setData' ? last.stat.mzxid : NO_ZXID);
+      for (const part of parts) part.onDone(zxidOfMulti(results));
     },
     (error) => {
       for (const part of parts) part.onFailed(error);

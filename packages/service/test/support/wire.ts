@@ -13,6 +13,7 @@ class Lane {
   readonly #world: World;
   #trap: { readonly pattern: RegExp; onCaught(): void } | undefined;
   #held: (() => void)[] | undefined;
+  #delay: { readonly ms: number; onArrival(name: string): void } | undefined;
 
   constructor(world: World) {
     this.#world = world;
@@ -26,6 +27,11 @@ class Lane {
         this.#world.clock.setTimer(WAIT_MS, () => reject(new Error(`no message has matched ${pattern}`)));
       }),
     );
+  }
+
+  /** Lets each later message take a time, and reports it just before it is delivered. */
+  delay(ms: number, onArrival: (name: string) => void): void {
+    this.#delay = { ms, onArrival };
   }
 
   hold(): void {
@@ -49,6 +55,12 @@ class Lane {
   }
 
   carry(name: string, deliver: () => void): void {
+    if (this.#delay === undefined) this.#arrive(name, deliver);
+    else this.#world.clock.setTimer(this.#delay.ms, () => this.#arrive(name, deliver));
+  }
+
+  #arrive(name: string, deliver: () => void): void {
+    this.#delay?.onArrival(name);
     if (this.#trap?.pattern.test(name)) {
       this.#trap.onCaught();
       this.#trap = undefined;

@@ -96,7 +96,7 @@ export class TaskSubmitter {
       const adding = replica.submit('add', { tasks: batch.map(({ task }) => task), ...capacity });
       const results = await adding.finally(memory.reserve(refusal === undefined ? claimOf(batch, replica.current?.state) : 0));
       // Workers go first. Their slots wait for the log, and the producers then work in that time.
-      await new Promise<void>(this.#inNextTurn);
+      if (replica.current !== undefined) await new Promise<void>(this.#inNextTurn);
       for (const [at, pending] of batch.entries()) this.#settle(pending, admissionOf(results[at] as AddResult, refusal));
     } catch (error) {
       for (const { reject } of batch) reject(error);

@@ -43,6 +43,7 @@ export type ReplicaOf<M extends Machine> = MachineReplica<ReturnType<M['initial'
 /** The live state of a replica, for code that is known not to change it. */
 export interface Observation<State> {
   readonly state: State;
+  readonly stateBytes: number;
   /** The names of this replica and of all. A change of them counts as one of the state. */
   readonly names: Pick<ClosableLog, 'replica' | 'replicas'>;
   /** Calls a listener after each turn that may have changed it, until the result is called. */
@@ -149,6 +150,9 @@ export class MachineReplica<State = unknown, C = unknown> {
       names: log,
       get state() {
         return core.state;
+      },
+      get stateBytes() {
+        return core.stateBytes;
       },
       onChange(listener) {
         observers.add(listener);

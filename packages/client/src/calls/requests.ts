@@ -38,6 +38,7 @@ import {
 } from './arguments.js';
 
 const ANY_VERSION = -1;
+const NO_DATA = new Uint8Array(0);
 
 /** The number of children in a page of `childrenPages`. */
 const PAGE_CHILDREN_MAX = 1000;
@@ -47,14 +48,14 @@ export function createRequest(path: string, data: Data | undefined, options: Cre
   checkMode(mode, ttlMs);
   checkPath(path, mode);
   if (acl !== OPEN_ACL_UNSAFE) checkAcl(acl);
-  const made = {
+  const request: CreateRequest = {
+    type: mode === CreateMode.CONTAINER ? OpCode.createContainer : OpCode.create2,
     path,
-    data: ownBytes('data', data === undefined ? '' : data),
+    data: data === undefined ? NO_DATA : ownBytes('data', data),
     acl: acl === OPEN_ACL_UNSAFE ? acl : copyAcl(acl),
     flags: mode,
   };
-  if (ttlMs !== undefined) return { type: OpCode.createTTL, ...made, ttl: ttlMs };
-  return { type: mode === CreateMode.CONTAINER ? OpCode.createContainer : OpCode.create2, ...made };
+  return ttlMs === undefined ? request : { ...request, type: OpCode.createTTL, ttl: ttlMs };
 }
 
 export function deleteRequest(path: string, version: number = ANY_VERSION): DeleteRequest {
@@ -124,6 +125,7 @@ const taken: ReadonlyMap<number, Takes> = new Map([
   [OpCode.delete, takes('delete', 'version')],
   [OpCode.setData, takes('setData', 'version')],
   [OpCode.setACL, takes('setACL', 'version')],
+  [OpCode.multi, takes('multi')],
   [OpCode.exists, takes('exists', 'watch')],
   [OpCode.getData, takes('getData', 'watch')],
   [OpCode.getChildren2, takes('getChildren', 'watch')],

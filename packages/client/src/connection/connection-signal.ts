@@ -7,6 +7,7 @@
  * that relies on a read is sent on the connection of that read, and a wait reads again on the next.
  */
 import { ZooKeeperError } from '@quorate/protocol';
+import { onAbort } from '../waiting/aborts.js';
 
 export class ConnectionSignal {
   /** Undefined until somebody asks for the signal in the current state of the client. */
@@ -16,6 +17,8 @@ export class ConnectionSignal {
   current(isConnected: boolean, disconnectReason: Error | undefined): AbortSignal {
     if (this.#controller === undefined) {
       this.#controller = new AbortController();
+      // Without a lasting listener, each call would add one to the platform's signal and remove it.
+      onAbort(this.#controller.signal, () => {});
       if (!isConnected) this.#controller.abort(lossError(disconnectReason));
     }
     return this.#controller.signal;

@@ -95,8 +95,10 @@ export class EphemeralAudit {
     if (request.type !== OpCode.multi) return this.#onPerformed(request, response, zxid);
     // Without the results, the names of sequential znodes are unknown.
     if (response?.type !== OpCode.multi) return this.#giveUp();
-    for (const [index, op] of request.ops.entries())
-      if (response.results[index]?.type !== OpCode.error) this.#onPerformed(op, response.results[index], zxid);
+    for (let index = 0; index < request.ops.length; index++) {
+      const result = response.results[index];
+      if (result?.type !== OpCode.error) this.#onPerformed(request.ops[index] as Request, result, zxid);
+    }
   }
 
   onEvent({ type, path }: EventMessage): void {

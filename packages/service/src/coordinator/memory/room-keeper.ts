@@ -142,10 +142,10 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     return { bytes, own: this.#roomFor(opened, bytes), stored: storedRoomOf(state) };
   }
 
-  #roomFor({ isStandIn, replica, state }: OpenReplica<State, C>, bytes: number): number {
+  #roomFor({ isStandIn, state, stateBytes }: OpenReplica<State, C>, bytes: number): number {
     const { memory } = this.#context;
     // In the middle of an entry, the account still has the footprint from before.
-    const ownBytes = bytes - this.#spec.memory.footprintOf(state) + replica.status.stateBytes;
+    const ownBytes = bytes - this.#spec.memory.footprintOf(state) + stateBytes;
     return isStandIn() ? memory.roomForStandIn(ownBytes) : memory.roomFor(ownBytes);
   }
 

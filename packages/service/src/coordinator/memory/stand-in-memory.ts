@@ -99,7 +99,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
       lookedAtMs = sessions.clock.now();
       if (!isWatching || opened.ended.aborted || !opened.isStandIn()) return;
       const bytesMax = this.#spec.memory.storedRoomOf(opened.state)?.bytes ?? 0;
-      const { stateBytes } = opened.replica.status;
+      const { stateBytes } = opened;
       const isLast = opened.names.replicas.length === 1;
       const measuredBytes =
         this.#canWait(bytesMax, !isLast) && !this.#isNegligible(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;

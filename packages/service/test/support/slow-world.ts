@@ -44,6 +44,8 @@ export class SlowWorld extends World {
       return client;
     };
     const logger = { info: at('info'), warn: at('warn'), error: at('error') };
+    // An import takes real time, in which `settle` could use up its virtual hour.
+    if (options.registry !== undefined) await import('../../src/telemetry/metrics.js');
     const coordinator = await this.settle(openCoordinator({ connect }, { logger, ...options }));
     return { coordinator, process, client };
   }

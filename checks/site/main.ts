@@ -1,6 +1,7 @@
 /**
  * `npm run check site`: builds the site as `npm run docs` does, and reads it in Chromium, on a
- * wide screen and on a phone. The variable CHROMIUM names another browser than Debian's.
+ * wide screen and on a phone. It also checks the layout at the widths of common screens. The
+ * variable CHROMIUM names another browser than Debian's.
  *
  *     --base PATH            the site's base path: /quorate/ by default
  *     --built                takes the last build, which must have that base path
@@ -16,6 +17,7 @@ import { serveSite } from '../../scripts/site/serve.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 import { launchBrowser } from '../harness/browser.ts';
 import { command } from '../harness/command-line.ts';
+import { checkWidths } from './layout.ts';
 import { Reader } from './reader.ts';
 import { checkApi, checkDiagrams, checkEveryPage, checkPlayground, checkSearch, checkSidebar, checkSources } from './visits.ts';
 
@@ -40,8 +42,9 @@ await command(async () => {
     await using page = await browser.newPage({ viewport, reducedMotion: 'reduce' });
     const reader = new Reader(page, { url: site.url, screenshots: values.screenshots && join(values.screenshots, screen) });
     for (const check of checks) await check(reader);
+    if (screen === 'wide') await checkWidths(reader);
     assert.deepEqual(reader.problems, [], `the site has problems on a ${screen} screen`);
   }
-  console.log('The site works, on a wide and on a narrow screen.');
+  console.log('The site works on wide and narrow screens.');
   return true;
 });

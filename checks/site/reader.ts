@@ -2,6 +2,9 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { STEP_TIMEOUT_MS } from '../harness/browser.ts';
 
+/** Only the running script gives this switch its title. */
+const MANUAL_IS_READY = '[role=switch][title^=Switch]';
+
 /** One tab on the site. It notes errors, requests that leave the site, and pages that overflow. */
 export class Reader {
   readonly page: Page;
@@ -36,11 +39,10 @@ export class Reader {
     this.problems.push(problem);
   }
 
-  /** Loads a page of the manual, and waits until it answers clicks. */
-  async open(route: string): Promise<void> {
+  /** Loads a page, and waits for an element that shows that it answers clicks. */
+  async open(route: string, sign = MANUAL_IS_READY): Promise<void> {
     await this.page.goto(this.#url + route.slice(1));
-    // Only the running script gives this switch its title.
-    await this.page.locator('[role=switch][title^=Switch]').first().waitFor({ state: 'attached' });
+    await this.page.locator(sign).first().waitFor({ state: 'attached' });
     await this.#checkWidth();
   }
 
@@ -67,6 +69,6 @@ export class Reader {
 
   async #checkWidth(): Promise<void> {
     const excess = await this.page.evaluate<number>('document.documentElement.scrollWidth - innerWidth');
-    if (excess > 0) this.note(`the page is ${excess} pixels wider than the screen`);
+    if (excess > 0) this.note(`the page is ${excess} pixels wider than a screen of ${this.page.viewportSize()?.width}`);
   }
 }

@@ -14,6 +14,8 @@ const ANSWERS = {
   fsync: 'reference/servers',
   'split brain': 'reference/guarantees',
   'distributed lock': 'service/locks',
+  OOM: 'service/memory',
+  'job on one pod kubernetes': 'service/jobs',
   LOCKED: 'troubleshooting',
 };
 
@@ -44,6 +46,10 @@ export async function checkSearch(reader: Reader): Promise<void> {
 
 export async function checkApi(reader: Reader): Promise<void> {
   const { page } = reader;
+  await reader.open('/api/quorate-zab.html');
+  assert.equal(await page.locator('main h3').first().getAttribute('id'), 'replica');
+  assert.equal(await page.locator('main h2').last().getAttribute('id'), 'deprecated');
+  await page.locator('#deprecated + ul li', { hasText: 'Hindrance: Use NoLeaderReasons' }).waitFor();
   await reader.search('openCoordinator');
   await page.locator('main #opencoordinator + p').getByRole('link', { name: 'Details' }).click();
   await page.getByRole('heading', { level: 1, name: 'openCoordinator' }).waitFor();

@@ -1,9 +1,23 @@
 /** The API reference: TypeDoc's pages, and lists of their names for the search of the manual. */
+import assert from 'node:assert/strict';
 import { join, posix } from 'node:path';
-import { Application, type Context, Converter, type DeclarationReflection, KindRouter, type Reflection, type Router } from 'typedoc';
-import { exportedNames } from '../exported-names.ts';
+import {
+  Application,
+  Comment,
+  type CommentDisplayPart,
+  type Context,
+  Converter,
+  type DeclarationReflection,
+  JSX,
+  KindRouter,
+  type Reflection,
+  ReflectionKind,
+  type Router,
+} from 'typedoc';
+import { type ExportedName, exportedNames } from '../exported-names.ts';
 import { publicEntries, ROOT } from '../workspace.mjs';
-import { PLAYGROUND_ROUTE, TYPEDOC_ROUTE } from './paths.ts';
+import { FIRST_NAMES } from './first-names.ts';
+import { apiPageOf, PLAYGROUND_ROUTE, routeOf, TYPEDOC_ROUTE } from './paths.ts';
 
 /**
  * Writes TypeDoc's pages into a folder. Returns a Markdown page for each entry of the package, by
@@ -25,6 +39,7 @@ export async function writeApiReference({ folder, base }: { folder: string; base
     navigationLinks: { Manual: base, Playground: posix.join(base, PLAYGROUND_ROUTE) },
   });
   application.converter.on(Converter.EVENT_RESOLVE_BEGIN, presentEntries);
+  application.renderer.hooks.on('content.end', ({ model }) => linkToDeprecated(model, base));
   const project = await application.convert();
   if (project === undefined) return undefined;
   application.validate(project);
@@ -33,32 +48,76 @@ export async function writeApiReference({ folder, base }: { folder: string; base
 
   const router = new KindRouter(application);
   router.buildPages(project);
-  return new Map(project.children?.map((entry) => [`api/${entry.name.replaceAll('/', '-')}.md`, listOfNames(entry, router)]));
+  const order = Object.keys(FIRST_NAMES);
+  const entries = project.children?.toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
+  return new Map(entries?.map((entry) => [apiPageOf(entry.name), listOfNames(entry, router)]));
 }
 
-/** Names each entry as users import it, and removes its deprecated names. */
+/** Names each entry as users import it, says where to start, and removes its deprecated names. */
 function presentEntries({ project }: Context): void {
   for (const entry of project.children ?? []) {
-    const name = entry.name.replace('/src', '');
-    const deprecated = new Set(exportedNames(`${name}/src/deprecated.ts`).map((each) => each.name));
-    for (const child of entry.children?.filter((each) => deprecated.has(each.name)) ?? []) project.removeReflection(child);
-    entry.name = name === 'quorate' ? name : `quorate/${name}`;
+    const folder = entry.name.replace('/src', '');
+    entry.name = folder === 'quorate' ? folder : `quorate/${folder}`;
+    const deprecated = new Set(deprecatedNames(entry).map(({ name }) => name));
+    for (const child of entry.children?.filter(({ name }) => deprecated.has(name)) ?? []) project.removeReflection(child);
+    const links = firstNames(entry).flatMap((target, index): CommentDisplayPart[] => [
+      { kind: 'text', text: index === 0 ? 'Start with ' : ', ' },
+      { kind: 'inline-tag', tag: '@link', text: target.name, target },
+    ]);
+    entry.comment = new Comment([...links, { kind: 'text', text: '.' }]);
   }
+}
+
+function deprecatedNames(entry: Reflection): ExportedName[] {
+  return exportedNames(`${entry.name.replace('quorate/', '')}/src/deprecated.ts`).sort(byName);
+}
+
+/** Returns the declarations that an entry's page opens with, even if another entry has them. */
+function firstNames(entry: DeclarationReflection): DeclarationReflection[] {
+  const names = FIRST_NAMES[entry.name] ?? assert.fail(`scripts/site/first-names.ts lacks ${entry.name}`);
+  return names.map((name) => {
+    const found = entry.children?.find((each) => each.name === name) ?? assert.fail(`${entry.name} does not export ${name}`);
+    return found.isReference() ? (found.getTargetReflectionDeep() as DeclarationReflection) : found;
+  });
+}
+
+/** Returns the end of one of TypeDoc's pages: for an entry, a link to its deprecated names. */
+function linkToDeprecated(model: Reflection, base: string): JSX.Element {
+  if (!model.kindOf(ReflectionKind.Module) || deprecatedNames(model).length === 0) return JSX.createElement(JSX.Fragment, null);
+  const href = `${posix.join(base, routeOf(apiPageOf(model.name)))}#deprecated`;
+  return JSX.createElement('p', null, JSX.createElement('a', { href }, 'Deprecated names, and what to use instead'));
 }
 
 function listOfNames(entry: DeclarationReflection, router: Router): string {
   const link = (target: Reflection, text = target.name): string => `[${text}](${TYPEDOC_ROUTE}${router.getFullUrl(target)})`;
-  const links = (targets: readonly Reflection[]): string => targets.map((target) => link(target)).join(', ');
-  const exported = entry.children?.toSorted((a, b) => a.name.localeCompare(b.name, 'en')) ?? [];
-  const paragraphs = [`# API of ${entry.name}`];
-  for (const declaration of exported.filter((each): boolean => !each.isReference())) {
+  const links = (targets: readonly DeclarationReflection[]): string =>
+    targets
+      .toSorted((a, b) => Number(isDeprecated(a)) - Number(isDeprecated(b)))
+      .map((target) => (isDeprecated(target) ? `~~${link(target)}~~` : link(target)))
+      .join(', ');
+  const describe = (declaration: DeclarationReflection): string => {
     const members = declaration.children?.filter(({ flags }) => !flags.isInherited) ?? [];
-    paragraphs.push(`## ${declaration.name}`, `${summaryOf(declaration)} ${link(declaration, 'Details')}`);
-    if (members.length > 0) paragraphs.push(links(members));
-  }
-  const passedOn = exported.filter((each) => each.isReference());
-  if (passedOn.length > 0) paragraphs.push('## From other entries', links(passedOn));
-  return `${paragraphs.join('\n\n')}\n`;
+    return `### ${declaration.name}\n\n${summaryOf(declaration)} ${link(declaration, 'Details')}\n\n${links(members)}`;
+  };
+  const first = firstNames(entry);
+  const others = entry.children?.filter(({ name }) => !first.some((each) => each.name === name)).sort(byName) ?? [];
+  const own = others.filter((each): boolean => !each.isReference());
+  const deprecated = deprecatedNames(entry).map(({ name, advice }) => `- \`${name}\`: ${advice}`);
+  const sections = Object.entries({
+    'Start here': first.map(describe).join('\n\n'),
+    'Other names': own.map(describe).join('\n\n'),
+    'From other entries': links(others.filter((each) => each.isReference())),
+    Deprecated: deprecated.join('\n'),
+  });
+  return `# API of ${entry.name}\n${sections.map(([heading, text]) => text && `\n## ${heading}\n\n${text}\n`).join('')}`;
+}
+
+function isDeprecated(member: DeclarationReflection): boolean {
+  return (member.getSignature ?? member).isDeprecated();
+}
+
+function byName(a: { name: string }, b: { name: string }): number {
+  return a.name.localeCompare(b.name, 'en');
 }
 
 function summaryOf({ comment, signatures }: DeclarationReflection): string {

@@ -1,10 +1,11 @@
 /** The settings of VitePress. */
+import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DefaultTheme, UserConfig } from 'vitepress';
 import { manifestIn, ROOT } from '../workspace.mjs';
 import { markdownOptions } from './markdown.ts';
-import { INDEX_PAGE, PLAYGROUND_ROUTE, routeOf, SITE, TYPEDOC_ROUTE } from './paths.ts';
+import { apiPageOf, INDEX_PAGE, PLAYGROUND_ROUTE, routeOf, SITE } from './paths.ts';
 import { SEARCH } from './search.ts';
 import { writeSourcePages } from './source-pages.ts';
 
@@ -16,6 +17,8 @@ export interface SiteOptions {
 export function siteConfig({ base, sidebar }: SiteOptions): UserConfig<DefaultTheme.Config> {
   const { description, version } = manifestIn(ROOT);
   const linkedSources = new Set<string>();
+  const primitives = sidebar.find(({ text }) => text === 'Primitives')?.items?.[0]?.link;
+  assert(primitives !== undefined, `${INDEX_PAGE} needs the group "Primitives": the navigation bar links its first page`);
   return {
     title: 'Quorate',
     description,
@@ -29,8 +32,9 @@ export function siteConfig({ base, sidebar }: SiteOptions): UserConfig<DefaultTh
     themeConfig: {
       logo: '/icon.svg',
       nav: [
+        { text: 'Primitives', link: primitives, activeMatch: '^/docs/primitives/' },
         { text: 'Manual', link: routeOf(INDEX_PAGE) },
-        { text: 'API', link: TYPEDOC_ROUTE, target: '_self' },
+        { text: 'API', link: routeOf(apiPageOf('quorate')), activeMatch: '^/api/' },
         { text: 'Playground', link: PLAYGROUND_ROUTE, target: '_self' },
         { text: version, link: routeOf('CHANGELOG.md') },
       ],

@@ -12,6 +12,11 @@ export const INDEX_PAGE = 'docs/README.md';
 export const PLAYGROUND_ROUTE = '/playground/';
 export const TYPEDOC_ROUTE = '/api/reference/';
 
+/** Returns the page that lists the names of an entry such as `quorate/zab`. */
+export function apiPageOf(entry: string): string {
+  return `api/${entry.replaceAll('/', '-')}.md`;
+}
+
 /** Returns a page's path in `STAGE`. A README is the index of its folder, as on GitHub. */
 export function stagedPath(page: string): string {
   return page.replace(/(^|\/)README\.md$/, '$1index.md');

@@ -27,8 +27,8 @@ export function sidebarOf(pages: ReadonlyMap<string, string>): DefaultTheme.Side
     { text: 'Packages', items: takeBelow('packages').map(leaf) },
     { text: 'Other pages', items: [...unplaced].map(leaf) },
   ];
-  // VitePress also opens the group of the current page.
-  return groups.filter(({ items }) => items.length > 0).map((group, position) => ({ ...group, collapsed: position > 0 }));
+  // The introduction and the primitives are open. VitePress also opens the current page's group.
+  return groups.filter(({ items }) => items.length > 0).map((group, position) => ({ ...group, collapsed: position > 1 }));
 }
 
 function rowsOf(index: string): { name: string; linked: string[] }[] {

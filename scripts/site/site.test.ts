@@ -8,6 +8,7 @@ import { writeFile } from '../package-folder.mjs';
 import { brokenLinks } from './broken-links.ts';
 import { markdownOptions } from './markdown.ts';
 import { basePath, INDEX_PAGE, routeOf } from './paths.ts';
+import { SEARCH } from './search.ts';
 import { sidebarOf } from './sidebar.ts';
 
 test('a link to no file, to no anchor or out of the base path is broken', ({ folder }) => {
@@ -41,6 +42,30 @@ test("the sidebar has the groups and pages of the manual's index, in the same or
 test('a base path gets its slashes, and must be a path', () => {
   expect(['', '/', 'a', '/a/b.c/'].map(basePath)).toEqual(['/', '/', '/a/', '/a/b.c/']);
   for (const given of ['https://example.com/a', '../a', 'a b']) expect(() => basePath(given)).toThrow('--base must be a path');
+});
+
+describe('the search', () => {
+  const termsOf = (words: string): Set<unknown> => new Set(words.split(' ').map((word) => SEARCH.miniSearch?.options?.processTerm?.(word)));
+
+  test.each([
+    'watch watches watched Watching',
+    'retry retries retried retrying',
+    'run runs running',
+    'write writes writing',
+    'elect elected elections',
+    'consistent consistency',
+    'ACL ACLs acl',
+  ])('takes "%s" as one word', (words) => {
+    expect(termsOf(words).size).toBe(1);
+  });
+
+  test.each(['stat state', 'LOCKED locked', 'WAL wall', 'ping pin', 'event even'])('tells "%s" apart', (words) => {
+    expect(termsOf(words).size).toBe(2);
+  });
+
+  test('ignores the frame of a question', () => {
+    expect(termsOf('How do I use a lock')).toEqual(new Set([null, 'lock']));
+  });
 });
 
 describe('a page', async () => {

@@ -65,6 +65,7 @@ interface PendingSnapshot {
   readonly after: number;
 }
 
+/** A durable `Storage`: a write-ahead log and snapshots on any `Disk`. */
 export class LogStorage implements Storage {
   readonly #disk: Disk;
   readonly #clock: LogStorageOptions['clock'];

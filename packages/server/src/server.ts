@@ -46,6 +46,7 @@ import type { WatchEntry, WatchOptions, WatchSummary } from './state/watch-event
 import { Ticker } from './ticker.js';
 import { TurnClock } from './turn-clock.js';
 
+/** The options of a `Server`: its place in the ensemble, its transport, storage and clock. */
 export interface ServerOptions extends ChosenOptions {
   readonly sid: Sid;
   /** The configuration that counts until the history records one. */

@@ -70,6 +70,7 @@ export interface SubtreeCacheOptions extends CallOptions {
   readonly nodesMax?: number | undefined;
 }
 
+/** A copy of a subtree in memory, which a watch keeps up to date. */
 export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable {
   readonly path: string;
   readonly #client: Client;

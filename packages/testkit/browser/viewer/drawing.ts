@@ -8,7 +8,7 @@ import { formatTime, MESSAGE_MEANINGS } from './wording.js';
 /** Sizes in pixels, before zooming. */
 export const ROW_HEIGHT = 38;
 export const TIME_WIDTH = 90;
-const CHARACTER_WIDTH = 7.6;
+const CHARACTER_WIDTH = 8.2;
 const ARROW_GAP = 7;
 const LABEL_GAP = 13;
 const BADGE_WIDTH = 112;

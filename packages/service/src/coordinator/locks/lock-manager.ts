@@ -40,6 +40,7 @@ export interface LockSnapshot {
   readonly pending: LockInfo[];
 }
 
+/** Locks among the instances of a service, in the form of the Web Locks API. */
 export interface LockManager {
   /**
    * Waits for a lock, runs the callback, and releases the lock when the callback has ended.

@@ -11,7 +11,7 @@
  * Nothing is dropped or reordered, so to Zab this is a network that is at most `HOLD_MS` slower.
  */
 import type { Clock, Timer } from '@quorate/ports';
-import { borrowingLike } from '@quorate/protocol/internal';
+import { borrowingLike, Fifo } from '@quorate/protocol/internal';
 import type { Message } from '../messages.js';
 import type { Channel, ChannelHandler, Transport } from '../transport.js';
 
@@ -56,8 +56,11 @@ class PacedChannel implements Channel {
   readonly #clock: Clock;
   readonly #streakMin: number;
   readonly #open: Set<PacedChannel>;
-  #held: Message[] = [];
+  readonly #held = new Fifo<Message>();
   #heldTxns = 0;
+  /** The time since which the oldest message waits. */
+  #heldAtMs = 0;
+  /** The timer, which outlives a release. Otherwise each write would set one and cancel it. */
   #timer: Timer | undefined;
   /** The number of proposals since the learner last asked, less the pauses between them. */
   #streak = 0;
@@ -91,8 +94,9 @@ class PacedChannel implements Channel {
 
   send(message: Message): void {
     if (this.#mayWait(message)) {
+      if (this.#held.length === 0) this.#heldAtMs = this.#activeAtMs;
       this.#held.push(message);
-      this.#timer ??= this.#clock.setTimer(HOLD_MS, this.#release);
+      this.#timer ??= this.#clock.setTimer(HOLD_MS, this.#onTimer);
     } else {
       this.#release();
       this.#channel.send(message);
@@ -112,6 +116,7 @@ class PacedChannel implements Channel {
   /** Sends what waits, and holds nothing back from now on. */
   end(): void {
     this.#open.delete(this);
+    this.#timer?.cancel();
     this.#release();
   }
 
@@ -130,13 +135,17 @@ class PacedChannel implements Channel {
     return this.#streak >= this.#streakMin && this.#open.has(this);
   }
 
-  readonly #release = (): void => {
-    this.#heldTxns = 0;
-    if (this.#timer === undefined) return;
-    this.#timer.cancel();
+  readonly #onTimer = (): void => {
     this.#timer = undefined;
-    const held = this.#held;
-    this.#held = [];
-    for (const message of held) this.#channel.send(message);
+    if (this.#held.length === 0) return;
+    const leftMs = this.#heldAtMs + HOLD_MS - this.#clock.now();
+    // A platform's timers count whole milliseconds.
+    if (leftMs < 1) this.#release();
+    else this.#timer = this.#clock.setTimer(leftMs, this.#onTimer);
   };
+
+  #release(): void {
+    this.#heldTxns = 0;
+    while (this.#held.length > 0) this.#channel.send(this.#held.shift() as Message);
+  }
 }

@@ -1,7 +1,7 @@
 import { VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Channel, ChannelHandler, Message, Transport } from '../../src/index.js';
 import { HELD_TXNS_MAX, HOLD_MS, paced, STREAK_MIN } from '../../src/wire/paced.js';
 
@@ -77,6 +77,16 @@ test('proposals wait while the quorum does without the follower, and no longer o
   const scene = new Scene().write(LONG).write(2, { acks: false });
   expect(scene.held).toEqual(['COMMIT', 'PROPOSAL', 'COMMIT']);
   expect(scene.write(2).held).toEqual(['COMMIT']);
+});
+
+test('a streak sets a timer every few milliseconds, and that sends no COMMIT early', () => {
+  const scene = new Scene().write(LONG);
+  const setTimer = vi.spyOn(scene.clock, 'setTimer');
+  for (let write = 0; write < 80; write++) {
+    scene.write(1).clock.advance(HOLD_MS / 16);
+    expect(scene.held).toEqual(['COMMIT']);
+  }
+  expect(setTimer).toHaveBeenCalledTimes(5);
 });
 
 test('many txns do not wait', () => {

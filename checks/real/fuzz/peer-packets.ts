@@ -19,7 +19,13 @@ import {
 import { leaderHello, learnerHello } from '../../../packages/zab/src/wire/zookeeper/zookeeper-handshake.ts';
 import { LeaderEnd } from '../../../packages/zab/src/wire/zookeeper/zookeeper-leader.ts';
 import { LearnerEnd } from '../../../packages/zab/src/wire/zookeeper/zookeeper-learner.ts';
-import { NO_IDS, PacketType, type QuorumPacket, writePacket } from '../../../packages/zab/src/wire/zookeeper/zookeeper-packet.ts';
+import {
+  NO_IDS,
+  PacketType,
+  type QuorumPacket,
+  writeMessagePacket,
+  writePacket,
+} from '../../../packages/zab/src/wire/zookeeper/zookeeper-packet.ts';
 import { SNAPSHOT_SIGNATURE } from '../../../packages/zab/src/wire/zookeeper/zookeeper-snapshot.ts';
 import type { ZookeeperContext } from '../../../packages/zab/src/wire/zookeeper/zookeeper-transport.ts';
 import * as peer from '../../../packages/zab/test/wire/arbitraries.ts';
@@ -80,7 +86,7 @@ function listen(end: End, bytes: Uint8Array): void {
     payloads: zookeeperPayloads,
     writer: new JuteWriter(),
     handOut: (bytes) => bytes,
-    encoder: new MessageEncoder(),
+    encoder: new MessageEncoder(writeMessagePacket),
     links: new Set(),
     acceptLearner: (_from, channel) => ({
       onMessage: ({ type }) => {

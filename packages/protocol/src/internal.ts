@@ -36,7 +36,7 @@ export {
   type Usage,
   usageOf,
 } from './quota.js';
-export { decodeRequestBody, writeRequest } from './request-codec.js';
+export { decodeRequestBody, readRequest, writeRequest } from './request-codec.js';
 export { AddWatchMode } from './requests.js';
 export { hasSameItems } from './same-items.js';
 export { formatServerLine, hostPort, parseServerLine } from './server-line.js';
@@ -49,4 +49,4 @@ export { decodeApacheTxn } from './txn-codec.js';
 export { checkTxn } from './txn-shape.js';
 export { decodeUtf8, encodeUtf8, UTF8_BYTES_PER_UNIT_MAX } from './utf8.js';
 export * from './validator.js';
-export { COUNTER_MAX, EPOCH_MAX, zxidFromBigInt } from './zxid.js';
+export { COUNTER_MAX, EPOCH_MAX, zxidFromBigInt, zxidFromHalves } from './zxid.js';

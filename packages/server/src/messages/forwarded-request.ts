@@ -11,7 +11,6 @@ import {
   type CreateRequest,
   type CreateTtlRequest,
   type DeleteRequest,
-  decodeRequestBody,
   idCodec,
   JuteReader,
   JuteWriter,
@@ -20,6 +19,7 @@ import {
   ProtocolError,
   type ReconfigRequest,
   type Request,
+  readRequest,
   type SetAclRequest,
   type SetDataRequest,
   unreachable,
@@ -145,7 +145,7 @@ export function splitForwardedRequest(payload: Uint8Array): { readonly data: Uin
 
 /** @throws ProtocolError if the payload is malformed. */
 export function decodeForwardedRequest(payload: Uint8Array): ForwardedRequest {
-  const reader = new JuteReader(payload);
+  const reader = JuteReader.sharing(payload);
   const session = reader.long();
   const cxid = reader.int();
   const type = reader.int();
@@ -160,7 +160,7 @@ export function decodeForwardedRequest(payload: Uint8Array): ForwardedRequest {
   const length = reader.int();
   if (length !== reader.remaining)
     throw new ProtocolError('BAD_VALUE', 'the body of a forwarded request does not have its declared length');
-  const request = decodeRequestBody(type, payload.subarray(payload.length - length));
+  const request = readRequest(reader, type);
   if (!isWrite(request)) throw new ProtocolError('BAD_VALUE', 'a forwarded request must be a write');
   return { session, cxid, authIds, request, local };
 }

@@ -29,6 +29,13 @@ export class ByteQueue {
     return this.#bytes.subarray(this.#head, this.#head + count);
   }
 
+  /** Returns the big-endian int32 that begins after `offset` bytes. It must be queued. */
+  peekInt(offset: number): number {
+    let value = 0;
+    for (let at = this.#head + offset, end = at + 4; at < end; at++) value = (value << 8) | (this.#bytes[at] as number);
+    return value;
+  }
+
   /** Removes the next `count` bytes, which must be queued, and returns a copy. */
   take(count: number): Uint8Array {
     const taken = this.#bytes.slice(this.#head, this.#head + count);

@@ -24,7 +24,7 @@ export class FramedChannel implements Channel, LinkHandler {
   /** @throws RangeError if a single payload does not fit in `FRAME_BODY_BYTES_MAX`. */
   send(message: Message): void {
     if (this.#link.isClosed) return;
-    for (const body of this.#encoder.bodiesOf(message)) this.#link.send(body);
+    for (const body of this.#encoder.encode(message)) this.#link.send(body);
   }
 
   awaitRoom(ready: () => void): void {

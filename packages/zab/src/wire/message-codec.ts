@@ -74,13 +74,12 @@ const RUN_BYTES_MIN = 12;
  * @throws RangeError if the ensemble's name is longer than `ENSEMBLE_ID_BYTES_MAX`.
  */
 export function encodeMessage(message: Message, writer = new JuteWriter()): Uint8Array {
+  writer.clear();
   writeMessage(writer, message);
   return writer.finish();
 }
 
-/** Replaces the record of a writer by a message. */
 export function writeMessage(writer: JuteWriter, message: Message): void {
-  writer.clear();
   writer.int(CODES[message.type]);
   writeFields(writer, message);
 }

@@ -2,7 +2,7 @@
  * One end of a learner channel in ZooKeeper's wire format. It delivers packets in order. The first
  * fault closes the channel and is reported once.
  */
-import { type HandOut, isProtocolError, type JuteWriter, NO_ZXID, ProtocolError } from '@quorate/protocol/internal';
+import { type HandOut, isProtocolError, type JuteWriter, ProtocolError } from '@quorate/protocol/internal';
 import type { Sid } from '../../membership/config.js';
 import type { Message } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
@@ -10,7 +10,7 @@ import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
 import { decodeMessage } from '../message-codec.js';
 import type { MessageEncoder } from '../message-encoder.js';
 import type { WireFault, WireViolation } from '../violation.js';
-import { NO_IDS, PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
+import { PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
 
 /** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
 export interface PacketHandler {
@@ -27,6 +27,7 @@ export interface PacketHandler {
 /** The state that all links of a server share. */
 export interface PacketContext {
   readonly writer: JuteWriter;
+  /** The encoder of whole packets, by `writeMessagePacket`. */
   readonly encoder: MessageEncoder;
   readonly handOut: HandOut;
   /** Links that are not closed. */
@@ -80,8 +81,7 @@ export class PacketLink implements ByteChannelHandler {
    */
   sendMessage(message: Message): void {
     if (this.#closed) return;
-    for (const data of this.#context.encoder.bodiesOf(message))
-      this.send({ type: PacketType.QUORATE, zxid: NO_ZXID, data, authinfo: NO_IDS });
+    for (const packet of this.#context.encoder.encode(message)) this.sendRaw(packet);
   }
 
   awaitRoom(ready: () => void): void {

@@ -2,10 +2,19 @@
  * The packets of a learner channel (record `QuorumPacket`). Each has a type, a zxid, data, and the
  * authenticated ids of the requesting client. Packets have no length prefix.
  */
-import { isProtocolError, JuteReader, type JuteWriter, ProtocolError, type Zxid } from '@quorate/protocol';
+import {
+  isProtocolError,
+  JuteReader,
+  type JuteWriter,
+  NO_ZXID,
+  ProtocolError,
+  type Zxid,
+  zxidFromHalves,
+} from '@quorate/protocol/internal';
+import type { Message } from '../../messages.js';
 import type { ByteQueue } from '../byte-queue.js';
 import { FRAME_BODY_BYTES_MAX } from '../frame.js';
-import { LEADER_CODES } from '../message-codec.js';
+import { LEADER_CODES, writeMessage } from '../message-codec.js';
 import { rejectLoginPacket } from './login-packet.js';
 
 /** ZooKeeper's packet types (class `Leader`), plus one for Quorate. */
@@ -36,15 +45,33 @@ export const PACKET_DATA_BYTES_MAX = FRAME_BODY_BYTES_MAX;
 /** The maximum size of a list of ids, enough for several hundred. */
 export const AUTHINFO_BYTES_MAX = 64 * 1024;
 
+const ZXID_AT = 4;
+const LENGTH_AT = 12;
 const HEAD_BYTES = 16;
 
 export function writePacket(writer: JuteWriter, { type, zxid, data, authinfo }: QuorumPacket): void {
-  if (data !== null && data.length > PACKET_DATA_BYTES_MAX)
-    throw new RangeError(`a packet has ${data.length} bytes of data; ${PACKET_DATA_BYTES_MAX} are allowed`);
+  checkFits(data?.length ?? 0);
   writer.int(type);
   writer.zxid(zxid);
   writer.buffer(data);
   writer.raw(authinfo);
+}
+
+/** Writes the packet that carries a message between Quorate servers. */
+export function writeMessagePacket(writer: JuteWriter, message: Message): void {
+  writer.int(PacketType.QUORATE);
+  writer.zxid(NO_ZXID);
+  const lengthAt = writer.beginLength();
+  const dataAt = writer.length;
+  writeMessage(writer, message);
+  checkFits(writer.length - dataAt);
+  writer.endLength(lengthAt);
+  writer.raw(NO_IDS);
+}
+
+function checkFits(dataBytes: number): void {
+  if (dataBytes > PACKET_DATA_BYTES_MAX)
+    throw new RangeError(`a packet has ${dataBytes} bytes of data; ${PACKET_DATA_BYTES_MAX} are allowed`);
 }
 
 /**
@@ -54,31 +81,33 @@ export function writePacket(writer: JuteWriter, { type, zxid, data, authinfo }: 
  */
 export function takePacket(queue: ByteQueue): QuorumPacket | undefined {
   if (queue.length < HEAD_BYTES) return undefined;
-  const head = new JuteReader(queue.peek(HEAD_BYTES));
-  const type = head.int();
+  const type = queue.peekInt(0);
   rejectLoginPacket(type);
-  const zxid = head.zxid();
-  const length = head.int();
+  const zxid = zxidFromHalves(queue.peekInt(ZXID_AT), queue.peekInt(ZXID_AT + 4));
+  const length = queue.peekInt(LENGTH_AT);
   if (length < -1) throw new ProtocolError('NEGATIVE_LENGTH', `the data of a packet have the length ${length}`);
   if (length > PACKET_DATA_BYTES_MAX)
     throw new ProtocolError('FRAME_TOO_LONG', `a packet has ${length} bytes of data; ${PACKET_DATA_BYTES_MAX} are allowed`);
   const idsAt = HEAD_BYTES + Math.max(0, length);
-  const idsBytes = measureIds(queue, idsAt);
-  if (idsBytes === undefined) return undefined;
-  const bytes = queue.take(idsAt + idsBytes);
-  return { type, zxid, data: length === -1 ? null : bytes.subarray(HEAD_BYTES, idsAt), authinfo: bytes.subarray(idsAt) };
+  if (queue.length < idsAt + NO_IDS.length) return undefined;
+  const authinfo = queue.peekInt(idsAt) === -1 ? NO_IDS : peekIds(queue, idsAt);
+  if (authinfo === undefined) return undefined;
+  queue.skip(HEAD_BYTES);
+  const data = length === -1 ? null : queue.take(length);
+  queue.skip(authinfo.length);
+  return { type, zxid, data, authinfo };
 }
 
-/** Returns the size of the list of ids at offset `at`, or undefined if the list is incomplete. */
-function measureIds(queue: ByteQueue, at: number): number | undefined {
+/** Returns a copy of the list of ids at offset `at`, or undefined if the list is incomplete. */
+function peekIds(queue: ByteQueue, at: number): Uint8Array | undefined {
   const end = Math.min(queue.length, at + AUTHINFO_BYTES_MAX);
-  const reader = JuteReader.sharing(queue.peek(end), Math.min(at, end));
+  const reader = JuteReader.sharing(queue.peek(end), at);
   try {
     const count = reader.int();
     for (let strings = 2 * count; strings > 0; strings--) {
       if (reader.buffer() === null) throw new ProtocolError('BAD_VALUE', 'an id of a packet is null');
     }
-    return end - at - reader.remaining;
+    return queue.peek(end - reader.remaining).slice(at);
   } catch (error) {
     if (!isProtocolError(error, 'TRUNCATED')) throw error;
     if (end < at + AUTHINFO_BYTES_MAX) return undefined;

@@ -14,6 +14,7 @@ import type { AcceptedStream, PeerStreams } from './peer-streams.js';
 import { takeElectionHello } from './zookeeper-election.js';
 import { LeaderEnd } from './zookeeper-leader.js';
 import { LearnerEnd } from './zookeeper-learner.js';
+import { writeMessagePacket } from './zookeeper-packet.js';
 import type { ZookeeperPayloads } from './zookeeper-payloads.js';
 
 export interface ZookeeperWireOptions {
@@ -109,7 +110,7 @@ class ZookeeperTransport implements Transport {
       answerTimeoutMs,
       payloads,
       writer: new JuteWriter(),
-      encoder: new MessageEncoder(),
+      encoder: new MessageEncoder(writeMessagePacket),
       handOut: handOutTo(streams),
       links: new Set<PacketLink>(),
       admits: (peer) => peer !== sid && (this.#isDynamic || this.#members.has(peer)),

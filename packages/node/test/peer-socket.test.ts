@@ -1,7 +1,59 @@
-import { PassThrough } from 'node:stream';
+import { Duplex, PassThrough } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { silent } from '../src/logging/logger.js';
+import { PEER_ROOM_BYTES } from '../src/net/limits.js';
 import { PeerSocket } from '../src/net/peers/peer-socket.js';
+
+/** Returns a stream whose socket completes a write only when `complete` is called. */
+function slowPeer() {
+  const written: Buffer[] = [];
+  const unfinished: (() => void)[] = [];
+  const socket = new Duplex({
+    read() {},
+    write(chunk, _encoding, done) {
+      written.push(chunk);
+      unfinished.push(done);
+    },
+  });
+  const peer = new PeerSocket();
+  peer.carry(socket);
+  return { peer, written, complete: () => unfinished.shift()?.() };
+}
+
+test('the small messages of a turn go out in one write', async () => {
+  const { peer, written } = slowPeer();
+  for (const byte of [1, 2, 3]) peer.send(Uint8Array.of(byte));
+  await nextTurn();
+  expect(written).toEqual([Buffer.of(1, 2, 3)]);
+});
+
+test('bytes of any size keep their order, and every wait for room ends', async () => {
+  const step = fc.constantFrom(1, 1_000, 20_000, 40_000, PEER_ROOM_BYTES - 1, PEER_ROOM_BYTES, 'wait', 'turn', 'complete');
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+      const { peer, written, complete } = slowPeer();
+      const sent: Buffer[] = [];
+      const ready = vi.fn();
+      for (const one of steps) {
+        if (one === 'wait') peer.awaitRoom(ready);
+        else if (one === 'turn') await nextTurn();
+        else if (one === 'complete') complete();
+        else {
+          const bytes = Buffer.alloc(one, sent.length);
+          sent.push(bytes);
+          peer.send(bytes);
+        }
+      }
+      await nextTurn();
+      sent.forEach(complete);
+      expect(Buffer.concat(written).equals(Buffer.concat(sent))).toBe(true);
+      expect(ready).toHaveBeenCalledTimes(steps.filter((one) => one === 'wait').length);
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
 
 test('a peer that leaves 64 MiB unread is cut off, and the log says so once', () => {
   const warn = vi.fn();

@@ -8,7 +8,6 @@
 
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { FrameWriter } from '@quorate/connect/internal';
 import { macrotask, nextTick } from '@quorate/ports/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
 import { type Logger, silent } from '../../logging/logger.js';
@@ -25,10 +24,9 @@ export function tuned(socket: Socket): Socket {
 export class PeerSocket implements ByteChannel {
   #socket: Duplex | undefined;
   #handler: ByteChannelHandler | undefined;
-  /** The bytes sent before a socket was attached. */
-  #early: Uint8Array[] = [];
-  #earlyBytes = 0;
-  #writer: FrameWriter | undefined;
+  /** The bytes that wait for the end of this turn, or for a socket. */
+  #gathered: Uint8Array[] | undefined;
+  #gatheredBytes = 0;
   #waitingForRoom: (() => void)[] = [];
   /** True once either end has closed the stream. */
   #closed = false;
@@ -59,22 +57,16 @@ export class PeerSocket implements ByteChannel {
     // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
     socket.once('close', () => this.#finishClose());
-    const early = this.#early;
-    this.#early = [];
-    this.#earlyBytes = 0;
-    for (const bytes of early) this.#write(socket, bytes);
+    this.#flush();
     if (this.#closed) this.#linger(socket);
     else this.#notifyRoom();
   }
 
   send(bytes: Uint8Array): void {
-    if (this.#closed) return;
-    if (this.#socket !== undefined) {
-      this.#write(this.#socket, bytes);
-    } else {
-      this.#early.push(bytes);
-      this.#earlyBytes += bytes.length;
-    }
+    if (this.#closed || bytes.length === 0) return;
+    if (bytes.length >= GATHERED_BYTES_MAX) this.#flush();
+    this.#gather(bytes);
+    if (this.#gatheredBytes >= GATHERED_BYTES_MAX) this.#flush();
     if (this.#waitingBytes > PEER_OUTBOX_BYTES_MAX) this.#cutOff();
   }
 
@@ -118,21 +110,31 @@ export class PeerSocket implements ByteChannel {
   }
 
   get #waitingBytes(): number {
-    return this.#earlyBytes + (this.#writer?.waitingBytes ?? 0);
+    return this.#gatheredBytes + (this.#socket?.writableLength ?? 0);
   }
 
-  #write(socket: Duplex, bytes: Uint8Array): void {
-    // A macrotask runs after all ready sockets are read, so all that they cause shares a write.
-    this.#writer ??= new FrameWriter(socket, { onWritten: this.#notifyRoom, schedule: macrotask });
-    if (bytes.length < GATHERED_BYTES_MAX) {
-      const { frames } = this.#writer;
-      frames.raw(bytes);
-      if (frames.length >= GATHERED_BYTES_MAX) this.#writer.flush();
+  #gather(bytes: Uint8Array): void {
+    this.#gatheredBytes += bytes.length;
+    if (this.#gathered === undefined) {
+      this.#gathered = [bytes];
+      // A macrotask runs after all ready sockets are read, so all that they cause shares a write.
+      macrotask(this.#flush);
     } else {
-      this.#writer.flush();
-      socket.write(bytes, this.#notifyRoom);
+      this.#gathered.push(bytes);
     }
   }
+
+  readonly #flush = (): void => {
+    const socket = this.#socket;
+    const gathered = this.#gathered;
+    if (socket === undefined || gathered === undefined) return;
+    const bytes = gathered.length === 1 ? (gathered[0] as Uint8Array) : Buffer.concat(gathered, this.#gatheredBytes);
+    // A callback costs a tick. A few bytes alone leave room, so nobody comes to wait for them.
+    const mayEndWait = this.#waitingBytes >= GATHERED_BYTES_MAX || this.#waitingForRoom.length > 0;
+    this.#gathered = undefined;
+    this.#gatheredBytes = 0;
+    if (socket.writable) socket.write(bytes, mayEndWait ? this.#notifyRoom : undefined);
+  };
 
   readonly #notifyRoom = (): void => {
     if (this.#closed || this.#socket === undefined || this.#waitingBytes >= PEER_ROOM_BYTES) return;
@@ -146,7 +148,7 @@ export class PeerSocket implements ByteChannel {
    * the connection, which can lose what we have sent.
    */
   #linger(socket: Duplex): void {
-    this.#writer?.flush();
+    this.#flush();
     socket.end();
     socket.resume();
     const timer = setTimeout(() => socket.destroy(), LINGER_MS);

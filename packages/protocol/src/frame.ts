@@ -141,7 +141,7 @@ export class FrameSplitter {
   #makeRoom(count: number): void {
     const present = this.length;
     const bytes = new Uint8Array(present === 0 ? count : (present + count) * 2);
-    bytes.set(this.#bytes.subarray(this.#head, this.#tail));
+    if (present > 0) bytes.set(this.#bytes.subarray(this.#head, this.#tail));
     this.#bytes = bytes;
     this.#head = 0;
     this.#tail = present;

@@ -192,7 +192,7 @@ export class JuteWriter {
   #grow(end: number): void {
     const least = this.#start > 0 ? SHARED_BYTES : Math.max(this.#bytes.length * 2, this.#expected);
     const bytes = new Uint8Array(Math.max(end - this.#start + TRAILER_BYTES, least));
-    bytes.set(this.#bytes.subarray(this.#start, this.#position));
+    if (this.length > 0) bytes.set(this.#bytes.subarray(this.#start, this.#position));
     this.#bytes = bytes;
     this.#view = undefined;
     this.#position -= this.#start;

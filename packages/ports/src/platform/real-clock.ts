@@ -33,8 +33,15 @@ const TASKS_PER_LOOK = 4;
 /** Queues microtasks. Node's `queueMicrotask` costs several times as much. */
 const RESOLVED = Promise.resolve();
 
+/** A task in the queue. A linked list allocates less than an array, for the few tasks of a turn. */
+interface Deferred {
+  readonly task: () => void;
+  next: Deferred | undefined;
+}
+
 function createRealClock(): Clock {
-  let queue: (() => void)[] = [];
+  let oldest: Deferred | undefined;
+  let newest: Deferred | undefined;
   let scheduled = false;
   let turnStart = 0;
   let turnOpen = false;
@@ -47,9 +54,11 @@ function createRealClock(): Clock {
     if (turnOpen) return;
     turnOpen = true;
     turnStart = now();
-    macrotask(() => {
-      turnOpen = false;
-    });
+    macrotask(closeTurn);
+  };
+
+  const closeTurn = (): void => {
+    turnOpen = false;
   };
 
   let looks = 0;
@@ -68,21 +77,24 @@ function createRealClock(): Clock {
    */
   const drain = (): void => {
     openTurn();
-    const tasks = queue;
-    queue = [];
-    let next = 0;
+    const last = newest;
+    let deferred: Deferred;
     try {
       // One batch can have as many tasks as there are connections.
-      do (tasks[next++] as () => void)();
-      while (next < tasks.length && !isLate());
+      do {
+        deferred = oldest as Deferred;
+        const { task, next } = deferred;
+        oldest = next;
+        if (next === undefined) newest = undefined;
+        task();
+      } while (deferred !== last && !isLate());
     } catch (error) {
       // The error is an uncaught exception, as that of a timer is, and not a rejection.
       time.queueMicrotask(() => {
         throw error;
       });
     }
-    if (next < tasks.length) queue = tasks.slice(next).concat(queue);
-    if (queue.length > 0) schedule();
+    if (oldest !== undefined) schedule();
     else scheduled = false;
   };
 
@@ -90,9 +102,9 @@ function createRealClock(): Clock {
 
   const schedule = (): void => {
     scheduled = true;
+    if (turnOpen && isLate()) return macrotask(drain);
     openTurn();
-    if (isLate()) macrotask(drain);
-    else void RESOLVED.then(drainAfterSlice);
+    void RESOLVED.then(drainAfterSlice);
   };
 
   return {
@@ -100,7 +112,10 @@ function createRealClock(): Clock {
     wallNow: time.wallNow,
     setTimer: (delayMs, task) => new RealTimer(delayMs, task),
     defer(task) {
-      queue.push(task);
+      const deferred: Deferred = { task, next: undefined };
+      if (newest === undefined) oldest = deferred;
+      else newest.next = deferred;
+      newest = deferred;
       if (!scheduled) schedule();
     },
   };

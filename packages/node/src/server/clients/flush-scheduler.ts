@@ -6,6 +6,7 @@
  * process for a tenth of a second, including the heartbeats of its servers.
  */
 import { macrotask, nextTick } from '@quorate/ports/internal';
+import { Fifo } from '@quorate/protocol/internal';
 
 /** The time budget for the writes of one turn, in milliseconds. */
 export const FLUSH_MS_MAX = 5;
@@ -14,27 +15,26 @@ export const FLUSH_MS_MAX = 5;
 const FLUSHES_PER_CHECK = 16;
 
 export class FlushScheduler {
-  /** The queue of flushes. Those before `#next` have already run. */
-  #flushes: (() => void)[] = [];
-  #next = 0;
+  readonly #flushes = new Fifo<() => void>();
+  #isScheduled = false;
 
   /** Calls `flush` at the end of this turn or in a later one. */
   readonly schedule = (flush: () => void): void => {
     // nextTick runs after the current callback and before the event loop waits for I/O.
-    if (this.#flushes.length === 0) nextTick(this.#runFlushes);
+    if (!this.#isScheduled) nextTick(this.#runFlushes);
+    this.#isScheduled = true;
     this.#flushes.push(flush);
   };
 
   readonly #runFlushes = (): void => {
     const end = performance.now() + FLUSH_MS_MAX;
-    while (this.#next < this.#flushes.length) {
-      (this.#flushes[this.#next++] as () => void)();
-      if (this.#next % FLUSHES_PER_CHECK === 0 && this.#next < this.#flushes.length && performance.now() > end) {
+    for (let count = 1; this.#flushes.length > 0; count++) {
+      this.#flushes.shift()?.();
+      if (count % FLUSHES_PER_CHECK === 0 && this.#flushes.length > 0 && performance.now() > end) {
         macrotask(this.#runFlushes);
         return;
       }
     }
-    this.#flushes = [];
-    this.#next = 0;
+    this.#isScheduled = false;
   };
 }

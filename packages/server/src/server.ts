@@ -297,7 +297,7 @@ export class Server {
       onEffect,
       onRejection: options.onRejection,
       onDiskTrouble: options.onDiskTrouble,
-      onTransmitted: (payloads) => this.#member.front.onTransmitted(payloads),
+      flowControl: this.#member.front,
       onFailure,
     });
     const safeMs = safeSessionTimeoutMs({ tickTimeMs: this.#tickTimeMs, initLimit, syncLimit });

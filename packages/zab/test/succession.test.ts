@@ -1,6 +1,7 @@
 /** The end of an epoch without an election, while disks lag, learners join and channels close. */
 import { makeZxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';
+import { applicationBytes } from '../src/driver/application-bytes.js';
 import { Inbox } from '../src/driver/inbox.js';
 import { PeerPayloads } from '../src/driver/peer-payloads.js';
 import type { ReplicaOptions } from '../src/index.js';
@@ -200,7 +201,8 @@ describe('the driver', () => {
   test('lets no request overtake those that a pause has held back', () => {
     const passed: number[] = [];
     const application = { onRequest: (from: number) => void passed.push(from) };
-    const payloads = new PeerPayloads({ application } as unknown as ReplicaOptions);
+    const options = { application } as unknown as ReplicaOptions;
+    const payloads = new PeerPayloads(options, applicationBytes(options));
     const { status } = serving([1, 2, 3]).peer(3);
     payloads.passOrHold({ type: 'request', from: 1, payload: new Uint8Array() }, { ...status, serving: false });
     payloads.passOrHold({ type: 'request', from: 2, payload: new Uint8Array() }, status);

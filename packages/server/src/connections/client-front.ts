@@ -289,9 +289,12 @@ export class ClientFront {
 
   // Results of requests
 
+  get awaitsTransmission(): boolean {
+    return this.#writes.isInUse;
+  }
+
   /** Removes writes from the window once their txns are transmitted, and only wait for disks. */
   onTransmitted(payloads: readonly Uint8Array[]): void {
-    if (!this.#writes.isInUse) return;
     for (const payload of payloads.toReversed()) {
       // The header of a txn begins with the session and the xid.
       const header = JuteReader.sharing(payload);

@@ -7,7 +7,7 @@ import type { Application, QuickRestart } from '../application.js';
 import type { Run } from '../log.js';
 import type { Config } from '../membership/config.js';
 import type { Snapshot } from '../storage.js';
-import { type ApplicationBytes, applicationBytes } from './application-bytes.js';
+import type { ApplicationBytes } from './application-bytes.js';
 import { checkBytes, checkFinished, checkMethods, checkSynchronous, isBytes, isGeneratorMethod, typeName } from './arguments.js';
 import type { GuardedReconfiguration } from './guarded-reconfiguration.js';
 import { LazyPieces } from './lazy-pieces.js';
@@ -30,7 +30,12 @@ export class GuardedApplication {
    * @param onError called if making a piece fails while a store or a channel reads it.
    * @throws TypeError if a method is missing, or returns before its work is done.
    */
-  constructor(options: ReplicaOptions, reconfiguration: GuardedReconfiguration | undefined, onError: (error: Error) => void) {
+  constructor(
+    options: ReplicaOptions,
+    bytes: ApplicationBytes,
+    reconfiguration: GuardedReconfiguration | undefined,
+    onError: (error: Error) => void,
+  ) {
     const { application, quickRestart, copyBytes = true, trustsSnapshots = false } = options;
     checkMethods('the application', application, ['deliver', 'snapshot', 'onStatus', ...(quickRestart === undefined ? ['restore'] : [])]);
     checkSynchronous(application, ['deliver', 'snapshot', 'restore']);
@@ -43,7 +48,7 @@ export class GuardedApplication {
     this.#application = application;
     this.#quickRestart = quickRestart;
     this.#copies = copyBytes;
-    this.#bytes = applicationBytes(options);
+    this.#bytes = bytes;
     this.#reconfiguration = trustsSnapshots ? undefined : reconfiguration;
     this.#onError = onError;
   }

@@ -2,7 +2,7 @@
 import { Fifo } from '@quorate/protocol/internal';
 import type { Status } from '../application.js';
 import type { Effect } from '../io.js';
-import { type ApplicationBytes, applicationBytes } from './application-bytes.js';
+import type { ApplicationBytes } from './application-bytes.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 type PeerPayload = Effect & { readonly type: 'request' | 'revalidate' };
@@ -13,9 +13,9 @@ export class PeerPayloads {
   readonly #held = new Fifo<PeerPayload>();
   #lastRefusal: unknown;
 
-  constructor(options: ReplicaOptions) {
+  constructor(options: ReplicaOptions, bytes: ApplicationBytes) {
     this.#options = options;
-    this.#bytes = applicationBytes(options);
+    this.#bytes = bytes;
   }
 
   get isHolding(): boolean {

@@ -61,13 +61,21 @@ export interface ReplicaOptions {
    * logs; it must not throw.
    */
   readonly onDiskTrouble?: ((trouble: DiskTrouble | undefined) => void) | undefined;
-  /**
-   * @internal Called with undelivered txns that have reached this learner, or a quorum of this
-   * leader. It may skip txns. For flow control only: they may never be committed.
-   */
-  readonly onTransmitted?: ((payloads: readonly Uint8Array[]) => void) | undefined;
+  /** @internal */
+  readonly flowControl?: FlowControl | undefined;
   /** Called if a storage error or an exception stops the server. By default the error is thrown. */
   readonly onFailure?: (error: Error) => void;
+}
+
+/** @internal The part of an application that limits its writes on the links. */
+interface FlowControl {
+  /** False while `onTransmitted` need not be called. */
+  readonly awaitsTransmission: boolean;
+  /**
+   * Receives undelivered txns that have reached this learner, or a quorum of this leader. Some may
+   * be skipped, and some may never be committed.
+   */
+  onTransmitted(payloads: readonly Uint8Array[]): void;
 }
 
 export const REPLICA_OPTION_NAMES: OptionNames<ReplicaOptions> = {
@@ -93,6 +101,6 @@ export const REPLICA_OPTION_NAMES: OptionNames<ReplicaOptions> = {
   onEffect: true,
   onRejection: true,
   onDiskTrouble: true,
-  onTransmitted: true,
+  flowControl: true,
   onFailure: true,
 };

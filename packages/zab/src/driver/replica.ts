@@ -131,8 +131,8 @@ export class Replica {
     this.#bytes = applicationBytes(options);
     this.#reconfiguration = options.reconfiguration && new GuardedReconfiguration(options.reconfiguration, this.#bytes);
     const failLater = (error: Error): void => this.#clock.defer(() => this.#fail(error));
-    this.#guarded = new GuardedApplication(options, this.#reconfiguration, failLater);
-    this.#payloads = new PeerPayloads(options);
+    this.#guarded = new GuardedApplication(options, this.#bytes, this.#reconfiguration, failLater);
+    this.#payloads = new PeerPayloads(options, this.#bytes);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshotWatch = new SnapshotWatch(options.clock, checkMs(this.#timing, options.limits), () => {
@@ -554,7 +554,9 @@ export class Replica {
     this.#txnsLeft = TURN_TXNS_MAX;
     try {
       this.#snapshots.continueRestore();
-      while (this.#performEffects() && (this.#passHeld() || this.#stepNextInput()));
+      while (this.#performEffects()) {
+        if (!this.#passHeld() && !this.#stepNextInput()) break;
+      }
       if (!this.#stopped) this.#channels.flush();
       this.#inTurn = false;
       this.#reportTransmitted();
@@ -568,14 +570,14 @@ export class Replica {
   };
 
   #reportTransmitted(): void {
-    const { onTransmitted } = this.#options;
-    if (onTransmitted === undefined || this.#stopped) return;
+    const { flowControl } = this.#options;
+    if (flowControl?.awaitsTransmission !== true || this.#stopped) return;
     const { state, status, lastTransmitted } = this.#peer as Peer;
     const after = Math.max(this.#lastTransmitted, state.lastDelivered) as Zxid;
     if (!status.serving || lastTransmitted <= after) return;
     this.#lastTransmitted = lastTransmitted;
     // A new leader may have truncated the txn that was reported last.
-    if (state.log.contains(after)) for (const { payloads } of state.log.runs(after, lastTransmitted)) onTransmitted(payloads);
+    if (state.log.contains(after)) for (const { payloads } of state.log.runs(after, lastTransmitted)) flowControl.onTransmitted(payloads);
   }
 
   /** Calls those who wait for a drain, until one of them has congested this server again. */

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { banner } from './banner.mjs';
+import { directImports } from './direct-imports.mjs';
 import { manifestIn, ROOT, sourcesOf } from './workspace.mjs';
 
 /** The module that the program replaces. */
@@ -65,6 +66,9 @@ function buildThread(root) {
     target: 'es2022',
     bundle: true,
     alias: sourcesOf(),
+    // esbuild initializes lazily whatever an `import()` reaches, and V8 then sees no constants in
+    // it. Through the indexes, that would be the whole server.
+    plugins: root === ROOT ? [directImports()] : [],
     // Each process keeps this text. Names stay, so that a stack trace can be read.
     minifySyntax: true,
     minifyWhitespace: true,

@@ -6,6 +6,7 @@ import { build } from 'tsup';
 import { banner } from './banner.mjs';
 import { directImports } from './direct-imports.mjs';
 import { embedThread } from './embed-thread.mjs';
+import { keepConst } from './keep-const.mjs';
 import { folders, ROOT, sourcesOf } from './workspace.mjs';
 
 /** The settings that let copies of the ES modules load sooner. Names stay, for stack traces. */
@@ -38,7 +39,7 @@ export async function buildModules(entries, dist) {
   const builtIn = entries.map(({ folder }) => folder);
   await bundle(builtIn, { entry, outDir: join(dist, 'cjs'), plugins: [commonJs] });
   writeFileSync(join(dist, 'cjs/package.json'), '{ "type": "commonjs" }\n');
-  return await bundle(builtIn, { entry, outDir: join(dist, 'esm') });
+  return await bundle(builtIn, { entry, outDir: join(dist, 'esm'), plugins: [keepConst] });
 }
 
 /**
@@ -47,7 +48,11 @@ export async function buildModules(entries, dist) {
  */
 export function buildCommand(outDir) {
   const entry = { bin: 'packages/cli/src/bin.ts' };
-  return bundle(folders, { ...COMPACT, entry, outDir }, { chunkNames: 'command/[name]-[hash]', lineLimit: LINE_LIMIT });
+  return bundle(
+    folders,
+    { ...COMPACT, entry, outDir, plugins: [keepConst] },
+    { chunkNames: 'command/[name]-[hash]', lineLimit: LINE_LIMIT },
+  );
 }
 
 /**

@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { directImports } from '../../scripts/direct-imports.mjs';
-import { embedThread, sharedThread } from '../../scripts/embed-thread.mjs';
+import { embedThread, sharedThread, threadProgram } from '../../scripts/embed-thread.mjs';
+import { withConst } from '../../scripts/keep-const.mjs';
 import { noticesOf } from '../../scripts/notices.mjs';
 import { sourcesOf } from '../../scripts/workspace.mjs';
 
@@ -20,6 +21,36 @@ test("the server's thread has no copy of a package that is installed with Quorat
   const loaded = Object.values(outputs).flatMap(({ imports }) => imports.map(({ path }) => path).filter((path) => !isBuiltin(path)));
   // A thread in a bundle must borrow each library that it uses. It never reads key stores.
   expect(loaded.sort()).toEqual(['jks-js', 'node-forge', 'prom-client', 'ws']);
+});
+
+test("the server's thread initializes its admin port lazily, but not its cores", async () => {
+  const lazy = (await threadProgram())?.match(/(?<=init_)(?:admin_port|replica|member|data_tree|log_storage)(?==)/g);
+  expect(lazy).toEqual(['admin_port']);
+});
+
+describe('a top-level var of a bundle', () => {
+  test.each([
+    ['var a = 1;', 'const a = 1;'],
+    ['var a={},b,c=class{};a.x=-a[c]++', 'const a={};var b;const c=class{};a.x=-a[c]++'],
+  ])('becomes const in %s', (code, expected) => {
+    expect(withConst(code)).toBe(expected);
+  });
+
+  test.each([
+    'a = 2',
+    '() => a ??= 2',
+    'a++',
+    '--a',
+    '[...a] = b',
+    '({ a } = b)',
+    '({ b: [a = 1] } = b)',
+    'for (a of b);',
+    'for (a in b);',
+    '{ var a; }',
+    'var { a } = b;',
+  ])('stays beside %s', (use) => {
+    expect(withConst(`var a = 1; ${use}`)).toBe(`var a = 1; ${use}`);
+  });
 });
 
 test('a guest of file: loads nothing of a server', async () => {

@@ -3,6 +3,7 @@ import { isProtocolError, JuteWriter, makeZxid, ProtocolError, type Zxid } from 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteQueue } from '../../src/wire/byte-queue.js';
+import { encodeMessage } from '../../src/wire/message-codec.js';
 import { takeElectionHello, takeNotification, writeElectionHello, writeNotification } from '../../src/wire/zookeeper/zookeeper-election.js';
 import { leaderHello, learnerHello, readLeaderHello, readLearnerHello } from '../../src/wire/zookeeper/zookeeper-handshake.js';
 import {
@@ -11,6 +12,7 @@ import {
   PacketType,
   type QuorumPacket,
   takePacket,
+  writeMessagePacket,
   writePacket,
 } from '../../src/wire/zookeeper/zookeeper-packet.js';
 import { SnapshotScanner } from '../../src/wire/zookeeper/zookeeper-snapshot.js';
@@ -86,6 +88,16 @@ describe('packets', () => {
     expect(takePacket(queueOf(head(PACKET_DATA_BYTES_MAX)))).toBeUndefined();
     expect(() => takePacket(queueOf(head(PACKET_DATA_BYTES_MAX + 1)))).toThrow('16777216 are allowed');
     expect(() => takePacket(queueOf(head(-2)))).toThrow();
+  });
+
+  test('carry a message of Quorate as their data', () => {
+    fc.assert(
+      fc.property(any.message, (message) => {
+        const expected = { type: PacketType.QUORATE, zxid: 0 as Zxid, data: encodeMessage(message), authinfo: NO_IDS };
+        expect(written((writer) => writeMessagePacket(writer, message))).toEqual(written((writer) => writePacket(writer, expected)));
+      }),
+      any.run,
+    );
   });
 
   test('have a limit for ids', () => {

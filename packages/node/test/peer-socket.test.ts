@@ -30,7 +30,8 @@ test('the small messages of a turn go out in one write', async () => {
 });
 
 test('bytes of any size keep their order, and every wait for room ends', async () => {
-  const step = fc.constantFrom(1, 1_000, 20_000, 40_000, PEER_ROOM_BYTES - 1, PEER_ROOM_BYTES, 'wait', 'turn', 'complete');
+  const sizes = [1, 1_000, 20_000, 40_000, PEER_ROOM_BYTES - 1, PEER_ROOM_BYTES];
+  const step = fc.constantFrom<number | 'wait' | 'turn' | 'complete'>(...sizes, 'wait', 'turn', 'complete');
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
       const { peer, written, complete } = slowPeer();

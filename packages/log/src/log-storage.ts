@@ -174,7 +174,7 @@ export class LogStorage implements Storage {
     for (const damage of recovered.spared) this.#notice({ type: 'spared', damage });
     // A damaged store stays as it is, as evidence, and because more of it may be readable one day.
     if (!this.#damaged) yield* this.#settle(recovered);
-    else if (!recovered.manifest.historyLost) yield* this.#manifest.settle();
+    else if (recovered.manifest.generation > 0) yield* this.#manifest.settle();
     return recovered.image;
   }
 

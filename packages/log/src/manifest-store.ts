@@ -80,8 +80,9 @@ export class ManifestStore {
       yield* wait<void>((done) => newest.write(0, handOutTo(newest)(bytes), done));
       yield* wait<void>((done) => newest.flush(done));
     }
-    yield* this.#write(change(this.#manifest));
+    // A copy can replace a torn one only if its name is flushed.
     yield* wait<void>((done) => this.#disk.flushDirectory(done));
+    yield* this.#write(change(this.#manifest));
   }
 
   /**

@@ -1,6 +1,6 @@
 /**
  * Passes the calls of `node:fs` that change or flush files to one handler: those of this thread, of
- * Node's pool, and of the threads that are started later. A test file that uses it must be ISOLATED.
+ * Node's pool, and of the threads that are started later. Its test files must be ISOLATED.
  */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -20,7 +20,7 @@ export interface Call {
 /** Called when a call begins. Returns the function that ends it, with a result or an error. */
 export type Handler = (call: Call) => () => unknown;
 
-/** The turns of the event loop that a flush takes, so that an answer that does not wait is first. */
+/** The turns of the event loop that a flush takes. An answer that does not wait comes first. */
 const FLUSH_TURNS = 4;
 const REPLY_BYTES_MAX = 4096;
 

@@ -77,11 +77,17 @@ class Log {
   }
 
   order(change: Partial<StoredState>, call: (done: Completion) => void): Promise<void> {
-    return this.trial.change([change], () => answer(call));
+    return this.trial.change([change], () => answer<undefined>(call));
   }
 
   append(last: number, bytes?: number): Promise<void> {
     return this.order({ last }, (done) => this.storage.append(runOf(last, bytes), done));
+  }
+
+  /** Orders a txn while the one before it is being written. */
+  async appendTwo(last: number): Promise<void> {
+    await this.pause();
+    await Promise.all([this.append(last - 1), answer((done) => realClock.defer(done)).then(() => this.append(last))]);
   }
 
   appendVolatile(last: number): Promise<void> {
@@ -101,6 +107,11 @@ class Log {
     return this.order({ snapshot, last: snapshot + tail.length }, (done) =>
       this.storage.installSnapshot({ zxid: zxidOf(snapshot), pieces: runOf(snapshot).payloads }, tail, done),
     );
+  }
+
+  /** Lets the log become idle. */
+  async pause(): Promise<void> {
+    for (let turns = 0; turns < 4; turns++) await answer((done) => realClock.defer(done));
   }
 
   /** Returns the last txn that a note calls flushed. */
@@ -141,19 +152,21 @@ export function afterFirstTxn(work: Work): Scenario<StoredState> {
 }
 
 export const APPENDS = afterFirstTxn(async (log) => {
-  await log.append(2);
-  await Promise.all([log.append(3), log.appendVolatile(4)]);
-  await log.appendVolatile(5);
-  await Promise.all([log.appendVolatile(6), log.append(7)]);
+  await log.appendTwo(3);
+  await log.appendVolatile(4);
+  await Promise.all([log.appendVolatile(5), log.append(6), log.appendVolatile(7)]);
 });
 
 export const NOTES = afterFirstTxn(async (log) => {
-  const isNoted = (last: number) => expect.poll(() => log.noted(), { interval: 1, timeout: 10_000 }).toBe(last);
+  const isNoted = async (last: number): Promise<void> => {
+    await log.pause();
+    await expect.poll(() => log.noted(), { interval: 1, timeout: 10_000 }).toBe(last);
+  };
   await isNoted(1);
   await log.append(2).then(() => isNoted(2));
-  await Promise.all([log.append(3), log.append(4)]).then(() => isNoted(4));
+  await log.appendTwo(4).then(() => isNoted(4));
   await log.appendVolatile(5);
   await log.order({ currentEpoch: 1 }, (done) => log.storage.saveCurrentEpoch(1, done)).then(() => isNoted(5));
-  await log.append(6, MIB + 1).then(() => isNoted(6));
+  await log.append(6, SEGMENT_BYTES).then(() => isNoted(6));
   await log.install(8, [20]).then(() => isNoted(9));
 });

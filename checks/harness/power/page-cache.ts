@@ -115,6 +115,7 @@ export class PageCache {
     if (changes.size === 0) return;
     yield ['everything', surviving(() => true)];
     yield ['torn writes', surviving(() => true, true)];
+    yield ['torn writes, and the flushed names', surviving((change) => change.startsWith('the bytes'), true)];
     for (const one of changes.size > 1 ? changes : []) {
       yield [`what is flushed, and ${one}`, surviving((change) => change === one)];
       yield [`everything but ${one}`, surviving((change) => change !== one)];

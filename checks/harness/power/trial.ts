@@ -9,8 +9,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Call, handleCalls, isFlush, perform } from './file-calls.ts';
 import { type Image, type Inode, keyOf, PageCache } from './page-cache.ts';
 
-/** `short` writes half of the bytes. After `death`, no call has an effect until the restart. */
-export type Fault = 'EIO' | 'ENOSPC' | 'short' | 'death';
+/**
+ * `short` writes half of the bytes, and `one short` all but the last. After `death`, no call has an
+ * effect until the restart.
+ */
+export type Fault = 'EIO' | 'ENOSPC' | 'short' | 'one short' | 'death';
 
 interface FileCall extends Call {
   /** The path in the folder, without the random part of a temporary name. */
@@ -60,7 +63,7 @@ export class Trial<State> {
     this.#allowed = [...this.#cache.images()].map(([, image]) => scenario.stateOf(image));
   }
 
-  /** Runs a scenario once, and returns its calls. @throws Error with the calls up to a violation. */
+  /** Runs a scenario once, and returns its calls. @throws Error at a violation. */
   static async run<State>(scenario: Scenario<State>, plan: Plan = () => undefined, isNew = true): Promise<readonly FileCall[]> {
     const trial = new Trial(scenario, plan, isNew);
     handleCalls((call) => trial.#begin(call));
@@ -150,9 +153,9 @@ export class Trial<State> {
     if (call.name !== 'write') this.#check(text);
     if (isFlush(call) && !this.#isNew) this.#cache.refresh(inode);
     this.#transcript.push(`${call.caller}: ${text} ${call.args.slice(3).join(' at ')} ${fault ?? ''}`);
-    if (fault !== undefined && fault !== 'short') return () => this.#refuse(call, inode, fault);
+    if (fault !== undefined && !fault.endsWith('short')) return () => this.#refuse(call, inode, fault);
     if (inode === undefined) return () => perform(call);
-    if (!isFlush(call)) return this.#beginWrite(call, inode, fault === 'short');
+    if (!isFlush(call)) return this.#beginWrite(call, inode, fault);
     return this.#broken.has(inode) ? () => {} : inode.beginFlush();
   }
 
@@ -172,12 +175,16 @@ export class Trial<State> {
     throw Object.assign(new Error(`${code}: injected, ${call.name}`), { code, syscall: call.name });
   }
 
-  #beginWrite(call: Call, inode: Inode, isShort: boolean): () => number {
+  #beginWrite(call: Call, inode: Inode, fault: Fault | undefined): () => number {
     const [descriptor, bytes, offset = 0, length = bytes.length - offset, position = null] = call.args as [number, Uint8Array, ...number[]];
+    const shorter = fault === 'short' ? Math.ceil(length / 2) : length - 1;
     const objection = this.#scenario.objectTo?.(inode, position, bytes.subarray(offset, offset + length));
     if (objection !== undefined) this.fail(objection);
     return () => {
-      const count = perform({ ...call, args: [descriptor, bytes, offset, isShort ? Math.ceil(length / 2) : length, position] }) as number;
+      const count = perform({
+        ...call,
+        args: [descriptor, bytes, offset, fault === undefined || length < 2 ? length : shorter, position],
+      }) as number;
       inode.onWritten(position, count);
       return count;
     };
@@ -188,7 +195,7 @@ export class Trial<State> {
 export async function trySoundDisk<State>(scenario: Scenario<State>): Promise<readonly FileCall[]> {
   const calls = await Trial.run(scenario);
   let writes = 0;
-  await Trial.run(scenario, (_, { name }) => (name === 'write' && ++writes % 3 > 0 ? 'short' : undefined));
+  await Trial.run(scenario, (_, { name }) => (name === 'write' ? (['short', 'one short'] as const)[writes++ % 3] : undefined));
   return calls;
 }
 
@@ -213,7 +220,7 @@ export async function tryEveryFault<State>(scenario: Scenario<State>, mayFail = 
 }
 
 function faultsOf(call: Call): Fault[][] {
-  if (call.name === 'write') return [['EIO'], ['short', 'ENOSPC']];
+  if (call.name === 'write') return [['EIO'], ['short'], ['short', 'ENOSPC']];
   return isFlush(call) ? [['EIO'], ['ENOSPC'], ['death']] : [['EIO']];
 }
 

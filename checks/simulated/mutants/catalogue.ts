@@ -4,6 +4,7 @@ import { ACCESS_MUTANTS } from './access-mutants.ts';
 import { DISK_MUTANTS } from './disk-mutants.ts';
 import { DOCUMENT_MUTANTS } from './document-mutants.ts';
 import { ELECTION_MUTANTS } from './election-mutants.ts';
+import { FLUSH_MUTANTS } from './flush-mutants.ts';
 import { LOG_MUTANTS } from './log-mutants.ts';
 import { MENDING_MUTANTS } from './mending-mutants.ts';
 import { MODE_MUTANTS } from './mode-mutants.ts';
@@ -20,6 +21,7 @@ export const SECTIONS: Readonly<Record<string, readonly Mutant[]>> = {
   members: [...SUCCESSION_MUTANTS, ...MENDING_MUTANTS, ...RECONFIG_MUTANTS],
   sickness: [...SICKNESS_MUTANTS, ...DISK_MUTANTS],
   server: [...SERVER_MUTANTS, ...ACCESS_MUTANTS, ...MODE_MUTANTS],
+  flushes: FLUSH_MUTANTS,
   recipes: RECIPE_MUTANTS,
   service: SERVICE_MUTANTS,
 };

@@ -5,6 +5,7 @@
  *     npm run check rules                        all mutants
  *     npm run check rules -- --short             one mutant of each rule
  *     npm run check rules -- --only ZK-4646,E1   only these
+ *     npm run check rules -- --section flushes   those of one section of the catalogue
  *
  * Exits with 1 if a rule has no mutant, or if a mutant does not make its test fail.
  */
@@ -13,10 +14,11 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { createVitest, type Vitest } from 'vitest/node';
+import { chosen } from '../../harness/command-line.ts';
 import type { Mutant } from '../../harness/mutant.ts';
 import { inParallel } from '../../harness/parallel.ts';
 import { checkThatAllFit, patchedFiles } from '../../harness/patch.ts';
-import { isTested, MUTANTS, mutantOf } from '../mutants/catalogue.ts';
+import { isTested, MUTANTS, mutantOf, SECTIONS } from '../mutants/catalogue.ts';
 
 const JOBS_MAX = 2;
 /** A test that is only slow must not seem to catch a mutant. */
@@ -113,8 +115,15 @@ class Runner {
   }
 }
 
-const { values } = parseArgs({ options: { only: { type: 'string', multiple: true, default: [] }, short: { type: 'boolean' } } });
-const ids = values.only.flatMap((list) => list.split(','));
+const { values } = parseArgs({
+  options: {
+    only: { type: 'string', multiple: true, default: [] },
+    section: { type: 'string', multiple: true, default: [] },
+    short: { type: 'boolean' },
+  },
+});
+const sections = values.section.length === 0 ? [] : chosen('section', values.section, Object.keys(SECTIONS));
+const ids = [...values.only.flatMap((list) => list.split(',')), ...sections.flatMap((name) => SECTIONS[name] ?? []).map(({ id }) => id)];
 const tested = (ids.length === 0 ? MUTANTS : ids.map(mutantOf)).filter(isTested);
 checkThatAllFit(tested);
 const mutants = values.short ? statedRules().flatMap((stated) => tested.find(({ rule }) => rule === stated) ?? []) : tested;

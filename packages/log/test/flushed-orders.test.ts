@@ -1,8 +1,9 @@
 /** Each kind of order on real files, with a fault at each call of `node:fs`. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { makeZxid } from '@quorate/protocol/internal';
-import type { StoredImage } from '@quorate/server/internal';
+import type { StoredImage } from '@quorate/zab';
 import { beforeAll, describe, expect } from 'vitest';
 import { test } from '../../../checks/harness/fixtures.ts';
 import {
@@ -25,6 +26,7 @@ import {
 import { type StoredState, storeIn } from '../../../checks/harness/power/stored-state.ts';
 import { type Scenario, Trial, tryEveryFault, trySoundDisk } from '../../../checks/harness/power/trial.ts';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
+import { MANIFEST_NAMES } from '../src/file-names.js';
 
 const ORDERS = Object.entries<Scenario<StoredState>>({
   'an append': APPENDS,
@@ -93,6 +95,18 @@ describe.runIf(IS_POSIX)('on real files,', { timeout: 180_000 }, () => {
       await log.order({ last: 2, isDamaged: false }, (done) => log.storage.mend([runOf(1), runOf(2)], done));
     });
     await tryEveryFault({ ...scenario, template: folder });
+  });
+
+  test('a store that has lost both manifests keeps its next epochs', async ({ folder }) => {
+    await leaveStore(folder, (segment) => segment);
+    for (const name of MANIFEST_NAMES) rmSync(join(folder, STORE, name));
+    const accept = (acceptedEpoch: number) =>
+      scenarioOf(async (log) => {
+        await log.start();
+        if (acceptedEpoch === 1) log.trial.beginFaults();
+        await log.order({ acceptedEpoch }, (done) => log.storage.saveAcceptedEpoch(acceptedEpoch, done));
+      });
+    await tryEveryFault({ ...accept(1), restart: accept(2).run, template: folder });
   });
 
   test('megabytes are flushed to their last byte', async () => {

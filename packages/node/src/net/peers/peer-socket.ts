@@ -130,7 +130,7 @@ export class PeerSocket implements ByteChannel {
     if (socket === undefined || gathered === undefined) return;
     const bytes = gathered.length === 1 ? (gathered[0] as Uint8Array) : Buffer.concat(gathered, this.#gatheredBytes);
     // A callback costs a tick. A few bytes alone leave room, so nobody comes to wait for them.
-    const mayEndWait = this.#waitingBytes >= GATHERED_BYTES_MAX || this.#waitingForRoom.length > 0;
+    const mayEndWait = this.#waitingBytes >= GATHERED_BYTES_MAX;
     this.#gathered = undefined;
     this.#gatheredBytes = 0;
     if (socket.writable) socket.write(bytes, mayEndWait ? this.#notifyRoom : undefined);

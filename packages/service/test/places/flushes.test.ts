@@ -30,8 +30,9 @@ async function serve(start: (directory: string) => Promise<RunningServer>) {
 
 async function flushesOf(work: (index: number) => Promise<unknown>): Promise<number> {
   using flush = vi.spyOn(OrderedFile.prototype, 'flush');
+  using durableWrite = vi.spyOn(OrderedFile.prototype, 'writeDurably');
   for (let index = 0; index < LOCKS; index++) await work(index);
-  return flush.mock.calls.length;
+  return flush.mock.calls.length + durableWrite.mock.calls.length;
 }
 
 test('the server of file: flushes values, but no free lock', async () => {

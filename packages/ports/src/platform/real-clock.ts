@@ -85,6 +85,8 @@ function createRealClock(): Clock {
         deferred = oldest as Deferred;
         const { task, next } = deferred;
         oldest = next;
+        // A dead link in the old generation would keep all later ones alive.
+        deferred.next = undefined;
         if (next === undefined) newest = undefined;
         task();
       } while (deferred !== last && !isLate());

@@ -106,6 +106,15 @@ describe('watches', () => {
     expect(answer(first, first.exists('/1000', true))).toBe('OK');
   });
 
+  it('that were restored beyond the limit of a connection can be set again after their event', () => {
+    const { connect, answer } = small();
+    const client = connect();
+    client.send(restoring(times(Math.floor(HEAP_BYTES / 2 / 170), (n) => `/${1_000 + n}`)));
+    answer(client, client.create('/1000'));
+    expect(answer(client, client.exists('/1000', true))).toBe('OK');
+    expect(answer(client, client.exists('/9000', true))).toBe('QUOTA_EXCEEDED');
+  });
+
   it('that one connection restores may take half of the heap', () => {
     const client = small().connect();
     client.send(restoring(times(Math.ceil(HEAP_BYTES / 2 / 170), (n) => `/${1_000 + n}`)));

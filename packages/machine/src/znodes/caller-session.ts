@@ -20,6 +20,7 @@ import { persevere, untilGone } from '@quorate/recipes/internal';
 import type { CallerCore, CallerEntry } from '../core/callers/caller-core.js';
 import { canAnswer, type Head, type ZnodeLayout } from '../core/znode-layout.js';
 import { LostLogError } from './deletion.js';
+import { RefusedWatchError, throwWatchError } from './refused-watch.js';
 import { type Access, inGeneration, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
 import { carry } from './window.js';
 
@@ -133,6 +134,7 @@ export class CallerSession {
     // A new segment has begun.
     if (failure === undefined || isZooKeeperError(failure, 'BAD_VERSION')) return;
     if (isZooKeeperError(failure, 'QUOTA_EXCEEDED')) return this.#waitForRoom(failure);
+    if (failure instanceof RefusedWatchError) return failure.wait(client, this.#signal);
     this.#onError(failure);
     await pause(client.clock, RETRY_MS, { signal: this.#signal });
   }
@@ -161,10 +163,10 @@ export class CallerSession {
 
   /** Reads a path now, and again after each change, until the attempt ends. */
   #follow({ once, end }: Attempt, path: string, read: (watching: WatchOptions) => Promise<void>): Promise<void> {
-    const watch = (): void => void read(watching).catch(end);
+    const watch = (): void => void read(watching).catch(throwWatchError).catch(end);
     const watching = { ...once, watch };
     onAbort(once.signal, () => this.#client.unwatch(path, watch));
-    return read(watching);
+    return read(watching).catch(throwWatchError);
   }
 
   async #readHead(attempt: Attempt, watching: WatchOptions): Promise<void> {

@@ -14,6 +14,7 @@ import { type Founding, foundOrFind } from './founding.js';
 import type { LogReader } from './log-reader.js';
 import { LogWatches } from './log-watches.js';
 import { ProgressReport } from './progress-report.js';
+import { RefusedWatchError } from './refused-watch.js';
 import { type Access, inGeneration, isOutdated, mayPass, onceOn, RETRY_MS, removeOwn } from './requests.js';
 import { carry } from './window.js';
 
@@ -309,11 +310,12 @@ export class LogSession {
     const { client, signal } = this.#access;
     this.#onError(error);
     this.#startOver();
-    if (client.state === 'CONNECTED') await pause(client.clock, RETRY_MS, { signal }).catch(() => {});
+    if (error instanceof RefusedWatchError) await error.wait(client, signal).catch(() => {});
+    else if (client.state === 'CONNECTED') await pause(client.clock, RETRY_MS, { signal }).catch(() => {});
   }
 
   #onError(error: unknown): void {
-    if (mayPass(error)) this.#trouble = error;
+    if (mayPass(error) || error instanceof RefusedWatchError) this.#trouble = error;
     else if (!this.#access.signal.aborted) this.#handler.onFailure(error as Error);
   }
 

@@ -6,6 +6,7 @@
  * ZooKeeper before 3.9 keeps only one kind of watch at a path (ZOOKEEPER-4466).
  */
 import type { PersistentWatch, WatchEvent } from '@quorate/client';
+import { throwWatchError } from './refused-watch.js';
 import { type Access, childrenOf } from './requests.js';
 
 export class LogWatches {
@@ -27,14 +28,14 @@ export class LogWatches {
     for (const result of await Promise.allSettled([client.exists(layout.head, watching), add(layout.log), add(layout.snapshots)])) {
       if (result.status === 'fulfilled') continue;
       this.areSet = false;
-      throw result.reason;
+      throwWatchError(result.reason);
     }
   }
 
   /** Returns the names of the replicas, and watches for their next change. */
   listReplicas(access: Access): Promise<string[]> {
     const once = { ...access.once, watch: this.#onEvent };
-    return childrenOf({ ...access, once }, access.layout.replicas);
+    return childrenOf({ ...access, once }, access.layout.replicas).catch(throwWatchError);
   }
 
   async remove({ client, layout }: Access): Promise<void> {

@@ -107,7 +107,9 @@ export class WatchEvents {
     const bytes = watchesBytes(count, this.#watches.pathLengthOf(port));
     const { connection, few, growing, growingFew, all } = this.#heap.watchBytesMax;
     const growingMax = bytes < few ? growingFew : growing;
-    if (bytes < connection && this.#bytes < (isGrowing ? growingMax : all) && this.#fitsTable(port)) {
+    // A connection may set again as much as it may restore.
+    const hasRoom = isGrowing ? bytes < connection && this.#bytes < growingMax : bytes < growing && this.#bytes < all;
+    if (hasRoom && this.#fitsTable(port)) {
       if (isGrowing) this.#countsMax.set(port, count + 1);
       return true;
     }

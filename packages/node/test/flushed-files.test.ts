@@ -1,4 +1,4 @@
-/** What the commands and small files around a store report as done survives a loss of power. */
+/** The commands and small files around a store report only what survives a loss of power. */
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { realClock } from '@quorate/ports';

@@ -25,9 +25,15 @@ export interface Batch {
  * @param runs at least one run.
  */
 export function batchOf(runs: readonly Run[]): Batch {
+  const bytes = bytesOf(runs);
+  if (bytes <= RECORD_BYTES_MAX) return { records: runs, bytes };
   const records: Run[] = [];
   for (const run of runs) cutRun(run, records, RECORD_BYTES_MAX, 4);
-  return { records, bytes: records.reduce((bytes, { payloads }) => bytes + recordBytes(payloads), 0) };
+  return { records, bytes: bytesOf(records) };
+}
+
+function bytesOf(records: readonly Run[]): number {
+  return records.reduce((bytes, { payloads }) => bytes + recordBytes(payloads), 0);
 }
 
 /** How far an append goes. With 'noted', it adds the note if that needs no further call. */

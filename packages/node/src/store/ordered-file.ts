@@ -29,7 +29,9 @@ interface FileOwner {
 export class OrderedFile implements LogFile {
   readonly #descriptor: number;
   readonly #owner: FileOwner;
-  readonly #calls: (() => void)[] = [];
+  #isBusy = false;
+  /** The calls that wait for the one under way. */
+  readonly #waiting: (() => void)[] = [];
   #unflushedBytes = 0;
   /** The size that the file is known to have. A read within it begins at once. */
   #leastBytes = 0;
@@ -139,21 +141,23 @@ export class OrderedFile implements LogFile {
 
   close(): void {
     this.#closing = true;
-    if (this.#calls.length === 0) this.#closeDescriptor();
+    if (!this.#isBusy) this.#closeDescriptor();
   }
 
   #call<T>(done: (result: T | DiskError) => void, begin: (callback: Callback<T>) => void): void {
     this.#owner.call<T>(done, (callback) => {
-      this.#calls.push(() =>
-        begin((error, result) => {
-          this.#calls.shift();
-          const next = this.#calls[0];
-          if (next !== undefined) next();
-          callback(error, result);
-          if (this.#closing && this.#calls.length === 0) this.#closeDescriptor();
-        }),
-      );
-      if (this.#calls.length === 1) (this.#calls[0] as () => void)();
+      if (this.#isBusy) this.#waiting.push(() => this.#begin(begin, callback));
+      else this.#begin(begin, callback);
+    });
+  }
+
+  #begin<T>(begin: (callback: Callback<T>) => void, callback: Callback<T>): void {
+    this.#isBusy = true;
+    begin((error, result) => {
+      this.#isBusy = false;
+      this.#waiting.shift()?.();
+      callback(error, result);
+      if (this.#closing && !this.#isBusy) this.#closeDescriptor();
     });
   }
 

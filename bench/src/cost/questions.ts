@@ -1,4 +1,4 @@
-/** What the probe in a server can be asked. */
+/** The questions that the probe in a server answers. */
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';

@@ -28,7 +28,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
       'rest',
       'the rest of a short write is not flushed',
       log('in threads, appends'),
-      'note }, flushes, callback)',
+      '(count) }, flushes, callback)',
       'note }, false, callback)',
     ],
     [

@@ -163,6 +163,13 @@ describe('FileDisk', () => {
     expect(fs.readFileSync(path, 'utf8')).toBe('an old backup');
   });
 
+  test.each(['write', 'flush'] as const)('fails a durable write with the error of a replaced %s', async (method) => {
+    const { file, append } = await newFile({});
+    const error = new Error('injected');
+    Object.assign(file, { [method]: (...args: unknown[]) => setImmediate(args.at(-1) as (error: Error) => void, error) });
+    expect(await append()).toBe(error);
+  });
+
   test('does not count a note whose write was short', async () => {
     const { append } = await newFile({ ownsLoop: true });
     vi.mocked(fs.fdatasyncSync).mockImplementationOnce(() => void vi.mocked(fs.writeSync).mockReturnValueOnce(2));

@@ -140,12 +140,12 @@ describe('a FileDisk', () => {
     expect(await answer((done) => disk.flushDirectory(done))).toMatchObject({ code: 'IO' });
   });
 
-  test('writes every part of an append that takes several trips, and then its note', async () => {
+  test('writes every part of an append that takes several trips, but leaves its note to a call with checks of its own', async () => {
     const { file } = await newLog();
     const bytes = Buffer.alloc(2_500_000, 'pattern');
     const note = { offset: 0, bytes: Buffer.from('n') };
-    expect(await answer((done) => file.writeDurably({ offset: 1, bytes, note }, done))).toBe(true);
-    expect(fs.readFileSync(join(directory, 'log')).equals(Buffer.concat([note.bytes, bytes]))).toBe(true);
+    expect(await answer((done) => file.writeDurably({ offset: 1, bytes, note }, done))).toBe(false);
+    expect(fs.readFileSync(join(directory, 'log')).equals(Buffer.concat([Uint8Array.of(1), bytes]))).toBe(true);
   });
 
   test.each(['a durable write', 'a flush', 'a flush of the directory'])('fails %s that ends after the loss of its lock', async (kind) => {

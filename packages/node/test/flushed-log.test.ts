@@ -88,7 +88,7 @@ function fileScenario(name: string, steps: readonly FileStep[]): Scenario<null> 
 }
 
 describe.runIf(IS_POSIX).each(MODES.map((mode) => [mode.mode, mode] as const))('%s,', { timeout: 180_000 }, (_, mode) => {
-  beforeAll(() => loadStore(mode));
+  beforeAll(() => loadStore(mode), 180_000);
 
   test('the flush of a file covers all calls before it', async () => {
     const fault = fc.constantFrom<Fault | undefined>(

@@ -60,3 +60,9 @@ test('a file is flushed before its renaming, and the directory after it', async 
   const names = run.mock.calls.map(([{ name }]) => name);
   expect(names.filter((name) => ['write', 'fsync', 'rename'].includes(name))).toEqual(['write', 'fsync', 'rename', 'fsync']);
 });
+
+test('a backup is stored whole, also if a piece takes several trips', async () => {
+  const pieces = [Buffer.from('head'), Buffer.alloc(1_500_000, 'pattern'), Buffer.from('end')];
+  await files.saveBackup(pieces, 'name');
+  expect(readFileSync(join(dataDir, 'backup')).equals(Buffer.concat(pieces))).toBe(true);
+});

@@ -53,11 +53,14 @@ test('a busy log writes no further note until it pauses', async () => {
   expect(trips()).toEqual(['record, flush, note', 'record, flush', 'record, flush', 'note']);
 });
 
-test("a user's proxy of a file sees each call by itself", async () => {
-  const proxyOf = (file: DiskFile): DiskFile => new Proxy(file, { get: (_, name) => Reflect.get(file, name)?.bind(file) });
+test.each<[string, (file: DiskFile) => DiskFile]>([
+  ['proxy', (file) => new Proxy(file, { get: (_, name) => Reflect.get(file, name)?.bind(file) })],
+  ['own write', (file) => Object.assign(file, { write: file.write.bind(file) })],
+  ['own flush', (file) => Object.assign(file, { flush: file.flush.bind(file) })],
+])("a user's %s of a file sees each call by itself", async (_, wrap) => {
   const { append, pause, trips } = await newLog((disk) => ({
     ...meteredDisk(disk, {}),
-    create: (name, done) => disk.create(name, (file) => done(proxyOf(file as DiskFile))),
+    create: (name, done) => disk.create(name, (file) => done(wrap(file as DiskFile))),
   }));
   await completed(append).then(pause);
   expect(trips()).toEqual(['record', 'note']);

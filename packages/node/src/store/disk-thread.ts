@@ -62,6 +62,7 @@ export class DiskThread {
 
   run(job: Job): void {
     assert(this.isFree, 'a thread has one job at a time');
+    assert(job.call.name !== 'write' || typeof job.call.args[1] === 'number', 'a write has a position');
     this.#call.pack(job.call);
     this.#job = job;
     Atomics.store(this.#state, 0, State.IN_CALL);

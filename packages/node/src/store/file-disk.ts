@@ -249,7 +249,7 @@ export class FileDisk implements Disk {
       this.#outstanding--;
       if (this.#closed) this.#releaseIfIdle();
       else if (error) done(diskError(error, { file: name, message: error.message.replaceAll(this.#anchor, () => this.#directory) }));
-      // A change or a flush has no result. This process may have been frozen since its check.
+      // A plain change or flush has no result. This process may have been frozen since its check.
       else done((result ?? this.#guard?.checkIfStale()) as T | DiskError);
     });
   }

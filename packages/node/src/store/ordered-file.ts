@@ -86,6 +86,9 @@ export class OrderedFile implements LogFile {
   }
 
   writeDurably(write: DurableWrite, done: Answered<boolean>): void {
+    // A user's disk that has replaced these methods must see each call.
+    if (Object.hasOwn(this, 'write') || Object.hasOwn(this, 'flush'))
+      return this.write(write.offset, write.bytes, (error) => (error ? done(error) : this.flush((failure) => done(failure ?? false))));
     this.#call<boolean>(done, (callback) =>
       this.#write(write, true, (error, isNoted) => {
         if (error) return callback(error);
@@ -104,7 +107,8 @@ export class OrderedFile implements LogFile {
       if (error) return callback(error);
       this.#unflushedBytes += count;
       if (count >= bytes.length) return callback(null, count - bytes.length === note?.bytes.length);
-      this.#write({ offset: offset + count, bytes: bytes.subarray(count), note }, flushes, callback);
+      // The rest gets no note: it may begin with zeros, which would not reveal an overwritten file.
+      this.#write({ offset: offset + count, bytes: bytes.subarray(count) }, flushes, callback);
     });
   }
 

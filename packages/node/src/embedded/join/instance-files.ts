@@ -141,8 +141,11 @@ export class InstanceFiles {
   async #replaceFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
     const descriptor = await onceClosed(() => this.#calls.promise('open', [`${path}.new`, 'w', mode]));
     try {
-      for (const piece of pieces)
-        for (let at = 0; at < piece.length; ) at += await this.#calls.promise('write', [descriptor, null], piece.subarray(at));
+      let offset = 0;
+      for (const piece of pieces) {
+        for (let at = 0; at < piece.length; ) at += await this.#calls.promise('write', [descriptor, offset + at], piece.subarray(at));
+        offset += piece.length;
+      }
       await this.#calls.promise('fsync', [descriptor]);
     } finally {
       await this.#calls.promise('close', [descriptor]);

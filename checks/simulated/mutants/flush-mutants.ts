@@ -29,7 +29,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
       'the rest of a short write is not flushed',
       log('in threads, appends'),
       '(count) }, flushes, callback)',
-      'note }, false, callback)',
+      '(count) }, false, callback)',
     ],
     [
       'one-byte',

@@ -1,6 +1,7 @@
 import { type Acl, EventType, KeeperState, OPEN_ACL_UNSAFE, OpCode, ProtocolError, type ServerMessage } from '@quorate/protocol';
 import { sessionPassword } from '@quorate/session';
-import { describe, expect, it } from 'vitest';
+import { MemoryStorage } from '@quorate/zab';
+import { describe, expect, it, vi } from 'vitest';
 import { RecordedClient } from './support/recorded-client.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';
 
@@ -253,6 +254,20 @@ describe('addauth', () => {
     ensemble.settle();
     expect(client.replies.map(({ err }) => err)).toEqual([0, -115]);
     expect(client.isClosed).toBe(true);
+  });
+
+  it('that has failed lets pings keep the session until the earlier writes are answered', () => {
+    const { ensemble, client } = solo();
+    using append = vi.spyOn(MemoryStorage.prototype, 'append').mockReturnValue();
+    client.create('/a');
+    client.send(auth('x', 'sasl'), -4);
+    for (let ms = 0; ms < 3_000; ms += 500) {
+      client.send({ type: OpCode.ping }, -2);
+      ensemble.run(500);
+    }
+    expect(client.isClosed).toBe(false);
+    // An expiry would be a second txn.
+    expect(append).toHaveBeenCalledOnce();
   });
 
   it('that is malformed also gets AUTH_FAILED, so the client cannot continue unauthenticated', () => {

@@ -136,7 +136,8 @@ export class ClientPort implements Connection {
 
   /** Processes or buffers a message from the client. */
   receive(message: ClientMessage): void {
-    if (this.#phase === 'closed' || this.#phase === 'leaving') return;
+    if (this.#phase === 'closed') return;
+    if (this.#phase === 'leaving') return this.heard();
     this.#traffic.received();
     if (this.#host.isRefusing()) return this.close();
     this.heard();

@@ -88,9 +88,8 @@ describe('a port for TLS', () => {
   });
 
   test('closes plain and silent connections', async () => {
-    const listener = await served({}, 20);
-    expect(await ask(listener.address, 'ruok')).not.toContain('imok');
-    expect(await ask(listener.address, '')).toBe('');
+    expect(await ask((await served()).address, 'ruok')).not.toContain('imok');
+    expect(await ask((await served({}, 20)).address, '')).toBe('');
   });
 
   test('answers words', async () => {

@@ -88,7 +88,8 @@ describe('a port for TLS', () => {
   });
 
   test('closes plain and silent connections', async () => {
-    expect(await ask((await served()).address, 'ruok')).not.toContain('imok');
+    // TLS waits for the five bytes of a header before it judges them.
+    expect(await ask((await served()).address, 'ruok\n')).not.toContain('imok');
     expect(await ask((await served({}, 20)).address, '')).toBe('');
   });
 

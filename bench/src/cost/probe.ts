@@ -2,7 +2,7 @@
  * Counts what a server does, and answers questions about that on a socket in its working directory.
  * It is loaded with `node --import`, so it measures any build of the command without changing it.
  */
-import { createServer } from 'node:net';
+import { createServer, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Allocations } from './allocations.js';
 import { type Answers, PROBE_SOCKET, type Question } from './questions.js';
@@ -26,9 +26,11 @@ const answers: { readonly [Q in Question]: () => Promise<Answers[Q]> } = {
   stopSampling: () => allocations.stop(),
 };
 
-createServer({ allowHalfOpen: true }, async (socket) => {
+async function reply(socket: Socket): Promise<void> {
   const question = (await text(socket.iterator({ destroyOnReturn: false }))) as Question;
   socket.end(JSON.stringify(await answers[question]()));
-})
+}
+
+createServer({ allowHalfOpen: true }, (socket) => void reply(socket))
   .listen(PROBE_SOCKET)
   .unref();

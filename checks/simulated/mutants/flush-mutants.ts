@@ -41,7 +41,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     [
       'short-note',
       'a short note is taken for a whole one',
-      log('in threads, an idle'),
+      log('in threads, a note that'),
       'count - bytes.length === note?.bytes.length',
       'count > bytes.length',
     ],

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Disk, LogFile } from '@quorate/ports/internal';
 import fc from 'fast-check';
@@ -175,6 +175,21 @@ describe.runIf(IS_POSIX).each(MODES.map((mode) => [mode.mode, mode] as const))('
       await log.append(2, MIB + 1);
     });
     await Trial.run(scenario);
+  });
+
+  test('a note that is reported is whole, whichever call is short', async () => {
+    const write = { offset: 4, bytes: Buffer.from('record'), note: { offset: 0, bytes: Buffer.from('note') } };
+    const run = (trial: Trial<null>) =>
+      withDisk(trial.folder, async (disk) => {
+        await answer((done) => disk.lock(done));
+        const file = await answer<LogFile>((done) => disk.create('file', done));
+        trial.beginFaults();
+        const isNoted = await answer<boolean>((done) => file.writeDurably?.(write, done));
+        const text = readFileSync(join(trial.folder, STORE, 'file'), 'utf8');
+        if (isNoted !== (text === 'noterecord')) trial.fail(`the answer was ${isNoted}, and the file has ${JSON.stringify(text)}`);
+      });
+    const scenario = { stateOf: () => null, run };
+    for (const short of (await Trial.run(scenario)).keys()) await Trial.run(scenario, (index) => (index === short ? 'short' : undefined));
   });
 
   test('an idle log notes each flush', async () => {

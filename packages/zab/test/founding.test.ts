@@ -119,6 +119,16 @@ const crash = fc.record({
   downTicks: fc.constantFrom(0, 1, 10),
 });
 
+/** After these crashes, the only server with the history casts a vote that founders refuse. */
+const FIRST_LEADER_STANDS_BACK = [
+  { write: 4, others: 0, survivors: 180, downTicks: 1 as const },
+  { write: 8, others: 5, survivors: 96, downTicks: 0 as const },
+  { write: 3, others: 0, survivors: 165, downTicks: 0 as const },
+];
+
+/** Messages take no time here, so an endless exchange would stop the clock. */
+const EFFECTS_MAX = 100_000;
+
 test('a founding completes wherever its servers crash, as long as no store is lost', () => {
   const history = fc.constantFrom('none', 'unwritten', 'written');
   fc.assert(
@@ -127,7 +137,9 @@ test('a founding completes wherever its servers crash, as long as no store is lo
       const { clock, voters } = founders;
       const left = [...crashes];
       let writes = 0;
+      let effects = 0;
       founders.onEffect = (writer, { type }) => {
+        if (++effects > EFFECTS_MAX) throw new Error('the servers answer each other without end');
         const [next] = left;
         if (next === undefined || !/^(save|append)/.test(type) || ++writes !== next.write) return;
         clock.defer(() => {
@@ -147,6 +159,6 @@ test('a founding completes wherever its servers crash, as long as no store is lo
       clock.advance(120 * TICK_MS);
       expect(founders.serving).toEqual(voters);
     }),
-    { numRuns: runs(300) },
+    { numRuns: runs(300), examples: [[5, 'written', FIRST_LEADER_STANDS_BACK]] },
   );
 });

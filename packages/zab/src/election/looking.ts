@@ -162,11 +162,13 @@ export class Looking implements Role {
 
   /**
    * Returns false if an answer could start an endless exchange. Servers with different
-   * configurations disagree about whose vote counts, so they answer each other once per resend.
+   * configurations disagree about whose vote counts, so they answer each other once per resend. The
+   * same holds for a refused vote of a later round, because its sender answers every earlier round.
    */
-  #mayAnswer(from: Sid, { configs }: Notification): boolean {
+  #mayAnswer(from: Sid, { configs, electionEpoch, vote }: Notification): boolean {
     const { heard, timeouts } = this.state.attendance;
-    return heard.get(from)?.timeout !== timeouts || (configs === undefined && !this.#peer.membership.isDynamic);
+    const answersBack = vote.peerEpoch >= 0 && electionEpoch > this.#peer.state.electionEpoch;
+    return heard.get(from)?.timeout !== timeouts || (configs === undefined && !this.#peer.membership.isDynamic && !answersBack);
   }
 
   /** Returns true if a suspect votes for a candidate that this server has never heard. */

@@ -14,6 +14,11 @@ export interface Release {
 /** Every release, the newest first, as in the changelog. */
 export const RELEASES: readonly [Release, ...Release[]] = [
   {
+    version: '0.7.0',
+    commit: 'ec800bbf4bd286adb6291d5eea189ff1832236e6',
+    data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],
+  },
+  {
     version: '0.6.0',
     commit: 'b33fc00fd349fdd09c65bde85791e7c398f34d86',
     data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],

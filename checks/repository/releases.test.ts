@@ -101,9 +101,12 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
       const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
       return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
     });
-    // One program pauses a job, which is logged. Another shows a failure that is shrunk.
+    // One program pauses a job, which is logged. Another shows a failure that is shrunk. A third
+    // kills a server on a medium, which the others report.
+    const paused = /^Quorate: the job "cleanup" is paused.*\n/m;
+    const killed = /^(server [12]: )?a channel to \w+\.3 was closed: nothing has arrived.*\n/gm;
     const shrinking = /^.* is being shrunk, .*"written once".*\n.*--trace-warnings.*\n/m;
-    expect(stderr.replace(/^Quorate: the job "cleanup" is paused.*\n/m, '').replace(shrinking, '')).toBe('');
+    expect(stderr.replace(paused, '').replace(shrinking, '').replace(killed, '')).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);
   });
 

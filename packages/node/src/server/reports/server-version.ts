@@ -3,7 +3,7 @@
  * first part, so that part is the ZooKeeper version we test against. The rest is Quorate's own,
  * which `npm run next-version` writes.
  */
-export const SERVER_VERSION = '3.8.0-quorate-0.7.0';
+export const SERVER_VERSION = '3.8.0-quorate-0.8.0';
 
 /** The day on which the version was set or released, as clients parse it: `MM/DD/YYYY HH:MM TZ`. */
 const BUILT = '12/31/2026 00:00 GMT';

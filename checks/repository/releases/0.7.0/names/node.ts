@@ -1,0 +1,2 @@
+export type { FramedListener, FramedListenOptions } from '@quorate/node';
+export { listenFramed } from '@quorate/node';

@@ -1,0 +1,2 @@
+export type { FramedConnectorOptions } from 'quorate';
+export { framedConnector } from 'quorate';

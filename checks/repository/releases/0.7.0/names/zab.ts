@@ -1,0 +1,2 @@
+export type { Medium, MultiplexedOptions } from '@quorate/zab';
+export { multiplexed } from '@quorate/zab';

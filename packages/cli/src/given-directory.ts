@@ -1,5 +1,6 @@
 /** Checks the directories that a command is given. */
-import { accessSync, constants, mkdirSync, statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
+import { makeDirectory } from '@quorate/node/internal';
 import { UsageError } from './io.js';
 
 /**
@@ -31,7 +32,7 @@ export function checkDataDirectory(dataDir: string): string {
  * @throws UsageError if it cannot be created.
  */
 export function createDataDirectory(dataDir: string): void {
-  orUsageError(() => mkdirSync(dataDir, { recursive: true }), dataDir);
+  orUsageError(() => makeDirectory(dataDir), dataDir);
 }
 
 function orUsageError<T>(access: () => T, directory: string): T {

@@ -39,6 +39,7 @@ export { ensureFormatted } from './server/store/format-store.js';
 export { readBackup, writeBackup } from './store/backup-file.js';
 export { diskThreads } from './store/disk-threads.js';
 export { hasHungDisk, killProcess } from './store/hung-disk.js';
+export { makeDirectory } from './store/make-directory.js';
 export { OrderedFile } from './store/ordered-file.js';
 export { refuseMachineDirectory } from './store/refuse-machine.js';
 export { checkBackupPath, saveBackup } from './store/save-backup.js';

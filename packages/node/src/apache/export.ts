@@ -6,6 +6,7 @@ import { describeDamage } from '@quorate/log';
 import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import { sync, syncParents } from '../store/locked-directory.js';
+import { makeDirectory } from '../store/make-directory.js';
 import { readStore } from '../store/read-store.js';
 import { refuseMachine } from '../store/refuse-machine.js';
 import { databaseOf, forgetMembers, membersIn } from '../store/stored-database.js';
@@ -49,7 +50,7 @@ export async function exportApache(options: ExportOptions): Promise<Exported> {
   const { dataDir, directory, onProgress = () => {} } = options;
   const folder = join(directory, 'version-2');
   await stat(dataDir);
-  await mkdir(directory, { recursive: true });
+  makeDirectory(directory);
   await checkEmpty(directory);
   const { image, damage, isInUse } = await readStore(dataDir, onProgress);
   refuseMachine(image, dataDir);

@@ -2,7 +2,7 @@
  * A directory that this process has opened and locked. Its path may come to name another one: an
  * operator moves a backup into its place, or removes it.
  */
-import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { DiskError } from '@quorate/ports';
 import { checkPermissions } from '../permissions.js';
@@ -10,6 +10,7 @@ import { anchorOf, fileIdOf, isSameFile, system } from '../system.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
 import { DiskCalls } from './disk-calls.js';
 import { diskError, tampered } from './disk-errors.js';
+import { makeDirectory } from './make-directory.js';
 
 /** The longest path that leaves room for a socket's name. For a longer one, the anchor is used. */
 export const SOCKET_DIRECTORY_BYTES_MAX = 90;
@@ -43,7 +44,7 @@ export class LockedDirectory {
     checkPermissions(path);
     let descriptor: number | undefined;
     try {
-      mkdirSync(path, { recursive: true });
+      makeDirectory(path);
       descriptor = openSync(path, system().flushFlags);
       const shortPath = isLong ? (anchorOf(descriptor) ?? path) : path;
       return new LockedDirectory(path, descriptor, await lockDirectory({ path, shortPath, descriptor, flushDirectory: () => sync(path) }));

@@ -1,10 +1,11 @@
 /** The folder in which the processes of a computer meet. On Unix, only their user can enter it. */
-import { chmodSync, closeSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { chmodSync, closeSync, openSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onceClosed } from '@quorate/ports/internal';
 import { UnreachableHolderError } from '../../store/directory-lock.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { LockedDirectory, SOCKET_DIRECTORY_BYTES_MAX } from '../../store/locked-directory.js';
+import { makeDirectory } from '../../store/make-directory.js';
 import { anchorOf, removeFile, system } from '../../system.js';
 
 /** The name of the folder. */
@@ -74,7 +75,7 @@ export class SocketDirectory {
 }
 
 function makePrivate(path: string): void {
-  mkdirSync(path, { recursive: true, mode: 0o700 });
+  makeDirectory(path, 0o700);
   if (!system().hasModes) return;
   const { uid, mode } = statSync(path);
   if (uid !== process.geteuid?.())

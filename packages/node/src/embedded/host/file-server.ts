@@ -1,5 +1,5 @@
 /** Starts the single server of `file:`, for a service or for a command. */
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChosenOptions, TokenPolicy } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
@@ -8,6 +8,7 @@ import { startWatchedServer } from '../../server/start-server.js';
 import { DiskCalls } from '../../store/disk-calls.js';
 import { ignoreInGit } from '../../store/git-ignore.js';
 import { sync } from '../../store/locked-directory.js';
+import { makeDirectory } from '../../store/make-directory.js';
 import { readStore } from '../../store/read-store.js';
 import { interruptedCommand } from '../directory/directory-place.js';
 import { damageAdvice, interruptionAdvice } from '../directory/file-advice.js';
@@ -40,7 +41,7 @@ export async function startFileServer(
   if (interrupted !== undefined) throw new Error(interruptionAdvice(directory, interrupted));
   const dataDir = join(directory, STORE);
   // The data is as private as the socket, even in a directory that other users can enter.
-  mkdirSync(dataDir, { recursive: true, mode: 0o700 });
+  makeDirectory(dataDir, 0o700);
   ignoreInGit(directory);
   // A command that was killed may have renamed the store without a flush.
   await sync(directory, new DiskCalls({ ownsLoop: true }));

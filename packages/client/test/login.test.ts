@@ -106,6 +106,40 @@ describe('a client with a login', () => {
     ]);
   });
 
+  test.each([
+    ['no ticket', { message: 'no ticket' }],
+    ['no ticket', 'no ticket'],
+    ['has given no step', null],
+  ])('says "%s" if its mechanism answers %j', async (text, answer) => {
+    const { ensemble, sasl, options } = setUp();
+    const connected = new Client(options).connected();
+    ensemble.handshake();
+    sasl.answer(answer as Error);
+    await expect(connected).rejects.toThrow(text);
+  });
+
+  test('goes on after a temporary failure that is a plain object', () => {
+    const { clock, ensemble, sasl, options, logIn } = setUp();
+    const client = new Client(options);
+    ensemble.handshake();
+    sasl.answer({ ...outage(), message: 'no KDC' });
+    clock.advance(0);
+    ensemble.handshake();
+    logIn();
+    expect(client.state).toBe('CONNECTED');
+  });
+
+  test.each(['begin', 'step'])('ends with the cause if %s throws', async (method) => {
+    const { ensemble, sasl, options } = setUp();
+    const fail = (): never => {
+      throw new Error('no keytab');
+    };
+    sasl.begin = method === 'begin' ? fail : () => ({ step: fail, onRefused: fail, close: () => undefined });
+    const connected = new Client(options).connected();
+    ensemble.handshake();
+    await expect(connected).rejects.toThrow('no keytab');
+  });
+
   test('ends if its mechanism has never worked', async () => {
     const { ensemble, sasl, options } = setUp();
     const connecting = Client.connect(options);

@@ -4,7 +4,7 @@
  * There are no promises here, so only the disk decides the order of callbacks. A deterministic disk
  * therefore gives a deterministic run.
  */
-import { type Disk, type DiskError, type DiskFile, isDiskError } from '@quorate/ports/internal';
+import { asError, type Disk, type DiskError, type DiskFile, errorOfDisk, isDiskError, reportsFailure } from '@quorate/ports/internal';
 
 /** A call of the disk that needs only its callback. */
 type DiskCall = (done: (result?: unknown) => void) => void;
@@ -14,11 +14,11 @@ export type Steps<T> = Generator<DiskCall, T, unknown>;
 /**
  * Makes one call of the disk and returns its answer: `yield* wait((done) => file.flush(done))`.
  *
- * @throws DiskError if the call answers with one.
+ * @throws the error with which the call answers, as a DiskError if its kind is known.
  */
 export function* wait<T>(call: (done: (result: T | DiskError) => void) => void): Steps<T> {
   const result = yield call as DiskCall;
-  if (isDiskError(result)) throw result;
+  if (reportsFailure(result)) throw errorOfDisk(result);
   return result as T;
 }
 
@@ -79,7 +79,7 @@ export function run<T>(steps: Steps<T>, done: (result: T | Error) => void, isOve
     try {
       next = steps.next(value);
     } catch (error) {
-      done(error as Error);
+      done(asError(error));
       return;
     }
     if (next.done === true) done(next.value);

@@ -1,3 +1,4 @@
+import { asError, isError } from './is-error.js';
 import { warnOfUnknown } from './platform/unknown-options.js';
 
 /**
@@ -10,6 +11,9 @@ import { warnOfUnknown } from './platform/unknown-options.js';
  *
  * The calls of one file take effect in their order. A callback is never called before the method
  * has returned, nor after `close`.
+ *
+ * A call has failed if it answers with an error of any class. A store can outlast a missing file, a
+ * bad sector or a full disk only if the error has the `code` of a `DiskError`, or Node's own.
  */
 export interface Disk {
   /**
@@ -119,8 +123,38 @@ export class DiskError extends Error {
   }
 }
 
-/** Returns true for a `DiskError` of any copy of this package. */
+const CODES: readonly unknown[] = ['NOT_FOUND', 'EXISTS', 'NO_SPACE', 'LOCKED', 'FORBIDDEN', 'IO'] satisfies DiskErrorCode[];
+
+const CODES_OF_SYSTEM = new Map<unknown, DiskErrorCode>([
+  ['ENOENT', 'NOT_FOUND'],
+  ['EEXIST', 'EXISTS'],
+  ['ENOSPC', 'NO_SPACE'],
+  ['EDQUOT', 'NO_SPACE'],
+  ['EACCES', 'FORBIDDEN'],
+  ['EPERM', 'FORBIDDEN'],
+  // A file that another program keeps to itself must not count as damaged.
+  ['EBUSY', 'FORBIDDEN'],
+  ['EROFS', 'FORBIDDEN'],
+  ['EIO', 'IO'],
+]);
+
+/** Returns what the `code` of a failure means for a disk; undefined if that is unknown. */
+export function diskCodeOf(failure: unknown): DiskErrorCode | undefined {
+  const { code }: { readonly code?: unknown } = Object(failure);
+  return CODES.includes(code) ? (code as DiskErrorCode) : CODES_OF_SYSTEM.get(code);
+}
+
+/** Returns true for an error with a code of `DiskError`, whatever its class, name or realm. */
 export function isDiskError(value: unknown): value is DiskError {
-  const error = value as Partial<DiskError> | null | undefined;
-  return error?.name === 'DiskError' && typeof error.code === 'string';
+  return isError(value) && CODES.includes((value as Partial<DiskError>).code);
+}
+
+/**
+ * Returns the error for a disk's failure. One of an unknown kind does not become IO: a store would
+ * then take a sound file for damaged, only because a read has timed out.
+ */
+export function errorOfDisk(failure: unknown): Error {
+  if (isDiskError(failure)) return failure;
+  const [code, error] = [diskCodeOf(failure), asError(failure)];
+  return code === undefined ? error : new DiskError(code, error.message, { cause: failure });
 }

@@ -1,9 +1,9 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
 export { adaptLogger, checkLogger } from './adapt-logger.js';
-export { type DurableWrite, isDiskError, type LogFile, type PlacedBytes } from './disk.js';
+export { type DurableWrite, diskCodeOf, errorOfDisk, isDiskError, type LogFile, type PlacedBytes } from './disk.js';
 export * from './index.js';
-export { isError } from './is-error.js';
+export { asError, isError, reportsFailure } from './is-error.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
 export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
@@ -20,4 +20,5 @@ export { pace, paced, type Runtime, runtimeOf, withRuntime } from './platform/ru
 export { knownOf, namesOf, type OptionNames, warnOfUnknown } from './platform/unknown-options.js';
 export { printable } from './printable.js';
 export { oneIn, pick, shuffled } from './random.js';
+export { takeSaslStep } from './sasl.js';
 export { setTick, TickClock } from './tick-clock.js';

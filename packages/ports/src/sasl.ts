@@ -1,4 +1,5 @@
 /** The port through which a core uses a SASL mechanism (RFC 4422), in either role. */
+import { asError, isError } from './is-error.js';
 
 /** A way to log in, or to check logins, with its credentials. */
 export interface SaslMechanism {
@@ -38,4 +39,28 @@ export interface SaslStep {
   readonly authenticationId?: string;
   /** The name as which the other side asks to act. The caller decides whether it may. */
   readonly authorizationId?: string;
+}
+
+/**
+ * Takes a step of a mechanism that may be the user's own. `done` gets an error for any answer that
+ * is no step. It also gets what the mechanism throws, which a stranger's token may cause.
+ */
+export function takeSaslStep(exchange: SaslExchange, token: Uint8Array, done: (result: SaslStep | Error) => void): void {
+  let isAnswered = false;
+  try {
+    exchange.step(token, (result) => {
+      isAnswered = true;
+      const isStep = !isError(result) && ('isComplete' in Object(result) || 'token' in Object(result));
+      done(isStep ? result : errorOfMechanism(result));
+    });
+  } catch (error) {
+    if (isAnswered) throw error;
+    done(errorOfMechanism(error));
+  }
+}
+
+function errorOfMechanism(failure: unknown): Error {
+  if (isError(failure)) return failure;
+  const error = asError(failure ?? 'the mechanism has given no step: it must call done(step) or done(error)');
+  return Object.assign(error, { isTemporary: Object(failure).isTemporary === true });
 }

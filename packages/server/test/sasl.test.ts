@@ -16,6 +16,7 @@ const REQUIRED = 'SESSION_CLOSED_REQUIRE_SASL_AUTH';
 /** A mechanism that believes `as NAME`, asks again after `more`, and never answers `wait`. */
 function answerTo(text: string): SaslStep | Error | undefined {
   if (text === 'throw') throw new Error('a bug');
+  if (text.startsWith('answer ')) return JSON.parse(text.slice('answer '.length));
   if (text === 'wait') return undefined;
   if (text === 'more') return { token: bytes('again'), isComplete: false };
   if (!text.startsWith('as ')) return new Error('the password is wrong');
@@ -94,6 +95,9 @@ describe('a login', () => {
   it.each([
     [['wrong'], 'the password is wrong'],
     [['throw'], 'a bug'],
+    [['answer {"message":"no such user"}'], 'no such user'],
+    [['answer "no such user"'], 'no such user'],
+    [['answer null'], 'has given no step'],
     [['as '], 'no name'],
     [['as a@b@c'], 'not of the form'],
     [['as bob', 'as alice'], 'after its login ended'],

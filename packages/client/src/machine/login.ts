@@ -5,7 +5,7 @@
  * closes the connection at any other request, even at a ping. Each token gets one reply. The login
  * has succeeded when the mechanism is complete and the server has answered its last token.
  */
-import type { SaslExchange, SaslMechanism, SaslStep } from '@quorate/ports';
+import { asError, isError, type SaslExchange, type SaslMechanism, type SaslStep, takeSaslStep } from '@quorate/ports/internal';
 import { ErrorCode, OpCode, type ReplyMessage, type SaslRequest } from '@quorate/protocol/internal';
 import { LoginError } from '../connection/failure-reasons.js';
 
@@ -54,7 +54,11 @@ export class Login {
   }
 
   start(): void {
-    this.#exchange = this.#options.mechanism.begin(this.#options.host);
+    try {
+      this.#exchange = this.#options.mechanism.begin(this.#options.host);
+    } catch (error) {
+      return this.#onStep(asError(error));
+    }
     this.#step(EMPTY);
   }
 
@@ -90,13 +94,14 @@ export class Login {
   }
 
   #step(token: Uint8Array): void {
-    this.#exchange?.step(token, (result) => {
+    if (this.#exchange === undefined) return;
+    takeSaslStep(this.#exchange, token, (result) => {
       if (this.#exchange !== undefined) this.#onStep(result);
     });
   }
 
   #onStep(result: SaslStep | Error): void {
-    if (!('isComplete' in result))
+    if (isError(result))
       return this.#fail(result.message, 'isTemporary' in result && result.isTemporary === true ? 'outage' : 'credentials', result);
     this.#isComplete = result.isComplete;
     if (result.isComplete && result.token === null) return this.#succeed();

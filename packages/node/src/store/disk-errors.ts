@@ -1,17 +1,5 @@
 /** The errors of a directory on the file system. */
-import { DiskError, type DiskErrorCode } from '@quorate/ports';
-
-const CODES: Readonly<Record<string, DiskErrorCode>> = {
-  ENOENT: 'NOT_FOUND',
-  EEXIST: 'EXISTS',
-  ENOSPC: 'NO_SPACE',
-  EDQUOT: 'NO_SPACE',
-  EACCES: 'FORBIDDEN',
-  EPERM: 'FORBIDDEN',
-  // A file that another program keeps to itself must not count as damaged.
-  EBUSY: 'FORBIDDEN',
-  EROFS: 'FORBIDDEN',
-};
+import { DiskError, diskCodeOf } from '@quorate/ports/internal';
 
 /** Turns an error of the file system into one of the port. */
 export function diskError(
@@ -19,7 +7,7 @@ export function diskError(
   { file, message = cause.message }: { file?: string | undefined; message?: string } = {},
 ): DiskError {
   if (cause instanceof DiskError) return cause;
-  return new DiskError(CODES[cause.code ?? ''] ?? 'IO', message, { cause, ...(file !== undefined && { file }) });
+  return new DiskError(diskCodeOf(cause) ?? 'IO', message, { cause, ...(file !== undefined && { file }) });
 }
 
 /** Returns the error for a change that somebody else has made to a directory in use. */

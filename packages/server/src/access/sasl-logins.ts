@@ -5,7 +5,7 @@
  * wait for the outcome of a token before it presents the next. An outcome is never reported to a
  * connection that has closed. A token after the attempt fails, and takes no id away.
  */
-import { type Clock, isError, type SaslExchange, type SaslStep } from '@quorate/ports/internal';
+import { asError, type Clock, isError, type SaslExchange, type SaslStep, takeSaslStep } from '@quorate/ports/internal';
 import type { AuthIds } from '../messages/auth-ids.js';
 import { AUTH_IDS_BYTES_MAX, authIdsBytes } from '../messages/sizes.js';
 import { SaslIds } from './sasl-ids.js';
@@ -80,13 +80,7 @@ export class SaslLogins {
       else if (result.isComplete) this.#end(client, this.#completion(client, result), report);
       else report({ type: 'accepted', token: result.token, ids: client.authIds });
     };
-    try {
-      login.exchange.step(token, done);
-    } catch (error) {
-      // A stranger's token that makes the mechanism throw must not stop the server.
-      if (isAnswered) throw error;
-      done(isError(error) ? error : new Error(String(error)));
-    }
+    takeSaslStep(login.exchange, token, done);
   }
 
   /** Abandons the logins that have taken too long. */
@@ -120,7 +114,7 @@ export class SaslLogins {
       this.#logins.set(client, login);
       return login;
     } catch (error) {
-      return { type: 'failed', reason: isError(error) ? error.message : String(error) };
+      return { type: 'failed', reason: asError(error).message };
     }
   }
 

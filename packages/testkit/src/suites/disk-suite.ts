@@ -3,7 +3,17 @@
  * equal. The tests cannot see whether a flush survives a power loss.
  */
 import { LogStorage } from '@quorate/log';
-import { type Clock, type Disk, type DiskFile, isDiskError, MemoryDisk, oneIn, type Random, warnOfUnknown } from '@quorate/ports/internal';
+import {
+  type Clock,
+  type Disk,
+  type DiskFile,
+  diskCodeOf,
+  isDiskError,
+  MemoryDisk,
+  oneIn,
+  type Random,
+  warnOfUnknown,
+} from '@quorate/ports/internal';
 import { handOutTo } from '@quorate/protocol/internal';
 import { show } from '../check/difference.js';
 import { between, magnitude, pick } from '../world/random-streams.js';
@@ -164,7 +174,9 @@ async function openLog(world: DiskSuiteWorld, trial: Trial, clock: Clock): Promi
 
 /** Reduces a result to the part that the contract determines. */
 function outcome(result: unknown): unknown {
-  if (isDiskError(result)) return `DiskError ${result.code}`;
+  const code = diskCodeOf(result);
+  if (code !== undefined) return `DiskError ${code}`;
+  if (result === null) return undefined;
   if (Array.isArray(result)) return [...result].sort();
   return typeof result === 'object' && result !== null && 'flush' in result ? 'a file' : result;
 }

@@ -3,7 +3,7 @@
  * mistake reaches the caller as an error of the store, and so stops the server.
  */
 
-import { isError } from '@quorate/ports/internal';
+import { asError, isError, reportsFailure } from '@quorate/ports/internal';
 import { describeValue, type HandOut, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import type { Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
@@ -31,9 +31,9 @@ export class CheckedStorage implements Storage {
   #ordered = 0;
   #completed = 0;
 
-  /** @throws TypeError if the store is a promise, or lacks a method. */
-  constructor(store: Storage) {
-    checkMethods('the storage', store, METHODS);
+  /** @throws TypeError if the store is a promise, or lacks one of the required methods. */
+  constructor(store: Storage, required: readonly string[] = METHODS) {
+    checkMethods('the storage', store, required);
     this.#store = store;
     this.#handOut = handOutTo(store);
   }
@@ -149,7 +149,7 @@ function answering<T>(method: string, done: (result: T | Error) => void, check: 
     try {
       return check(result);
     } catch (error) {
-      return mistake(method, (error as Error).message);
+      return reportsFailure(result) ? asError(result) : mistake(method, (error as Error).message);
     }
   };
   return (result?: unknown, second?: unknown): void => done(resultOf(result, second));
@@ -159,7 +159,7 @@ function answering<T>(method: string, done: (result: T | Error) => void, check: 
 function errorOf(method: string, result: unknown): Error | undefined {
   if (result === undefined || result === null) return undefined;
   if (result instanceof Error) return result;
-  if (isError(result)) return new Error(result.message, { cause: result });
+  if (reportsFailure(result)) return new Error(asError(result).message, { cause: result });
   return mistake(method, `it called done with ${describeValue(result)}. Pass an Error, or nothing after a success`, { cause: result });
 }
 

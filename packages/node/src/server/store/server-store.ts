@@ -3,8 +3,9 @@
  * reports timings.
  */
 import { type Clock, type Disk, realClock } from '@quorate/ports';
-import { borrowingLike, type Zxid } from '@quorate/protocol/internal';
+import { borrowing, borrowingLike, type Zxid } from '@quorate/protocol/internal';
 import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
+import { CheckedStorage } from '@quorate/zab/internal';
 import type { Logger } from '../../logging/logger.js';
 import { openDirectoryStore } from '../../store/directory-store.js';
 import { recovered } from '../../store/store-calls.js';
@@ -106,7 +107,8 @@ export class ServerStore {
   }
 
   #open({ dataDir, storage, sid = 1 }: ServerConfig, { log, meter, ownsLoop }: StoreParts): Pick<ServerStore, 'storage' | 'released'> {
-    if (storage !== undefined) return { storage: storage(), released: Promise.resolve() };
+    // No method is required, because a lone server never calls some of them.
+    if (storage !== undefined) return { storage: borrowing(new CheckedStorage(storage(), [])), released: Promise.resolve() };
     if (dataDir === undefined) return { storage: new MemoryStorage({ clock: realClock }), released: Promise.resolve() };
     const onSkipped = (zxid: Zxid): void => {
       this.#skipped = zxid;

@@ -2,7 +2,15 @@
  * What both ends of a login between servers share: the bytes that have come, the mechanism's
  * exchange, and the limits on memory, rounds and time. A conversation ends once.
  */
-import { type Clock, isError, type SaslExchange, type SaslMechanism, type SaslStep, type Timer } from '@quorate/ports/internal';
+import {
+  type Clock,
+  isError,
+  type SaslExchange,
+  type SaslMechanism,
+  type SaslStep,
+  type Timer,
+  takeSaslStep,
+} from '@quorate/ports/internal';
 import { assert, isProtocolError } from '@quorate/protocol';
 import { ByteQueue } from '../byte-queue.js';
 
@@ -85,7 +93,7 @@ export class LoginConversation {
     if (++this.#steps > LOGIN_STEPS_MAX) return this.#role.onFailure(`the login is not complete after ${LOGIN_STEPS_MAX} rounds`);
     this.#isStepping = true;
     this.#exchange ??= mechanism.begin(peerHost);
-    this.#exchange.step(token ?? NO_BYTES, (result) => {
+    takeSaslStep(this.#exchange, token ?? NO_BYTES, (result) => {
       if (this.#hasEnded) return;
       this.#isStepping = false;
       if (isError(result)) this.#role.onFailure(result.message);

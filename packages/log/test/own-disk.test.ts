@@ -1,0 +1,98 @@
+/** The answers of a user's disk: which are failures, and which are not. */
+import { runInNewContext } from 'node:vm';
+import { LogStorage } from '@quorate/log';
+import { type Disk, DiskError, MemoryDisk, VirtualClock } from '@quorate/ports';
+import { makeZxid } from '@quorate/protocol';
+import { expect, test } from 'vitest';
+
+type Rewrite = (method: string, answer: unknown) => unknown;
+
+/** Wraps a disk and its files, and rewrites each of their answers. */
+function rewriting<T extends object>(part: T, rewrite: Rewrite): T {
+  return new Proxy({} as T, {
+    get(_, method: string) {
+      const call = Reflect.get(part, method) as ((...args: unknown[]) => void) | undefined;
+      if (call === undefined || method === 'close') return call?.bind(part);
+      return (...args: unknown[]) => {
+        const done = args.pop() as (answer: unknown) => void;
+        call.call(part, ...args, (answer: object) =>
+          done(rewrite(method, 'flush' in Object(answer) ? rewriting(answer, rewrite) : answer)),
+        );
+      };
+    },
+  });
+}
+
+/** Opens a store twice, and makes every kind of disk call. Returns the first error. */
+function failureOfWork(rewrite: Rewrite, pieces: Iterable<Uint8Array> = [Uint8Array.of(1)]): unknown {
+  const clock = new VirtualClock();
+  const memory = new MemoryDisk({ clock });
+  for (const epoch of [1, 2]) {
+    const storage = new LogStorage({ disk: rewriting<Disk>(memory.reopen(), rewrite), clock, segmentBytes: 512 });
+    const zxid = makeZxid(epoch, 1);
+    const calls: ((done: (answer?: unknown) => void) => void)[] = [
+      (done) => storage.recover((image) => done('runs' in image ? image.damage : image)),
+      (done) => storage.append({ zxid, payloads: [Uint8Array.of(1)] }, done),
+      (done) => storage.saveSnapshot(zxid, pieces, done),
+      (done) => storage.saveAcceptedEpoch(epoch, done),
+    ];
+    for (const call of calls) {
+      const answers: unknown[] = [];
+      call((answer) => answers.push(answer));
+      clock.advance(1);
+      expect(answers).toHaveLength(1);
+      if (answers[0] !== undefined) return answers[0];
+    }
+    storage.close();
+  }
+  return undefined;
+}
+
+const answering =
+  (failing: string, error: unknown): Rewrite =>
+  (method, answer) =>
+    method === failing ? error : answer;
+const nodeError = (code: string): Error => Object.assign(new Error('gone'), { code });
+const CHANGES = ['lock', 'create', 'remove', 'flushDirectory', 'write', 'reserve', 'flush'];
+
+test.each([
+  ['a DiskError with another name', Object.assign(new DiskError('IO', 'gone'), { name: 'VolumeError' })],
+  ["Node's error", nodeError('EIO')],
+  ['an error without a code', new RangeError('gone')],
+  ['an error of another realm', runInNewContext('new Error("gone")')],
+  ['a DOMException', new DOMException('gone', 'QuotaExceededError')],
+  ['a DiskError that was sent as JSON', { name: 'DiskError', code: 'IO', message: 'gone' }],
+  ['an object with a message', { message: 'gone' }],
+  ['an object with a code', { code: 'gone' }],
+  ['an object with an errno', { errno: 29 }],
+  ['the text of an error', 'EIO: gone'],
+])('%s fails the store', (_, error) => {
+  for (const method of [...CHANGES, 'list', 'freeBytes'])
+    expect(failureOfWork(answering(method, error)), method).toHaveProperty('message', expect.stringMatching(/gone|errno 29/));
+});
+
+test.each([null, 0, 512, true, false, '', 'OK', 'manifest-a', { bytesWritten: 512 }, { code: 0, errno: 0, message: '' }])(
+  '%j is a success',
+  (success) => {
+    expect(failureOfWork((_, answer) => answer ?? success)).toBeUndefined();
+  },
+);
+
+test.each(['open', 'size', 'read'])('an unknown error of %s is reported, and is not taken for damage', (method) => {
+  const error = nodeError('ETIMEDOUT');
+  expect(failureOfWork(answering(method, error))).toBe(error);
+});
+
+test.each([
+  ['remove', 'ENOENT', 'NOT_FOUND'],
+  ['reserve', 'ENOSPC', 'NO_SPACE'],
+  ['read', 'EIO', 'IO'],
+] as const)("at %s, Node's %s counts as %s", (method, code, own) => {
+  const outcomeOf = (error: Error): string => String(failureOfWork(answering(method, error)));
+  expect(outcomeOf(nodeError(code))).toBe(outcomeOf(new DiskError(own, 'gone')));
+});
+
+test('a snapshot fails also if its pieces throw something that is no error', () => {
+  const pieces = runInNewContext('(function* () { throw "gone"; })()');
+  expect(failureOfWork((_, answer) => answer, pieces)).toMatchObject({ message: 'gone', cause: 'gone' });
+});

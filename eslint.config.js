@@ -24,6 +24,10 @@ const asynchrony = 'A core has no asynchrony: it takes inputs and gives effects.
 const locale = 'The result depends on the locale of the machine; compare code units or bytes.';
 
 const house = [
+  {
+    selector: 'BinaryExpression[operator="instanceof"]:matches([right.name="Promise"], [right.property.name="Promise"])',
+    message: 'A promise may be of another class or realm. Ask whether the value has `then`.',
+  },
   { selector: 'ExportDefaultDeclaration', message: 'Export by name.' },
   {
     selector: 'Program > VariableDeclaration[kind!="const"]',

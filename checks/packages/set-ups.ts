@@ -6,6 +6,7 @@ import { run } from '../../scripts/run.ts';
 import { freePorts } from '../harness/free-ports.ts';
 
 const BLUEBIRD = JSON.stringify(createRequire(import.meta.url).resolve('bluebird'));
+const ZONE = JSON.stringify(createRequire(import.meta.url).resolve('zone.js/node'));
 
 const HEAD = `
 import assert from 'node:assert/strict';
@@ -40,6 +41,24 @@ for (const { openCoordinator } of [require('quorate/service'), await import('quo
   const value = await coordinator.value('count', schema, { initial: 1 });
   assert.equal(await value.update((count) => later(count + 1)), 2);
   await coordinator.close();
+}`,
+
+  'zone.js, with a schema that answers later and one that answers at once': `
+require(${ZONE});
+const { Ensemble } = await import('quorate');
+const { openCoordinator } = await import('quorate/service');
+const check = (value) => (value > 0 ? { value } : { issues: [{ message: 'too low' }] });
+for (const validate of [async (value) => check(value), check]) {
+  const schema = { '~standard': { version: 1, vendor: 'own', validate } };
+  const ensemble = await Ensemble.start({ servers: 1 });
+  const coordinator = await openCoordinator(ensemble);
+  const queue = await coordinator.queue('mails', schema);
+  queue.work(({ data }) => data);
+  assert.equal(await queue.run(1), 1);
+  await assert.rejects(queue.add(0), /too low/);
+  await assert.rejects((await ensemble.connect()).value('/count', schema).create(0), /too low/);
+  await coordinator.close();
+  await ensemble.close();
 }`,
 
   'parts from both import and require': `

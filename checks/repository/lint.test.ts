@@ -66,6 +66,7 @@ const coreOnly = [
 ] as const;
 
 const everywhere = [
+  ['no-restricted-syntax', 'export const f = (x: unknown): boolean => x instanceof Promise;'],
   ['@typescript-eslint/no-explicit-any', 'export const x = (y: any): unknown => y;'],
   ['@typescript-eslint/consistent-type-imports', "import { X } from './x.js'; export const f = (x: X): X => x;"],
   ['@typescript-eslint/ban-ts-comment', '// @ts-expect-error\nexport const x = 1;'],

@@ -29,8 +29,8 @@ export function checkSchema(name: string, schema: StandardSchema): void {
 }
 
 /**
- * Checks a value. Returns the result at once if the schema does. Otherwise it returns a `Promise`
- * of this realm, whatever kind the schema has made.
+ * Checks a value. Returns the result at once if the schema does. Otherwise it returns a promise,
+ * which `isThenable` recognises.
  *
  * @param subject the name of the value, for the error.
  * @throws TypeError if the answer of the schema does not follow the standard.
@@ -49,7 +49,8 @@ export function describeIssues(issues: readonly SchemaIssue[]): string {
   return issues.map(describeIssue).join('; ');
 }
 
-function isThenable<T>(answer: T | Promise<T>): answer is Promise<T> {
+/** Recognises a promise of any class. Under zone.js, even the native `then` returns another one. */
+export function isThenable<T>(answer: T | Promise<T>): answer is Promise<T> {
   return typeof (answer as Promise<T> | undefined)?.then === 'function';
 }
 

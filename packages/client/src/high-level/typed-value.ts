@@ -8,7 +8,15 @@ import type { Client } from '../client.js';
 import { pause } from '../waiting/timers.js';
 import { type Followed, follow, followedData, sameData } from './follow.js';
 import type { Created } from './protected-create.js';
-import { checkSchema, describeIssues, type SchemaIssue, type SchemaResult, type StandardSchema, validate } from './standard-schema.js';
+import {
+  checkSchema,
+  describeIssues,
+  isThenable,
+  type SchemaIssue,
+  type SchemaResult,
+  type StandardSchema,
+  validate,
+} from './standard-schema.js';
 import { withUnknownFields, withUnknownInItems } from './unknown-fields.js';
 
 /**
@@ -231,7 +239,7 @@ export class TypedValue<Input, Output = Input> {
     const result = validate(this.path, this.#schema, value);
     const data = this.#encode(value);
     // The faults that the schema has found say more than the error of the codec.
-    this.#valueOf(result instanceof Promise ? await result : result);
+    this.#valueOf(isThenable(result) ? await result : result);
     if (data instanceof InvalidValueError) throw data;
     return send(data);
   }

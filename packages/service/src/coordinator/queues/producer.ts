@@ -1,5 +1,5 @@
 /** Checks the tasks for a queue, and hands them on in the order of the calls. */
-import { type SchemaResult, type StandardSchema, throwIfAborted, validate } from '@quorate/client/internal';
+import { isThenable, type SchemaResult, type StandardSchema, throwIfAborted, validate } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
@@ -83,7 +83,7 @@ export class Producer {
         this.#queue().submitter.add({ task, bytes, capacity: this.#settings, resolve, reject });
       };
       const result = validate(subject, this.#settings.schema, JSON.parse(data));
-      if (this.#checked === undefined && !(result instanceof Promise)) return accept(result);
+      if (this.#checked === undefined && !isThenable(result)) return accept(result);
       const checked: Promise<unknown> = Promise.allSettled([result, this.#checked])
         .then(async () => accept(await result))
         .catch(reject)

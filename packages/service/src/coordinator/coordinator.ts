@@ -25,7 +25,8 @@ import { Registry } from './members/registry.js';
 import { BYTES_OF, checkHeapBudget } from './memory/heap-budget.js';
 import { NamedLoops } from './named-loops.js';
 import { quoted } from './names.js';
-import { isolation, OpenQueue } from './queues/open-queue.js';
+import { Isolation } from './queues/isolation.js';
+import { OpenQueue } from './queues/open-queue.js';
 import { type Queue, type QueueOptions, queueOf, queueSettingsOf } from './queues/queue.js';
 import { LOOPS_MAX, RunningLoop, type Session, type SessionLoop } from './session-loop.js';
 import { inTurns } from './turns.js';
@@ -84,7 +85,7 @@ export class Coordinator implements AsyncDisposable {
     this.#leaderLocks = new LockTable(context, joinPath(context.root, 'leaders'));
     this.#machines = new Machines(context);
     this.#jobs = new Jobs(context);
-    const isolated = isolation();
+    const isolation = new Isolation();
     const withinMemory =
       <Open>(open: (name: string) => Open) =>
       (name: string): Open => {
@@ -93,7 +94,7 @@ export class Coordinator implements AsyncDisposable {
       };
     this.#queues = new Registry(
       'queues',
-      withinMemory((name) => new OpenQueue(context, name, isolated)),
+      withinMemory((name) => new OpenQueue(context, name, isolation)),
     );
     this.#limiters = new Registry(
       'limiters',

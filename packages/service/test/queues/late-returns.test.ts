@@ -38,15 +38,15 @@ async function setUp(leave: (signal: AbortSignal) => unknown = leaveListener, op
 }
 
 describe.each(SIGNALS)('with %s', (_, within) => {
-  describe.each(LEFTOVERS)('%s costs one repeat', (_, leave) => {
-    test('of a task', async () => {
+  describe.each(LEFTOVERS)('%s lets finished work succeed', (_, leave) => {
+    test('in the isolated run of a task', async () => {
       const { world, queue, coordinator, compute, runs } = await setUp(leave);
       queue.work(within(coordinator, compute), { attempts: 1 });
       expect(await world.settled(queue.run('a'))).toBe('report');
-      expect(runs()).toBe(2);
+      expect(runs()).toBe(3);
     });
 
-    test('of a job with rerun', async () => {
+    test('in the repeat of a job', async () => {
       const { world, coordinator, compute, runs } = await setUp(leave);
       const job = coordinator.job('j', new Date(world.nowMs + 500), { rerun: true }, within(coordinator, compute));
       await world.pass(20_000);
@@ -54,7 +54,7 @@ describe.each(SIGNALS)('with %s', (_, within) => {
       expect(runs()).toBe(2);
     });
 
-    test('of onFailed', async () => {
+    test('in the repeat of onFailed', async () => {
       const { world, queue, coordinator, compute, runs } = await setUp(leave);
       queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed: within(coordinator, compute) });
       await world.settled(queue.add('a'));
@@ -63,19 +63,96 @@ describe.each(SIGNALS)('with %s', (_, within) => {
     });
   });
 
-  test('a task that reads the abort runs again after growing pauses, and never fails', async () => {
-    const { world, queue, coordinator, compute, runs } = await setUp();
-    const work: Work = async (given) => (runs() < 6 ? compute(given).then(() => given.signal.aborted) : 'whole');
-    queue.work(within(coordinator, work), { attempts: 1 });
-    const result = queue.run('a');
-    await world.pass(30_000);
-    expect(runs()).toBe(5);
-    await world.pass(60_000);
-    expect(await world.settled(result)).toBe('whole');
+  describe('work that reads the abort in every run is given up', () => {
+    async function setUpReader() {
+      const scene = await setUp();
+      return { ...scene, work: within(scene.coordinator, (given) => scene.compute(given).then(() => given.signal.aborted)) };
+    }
+
+    test('as a poison task', async () => {
+      const { world, queue, work, runs } = await setUpReader();
+      queue.work(work);
+      const { id } = await world.settled(queue.add('a'));
+      await world.pass(30_000);
+      expect(await world.settled(queue.find(id))).toMatchObject({
+        state: 'failed',
+        error: expect.stringContaining('raise sessionTimeoutMs'),
+      });
+      expect(runs()).toBe(4);
+    });
+
+    test('by a job with rerun', async () => {
+      const { world, coordinator, work, runs } = await setUpReader();
+      coordinator.job('j', new Date(world.nowMs + 500), { rerun: true }, work);
+      await world.pass(60_000);
+      expect(runs()).toBe(3);
+    });
+
+    test('as onFailed', async () => {
+      const { world, queue, work, runs } = await setUpReader();
+      queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed: work });
+      await world.settled(queue.add('a'));
+      await world.pass(60_000);
+      expect(runs()).toBe(4);
+    });
   });
 });
 
-test('a listener costs one repeat in a queue that is over its memory limit', async () => {
+describe.each(['q', 'another queue'])('tasks in %s, beside one that computes, do all their work', (name) => {
+  test.each<[string, (signal: AbortSignal) => AbortSignal]>([
+    ['their signal', (signal) => signal],
+    ['a derived signal', (signal) => AbortSignal.any([signal])],
+  ])('if they return at the abort of %s', async (_, derive) => {
+    const { world, queue, coordinator, compute } = await setUp();
+    const other = name === 'q' ? queue : await world.settled(coordinator.queue<string>(name));
+    const work = async ({ data, signal }: Signalled & { data: string }): Promise<unknown> => {
+      if (data === 'report') return world.sleep(300).then(() => compute({ signal }));
+      let rows = 0;
+      for (const stop = derive(signal); rows < 20 && !stop.aborted; rows++) await world.sleep(100);
+      return rows;
+    };
+    for (const each of new Set([queue, other])) each.work(work, { concurrency: 10, attempts: 1 });
+    const results = Promise.all([queue.run('report'), other.run('a'), other.run('b')]);
+    expect(await world.settled(results)).toEqual(['report', 20, 20]);
+  });
+});
+
+test('an isolated task can wait for another that the same stalls have isolated', async () => {
+  const { world, queue, coordinator, compute } = await setUp();
+  const parents = await world.settled(coordinator.queue('parents'));
+  queue.work(compute);
+  parents.work(({ signal }) => queue.run('child', { id: 'child', signal }), { attempts: 1 });
+  await world.settled(parents.add('parent'));
+  await world.pass(30_000);
+  expect(await world.settled(queue.counts())).toEqual(NOTHING);
+});
+
+test('a call of run from elsewhere lets no two isolated tasks overlap', async () => {
+  const { world, queue, coordinator, block } = await setUp();
+  const other = await world.settled(coordinator.queue<string>('other'));
+  let runs = 0;
+  for (const each of [queue, other]) each.work(({ signal }) => ++runs && world.sleep(Infinity, signal));
+  await world.settled(Promise.all([queue.add('a'), other.add('b')]));
+  for (let stall = 0; stall < 2; stall++) await world.pass(5_000).then(block);
+  await world.pass(5_000);
+  other.run('c').catch(() => {});
+  await world.pass(5_000);
+  expect(runs).toBe(2 + 2 + 1);
+});
+
+test.each([
+  { stalls: 3, failed: 0 },
+  { stalls: Infinity, failed: 1 },
+])('in a queue of version 1, $stalls late returns leave $failed failed tasks', async ({ stalls, failed }) => {
+  const { world, queue, compute, runs } = await setUp(leaveListener, { compatibleWith: '0.4' });
+  queue.work((given) => runs() < stalls && compute(given), { attempts: 1 });
+  await world.settled(queue.add('a'));
+  await world.pass(30_000);
+  expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, failed });
+  expect(runs()).toBe(Math.min(stalls, 4));
+});
+
+test('finished work succeeds in a queue that is over its memory limit', async () => {
   const { world, queue, compute, runs } = await setUp(leaveListener, { memoryBytes: 16 * 2 ** 20 });
   const large = await openQueue(world);
   const worker = large.queue.work(() => {});
@@ -84,10 +161,10 @@ test('a listener costs one repeat in a queue that is over its memory limit', asy
   await world.settled(large.queue.add('a', { delayMs: 5_000 }).then(() => worker.stop()));
   queue.work(compute);
   await world.pass(20_000);
-  expect(runs()).toBe(2);
+  expect(runs()).toBe(3);
 });
 
-test('the repeat may run in another instance', async () => {
+test('the repeats may run in another instance', async () => {
   const { world, queue, compute } = await setUp();
   const worker = queue.work(compute);
   const result = queue.run('a');
@@ -100,7 +177,7 @@ test('the repeat may run in another instance', async () => {
     other.block();
     return world.sleep(500).then(() => ++runs);
   });
-  expect(await world.settled(result)).toBe(1);
+  expect(await world.settled(result)).toBe(2);
 });
 
 test.each([[['outage', 'block']], [['block', 'outage', 'outage']]])(
@@ -131,11 +208,12 @@ test('a job without rerun is interrupted each time, and not repeated', async () 
   expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'interrupted', attempt: 1 });
 });
 
-test('the log names the stall and its cure for both runs', async () => {
+test('the log names the stall and its cure for each run', async () => {
   const { world, queue, member, compute } = await setUp();
   queue.work(compute);
   await world.settled(queue.run('a'));
   expect(member.log.filter((line) => /was blocked.*Raise sessionTimeoutMs/.test(line))).toEqual([
+    expect.stringContaining('will run again'),
     expect.stringContaining('will run again'),
     expect.stringContaining('is not repeated again'),
   ]);

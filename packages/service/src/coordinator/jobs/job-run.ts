@@ -7,7 +7,7 @@ import { quoted } from '../names.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { type Cost, endOf, type StopCause } from '../runs/ends.js';
 import { failureOf, textOf } from '../runs/failure.js';
-import { isLateReturn, LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
+import { LATE_RETURN, LATE_SUCCESS, namesLateReturn } from '../runs/late-return.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
 import { inTurn } from '../turns.js';
@@ -35,7 +35,6 @@ const OUTCOMES: Readonly<Record<Cost, RunRecord['outcome']>> = {
   postponement: 'failed',
   interruption: 'interrupted',
   death: 'interrupted',
-  repeat: 'interrupted',
 };
 
 interface RunOptions {
@@ -64,8 +63,8 @@ export class Run {
     this.#context = context;
     this.#options = options;
     const { record, previous, task, retries, guard } = options;
-    const repeatsLateReturn = record.attempt > 1 && isLateReturn(previous?.cause);
-    this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, repeatsLateReturn, onSignal: guard });
+    const ignoresListeners = record.attempt > 1 && namesLateReturn(previous?.cause);
+    this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, ignoresListeners, onSignal: guard });
   }
 
   /** The run as it stands. */
@@ -106,7 +105,7 @@ export class Run {
     await inTurn(sessions.clock, () => this.#recordResult(result));
   }
 
-  #recordResult({ cost, thrown, reason, repeatsReason, isLateSuccess }: AttemptResult): void {
+  #recordResult({ cost, thrown, reason, repeatsReason, isLateReturn, isLateSuccess }: AttemptResult): void {
     const { record, task } = this.#options;
     const outcome = OUTCOMES[cost];
     const isPostponed = cost === 'postponement' || undefined;
@@ -118,7 +117,7 @@ export class Run {
     if (retryAtMs !== undefined) this.#log('warn', `${fact}, and is tried again in ${retryAtMs - endedAtMs} ms`, { err: thrown?.err });
     else if (thrown !== undefined && !(outcome === 'interrupted' && repeatsReason)) this.#log('error', fact, { err: thrown.err });
     if (isLateSuccess) this.#log('warn', LATE_SUCCESS);
-    if (cost === 'repeat') {
+    if (isLateReturn) {
       this.#log('warn', `was interrupted: ${LATE_RETURN}`, { reason: LATE_RETURN });
       cause = LATE_RETURN;
     } else if (outcome === 'interrupted') {

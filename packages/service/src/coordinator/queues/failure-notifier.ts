@@ -69,24 +69,23 @@ export class FailureNotifier {
     const { queue, live } = this.#parts;
     let { deaths } = notice;
     let isDone = false;
-    let repeatsLateReturn = false;
-    const report = ({ cost, end, thrown, isLateSuccess }: AttemptResult): void => {
-      if (cost === 'repeat' || isLateSuccess) queue.log.handlerReturnedLate(notice);
-      repeatsLateReturn ||= cost === 'repeat';
-      const hasBlocked = end === 'blocked' || end === 'returned late';
+    let ignoresListeners = false;
+    const report = ({ cost, end, thrown, isLateReturn, isLateSuccess }: AttemptResult): void => {
+      if (isLateReturn || isLateSuccess) queue.log.handlerReturnedLate(notice);
+      ignoresListeners ||= isLateReturn;
       // The handler itself may be what blocks, so that counts as a death.
-      if (cost === 'interruption' || end === 'died' || (hasBlocked && ++deaths < NOTICE_DEATHS_MAX)) return;
+      if (cost === 'interruption' || end === 'died' || (end === 'blocked' && ++deaths < NOTICE_DEATHS_MAX)) return;
       if (thrown !== undefined) queue.log.handlerFailed(notice, thrown.err);
       this.#done.add(ordinal);
       isDone = true;
     };
-    const call = (): Promise<void> => this.#callWithLease(notice, repeatsLateReturn, report);
+    const call = (): Promise<void> => this.#callWithLease(notice, ignoresListeners, report);
     // A handler that may kill the process must not get a task blamed that runs alone.
-    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolated(call));
+    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolation.run(live, call));
   }
 
   /** Resolves after `report`, or if the worker ends first. */
-  #callWithLease(notice: FailureNotice, repeatsLateReturn: boolean, report: (result: AttemptResult) => void): Promise<void> {
+  #callWithLease(notice: FailureNotice, ignoresListeners: boolean, report: (result: AttemptResult) => void): Promise<void> {
     const { context, member, live } = this.#parts;
     return new Promise((resolve) => {
       const stopListening = onAbort(member.ended, () => resolve());
@@ -94,7 +93,7 @@ export class FailureNotifier {
         stopListening();
         if (live.isStopped) return resolve();
         live.perform(
-          { repeatsLateReturn },
+          { ignoresListeners },
           (run, limited) => limited(() => this.#call(notice, run)),
           (result) => resolve(report(result)),
         );

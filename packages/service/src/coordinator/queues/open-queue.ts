@@ -8,6 +8,7 @@ import type { Member } from '../members/member.js';
 import { MemberGroup } from '../members/member-group.js';
 import type { Registered } from '../members/registry.js';
 import { namedPath, quoted } from '../names.js';
+import type { Isolation } from './isolation.js';
 import { type QueueCommands, queueMachine } from './machine/queue-machine.js';
 import { queries } from './queries.js';
 import { figuresReader } from './queue-figures.js';
@@ -21,19 +22,11 @@ import { Worker, type WorkerConfig } from './worker.js';
 export type QueueGroup = MemberGroup<AnyQueue, QueueCommands, typeof queries>;
 export type QueueMember = Member<AnyQueue, QueueCommands>;
 
-/** Runs work after all that it was given before. The queues of a coordinator share one. */
-export type Isolation = (work: () => Promise<void>) => Promise<void>;
-
-export function isolation(): Isolation {
-  let last = Promise.resolve();
-  return (work) => (last = last.then(work));
-}
-
 export class OpenQueue implements Registered {
   readonly name: string;
   readonly group: QueueGroup;
   readonly log: QueueLog;
-  readonly isolated: Isolation;
+  readonly isolation: Isolation;
   readonly submitter: TaskSubmitter;
   readonly results: Results;
   /** The greatest fencing token that a run has got here. */
@@ -44,11 +37,11 @@ export class OpenQueue implements Registered {
   readonly #workers = new Set<Worker>();
   #isClosing = false;
 
-  constructor(context: Context, name: string, isolated: Isolation) {
+  constructor(context: Context, name: string, isolation: Isolation) {
     const path = namedPath(context.root, 'queues', name);
     this.#context = context;
     this.name = name;
-    this.isolated = isolated;
+    this.isolation = isolation;
     this.log = new QueueLog(context, name);
     const reporting = { summarize: (state: AnyQueue) => summarizeQueue(name, viewOf(state)), queries, execute: executeQueueOrder };
     this.group = new MemberGroup<AnyQueue, QueueCommands, typeof queries>(
@@ -57,7 +50,7 @@ export class OpenQueue implements Registered {
       (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);
-    this.results = new Results(context, this.group);
+    this.results = new Results(context, this.group, isolation);
     context.metrics?.queueOpened(name, figuresReader(context, this.group));
   }
 

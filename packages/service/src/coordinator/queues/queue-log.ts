@@ -63,12 +63,8 @@ export class QueueLog {
 
   interrupted(run: LoggedRun, reason: string, err: unknown): void {
     this.#context.metrics?.countFailure(this.#queue, 'interrupted');
-    this.#ofTask('warn', run, 'was interrupted, and will run again', err === undefined ? { reason } : { reason, err });
-  }
-
-  returnedLate(run: LoggedRun): void {
-    this.#context.metrics?.countFailure(this.#queue, 'interrupted');
-    this.#ofTask('warn', run, `was interrupted, and will run again: ${LATE_RETURN}`, { reason: LATE_RETURN });
+    const cure = reason === LATE_RETURN ? `: ${reason}` : '';
+    this.#ofTask('warn', run, `was interrupted, and will run again${cure}`, err === undefined ? { reason } : { reason, err });
   }
 
   succeededLate(run: LoggedRun): void {

@@ -3,7 +3,7 @@ import type { AttemptResult } from '../runs/attempt.js';
 import { failureOf, restorableFailureOf, textOf } from '../runs/failure.js';
 import { LATE_RETURN } from '../runs/late-return.js';
 import { pauseAfter, postponedBy } from '../runs/retries.js';
-import { rerunPauseMs } from './machine/runs.js';
+import { DEATHS_MAX } from './machine/runs.js';
 import type { StoredResult } from './machine/state.js';
 import { storedResultOf } from './results.js';
 import { TurnBatch } from './turn-batch.js';
@@ -57,13 +57,13 @@ export class RunReports {
 
   ended(run: AssignedRun, result: AttemptResult): void {
     const { member, queue } = this.#parts;
-    const { cost, value, thrown, reason, repeatsReason, isLateSuccess } = result;
+    const { cost, value, thrown, reason, repeatsReason, isLateReturn, isLateSuccess } = result;
     if (isLateSuccess) queue.log.succeededLate(run);
     if (cost === 'nothing') return run.isAwaited ? this.#sendResult([run.token, value]) : this.#succeeded.add([run.token, value]);
     if (cost === 'attempt' || cost === 'postponement') return this.#sendFailure(run, thrown?.err);
-    if (cost === 'repeat') return this.#sendRepeat(run);
+    if (isLateReturn && !isVersion2(member.state)) return this.#sendLateReturnToVersion1(run);
     const err = repeatsReason ? undefined : thrown?.err;
-    if (run.withdrawn === undefined) queue.log.interrupted(run, textOf(reason), err);
+    if (run.withdrawn === undefined) queue.log.interrupted(run, isLateReturn ? LATE_RETURN : textOf(reason), err);
     else if (err !== undefined) queue.log.withdrawn(run, err);
     // If the session has ended instead, the machine counts a death.
     member.withLease(() => this.#interrupted.add([run.token, result]));
@@ -106,14 +106,13 @@ export class RunReports {
     void member.send('fail', report).then((dropped) => log.dropped(dropped ?? 0));
   }
 
-  /** Postpones a task, which uses up no attempt and stores the reason for its next run. */
-  #sendRepeat(run: AssignedRun): void {
-    const { member, queue } = this.#parts;
-    // The pause doubles, because the task may block its process in every run.
-    const pauseMs = rerunPauseMs(run.repeatsLateReturn ? run.postponements : 0);
-    const report = { member: this.#name, tokens: [run.token], failure: { error: LATE_RETURN }, pauseMs, postpones: 'task' as const };
-    if (run.withdrawn === undefined) queue.log.returnedLate(run);
-    void member.send('fail', report);
+  /**
+   * Version 1 counts no death of a living worker, so it would repeat the task at once and for ever.
+   * There a late return uses up an attempt, and the task gets at least the runs of a poison task.
+   */
+  #sendLateReturnToVersion1(run: AssignedRun): void {
+    const attempts = Math.max(run.rules.attempts, DEATHS_MAX);
+    this.#sendFailure({ ...run, rules: { ...run.rules, attempts } }, new Error(LATE_RETURN));
   }
 
   /** Sends the runs with one end together, so that their tasks keep their order. */

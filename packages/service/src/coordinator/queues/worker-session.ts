@@ -1,5 +1,5 @@
 /** The work of a worker as one member of its queue: it runs what the state gives that member. */
-import { onAbort, type SchemaResult, validate } from '@quorate/client/internal';
+import { isThenable, onAbort, type SchemaResult, validate } from '@quorate/client/internal';
 import { inRootContext } from '@quorate/ports/internal';
 import { outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
@@ -7,7 +7,6 @@ import { existing } from '../members/chain.js';
 import { quoted } from '../names.js';
 import type { Attempt, AttemptResult } from '../runs/attempt.js';
 import type { StopCause } from '../runs/ends.js';
-import { isLateReturn } from '../runs/late-return.js';
 import type { RetryRules } from '../runs/retries.js';
 import { startInTurn } from '../turns.js';
 import { FailureNotifier } from './failure-notifier.js';
@@ -41,9 +40,8 @@ export interface AssignedRun {
   readonly attempt: number;
   readonly rules: RetryRules;
   readonly hasPermit: boolean;
-  readonly repeatsLateReturn: boolean;
-  /** The number of its task's postponements and repeats so far. */
-  readonly postponements: number;
+  /** True for an isolated run (runs/late-return.ts). */
+  readonly ignoresListeners: boolean;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;
   withdrawn: TaskExtras['withdrawn'];
@@ -139,7 +137,7 @@ export class WorkerSession {
 
   #receive(token: number, { hasPermit, isUnannounced, isAlone }: StoredRun, task: StoredTask): AssignedRun {
     const { config, live } = this.#parts;
-    const { key, trace, attempt = 1, attempts = config.rules.attempts, backoff, failure, postponements = 0 } = task.extras ?? {};
+    const { key, trace, attempt = 1, attempts = config.rules.attempts, backoff } = task.extras ?? {};
     const run: AssignedRun = {
       token,
       id: idOf(task),
@@ -149,8 +147,7 @@ export class WorkerSession {
       attempt,
       rules: backoff === undefined && attempts === config.rules.attempts ? config.rules : { ...config.rules, ...backoff, attempts },
       hasPermit,
-      repeatsLateReturn: isLateReturn(failure?.error),
-      postponements,
+      ignoresListeners: isAlone,
       stage: 'assigned',
       withdrawn: undefined,
       isAwaited: false,
@@ -189,7 +186,7 @@ export class WorkerSession {
   async #startAlone(run: AssignedRun): Promise<void> {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
     await Promise.all(others.map(untilEnded));
-    await this.#parts.queue.isolated(async () => {
+    await this.#parts.queue.isolation.run(this.#parts.live, async () => {
       if (run.stage !== 'assigned') return;
       await this.#announce(run);
       await untilEnded(run);
@@ -218,7 +215,7 @@ export class WorkerSession {
       return work(argumentOf(run, data, attempt));
     };
     const result = validate('its data', schema, JSON.parse(run.data));
-    return result instanceof Promise ? result.then((later) => (task.check() ? call(later) : task.signal.throwIfAborted())) : call(result);
+    return isThenable(result) ? result.then((later) => (task.check() ? call(later) : task.signal.throwIfAborted())) : call(result);
   }
 
   #end(run: AssignedRun, result: AttemptResult): void {

@@ -20,6 +20,8 @@ export interface AttemptResult extends RunEnd {
   readonly reason: unknown;
   /** True if what it has thrown only repeats such a reason. */
   readonly repeatsReason: boolean;
+  /** True if the run counts as blocked, although its task has returned. */
+  readonly isLateReturn: boolean;
   /** True if the run counts as a success, although a stall has aborted a signal with listeners. */
   readonly isLateSuccess: boolean;
 }
@@ -28,8 +30,8 @@ interface AttemptOptions {
   readonly clock: Clock;
   readonly task: Task;
   readonly timeoutMs?: number | undefined;
-  /** True if this run repeats one that has returned late (late-return.ts). */
-  readonly repeatsLateReturn: boolean;
+  /** True if a return succeeds although listeners have seen a stall's abort (late-return.ts). */
+  readonly ignoresListeners: boolean;
   /** Called if the task asks for its signal before that has aborted. */
   onSignal?(): void;
 }
@@ -130,8 +132,8 @@ export class Attempt {
   }
 
   #resultOf({ value, thrown }: Pick<AttemptResult, 'value' | 'thrown'>): AttemptResult {
-    const { task, repeatsLateReturn } = this.#options;
-    const isLateSuccess = thrown === undefined && repeatsLateReturn && task.noticed?.isUncertain === true;
+    const { task, ignoresListeners } = this.#options;
+    const isLateSuccess = thrown === undefined && ignoresListeners && task.noticed?.isUncertain === true;
     // A task that has returned is done, unless it may have returned early because of an abort.
     const noticed = thrown === undefined && !isLateSuccess ? task.noticed : undefined;
     const signal = task.wasAborted && (thrown !== undefined || noticed !== undefined) ? task.signal : undefined;
@@ -140,7 +142,8 @@ export class Attempt {
     const exit = thrown === undefined ? 'returned' : this.#exitOf(thrown.err);
     const repeatsReason = exit === 'echoed' || (signal !== undefined && thrown !== undefined && isCausedBy(signal, thrown.err));
     const { end, cost } = endOf({ exit, abort, stop: this.stopCause });
-    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason, isLateSuccess };
+    const isLateReturn = end === 'blocked' && exit === 'returned';
+    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason, isLateReturn, isLateSuccess };
   }
 
   #exitOf(err: unknown): RunFacts['exit'] {

@@ -22,7 +22,7 @@ export interface RunFacts {
 export type StopCause = 'shutdown' | 'ownStop' | 'ownClose';
 
 /** The count to which a run adds. Only attempts and deaths can make a task of a queue fail. */
-export type Cost = 'nothing' | 'attempt' | 'death' | 'interruption' | 'postponement' | 'repeat';
+export type Cost = 'nothing' | 'attempt' | 'death' | 'interruption' | 'postponement';
 
 interface Row {
   readonly end: string;
@@ -41,7 +41,6 @@ export const ENDS = [
   { end: 'shut down', cost: 'interruption', applies: (run) => run.stop === 'shutdown' && (isCutShort(run) || run.exit === 'threw') },
   { end: 'stopped', cost: 'interruption', applies: ({ exit, abort }) => exit === 'echoed' || abort === 'order' },
   { end: 'cut off', cost: 'interruption', applies: ({ abort }) => abort === 'outage' || abort === 'hold' },
-  { end: 'returned late', cost: 'repeat', applies: ({ exit, abort }) => exit === 'returned' && abort === 'stall' },
   { end: 'blocked', cost: 'death', applies: ({ abort }) => abort === 'stall' },
   { end: 'died', cost: 'death', applies: isCutShort },
   { end: 'postponed', cost: 'postponement', applies: ({ exit }) => exit === 'postponed' },

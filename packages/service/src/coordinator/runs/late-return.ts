@@ -1,22 +1,29 @@
 /**
- * A task that returns after a stall has aborted its signal. It may have stopped early, so it runs
- * again. If the abort has reached only listeners, it does so once: a call such as `fetch` leaves
- * its listener behind, and a task that computes meets the same stall in every run.
+ * A *late return*: a task returns after a stall of its process has aborted its signal. The task may
+ * have stopped early, so its run counts as blocked, like one that has thrown.
+ *
+ * If the abort has reached only listeners, nothing shows whether the task has stopped. A completed
+ * `fetch` leaves its listener behind, and a task that then computes meets the same stall in every
+ * run. So that such work can end, some runs ignore listeners, and succeed:
+ *
+ * - In a queue, an isolated run does. Its worker runs no other task that could have caused the
+ *   stall.
+ * - Jobs and `onFailed` have no such isolation. There, the repeat of a late return does.
  */
 
 const STALL = 'this process was blocked or frozen';
 const CURE = 'Raise sessionTimeoutMs to three times the longest block, or compute in a worker thread';
 
-/** The stored prefix by which the next run recognises a late return. It must not change. */
+/** The stored prefix by which a job's next attempt recognises a late return. Do not change it. */
 const MARK = `it has returned after its signal aborted, because ${STALL}`;
 
 /** The text that is stored with such a run. */
 export const LATE_RETURN = `${MARK}. ${CURE}`;
 
-/** The warning about a repeat that has met a stall too, and has succeeded. */
+/** The warning about a run that has succeeded because it ignores listeners. */
 export const LATE_SUCCESS = `has returned without reading its aborted signal, and is not repeated again, although ${STALL}. ${CURE}`;
 
-/** Recognises the stored text, of which a full queue keeps only the beginning. */
-export function isLateReturn(stored: unknown): boolean {
+/** Returns true if the stored cause of a job's attempt is a late return. */
+export function namesLateReturn(stored: unknown): boolean {
   return typeof stored === 'string' && stored.startsWith(MARK);
 }

@@ -9,7 +9,7 @@ import { extrasOf, type QueueContext, type QueueState, type StoredRun, type Stor
 import { defer, drop, giveUp, setFailure } from './tasks.js';
 
 /** The number of deaths after which a task has failed. */
-const DEATHS_MAX = 4;
+export const DEATHS_MAX = 4;
 
 /** The number of interruptions after which a task goes on at once, and ahead of the others. */
 const FREE_INTERRUPTIONS = 3;
@@ -42,7 +42,7 @@ export interface PoisonTask {
 }
 
 /** Returns the pause before an interrupted task runs again. */
-export function rerunPauseMs(doublings: number): number {
+function rerunPauseMs(doublings: number): number {
   return Math.min(PAUSE_MS * 2 ** doublings, PAUSE_MS_MAX);
 }
 

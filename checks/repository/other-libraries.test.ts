@@ -7,10 +7,12 @@ import { Registry as NewRegistry } from '@prometheus-io/client';
 import type { ClientLogger } from '@quorate/client';
 import { defineMachine, openMachine } from '@quorate/machine';
 import { startServer } from '@quorate/node';
+import { adaptLogger } from '@quorate/ports/internal';
 import { openCoordinator } from '@quorate/service';
 import { virtualEnsemble } from '@quorate/testkit';
 import bunyan from 'bunyan';
 import { createConsola } from 'consola/basic';
+import egg from 'egg-logger';
 import Fastify from 'fastify';
 import log4js from 'log4js';
 import loglevel from 'loglevel';
@@ -36,6 +38,16 @@ const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
     return Object.assign(logger.child({}), { info: adapted, warn: adapted, error: adapted });
   },
   'winston without fields': winstonWith(winston.format.printf(({ message }) => String(message))),
+  Egg(stream) {
+    const transport = Object.assign(new egg.Transport({ level: 'INFO' }), {
+      log: (_: string, args: unknown[]) => stream.write(format(...args)),
+    });
+    return new egg.Logger({}).set('own', transport);
+  },
+  'a library with transports, whose log is no level'(stream) {
+    const write = (fields: object, message: string) => stream.write(format(fields, message));
+    return { transports: [stream], log() {}, info: write, warn: write, error: write };
+  },
   bunyan: (stream) => bunyan.createLogger({ name: 'shop', stream }),
   'bunyan with serializers': (stream) => bunyan.createLogger({ name: 'shop', stream, serializers: bunyan.stdSerializers }),
   console: (stream) => new Console(stream),
@@ -61,17 +73,30 @@ const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
   },
 };
 
+type Use = (logger: ClientLogger) => unknown;
+
+async function outputOf(create: (stream: Writable) => ClientLogger, use: Use): Promise<string> {
+  let text = '';
+  const write = (chunk: Buffer, _: unknown, done: () => void): void => {
+    text += chunk;
+    done();
+  };
+  await use(create(new Writable({ write })));
+  expect(text).not.toContain('[object Object]');
+  return text;
+}
+
+test.each(['winston', 'winston without fields', 'bunyan', 'Nest'])('%s gets the errors of an AggregateError', async (name) => {
+  const cycle: unknown[] = [];
+  const err = new AggregateError([new Error('IPv6 has refused'), 'IPv4 has refused', cycle]);
+  cycle.push(cycle);
+  err.errors.push(err, err);
+  const text = await outputOf(LOGGERS[name] as never, (logger) => adaptLogger(logger).error({ err }, 'no connection'));
+  expect(text).toMatch(/IPv6 has refused.*IPv4 has refused/);
+});
+
 describe.each(Object.entries(LOGGERS))('the logger of %s', (_, create) => {
-  async function logOf(use: (logger: ClientLogger) => Promise<unknown>): Promise<string> {
-    let text = '';
-    const write = (chunk: Buffer, _: unknown, done: () => void): void => {
-      text += chunk;
-      done();
-    };
-    await use(create(new Writable({ write })));
-    expect(text).not.toContain('[object Object]');
-    return text;
-  }
+  const logOf = (use: Use): Promise<string> => outputOf(create, use);
 
   test('gets the error of a job', async () => {
     const text = await logOf(async (logger) => {

@@ -11,13 +11,14 @@ type Logger = Record<Level, (fields: object, message: string) => void>;
 /** The properties by which the libraries differ. */
 interface Library extends Record<Level | 'log', (...args: unknown[]) => void> {
   readonly transports?: unknown;
+  readonly pipe?: unknown;
   readonly addSerializers?: unknown;
   readonly serializers?: { readonly err?: unknown } | null;
 }
 
 const LEVELS: readonly Level[] = ['info', 'warn', 'error'];
 
-/** The number of causes that are logged with an error. */
+/** The depth to which the causes and the parts of an error are logged. */
 const CAUSES_MAX = 8;
 
 /** @throws TypeError that shows how to adapt the value, unless it is a logger. */
@@ -42,9 +43,14 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (typeof logger.addSerializers === 'function' && logger.serializers?.err === undefined)
     return (level, fields, message) => logger[level](plainFields(fields), message);
   if (typeof logger.log !== 'function') return undefined;
-  // With a second argument, winston would drop the fields of a message that has a `%`.
-  if (logger.transports !== undefined)
-    return (level, fields, message) => logger.log({ ...plainFields(fields), level, message: withCause(message, fields) });
+  // Other loggers have `transports` too, such as Egg's. Only winston's is also a stream.
+  if (logger.transports !== undefined && typeof logger.pipe === 'function')
+    return (level, fields, message) => {
+      // winston's own methods name no parameter. Those of a user's replacement have an unknown order.
+      const method = logger[level]?.length === 0 ? level : 'log';
+      // With a second argument, winston would drop the fields of a message that has a `%`.
+      logger[method]({ ...plainFields(fields), level, message: withCause(message, fields) });
+    };
   if (logger.info !== undefined) return undefined;
   // Nest takes a second argument for a context, a stack or a further line.
   return (level, fields, message) =>
@@ -53,18 +59,47 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
 
 /** Adds the cause to a message, because many formats print no fields. */
 function withCause(message: string, { err, reason }: { readonly err?: unknown; readonly reason?: unknown }): string {
-  const cause = isError(err) ? err.message : (err ?? reason);
+  const cause = isError(err) ? messageOf(err) : (err ?? reason);
   const text = typeof cause === 'string' ? printable(cause) : '';
   return message.includes(text) ? message : `${message}: ${text}`;
 }
 
-function plainFields(fields: object): object {
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, isError(value) ? plainError(value, CAUSES_MAX) : value]));
+/** Returns the message of an error and those of its parts. Node's `AggregateError` has none itself. */
+function messageOf(error: Error): string {
+  const messages = [error, ...(partsOf(error) ?? []).slice(0, CAUSES_MAX)].map((each) => (isError(each) ? each.message : each));
+  return [...new Set(messages)].filter((each) => typeof each === 'string' && each !== '').join('; ');
 }
 
-/** Returns the parts of an error as properties that JSON keeps. */
-function plainError({ name, message, code, stack, cause }: Error & { readonly code?: unknown }, causesMax: number): object {
-  return { name, message, code, stack, ...(isError(cause) && causesMax > 0 && { cause: plainError(cause, causesMax - 1) }) };
+function partsOf({ errors }: Error & { readonly errors?: unknown }): readonly unknown[] | undefined {
+  return Array.isArray(errors) ? errors : undefined;
+}
+
+function plainFields(fields: object): object {
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, isError(value) ? plainError(value) : value]));
+}
+
+/**
+ * Returns an error as properties that JSON keeps.
+ *
+ * @param seen the errors whose causes and parts are already logged. Errors may contain each other.
+ */
+function plainError(error: Error & { readonly code?: unknown }, depth = 0, seen = new Set<Error>()): object {
+  const { name, message, code, stack, cause } = error;
+  const own = { name, message, code, stack };
+  if (depth === CAUSES_MAX || seen.has(error)) return own;
+  seen.add(error);
+  const plain = (inner: unknown): unknown => (isError(inner) ? plainError(inner, depth + 1, seen) : plainValue(inner));
+  const errors = partsOf(error)?.map(plain);
+  return { ...own, ...(isError(cause) && { cause: plain(cause) }), ...(errors && { errors }) };
+}
+
+/** Returns what JSON keeps of a value. A promise may reject with anything, even with a cycle. */
+function plainValue(value: unknown): unknown {
+  try {
+    return JSON.parse(JSON.stringify(value, withBigInts));
+  } catch {
+    return `[${typeof value}]`;
+  }
 }
 
 function withBigInts(_key: string, value: unknown): unknown {

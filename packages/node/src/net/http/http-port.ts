@@ -11,6 +11,7 @@ import { noCounts } from '../listener-counts.js';
 import { type ClientTls, checkClientTls } from '../tls/client-tls.js';
 import { TlsFailures } from '../tls/tls-failures.js';
 import { tlsFront } from '../tls/tls-front.js';
+import { allowHalfOpen, limitHalfOpen } from './half-open.js';
 import { RequestTurns } from './request-turns.js';
 
 /** A port for HTTP or HTTPS. */
@@ -86,6 +87,8 @@ export async function openHttpPort(
     const isMounted = mount !== undefined && `${pathOf(request.url ?? '')}/`.startsWith(`${mount.path}/`);
     // Between the request and the answer, the silence is this server's own.
     response.setTimeout(STALL_MS_MAX, () => (!request.complete || response.headersSent) && response.destroy());
+    // A mount cancels the work of a caller that has gone, so it must learn of that at once.
+    limitHalfOpen(request.socket, response, isMounted ? 0 : REQUEST_MS_MAX);
     if (isMounted) {
       // A caller that the mount has refused gets no more time for its body than any other.
       response.once('finish', () => limitBody(request, response));
@@ -96,6 +99,7 @@ export async function openHttpPort(
     respond(request, response, answer).catch(() => response.destroy());
   };
   const http = createServer(times, (request, response) => turns.add(request.socket, response, () => handle(request, response)));
+  allowHalfOpen(http);
   const server: Server = tls === undefined ? http : httpsFront(http, tls, log);
   const sockets = new Set<Socket>();
   server.maxConnections = CONNECTIONS_MAX;

@@ -18,7 +18,14 @@ const LINKS = {
 } satisfies Record<string, (from: Sid, to: Sid, sid: Sid) => boolean>;
 
 /** Starts three servers. One of them has the uploaders, and a client that holds a lease. */
-function start({ uploaders = 0, atLeader = false, flushMs = 1, links = LINKS.all as typeof LINKS.up, defect = {} as LinkDefect }) {
+function start({
+  uploaders = 0,
+  sessionMs = 40_000,
+  atLeader = false,
+  flushMs = 1,
+  links = LINKS.all as typeof LINKS.up,
+  defect = {} as LinkDefect,
+}) {
   const knobs = {
     ...steadyKnobs([], {}),
     tickTimeMs: 2_000,
@@ -37,7 +44,7 @@ function start({ uploaders = 0, atLeader = false, flushMs = 1, links = LINKS.all
   const connect = (sessionTimeoutMs: number): Client =>
     new Client({ connector: simulatedConnector(world, 'clients'), clock, random, sessionTimeoutMs, firstServer: sid - 1 });
   const holder = connect(10_000);
-  const clients = Array.from({ length: uploaders }, () => connect(40_000));
+  const clients = Array.from({ length: uploaders }, () => connect(sessionMs));
   clock.advance(1_000 + 3 * flushMs);
   const losses: string[] = [];
   holder.leaseSignal.addEventListener('abort', () => losses.push('the lease'));
@@ -78,6 +85,27 @@ test.each([
   expect(losses).toEqual([]);
 });
 
+test.each([false, true])('a larger write gets through among small ones that fill the links (at the leader: %s)', async (atLeader) => {
+  const { clock, holder, clients, losses, timeOf } = start({ uploaders: 150, atLeader, defect: { bytesPerMs: 1_250 } });
+  let endMs = clock.now() + 10_000;
+  const writers = clients.map(async (client) => {
+    while (clock.now() < endMs) await client.setData('/', new Uint8Array(3_900));
+  });
+  await timeOf(new Promise<void>((resolve) => clock.setTimer(1_000, resolve)));
+  expect(await timeOf(...upload([holder], 5_000))).toBeLessThan(1_500);
+  endMs = 0;
+  await timeOf(...writers);
+  expect(losses).toEqual([]);
+});
+
+test('sessions of 30 s keep their leases through a burst of 25 MB at a follower that is 250 ms away', async () => {
+  const { clients, timeOf } = start({ uploaders: 50, sessionMs: 30_000, defect: { delayMs: 250 } });
+  let lost = 0;
+  for (const { leaseSignal } of clients) leaseSignal.addEventListener('abort', () => lost++);
+  expect(await timeOf(...upload(clients, 500_000))).toBeLessThan(30_000 / 4);
+  expect(lost).toBe(0);
+});
+
 test('a distant link that is wide is filled within a few round trips', async () => {
   const { clients, timeOf } = start({ uploaders: 100, defect: { delayMs: 75 } });
   expect(await timeOf(...upload(clients, 100_000))).toBeLessThan(6 * 300);
@@ -95,6 +123,12 @@ test('a batch of small writes does not wait for the end of the uploads', async (
 test.each([false, true])('slow disks hold no write back (at the leader: %s)', async (atLeader) => {
   const { clients, timeOf } = start({ uploaders: 16, atLeader, flushMs: 600 });
   expect(await timeOf(...upload(clients, 400_000))).toBeLessThan(3 * 600);
+});
+
+test.each([false, true])('a small write behind large ones does not make them wait for disks (at the leader: %s)', async (atLeader) => {
+  const { holder, clients, timeOf } = start({ uploaders: 16, atLeader, flushMs: 600 });
+  const uploads = upload(clients, 100_000);
+  expect(await timeOf(...uploads, holder.setData('/', ''))).toBeLessThan(3 * 600);
 });
 
 test('the largest writes cost no lease if all links are narrow', async () => {

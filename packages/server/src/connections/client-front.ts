@@ -56,7 +56,7 @@ import { Load, type RequestThrottle } from './load.js';
 import { LocalSessions } from './local-sessions.js';
 import type { ClientLink, PortHost } from './port-host.js';
 import { ReadOnlyMode } from './read-only-mode.js';
-import { WriteWindow } from './write-window.js';
+import { isInWindow, WriteWindow } from './write-window.js';
 
 /** The server state that the front reads. */
 export interface FrontHost {
@@ -299,7 +299,7 @@ export class ClientFront {
       // The header of a txn begins with the session and the xid.
       const header = JuteReader.sharing(payload);
       const [session, xid] = [this.#clients.session(header.long()), header.int()];
-      for (const write of session?.forwarded ?? []) if (write.xid === xid) return this.#writes.onPassed(write);
+      for (const write of session?.forwarded ?? []) if (write.xid === xid && isInWindow(write)) return this.#writes.onPassed(write);
     }
   }
 
@@ -458,7 +458,6 @@ export class ClientFront {
       },
       forward: (session, pending) => {
         session.forwarded.push(pending);
-        this.#writes.onForwarded(pending);
         this.#forward(session, pending);
       },
       sync: (pending) => this.#options.syncs.add(pending),

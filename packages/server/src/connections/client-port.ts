@@ -261,7 +261,12 @@ export class ClientPort implements Connection {
     const { writes } = this.#host;
     if (writes.isOpen || message.kind !== 'request' || !isWrite(message.request)) return true;
     const bytes = requestBytes(message.request);
-    return this.#replies.bytes + bytes <= FREE_BYTES || writes.takeTurn(this, bytes);
+    return this.#isFree(bytes) || writes.takeTurn(this, bytes);
+  }
+
+  /** Returns true if a further write of this size neither waits for the window nor counts in it. */
+  #isFree(bytes: number): boolean {
+    return this.#replies.bytes + bytes <= FREE_BYTES;
   }
 
   /** Processes one message. An exception is a bug, so it stops the server and not the link. */
@@ -312,7 +317,9 @@ export class ClientPort implements Connection {
     if (isWrite(request)) {
       if (!canBeForwarded(request)) return this.#enqueue(this.#pendingError(xid, ErrorCode.BAD_ARGUMENTS));
       const pending = this.#pendingRequest(xid, request, true);
+      const isFree = this.#isFree(requestBytes(request));
       if (!this.#replies.tryAdd(pending)) return this.close();
+      if (!isFree) this.#host.writes.onForwarded(pending);
       if (request.type === OpCode.closeSession) this.#phase = 'leaving';
       this.#host.forward(this.#openSession, pending);
       return;

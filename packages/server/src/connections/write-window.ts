@@ -16,7 +16,10 @@ const QUEUE_MS = 500;
 /** The least window. It is the limit of one connection, so a lone client never waits. */
 const WINDOW_BYTES_MIN = 256 * 1024;
 
-/** The size of a connection's outstanding requests up to which its writes never wait. */
+/**
+ * The size of a connection's outstanding requests up to which its writes never wait. Such writes do
+ * not count in the window either. Otherwise enough of them would keep it closed for ever.
+ */
 export const FREE_BYTES = 4 * 1024;
 
 export interface WriteWindowOptions<Port> {
@@ -141,6 +144,6 @@ export class WriteWindow<Port> {
   }
 }
 
-function isInWindow(write: PendingRequest | undefined): boolean {
+export function isInWindow(write: PendingRequest | undefined): boolean {
   return write?.departure !== undefined;
 }

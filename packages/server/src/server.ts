@@ -34,7 +34,7 @@ import { clockToken } from './fencing/first-epoch.js';
 import { TokenKeeper, type TokenPolicy } from './fencing/token-keeper.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
-import { heapLimits } from './messages/heap-limits.js';
+import { type HeapRefusal, heapLimits } from './messages/heap-limits.js';
 import type { SessionEnd, WriteOutcome } from './monitoring/audit.js';
 import type { ServerCounts } from './monitoring/server-counts.js';
 import type { ConnectionInfo, TrafficCounts } from './monitoring/traffic.js';
@@ -69,6 +69,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly heapBytes?: number | undefined;
   /** @internal For logs; must not throw. */
   readonly onTooManyWatches?: WatchOptions['onTooManyWatches'];
+  /** @internal For logs; must not throw. */
+  readonly onHeapRefusal?: ((refusal: HeapRefusal) => void) | undefined;
   /** Overrides of Zab's limits, for tests. */
   readonly limits?: Partial<Limits>;
   /**
@@ -120,6 +122,7 @@ const OPTION_NAMES: OptionNames<ServerOptions> = {
   clock: true,
   heapBytes: true,
   onTooManyWatches: true,
+  onHeapRefusal: true,
   config: CONFIG_NAMES,
   founding: FOUNDING_NAMES,
   limits: LIMIT_NAMES,
@@ -229,6 +232,7 @@ export class Server {
       containersPerMinuteMax: options.containersPerMinuteMax ?? CONTAINERS_PER_MINUTE_MAX,
       heap: heapLimits(options.heapBytes ?? runtimeOf(clock)?.memoryLimits().heapBytes),
       onTooManyWatches: options.onTooManyWatches,
+      onHeapRefusal: options.onHeapRefusal,
       multiReadOpsMax: options.multiReadOpsMax,
       multiReadBytesMax: options.multiReadBytesMax,
       requestThrottle: options.requestThrottle,

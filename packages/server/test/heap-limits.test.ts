@@ -67,8 +67,8 @@ describe('watches', () => {
     expect(clients.filter(({ isClosed }) => isClosed)).toEqual([]);
   });
 
-  function fullServer(options: Partial<ServerOptions> = {}) {
-    const server = small(options);
+  function fullServer() {
+    const server = small();
     const [honest, paths] = [server.connect(), times(20, (n) => `/${1_000 + n}`)];
     for (const path of paths) honest.exists(path, true);
     for (const client of times(250, () => server.connect())) client.exists('/9999', true);
@@ -82,11 +82,14 @@ describe('watches', () => {
     childWatches: [],
   });
 
-  it('of many connections may take nine sixteenths of the heap, and each refusal is reported', () => {
+  it('of connections that leak end at half of the heap, and each refusal is reported', () => {
     let refusals = 0;
-    const { watchCount } = fullServer({ onTooManyWatches: () => refusals++ }).ensemble.leader;
-    expect(watchCount).toBe(Math.ceil((HEAP_BYTES * 9) / 16 / 170));
-    expect(refusals).toBe(270 - watchCount);
+    const { ensemble, connect, fill } = small({ onTooManyWatches: () => refusals++ });
+    const clients = times(6, () => connect());
+    for (const client of clients) client.exists('/9999', true);
+    for (const leaking of clients) fill(leaking, (name) => leaking.exists(name, true));
+    expect(ensemble.leader.watchCount).toBe(Math.ceil(HEAP_BYTES / 2 / 170));
+    expect(refusals).toBe(6);
   });
 
   it('of a full server can be repeated, and set again after their event', () => {
@@ -97,11 +100,14 @@ describe('watches', () => {
     expect(answer(honest, honest.exists('/2000', true))).toBe('QUOTA_EXCEEDED');
   });
 
-  it('of a full server are restored up to five eighths, and then close only their own connection', () => {
+  it('of a full server are all restored, and still leave room for a connection with few', () => {
     const { honest, paths, connect, answer } = fullServer();
     const [first, second] = [connect(), connect()];
     for (const client of [first, second]) client.send(restoring(paths));
-    expect([honest, first, second].map(({ isClosed }) => isClosed)).toEqual([false, false, true]);
+    expect([honest, first, second].map(({ isClosed }) => isClosed)).toEqual([false, false, false]);
+    const modest = connect();
+    expect(answer(modest, modest.exists('/', true))).toBe('OK');
+    expect(answer(second, second.exists('/', true))).toBe('QUOTA_EXCEEDED');
     answer(first, first.create('/1000'));
     expect(answer(first, first.exists('/1000', true))).toBe('OK');
   });

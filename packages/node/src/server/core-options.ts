@@ -9,11 +9,17 @@ import type { ServerConfig } from './config/server-config.js';
 import { auditSessionEnd, auditWrite, recordAudit } from './monitoring/audit-log.js';
 import { channels } from './monitoring/channels.js';
 
+const HEAP_REFUSALS = {
+  acls: 'a new ACL does not fit, and is refused: let znodes share their ACLs, or raise --max-old-space-size on all servers',
+  ephemerals:
+    'the ephemerals of a session do not fit, and a new one is refused: divide them among sessions, or raise --max-old-space-size on all servers',
+};
+
 export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOptions, 'transport' | 'storage' | 'clock'> {
   const { sid = 1 } = config;
   const ensemble = ensembleConfigOf(config);
   const limited = withoutRepeats(log);
-  const ofWatches = withoutRepeats(log, { keyOf: (_, message) => message });
+  const ofLimits = withoutRepeats(log, { keyOf: (_, message) => message });
   // A later subscriber of the channel receives this server's writes only if `audit` is set.
   const isAudited = config.audit === true || channels.audit.hasSubscribers;
   return {
@@ -29,10 +35,11 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
     onPassedOver: (zxid, err) =>
       log.warn({ sid, err }, `txn ${formatZxid(zxid)} of Apache's leader cannot be applied: taking a whole snapshot of it`),
     onTooManyWatches: ({ session, address }) =>
-      ofWatches.warn(
+      ofLimits.warn(
         { sid, address, session: formatSessionId(session) },
         'the watches of a client do not fit, and are refused: look for a client that leaks watches, or raise --max-old-space-size',
       ),
+    onHeapRefusal: ({ limit, session }) => ofLimits.warn({ sid, session: formatSessionId(session) }, HEAP_REFUSALS[limit]),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
     ...(isAudited && {
       onWrite: (outcome) => recordAudit(config, log, auditWrite(outcome)),

@@ -34,7 +34,7 @@ import type { Broadcast } from '../broadcast.js';
 import type { TokenKeeper } from '../fencing/token-keeper.js';
 import { SUPER_SCHEME } from '../messages/auth-ids.js';
 import type { ForwardedRequest, LocalOrigin, TreeWrite } from '../messages/forwarded-request.js';
-import type { HeapLimits } from '../messages/heap-limits.js';
+import type { HeapLimits, HeapRefusal } from '../messages/heap-limits.js';
 import type { HeldSession, OwnerStamp, SessionMessage, Touch } from '../messages/session-messages.js';
 import type { ServerCounts } from '../monitoring/server-counts.js';
 import { isHandOver, LEADER_PATH, mayHandOver } from '../requests/virtual-znodes.js';
@@ -55,6 +55,7 @@ export interface LeadershipOptions extends ContainerSweepOptions {
   readonly tickTimeMs: number;
   readonly quotas: QuotaPolicy;
   readonly heap?: HeapLimits | undefined;
+  readonly onHeapRefusal?: ((refusal: HeapRefusal) => void) | undefined;
   /** True if new ACLs may use the scheme `sasl`. */
   readonly saslAcls?: boolean | undefined;
   /** The rules for changing the members. Without them, the members are fixed. */
@@ -395,12 +396,12 @@ export class Leadership {
 
   #proposeWrite(forwarded: ForwardedRequest, request: TreeWrite): void {
     const { session, cxid, authIds, local } = forwarded;
-    const { broadcast, clock, quotas, heap, saslAcls, reconfig } = this.#options;
+    const { broadcast, clock, quotas, heap, onHeapRefusal, saslAcls, reconfig } = this.#options;
     if (request.type === OpCode.reconfig && reconfig?.enabled === true) return this.#processReconfig(forwarded, request, reconfig);
     if (isHandOver(request) && this.#options.database.tree.find(LEADER_PATH) === undefined) return this.#processHandOver(forwarded);
     const time = clock.wallNow();
     const owns = local === undefined || local.upgrading;
-    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, heap, saslAcls };
+    const context = { zxid: broadcast.nextZxid, time, session, authIds, local: !owns, quotas, heap, onHeapRefusal, saslAcls };
     const isLasting = this.#options.hasVolatileTxns !== true || !isVolatile(this.#changes, request, context.zxid);
     this.#propose(session, cxid, prepare(this.#changes, request, context), time, isLasting);
   }

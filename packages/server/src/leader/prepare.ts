@@ -43,7 +43,7 @@ import { freed, type Usage, usageOf } from '@quorate/tree/internal';
 import { permits, resolveAcl } from '../access/acl.js';
 import type { AuthIds } from '../messages/auth-ids.js';
 import type { TreeWrite } from '../messages/forwarded-request.js';
-import { ephemeralBytes, type HeapLimits } from '../messages/heap-limits.js';
+import { ephemeralBytes, type HeapLimits, type HeapRefusal } from '../messages/heap-limits.js';
 import { pathsBytesMax, TXN_BYTES_MAX, txnBytesMax } from '../messages/sizes.js';
 import { isContainerOrTtl } from './container-sweep.js';
 import type { ChangeRecord, PendingChanges } from './pending-changes.js';
@@ -58,6 +58,7 @@ export interface PrepareContext {
   readonly authIds: AuthIds;
   readonly quotas: QuotaPolicy;
   readonly heap?: HeapLimits | undefined;
+  readonly onHeapRefusal?: ((refusal: HeapRefusal) => void) | undefined;
   /** True if new ACLs may use the scheme `sasl`. */
   readonly saslAcls?: boolean | undefined;
   /** True for a local session, which cannot own ephemerals. */
@@ -198,11 +199,11 @@ function prepareCreate(changes: PendingChanges, request: CreateRequest | CreateT
   const { data } = request;
   if (txnBytesMax({ path, data, acl }) > TXN_BYTES_MAX || isOversizedQuota(path, data)) return ErrorCode.BAD_ARGUMENTS;
   if (isRefused(changes, path, usageOf(data?.length ?? 0), quotas)) return ErrorCode.QUOTA_EXCEEDED;
-  if (!changes.hasRoomForAcl(acl, context.heap?.aclsBytesMax)) return ErrorCode.QUOTA_EXCEEDED;
+  if (!changes.hasRoomForAcl(acl, context.heap?.aclsBytesMax)) return refuseAt('acls', context);
   const ephemeral = isEphemeral(mode);
   if (ephemeral) {
     // Closing a session with too many ephemerals would exhaust the heap of each leader in turn.
-    if (changes.ephemeralsBytes(session) >= (context.heap?.ephemeralsBytesMax ?? Infinity)) return ErrorCode.QUOTA_EXCEEDED;
+    if (changes.ephemeralsBytes(session) >= (context.heap?.ephemeralsBytesMax ?? Infinity)) return refuseAt('ephemerals', context);
     changes.countEphemeral(session, ephemeralBytes(path));
   }
   const parentCVersion = (parent.cversion + 1) | 0;
@@ -280,7 +281,8 @@ function prepareSetData(changes: PendingChanges, { path, data, version }: SetDat
   return { type: OpCode.setData, path, data, version: after.version };
 }
 
-function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, authIds, saslAcls, heap }: PrepareContext): Outcome {
+function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, context: PrepareContext): Outcome {
+  const { zxid, authIds, saslAcls, heap } = context;
   const { path, version } = request;
   if (pathFault(path) !== undefined) return ErrorCode.BAD_ARGUMENTS;
   const acl = resolveAcl(request.acl, authIds, saslAcls);
@@ -290,7 +292,7 @@ function prepareSetAcl(changes: PendingChanges, request: SetAclRequest, { zxid, 
   if (!permits(node.acl, Permission.ADMIN, authIds)) return ErrorCode.NO_AUTH;
   if (!isExpected(version, node.aversion)) return ErrorCode.BAD_VERSION;
   if (txnBytesMax({ path, acl }) > TXN_BYTES_MAX) return ErrorCode.BAD_ARGUMENTS;
-  if (!changes.hasRoomForAcl(acl, heap?.aclsBytesMax)) return ErrorCode.QUOTA_EXCEEDED;
+  if (!changes.hasRoomForAcl(acl, heap?.aclsBytesMax)) return refuseAt('acls', context);
   const after = changes.draft(node, zxid);
   changes.setAcl(after, acl);
   after.aversion = nextVersion(changes, node.aversion, zxid);
@@ -371,4 +373,10 @@ function recordDeletion(changes: PendingChanges, node: ChangeRecord, zxid: Zxid)
   gone.exists = false;
   changes.record(gone);
   recordUsage(changes, node.path, freed(usageOf(node.dataLength)), zxid);
+}
+
+/** Reports a limit of the heap, because its code alone would send the user to look for a quota. */
+function refuseAt(limit: HeapRefusal['limit'], { session, onHeapRefusal }: PrepareContext): Outcome {
+  onHeapRefusal?.({ limit, session });
+  return ErrorCode.QUOTA_EXCEEDED;
 }

@@ -8,17 +8,21 @@ export interface HeapLimits {
   readonly requestsBytesMax: number;
   /** The limit on large decoded requests, in flight or held (`BulkyRequests`). */
   readonly bulkBytesMax: number;
-  /** The limits on watches. Large connections that grow are the first to be refused. */
+  /**
+   * The limits on watches. The total refuses only a large connection that grows, which is how a
+   * leak looks. Watches that come from another server must fit whatever the total is, and must not
+   * take the room of connections with few watches.
+   */
   readonly watchBytesMax: {
+    /** The size up to which a connection may grow. */
     readonly connection: number;
-    /** The size below which a connection has few watches. */
+    /** The size up to which a connection may grow even beyond the total. */
     readonly few: number;
-    /** The total size of watches from which no connection may exceed its own peak count. */
+    /**
+     * The total from which no other connection may exceed its own peak count. It is also the most
+     * that one connection may restore, or set again after their events.
+     */
     readonly growing: number;
-    /** The same threshold for a connection with few watches. */
-    readonly growingFew: number;
-    /** The size at which watches are not even set again, after an event or a reconnection. */
-    readonly all: number;
   };
   /** The limit on the heap that closing one session needs to delete its ephemerals. */
   readonly ephemeralsBytesMax: number;
@@ -34,8 +38,6 @@ export function heapLimits(heapBytes = Infinity): HeapLimits {
       connection: (heapBytes * 3) / 8,
       few: heapBytes / 512,
       growing: heapBytes / 2,
-      growingFew: (heapBytes * 9) / 16,
-      all: (heapBytes * 5) / 8,
     },
     ephemeralsBytesMax: heapBytes / 2,
     aclsBytesMax: heapBytes / 2,
@@ -57,4 +59,10 @@ export function watchesBytes(count: number, pathLength: number): number {
 /** Estimates the heap that the leader needs for an ephemeral while its session ends. */
 export function ephemeralBytes(path: string): number {
   return EPHEMERAL_BYTES + PATH_COPIES * path.length * BYTES_PER_UNIT;
+}
+
+/** A write that the leader has refused, because it would exceed a limit of its heap. */
+export interface HeapRefusal {
+  readonly limit: 'acls' | 'ephemerals';
+  readonly session: bigint;
 }

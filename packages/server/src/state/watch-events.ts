@@ -105,10 +105,9 @@ export class WatchEvents {
     const count = this.#watches.watchCountOf(port);
     const isGrowing = count >= (this.#countsMax.get(port) ?? 0);
     const bytes = watchesBytes(count, this.#watches.pathLengthOf(port));
-    const { connection, few, growing, growingFew, all } = this.#heap.watchBytesMax;
-    const growingMax = bytes < few ? growingFew : growing;
+    const { connection, few, growing } = this.#heap.watchBytesMax;
     // A connection may set again as much as it may restore.
-    const hasRoom = isGrowing ? bytes < connection && this.#bytes < growingMax : bytes < growing && this.#bytes < all;
+    const hasRoom = isGrowing ? bytes < few || (bytes < connection && this.#bytes < growing) : bytes < growing;
     if (hasRoom && this.#fitsTable(port)) {
       if (isGrowing) this.#countsMax.set(port, count + 1);
       return true;
@@ -123,8 +122,7 @@ export class WatchEvents {
     const paths = [request.dataWatches, request.existWatches, request.childWatches, ...persistent].flat();
     const bytes = paths.reduce((sum, path) => sum + watchesBytes(1, path.length), 0);
     this.#countsMax.set(port, (this.#countsMax.get(port) ?? 0) + paths.length);
-    const { growing, all } = this.#heap.watchBytesMax;
-    return this.#bytesOf(port) + bytes <= growing && this.#bytes + bytes <= all && this.#fitsTable(port);
+    return this.#bytesOf(port) + bytes <= this.#heap.watchBytesMax.growing && this.#fitsTable(port);
   }
 
   #bytesOf(port: Connection): number {

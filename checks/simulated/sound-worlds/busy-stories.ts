@@ -1,9 +1,9 @@
 /** Workers whose event loop is busy. No stall is long enough to end a session. */
 import { pick, randomBelow } from '@quorate/ports/internal';
 import { drawLine, SESSION_MS } from './clients.ts';
-import { type InstancePlan, startInstance } from './instance.ts';
+import { type Instance, type InstancePlan, startInstance } from './instance.ts';
 import { startLoneServer } from './servers.ts';
-import { mean, sleep, spread, type World } from './world.ts';
+import { mean, sleep, spread, times, type World } from './world.ts';
 
 /** A task calls a library, which may leave a listener on a signal. Then it computes and returns. */
 export async function listener(world: World): Promise<void> {
@@ -36,7 +36,97 @@ export async function listener(world: World): Promise<void> {
   queue.work(tasks[plan.listensTo], { attempts: plan.attempts });
   await queue.run('').catch((error) => world.fail('ReturnedWorkSucceeds', `after ${runs} whole runs: ${error.message}`));
   world.measure('repeats', runs - 1, 0);
-  if (runs > (mayLapse && plan.listensTo !== 'nothing' ? 2 : 1)) world.fail('FewRepeats', `the task has run to its end ${runs} times`);
+  if (runs > (mayLapse && plan.listensTo !== 'nothing' ? 3 : 1)) world.fail('FewRepeats', `the task has run to its end ${runs} times`);
+}
+
+/** The ways in which a task notices an abort. Each returns a test of whether it should stop. */
+const STOPS = {
+  reads: (signal) => () => signal.aborted,
+  throws: (signal) => () => signal.throwIfAborted(),
+  listens(signal) {
+    let hasAborted = false;
+    signal.addEventListener('abort', () => (hasAborted = true));
+    return () => hasAborted;
+  },
+} satisfies Record<string, (signal: AbortSignal) => () => unknown>;
+
+const ROWS = 20;
+
+interface Copy {
+  readonly stops: keyof typeof STOPS;
+  readonly rowMs: number;
+  /** The time for which it computes after its first rows. */
+  readonly computeMs?: number;
+}
+
+/** Tasks copy rows until their signal aborts. One task, in the first queue, computes on the way. */
+export async function bystanders(world: World): Promise<void> {
+  const { random } = world;
+  const queues = pick(random, [1, 1, 2, 5]);
+  const draw = (): Copy => ({ stops: pick(random, ['reads', 'throws', 'listens'] as const), rowMs: spread(random, 5, 200) });
+  const { copies, options } = world.plan({
+    queues,
+    copies: [
+      { ...draw(), computeMs: spread(random, pick(random, [0.01, 0.7, 0.7]) * SESSION_MS, 0.85 * SESSION_MS) },
+      ...times(spread(random, 1, 12), draw),
+    ],
+    options: { concurrency: spread(random, 2, 20), attempts: pick(random, [1, 5]) },
+  });
+  const worker = await startInstance(world, await startLoneServer(world), { name: 'the worker', mayReconnect: true });
+  const opened = await Promise.all(times(queues, (index) => startCopying(worker, `q${index}`, options)));
+  const [computing, ...sound] = copies.map((copy, index) => opened[index % queues]?.run(copy) as Promise<unknown>);
+  await Promise.all([
+    // That task may fail, but it must end.
+    world.timed('the task that computes', Promise.allSettled([computing])),
+    ...sound.map((result) => expectWhole(world, result)),
+  ]);
+}
+
+/** Release 0.7.0 postpones tasks that have returned late. This code joins or replaces its worker. */
+export async function postponed(world: World, earlier: ReadonlyMap<string, typeof startInstance>): Promise<void> {
+  const { clock, random } = world;
+  const plan = world.plan({ tasks: spread(random, 1, 10), stalls: spread(random, 1, 4), oldStays: pick(random, [true, false]) });
+  const startOld = earlier.get('0.7.0');
+  if (startOld === undefined) return;
+  const server = await startLoneServer(world);
+  const old = await startOld(world, server, { name: '0.7.0', mayReconnect: true });
+  const next = await startInstance(world, server, { name: 'the new worker' });
+  await startCopying(old, 'q', { concurrency: plan.tasks });
+  const queue = await next.coordinator.queue<Copy>('q');
+  const results = times(plan.tasks, () => expectWhole(world, queue.run({ stops: 'reads', rowMs: 500 })));
+  const untilAll = async (state: 'running' | 'deferred'): Promise<void> => {
+    while ((await queue.counts())[state] < plan.tasks) await sleep(clock, 100);
+  };
+  for (let stall = 0; stall < plan.stalls; stall++) {
+    await untilAll('running');
+    await sleep(clock, 100);
+    old.loop.block(0.7 * SESSION_MS);
+    await untilAll('deferred');
+  }
+  if (!plan.oldStays) await old.coordinator.close();
+  await startCopying(next, 'q', { concurrency: plan.tasks });
+  await Promise.all(results);
+}
+
+/** Starts a worker whose tasks return the number of rows that they have copied. */
+async function startCopying({ coordinator, loop }: Instance, name: string, options: { concurrency: number; attempts?: number }) {
+  const queue = await coordinator.queue<Copy>(name);
+  queue.work(async ({ data: { stops, rowMs, computeMs }, signal }) => {
+    const shouldStop: () => unknown = STOPS[stops](signal);
+    let rows = 0;
+    for (; rows < ROWS && !shouldStop(); rows++) {
+      if (rows === 2 && computeMs !== undefined) loop.block(computeMs);
+      await sleep(loop, rowMs);
+    }
+    return rows;
+  }, options);
+  return queue;
+}
+
+function expectWhole(world: World, result: Promise<unknown>): Promise<number> {
+  const judge = (rows: unknown): unknown =>
+    rows === ROWS || world.fail('OnlyWholeWorkSucceeds', `a task has succeeded after ${rows} of ${ROWS} rows`);
+  return world.timed('a sound task', result.then(judge));
 }
 
 /** One instance adds and runs small tasks. A second worker renders a page in each of its turns. */

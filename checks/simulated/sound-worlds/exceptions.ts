@@ -12,6 +12,12 @@ export interface Exception {
 
 export const EXCEPTIONS: readonly Exception[] = [
   {
+    kind: 'listener',
+    figure: 'repeats',
+    since: '0.8.0',
+    sentence: 'Finished work may thus run three times',
+  },
+  {
     kind: 'queues',
     figure: 'memory of the web process, kB',
     since: '0.6.0',

@@ -5,8 +5,9 @@
  *
  *     --seeds N           the number of seeds, which take the kinds in turn (default: 120)
  *     --from N            the first seed (default: 1)
- *     --only KIND         queues, stated-memory, stopped-worker, rollback, listener, pages, upload,
- *                         holder, joining, beside-apache, repair or hand-over; may be repeated
+ *     --only KIND         queues, stated-memory, stopped-worker, rollback, listener, bystanders,
+ *                         postponed, pages, upload, mixed-writers, holder, joining, beside-apache,
+ *                         repair or hand-over; may be repeated
  *     --subject VERSION   judges a release instead of this code
  *     --events            prints the logs and the figures of every run
  */

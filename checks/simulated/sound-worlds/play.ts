@@ -1,10 +1,10 @@
 /** The program that is bundled with each build: this code, or a release. */
 import { sweepingStorages } from '../../harness/dead-storages.ts';
-import { listener, pages } from './busy-stories.ts';
+import { bystanders, listener, pages, postponed } from './busy-stories.ts';
 import { Heap } from './heap.ts';
 import { startInstance } from './instance.ts';
 import { queues, rollback, statedMemory, stoppedWorker } from './memory-stories.ts';
-import { besideApache, handOver, holder, joining, repair, upload } from './server-stories.ts';
+import { besideApache, handOver, holder, joining, mixedWriters, repair, upload } from './server-stories.ts';
 import { type Outcome, World } from './world.ts';
 
 const STORIES = {
@@ -13,8 +13,11 @@ const STORIES = {
   'stopped-worker': stoppedWorker,
   rollback,
   listener,
+  bystanders,
+  postponed,
   pages,
   upload,
+  'mixed-writers': mixedWriters,
   holder,
   joining,
   'beside-apache': besideApache,

@@ -76,6 +76,33 @@ async function uploadOverNarrowLink(world: World): Promise<void> {
   world.measure('mean write at the leader, ms', mean(writes), 5);
 }
 
+/** Many clients fill the links with small writes, while the holders of locks write larger values. */
+export async function mixedWriters(world: World): Promise<void> {
+  const { clock, random } = world;
+  const servers = new Servers(world, 3);
+  const { sid, line, writers, largerBytes } = world.plan({
+    sid: pick(random, servers.sids),
+    line: { delayMs: spread(random, 1, 10), bytesPerMs: spread(random, 900, 1_500) },
+    writers: spread(random, pick(random, [2, 250, 250]), 350),
+    largerBytes: times(spread(random, 1, 4), () => spread(random, 4_100, 100_000)),
+  });
+  const smallBytes = times(writers, () => spread(random, oneIn(random, 8) ? 1 : 2_500, 3_900));
+  servers.network.lineOf = () => line;
+  await servers.start();
+  const arrive = async (bytes: number, holds: boolean) => {
+    const client = await connect(world, servers.at(sid));
+    if (holds) await hold(world, client);
+    return () => world.timed(`a write of ${bytes} bytes`, client.setData('/', new Uint8Array(bytes)));
+  };
+  const small = await Promise.all(smallBytes.map((bytes) => arrive(bytes, false)));
+  const larger = await Promise.all(largerBytes.map((bytes) => arrive(bytes, true)));
+  const written = sleep(clock, 2_000).then(() => Promise.all(larger.map((write) => write())));
+  const end = Promise.race([written, sleep(clock, SESSION_MS)]);
+  const smallMs = await Promise.all(small.map((write, index) => sleep(clock, 3 * index).then(() => repeat(world, end, 0, write))));
+  world.measure('longest larger write, ms', Math.max(...(await written)), 1_000);
+  world.measure('mean small write, ms', mean(smallMs.flat()), 200);
+}
+
 /** The holder of a lock reads and writes at the remote follower. */
 export async function holder(world: World): Promise<void> {
   const { clock, random } = world;

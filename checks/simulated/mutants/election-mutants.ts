@@ -12,7 +12,7 @@ const VOTE = 'packages/zab/src/election/vote.ts';
 
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,
-  find: "    if (state.stage !== 'BROADCAST' && moreRecent && learner.counts) return false;\n",
+  find: "    learner.isAhead = state.stage !== 'BROADCAST' && moreRecent && learner.counts;\n",
   replace: '    void moreRecent;\n',
 };
 
@@ -88,7 +88,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'a leader picks too low an epoch, and counts a learner that says it has promised that epoch before',
     origin: 'ZOOKEEPER-1343',
     rule: 7,
-    edits: [LOW_EPOCH, { file: ESTABLISHMENT, find: 'learner.promised = currentEpoch !== -1;', replace: 'learner.promised = true;' }],
+    edits: [LOW_EPOCH, { file: ESTABLISHMENT, find: 'currentEpoch !== -1 && ', replace: '' }],
   },
   {
     id: 'invite-undurable',
@@ -411,28 +411,28 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   {
     id: 'decides-too-early',
     title: 'after a crash, a quorum decides without waiting for the other living voters',
-    origin: 'docs/decisions/the-next-leader.md',
+    origin: 'docs/decisions/election-timeouts.md',
     rule: 43,
     edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader ||', replace: 'this.state.lostLeader !== undefined ||' }],
   },
   {
     id: 'waits-for-the-dead',
     title: 'a quorum waits for the vote of the leader that has just crashed',
-    origin: 'docs/decisions/the-next-leader.md',
+    origin: 'docs/decisions/election-timeouts.md',
     rule: 43,
     edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader || ', replace: '' }],
   },
   {
     id: 'minority-deposes',
     title: 'two followers that miss the leader leave it, even if they are no quorum',
-    origin: 'docs/decisions/the-next-leader.md',
+    origin: 'docs/decisions/election-timeouts.md',
     rule: 44,
     edits: [{ file: FOLLOWING, find: 'hasQuorum(this.#peer.config, (sid) => doubters.has(sid))', replace: 'doubters.size > 1' }],
   },
   {
     id: 'doubt-outlives-heartbeat',
     title: 'a follower keeps doubting a leader that it hears again',
-    origin: 'docs/decisions/the-next-leader.md',
+    origin: 'docs/decisions/election-timeouts.md',
     rule: 44,
     edits: [{ file: FOLLOWING, find: '    this.state.doubters = undefined;\n', replace: '' }],
   },

@@ -27,7 +27,7 @@ const NO_CONTINUITY_CHECK: Edit = {
 /** Removes the leader's check that no follower has a newer history. */
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,
-  find: "    if (state.stage !== 'BROADCAST' && moreRecent && learner.counts) return false;\n",
+  find: "    learner.isAhead = state.stage !== 'BROADCAST' && moreRecent && learner.counts;\n",
   replace: '    void moreRecent;\n',
 };
 
@@ -582,8 +582,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LEADING,
-        find: "if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) return this.#giveUp();",
-        replace: 'void established;',
+        find: 'if (!this.#term.learners.quorumOf(isCounted)) return this.#giveUp();',
+        replace: 'void isCounted;',
       },
     ],
   },

@@ -62,7 +62,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'no-suspects',
     title: 'a leader that was elected and stayed silent is elected again',
-    origin: 'docs/decisions/suspects.md',
+    origin: 'docs/decisions/election-timeouts.md',
     rule: 5,
     edits: [{ file: PEER, find: 'of [...suspects.keys(), sid])', replace: 'of [])' }],
   },
@@ -86,8 +86,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 5,
     edits: [
       {
-        file: LOOKING,
-        find: '      if (left > 1) suspects.set(sid, left - 1);\n      else suspects.delete(sid);\n',
+        file: 'packages/zab/src/setbacks.ts',
+        find: '    if (left > 1) suspects.set(sid, left - 1);\n    else suspects.delete(sid);\n',
         replace: '      void sid, left;\n',
       },
     ],
@@ -118,7 +118,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'the only server with the newest history never stands again',
     origin: 'this code',
     rule: 56,
-    edits: [{ file: LOOKING, find: 'setbacks.standsBackFor--', replace: 'setbacks.standsBackFor++' }],
+    edits: [{ file: 'packages/zab/src/setbacks.ts', find: 'setbacks.standsBackFor--', replace: 'setbacks.standsBackFor++' }],
   },
   {
     id: 'stands-back-for-anybody',
@@ -313,9 +313,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'a leader stops checking for newer histories once a quorum has promised, before that quorum is synchronized',
     origin: 'ZOOKEEPER-1191: waitForEpochAck; docs/decisions/lost-stores.md',
     rule: 8,
-    edits: [
-      { file: ESTABLISHMENT, find: "if (state.stage !== 'BROADCAST' && moreRecent", replace: "if (state.stage === 'EPOCH' && moreRecent" },
-    ],
+    edits: [{ file: ESTABLISHMENT, find: "state.stage !== 'BROADCAST' && moreRecent", replace: "state.stage === 'EPOCH' && moreRecent" }],
   },
   // Epochs without elections, and hand-over
   {

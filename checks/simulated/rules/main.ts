@@ -30,6 +30,8 @@ const FILES_OF_RULES: readonly string[] = [
   'progress',
   'reconfiguration',
   'failover',
+  'quota',
+  'recovery',
   'bad-links',
   'sick-disks',
   'sick-links',

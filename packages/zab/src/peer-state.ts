@@ -16,6 +16,7 @@ import { Log } from './log.js';
 import type { Sid } from './membership/config.js';
 import type { ConfigHistory } from './membership/config-history.js';
 import type { MembershipState } from './membership/membership.js';
+import type { QuotaState } from './quota.js';
 import { noSetbacks, type Setbacks } from './setbacks.js';
 import type { Mark, Salvage, Snapshot, StoredImage } from './storage.js';
 
@@ -64,10 +65,12 @@ export interface PeerState {
   highestEpochSeen: number;
   /**
    * Leaders that were silent while this server followed them. It does not vote for them until it
-   * serves, or has resent its vote this many more times (docs/decisions/suspects.md).
+   * serves, or has resent its vote this many more times (docs/decisions/election-timeouts.md).
    */
   readonly suspects: Map<Sid, number>;
   setbacks: Setbacks;
+  /** The votes and dials that this server has sent in the present tick. */
+  readonly quota: QuotaState;
   /** The peers known to be Apache servers. */
   readonly apaches: Set<Sid>;
   /** The voters that were silent when this server last offered its history, and have been since. */
@@ -176,6 +179,7 @@ export function recoverState(image: StoredImage, mark: Mark | undefined, configs
     highestEpochSeen: 0,
     suspects: new Map(),
     setbacks: noSetbacks(),
+    quota: new Map(),
     apaches: new Set(),
     absent: new Set(),
     offersHistory: false,

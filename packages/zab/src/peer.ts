@@ -31,6 +31,7 @@ import { endOf } from './mending/gaps.js';
 import type { FounderStanding, Notification, Vote } from './messages.js';
 import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
+import { spendDial, spendVote } from './quota.js';
 import type { EarlyLearner, Role, RoleHost } from './role.js';
 import { noSetbacks, noteFailure } from './setbacks.js';
 import type { Mark, Snapshot, StoredImage } from './storage.js';
@@ -183,12 +184,13 @@ export class Peer implements RoleHost {
   }
 
   /**
-   * This server's answer to a founder. The store is reported as new only while LOOKING. Only the
-   * durable history is reported, because the founders wait for a leader that has it.
+   * This server's answer to a founder. The store is reported as new only while LOOKING, and not
+   * while it saves an epoch that the founders would have to exceed. Only the durable history is
+   * reported, because the founders wait for a leader that has it.
    */
   get standing(): FounderStanding {
-    const { mark, durable } = this.state;
-    const isNew = this.isNew && this.role.name === 'LOOKING';
+    const { mark, durable, currentEpoch } = this.state;
+    const isNew = this.isNew && this.role.name === 'LOOKING' && durable.currentEpoch === currentEpoch;
     return { isNew, ensembleId: mark?.ensembleId ?? '', currentEpoch: durable.currentEpoch, lastZxid: durable.lastZxid };
   }
 
@@ -259,6 +261,7 @@ export class Peer implements RoleHost {
         return;
       case 'timer':
         if (input.name === 'disk') this.#checkDisk();
+        if (input.name === 'quota') this.state.quota.clear();
         this.role.onTimer(input.name);
         return;
       case 'propose':
@@ -363,7 +366,7 @@ export class Peer implements RoleHost {
   becomeLooking(lostLeader?: Sid): void {
     const { leader } = this.#status;
     if (leader !== undefined && !this.#hasServedInRole) noteFailure(this.state.setbacks, leader);
-    if (this.#followsAnyFounding) this.state.ensembleId = nameOf(this.state.mark?.ensembleId ?? '');
+    if (this.#followsAnyFounding) this.state.ensembleId = nameOf((this.state.mark ?? this.state).ensembleId);
     this.#become(Looking.begin(this, lostLeader));
   }
 
@@ -378,12 +381,15 @@ export class Peer implements RoleHost {
    */
   get #followsAnyFounding(): boolean {
     const { mark, log, damaged, mending } = this.state;
+    // An observer has no mark, and knows the id only from its last leader.
+    if (!damaged && mark === undefined) return log.lastZxid === 0;
     if (!damaged) return this.isNew && (this.votes || log.lastZxid === 0);
     const end = mending === undefined ? log.lastZxid : endOf(mending.salvage, log.lastZxid);
     return grantsVote(mark) && mark?.begins !== undefined && end <= mark.begins;
   }
 
   becomeFollowing(vote: Vote): void {
+    spendDial(this, vote.leader);
     this.#become(Following.begin(this, vote));
   }
 
@@ -419,6 +425,8 @@ export class Peer implements RoleHost {
       status.votes === this.#status.votes &&
       status.sick === this.#status.sick;
     if (same) return;
+    // The work of one election, or of a time of service, must not delay the next election.
+    if (status.serving !== this.#status.serving) this.state.quota.clear();
     this.#status = status;
     this.effects.push({ type: 'status', status });
   }
@@ -549,10 +557,12 @@ export class Peer implements RoleHost {
 
   // Other effects
 
+  /** Sends a vote, unless the quota for its receiver is used up. */
   notify(to: Sid, state: Notification['state'], vote: Vote): void {
-    const notification = { state, electionEpoch: this.state.electionEpoch, vote };
+    const plain = { state, electionEpoch: this.state.electionEpoch, vote };
     const configs = this.membership.newsWith(vote);
-    this.effects.push({ type: 'notify', to, notification: configs === undefined ? notification : { ...notification, configs } });
+    const notification = configs === undefined ? plain : { ...plain, configs };
+    if (spendVote(this, to, notification)) this.effects.push({ type: 'notify', to, notification });
   }
 
   setTimer(name: TimerName, ms: number): void {

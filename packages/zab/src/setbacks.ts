@@ -1,6 +1,16 @@
 /**
- * What a server remembers of the elections since it last served (docs/decisions/suspects.md). It
- * keeps the same failure from repeating, and explains the failures to the operator.
+ * What a server remembers of the elections since it last served. It keeps the same failure from
+ * repeating, and explains the failures to the operator (docs/decisions/election-timeouts.md).
+ *
+ * A half connected server may have the best vote, and would then win every election. So its
+ * followers *suspect* it, and vote for others. A suspicion is not shared, so the failed leader also
+ * *stands back*, which frees the voters that still reach it.
+ *
+ * Invariants:
+ *
+ * - Both end after `suspicionLength` timeouts, because that server may be the only possible leader.
+ * - A server that comes to serve forgets all its suspects and setbacks.
+ * - Both change only votes. Safety depends on neither.
  */
 
 import type { Config, Sid } from './membership/config.js';
@@ -19,7 +29,7 @@ interface Host {
   readonly sid: Sid;
   readonly config: Config;
   readonly timing: Timing;
-  readonly state: { readonly setbacks: Setbacks };
+  readonly state: { readonly setbacks: Setbacks; readonly suspects: Map<Sid, number> };
 }
 
 /** The smallest ensemble that can have two faulty voters beside a majority. */
@@ -46,4 +56,13 @@ export function standBack({ config, sid, state, timing }: Host): void {
 /** Withdraws this server's candidacy for one election, although it is healthy. */
 export function standBackBriefly({ state, timing }: Host): void {
   state.setbacks.standsBackFor = suspicionLength(timing, 0);
+}
+
+/** Counts one timeout of an election off each suspicion, and off the time of standing back. */
+export function ageSetbacks({ state: { suspects, setbacks } }: Host): void {
+  if (setbacks.standsBackFor > 0) setbacks.standsBackFor--;
+  for (const [sid, left] of suspects) {
+    if (left > 1) suspects.set(sid, left - 1);
+    else suspects.delete(sid);
+  }
 }

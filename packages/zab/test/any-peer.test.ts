@@ -128,12 +128,14 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   },
   {
     weight: 1,
-    arbitrary: fc.constantFrom('election' as const, 'finalize' as const, 'init' as const, 'tick' as const, 'mend' as const).map(
-      (name): Act =>
-        (ensemble) => {
-          if (ensemble.hasTimer(1, name)) ensemble.fire(1, name);
-        },
-    ),
+    arbitrary: fc
+      .constantFrom('election' as const, 'finalize' as const, 'init' as const, 'tick' as const, 'mend' as const, 'quota' as const)
+      .map(
+        (name): Act =>
+          (ensemble) => {
+            if (ensemble.hasTimer(1, name)) ensemble.fire(1, name);
+          },
+      ),
   },
 );
 

@@ -75,7 +75,7 @@ export class TestEnsemble {
     inSnapshot: ({ zxid }) => [...this.#configs.values()].findLast(({ version }) => version <= zxid),
   };
 
-  constructor(voters: readonly Sid[], rest: Pick<Config, 'observers' | 'groups'> = {}, limits: Partial<Limits> = {}) {
+  constructor(voters: readonly Sid[], rest: Pick<Config, 'observers' | 'groups' | 'neverLead'> = {}, limits: Partial<Limits> = {}) {
     this.#config = { version: 0, voters, ...rest };
     this.#limits = { ...DEFAULT_LIMITS, ...limits };
   }
@@ -218,6 +218,9 @@ export class TestEnsemble {
   fire(sid: Sid, name: TimerName): void {
     if (!this.#member(sid).timers.delete(name)) throw new Error(`server ${sid} has no timer ${name}`);
     this.note(`${name} of ${sid} fires`);
+    // There is no clock here, so each timeout stands for a tick that has passed.
+    for (const other of this.#members.keys())
+      if (this.isUp(other) && this.#member(other).timers.delete('quota')) this.step(other, { type: 'timer', name: 'quota' });
     this.step(sid, { type: 'timer', name });
   }
 

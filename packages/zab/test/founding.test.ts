@@ -21,6 +21,8 @@ class Founders {
   onEffect: (sid: Sid, effect: Effect) => void = () => {};
   /** Decides whether a pending write survives a crash. */
   survives = (): boolean => false;
+  /** The server whose votes are lost. */
+  mute: Sid | undefined;
   #starts = 0;
 
   constructor(size: number) {
@@ -40,9 +42,12 @@ class Founders {
   start(sid: Sid): void {
     const { clock } = this;
     const onStatus = (): void => void (replica.isServingLeader && replica.propose(Uint8Array.of(1)));
+    const transport = this.network.transport(sid);
+    const notify = transport.notify.bind(transport);
+    transport.notify = (to, vote) => void (this.mute === sid || notify(to, vote));
     const replica: Replica = new Replica({
       ...{ sid, clock, tickTimeMs: TICK_MS, config: { version: 0, voters: this.voters } },
-      transport: this.network.transport(sid),
+      transport,
       storage: flushingSlowly(this.stores.get(sid) as MemoryStorage, clock, () => this.survives()),
       founding: { id: String(++this.#starts).padStart(12, '0') },
       application: { deliver: () => {}, snapshot: () => [], restore: () => {}, onStatus },
@@ -161,4 +166,52 @@ test('a founding completes wherever its servers crash, as long as no store is lo
     }),
     { numRuns: runs(300), examples: [[5, 'written', FIRST_LEADER_STANDS_BACK]] },
   );
+});
+
+test('a second founding begins above the epochs of the first, which had no txn', () => {
+  const founders = new Founders(3);
+  const { clock, network } = founders;
+  // Servers 1 and 2 have reached epoch 5 without server 3. Then server 2 has lost its store.
+  for (const [sid, epoch] of [
+    [1, 5],
+    [3, 1],
+  ] as const) {
+    const store = founders.stores.get(sid) as MemoryStorage;
+    store.format({ ensembleId: '#aaaaaaaaaaaa', voters: founders.voters, begins: makeZxid(0, 0) });
+    store.saveAcceptedEpoch(epoch, () => {});
+    store.saveCurrentEpoch(epoch, () => {});
+  }
+  // Server 1 answers the founder, but its votes are lost.
+  founders.mute = 1;
+  founders.onEffect = (sid, effect) => {
+    if (sid === 2 && effect.type === 'status' && effect.status.votes) network.partition([[1], [2, 3]]);
+  };
+  for (const sid of founders.voters) founders.start(sid);
+  clock.advance(30 * TICK_MS);
+  expect(founders.serving).toEqual([2, 3]);
+  const committed = founders.replica(2).lastDelivered;
+
+  founders.mute = undefined;
+  for (const sid of founders.voters) founders.replica(sid).stop();
+  network.heal();
+  const delivered: number[] = [];
+  founders.onEffect = (sid, effect) => void (sid === 1 && effect.type === 'deliver' && delivered.push(effect.run.zxid));
+  for (const sid of founders.voters) founders.start(sid);
+  clock.advance(30 * TICK_MS);
+  expect(delivered).toContain(committed);
+});
+
+test.each([
+  ['forgets the founding id of its leader if it has no txn', [], 'test'],
+  ['keeps that id once it has a txn', ['a'], 'test#aaaaaaaaaaaa'],
+])('an observer %s', (_, txns, ensembleId) => {
+  const ensemble = new TestEnsemble([1, 2], { observers: [3] });
+  for (const sid of [1, 2]) ensemble.start(sid, { mark: { ensembleId: 'test#aaaaaaaaaaaa' } });
+  ensemble.start(3, { mark: undefined });
+  ensemble.settle();
+  ensemble.propose(2, ...txns);
+  ensemble.run();
+  ensemble.crash(2);
+  ensemble.run();
+  expect(ensemble.peer(3).state.ensembleId).toBe(ensembleId);
 });

@@ -76,6 +76,8 @@ export class Draft implements Ghosts {
   }
 
   finish(fingerprinter: Fingerprinter): World {
+    // Any time may pass between two steps. Counts of the quota would only multiply the states.
+    for (const one of this.#copied) if ('sid' in one) one.peer?.state.quota.clear();
     for (const one of this.#copied)
       one.fingerprint = 'sid' in one ? fingerprintOfServer(fingerprinter, one) : fingerprintOfWire(fingerprinter, one);
     const { servers, wires, committed, established, proposed, used } = this;
@@ -268,7 +270,7 @@ export class Draft implements Ghosts {
         return;
       case 'setTimer':
         if (effect.name === 'election') server.timers = { ...server.timers, election: announces ? 'again' : 'paced' };
-        else if (effect.name !== 'disk') server.timers = { ...server.timers, [effect.name]: true };
+        else if (effect.name !== 'disk' && effect.name !== 'quota') server.timers = { ...server.timers, [effect.name]: true };
         return;
       case 'cancelTimer':
         server.timers = { ...server.timers, [effect.name]: effect.name === 'election' ? 'off' : false };

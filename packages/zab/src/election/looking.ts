@@ -4,6 +4,17 @@
  * A round ends when a quorum votes for the same server, and either every voter that seems alive has
  * voted or no better vote arrives within finalizeWait. If a leader is already established, a server
  * learns of it from the votes of its followers and joins it.
+ *
+ * A server does not vote for a *suspect*: a leader that has been silent towards it. A candidate
+ * that has failed *stands back*. Both last for a number of *timeouts*, which are the firings of the
+ * timer `election` (docs/decisions/election-timeouts.md).
+ *
+ * Invariants:
+ *
+ * - The timer `election` is always pending, so a lost vote is sent again within a tick.
+ * - The timer `finalize` is pending only while a quorum agrees with this server's vote.
+ * - No vote makes this server dial beyond its quota (`quota.ts`). It keeps looking instead.
+ * - Safety depends on no rule of this file. Discovery decides whether the elected server may lead.
  */
 
 import { assert } from '@quorate/protocol';
@@ -17,8 +28,9 @@ import type { Sid } from '../membership/config.js';
 import { Mending } from '../mending/mending.js';
 import { emptyVote, type Message, type Notification, type Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
+import { mayDial } from '../quota.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
-import { standBack } from '../setbacks.js';
+import { ageSetbacks, standBack } from '../setbacks.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
 import {
   type AttendanceState,
@@ -41,7 +53,10 @@ import {
 } from './candidates.js';
 import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } from './vote.js';
 
-/** The number of timeouts, about a tick and a half, that a slow server leaves to the sound ones. */
+/**
+ * The number of timeouts that a slow server leaves to the sound ones. The first four take a tick
+ * and a half, and even a server at its longest back-off votes within that time.
+ */
 const TIMEOUTS_TO_ABSTAIN = 4;
 
 interface LookingState {
@@ -136,12 +151,11 @@ export class Looking implements Role {
   onNotification(from: Sid, notification: Notification): void {
     const { config, membership, sid } = this.#peer;
     const { state, vote } = notification;
-    const mayAnswer = this.#mayAnswer(from, notification);
     // Tell the sender about a configuration that it has missed, even if this server has no vote.
-    if (mayAnswer && membership.isAheadOf(notification.configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
+    if (membership.isAheadOf(notification.configs)) this.#peer.notify(from, 'LOOKING', this.#publicVote);
     if (!this.state.attendance.heard.has(from)) this.#founding.onAppeared(from);
     noteHeard(this.state.attendance, config, from, notification);
-    if (apache.isNamedSuccessor(from, notification) && this.#votes && isCandidate(this.#peer, from))
+    if (apache.isNamedSuccessor(from, notification) && this.#votes && isCandidate(this.#peer, from) && mayDial(this.#peer, from))
       return this.#peer.becomeFollowing(vote);
     // This message may have revealed that its sender is an Apache server. That can disqualify the
     // candidate for which this server is voting.
@@ -155,20 +169,9 @@ export class Looking implements Role {
       this.state.received.delete(from);
       return this.#decide();
     }
-    if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification, mayAnswer);
+    if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification);
     else if (state === 'LOOKING') this.#onLooking(from, notification, hadDecided);
     else if (state !== 'OBSERVING') this.#onDecided(from, notification);
-  }
-
-  /**
-   * Returns false if an answer could start an endless exchange. Servers with different
-   * configurations disagree about whose vote counts, so they answer each other once per resend. The
-   * same holds for a refused vote of a later round, because its sender answers every earlier round.
-   */
-  #mayAnswer(from: Sid, { configs, electionEpoch, vote }: Notification): boolean {
-    const { heard, timeouts } = this.state.attendance;
-    const answersBack = vote.peerEpoch >= 0 && electionEpoch > this.#peer.state.electionEpoch;
-    return heard.get(from)?.timeout !== timeouts || (configs === undefined && !this.#peer.membership.isDynamic && !answersBack);
   }
 
   /** Returns true if a suspect votes for a candidate that this server has never heard. */
@@ -210,15 +213,15 @@ export class Looking implements Role {
 
   /**
    * Answers a LOOKING server whose vote does not count: an observer, or a voter with an empty vote.
-   * This server answers only if its own vote counts. Otherwise two servers could answer each other
-   * forever (class `FastLeaderElection.WorkerReceiver`).
+   * This server answers only if its own vote counts. Any other answer would tell the sender
+   * nothing (class `FastLeaderElection.WorkerReceiver`).
    */
-  #answerVoteless(from: Sid, { state, electionEpoch }: Notification, mayAnswer: boolean): void {
+  #answerVoteless(from: Sid, { state, electionEpoch }: Notification): void {
     const { vote } = this.state;
     if (state !== 'LOOKING' || !this.#votes || vote.peerEpoch < 0) return;
     // The round of a voter without weight counts, although its vote does not.
     if (isPowerless(this.#peer, from) && electionEpoch > this.#peer.state.electionEpoch) this.#beginRound(electionEpoch);
-    else if (mayAnswer) this.#peer.notify(from, 'LOOKING', vote);
+    else this.#peer.notify(from, 'LOOKING', vote);
   }
 
   /** Handles the vote of another LOOKING server. */
@@ -284,6 +287,7 @@ export class Looking implements Role {
     this.state.decided.set(from, notification);
     if (notification.electionEpoch === state.electionEpoch) this.state.received.set(from, notification);
     if (!this.#isLeaderConfirmed(notification)) return this.#decide();
+    if (!mayDial(this.#peer, notification.vote.leader)) return this.#decide();
     state.electionEpoch = notification.electionEpoch;
     this.state.vote = notification.vote;
     this.#conclude();
@@ -331,6 +335,7 @@ export class Looking implements Role {
     if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
     // A candidate whose own vote does not arrive is out of reach, or has chosen another.
     if (this.#votes && !supporters.has(this.state.vote.leader) && apache.mayRefuseBestVote(this.#peer)) return this.#unfinalize();
+    if (!mayDial(this.#peer, this.state.vote.leader)) return this.#unfinalize();
     if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
       this.#conclude();
       return;
@@ -426,7 +431,7 @@ export class Looking implements Role {
     if (name === 'disk') return this.#reviewAbstention();
     if (name !== 'election') return;
     if (this.#yieldToElected()) return;
-    this.#ageSuspicions();
+    ageSetbacks(this.#peer);
     this.state.attendance.timeouts++;
     if (this.#reviewCandidacy()) return this.#decide();
     if (this.#dropUnheardCandidate()) return;
@@ -488,16 +493,6 @@ export class Looking implements Role {
     apache.offerHistory(this.#peer, this.state.attendance.heard);
     this.state.vote = this.#ownVote;
     this.#countOwn();
-  }
-
-  /** Counts down all suspicions, because a suspect may be the only server that can lead. */
-  #ageSuspicions(): void {
-    const { suspects, setbacks } = this.#peer.state;
-    if (setbacks.standsBackFor > 0) setbacks.standsBackFor--;
-    for (const [sid, left] of suspects) {
-      if (left > 1) suspects.set(sid, left - 1);
-      else suspects.delete(sid);
-    }
   }
 
   /** Restarts the election if a completed write has given this server its vote. */

@@ -10,7 +10,7 @@ import { assert, EPOCH_MAX, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { LearnerInfo } from '../role.js';
 import type { HistorySender } from './history-sender.js';
-import { isSynchronized, type Learner } from './learners.js';
+import { isSynchronized, type Learner, mayPromise } from './learners.js';
 import type { Term } from './term.js';
 
 export class Establishment {
@@ -47,11 +47,23 @@ export class Establishment {
     // Until a quorum has this leader's history, a voter with a newer history may hold committed
     // txns and must lead instead. A quorum of promises does not rule this out, because a server may
     // have promised and then lost its store.
-    if (state.stage !== 'BROADCAST' && moreRecent && learner.counts) return false;
+    learner.isAhead = state.stage !== 'BROADCAST' && moreRecent && learner.counts;
+    if (learner.isAhead && !this.#mayLeaveOut(learner)) return false;
     learner.stage = 'PROMISED';
-    learner.promised = currentEpoch !== -1;
+    learner.promised = currentEpoch !== -1 && !learner.isAhead;
     learner.lastZxid = lastZxid;
     return true;
+  }
+
+  /**
+   * Returns true for a voter that cannot lead, if a quorum is connected without it. Stepping down
+   * for its history would repeat after every election. It is treated as if its ACKEPOCH were late:
+   * if the others establish the epoch, its additional txns were never committed.
+   */
+  #mayLeaveOut(learner: Learner): boolean {
+    const { state, learners, peer } = this.#term;
+    if (state.established || peer.membership.mayLead(learner.sid)) return false;
+    return learners.quorumOf((other) => other !== learner && mayPromise(other));
   }
 
   /** Advances through as many stages as possible. */
@@ -60,7 +72,8 @@ export class Establishment {
     if (state.stage === 'DISCOVERY' && learners.quorumOf(({ stage }) => stage === 'INFORMED')) this.beginEpoch();
     if (state.stage === 'PROMISING' && peer.state.durable.acceptedEpoch === state.epoch) state.stage = 'EPOCH';
     if (state.stage === 'EPOCH') this.#countPromises();
-    if (state.stage === 'SYNCHRONIZATION' || state.stage === 'BROADCAST') this.#synchronizeLearners();
+    // A leader that drains may need the ACKs of a learner whose promise has come late.
+    if (state.stage === 'SYNCHRONIZATION' || state.stage === 'BROADCAST' || state.stage === 'DRAINING') this.#synchronizeLearners();
     if (state.stage === 'SYNCHRONIZATION') this.#establish();
   }
 
@@ -118,6 +131,7 @@ export class Establishment {
   #synchronizeLearners(): void {
     for (const learner of this.#term.learners.all) {
       this.#invite(learner);
+      if (learner.isAhead && !this.#term.state.established) continue;
       if (learner.stage === 'PROMISED') this.#history.begin(learner);
     }
   }

@@ -145,7 +145,8 @@ export class Leading implements Role {
   #checkQuorum(): void {
     const { established, stage } = this.state;
     if (stage === 'DISCOVERY') return;
-    if (!this.#term.learners.quorumOf((learner) => (established ? learner.serves : learner.stage !== 'OPENED'))) return this.#giveUp();
+    const isCounted = (learner: Learner): boolean => (established ? learner.serves : learner.stage !== 'OPENED' && !learner.isAhead);
+    if (!this.#term.learners.quorumOf(isCounted)) return this.#giveUp();
     // A voter that has reconnected cannot promise this epoch again. Only a later epoch counts it.
     if (stage === 'EPOCH' && !established && !this.#term.learners.quorumOf(mayPromise)) return this.#peer.becomeLooking();
   }

@@ -29,6 +29,8 @@ export interface Learner {
   isApache: boolean;
   /** True if its ACKEPOCH counts toward the quorum. */
   promised: boolean;
+  /** True if its history is newer than the leader's. It waits until the leader is established. */
+  isAhead: boolean;
   /** The end of its history, from ACKEPOCH. */
   lastZxid: Zxid;
   /** The last zxid that it has acknowledged in this epoch; counter 0 is NEWLEADER. */
@@ -132,6 +134,7 @@ export class Learners {
       acceptedEpoch: 0,
       isApache: false,
       promised: false,
+      isAhead: false,
       lastZxid: 0 as Zxid,
       acked: -1 as Zxid,
       round: 0,

@@ -567,7 +567,7 @@ export class Following implements Role {
 
   /**
    * Tells the other voters that the leader is silent, and keeps following it. A follower sends no
-   * other notification unasked (docs/decisions/the-next-leader.md).
+   * other notification unasked (docs/decisions/election-timeouts.md).
    */
   #doubt(): void {
     const { sid, config } = this.#peer;

@@ -13,7 +13,8 @@ export type Sid = number;
 export interface Config extends EnsembleConfig {
   /**
    * Voters whose votes count but which are never elected, such as Quorate servers in an ensemble
-   * with Apache servers. Default: none.
+   * with Apache servers. Default: none. No leader serves while, in every quorum, only these voters
+   * have the newest history.
    */
   readonly neverLead?: readonly Sid[];
 }

@@ -38,6 +38,8 @@ export class TimedEnsemble {
   drops: (notification: Notification, from: Sid, to: Sid) => boolean = () => false;
   /** Returns the delay of a learner's message to its leader. Later messages wait behind it. */
   delayMs: (message: Message, from: Sid, to: Sid) => number = () => 0;
+  /** Returns true if channels carry nothing in this direction, not even a dial or a close. */
+  isSilent: (from: Sid, to: Sid) => boolean = () => false;
   readonly #options: Partial<ReplicaOptions> & Pick<ReplicaOptions, 'config'>;
   readonly #stores = new Map<Sid, MemoryStorage>();
   readonly #servers = new Map<Sid, TimedServer>();
@@ -63,7 +65,13 @@ export class TimedEnsemble {
     const notify = transport.notify.bind(transport);
     transport.notify = (to, notification) => void (this.drops(notification, sid, to) || notify(to, notification));
     const open = transport.open.bind(transport);
-    transport.open = (to, handler) => this.#delayed(open(to, behindNarrowLink(handler, clock, server)), sid, to);
+    transport.open = (to, handler) => {
+      if (this.isSilent(sid, to)) return { send() {}, awaitRoom() {}, close() {} };
+      const narrow = behindNarrowLink(handler, clock, server);
+      const onMessage = (message: Message): void => void (this.isSilent(to, sid) || narrow.onMessage(message));
+      const onClose = (): void => void (this.isSilent(to, sid) || narrow.onClose());
+      return this.#delayed(open(to, { onMessage, onClose }), sid, to);
+    };
     let leads = false;
     const replica = new Replica({
       ...this.#options,
@@ -100,6 +108,7 @@ export class TimedEnsemble {
     let dueMs = 0;
     return {
       send: (message) => {
+        if (this.isSilent(from, to)) return;
         const nowMs = this.clock.now();
         dueMs = Math.max(dueMs, nowMs + this.delayMs(message, from, to));
         if (dueMs === nowMs && waiting.length === 0) return channel.send(message);
@@ -107,7 +116,7 @@ export class TimedEnsemble {
         if (dueMs !== HANGS) this.clock.setTimer(dueMs - nowMs, () => channel.send(waiting.shift() as Message));
       },
       awaitRoom: (ready) => channel.awaitRoom(ready),
-      close: () => channel.close(),
+      close: () => void (this.isSilent(from, to) || channel.close()),
     };
   }
 

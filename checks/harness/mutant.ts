@@ -11,6 +11,7 @@ export type MutantLevel =
   | 'lives with options'
   | `tasks ${'faults' | 'lives'}`
   | 'machine zab'
+  | 'zab short'
   | `${Level} ${'reconfig' | 'founding' | 'sick'}`
   | `recipe ${string}`;
 

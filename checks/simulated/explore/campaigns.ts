@@ -47,6 +47,7 @@ const HISTORIES = 10;
 
 export const CAMPAIGNS: readonly Campaign[] = [
   sim('zab', '--level zab', { level: 'zab' }),
+  sim('short-zab', '--short --level zab', { short: true, level: 'zab' }),
   sim('servers', '--level server', {}),
   sim('lone', '--servers 1', { servers: 1 }),
   sim('log-disks', '--log-disks', { logDisks: true }),

@@ -5,6 +5,7 @@ import { DISK_MUTANTS } from './disk-mutants.ts';
 import { DOCUMENT_MUTANTS } from './document-mutants.ts';
 import { ELECTION_MUTANTS } from './election-mutants.ts';
 import { FLUSH_MUTANTS } from './flush-mutants.ts';
+import { LIVENESS_MUTANTS } from './liveness-mutants.ts';
 import { LOG_MUTANTS } from './log-mutants.ts';
 import { MENDING_MUTANTS } from './mending-mutants.ts';
 import { MODE_MUTANTS } from './mode-mutants.ts';
@@ -18,6 +19,7 @@ import { SUCCESSION_MUTANTS } from './succession-mutants.ts';
 export const SECTIONS: Readonly<Record<string, readonly Mutant[]>> = {
   log: [...LOG_MUTANTS, ...DOCUMENT_MUTANTS],
   election: ELECTION_MUTANTS,
+  liveness: LIVENESS_MUTANTS,
   members: [...SUCCESSION_MUTANTS, ...MENDING_MUTANTS, ...RECONFIG_MUTANTS],
   sickness: [...SICKNESS_MUTANTS, ...DISK_MUTANTS],
   server: [...SERVER_MUTANTS, ...ACCESS_MUTANTS, ...MODE_MUTANTS],

@@ -4,7 +4,7 @@
  *
  *     --section sickness   only the mutants of this section; may be repeated
  *     --only ZK-4646,E1    only these
- *     --seeds 1000         the most seeds for each mutant
+ *     --seeds 1000         the most seeds for each mutant; twenty times as many short ones
  *     --jobs 2             the number of processes
  *
  * These options concern the mutants of all checks:
@@ -33,6 +33,8 @@ import { childOf, runSeeds, type SeedsOutcome } from './seeds-run.ts';
 const CHECK = resolve(import.meta.dirname, '../../../scripts/check.mjs');
 const JOBS_MAX = 2;
 const MESSAGE_CHARS = 160;
+/** The number of short runs that take as long as an ordinary one. */
+const SHORT_RUNS_PER_SEED = 20;
 
 await command(async () => {
   const { values } = parseArgs({
@@ -99,16 +101,17 @@ async function simulate(
   { seeds, jobs, folder }: { readonly seeds: number; readonly jobs: number; readonly folder: string },
 ): Promise<boolean> {
   checkThatAllFit(mutants);
-  const allSeeds = Array.from({ length: seeds }, (_, index) => index + 1);
   const catchingSeeds = new Map<MutantLevel, Set<number>>();
   const faults: string[] = [];
   await inParallel(
     jobs,
     mutants.map((mutant) => async () => {
       const { id, level, title } = mutant;
+      const length = level === 'zab short' ? SHORT_RUNS_PER_SEED * seeds : seeds;
+      const allSeeds = Array.from({ length }, (_, index) => index + 1);
       const outcome = await runSeeds(await bundle(childOf(level), { mutant, folder }), level, allSeeds);
       console.log(`${id}: ${describe(outcome)}`);
-      if (outcome.failure === undefined) faults.push(`${id} is not caught in ${seeds} seeds: ${title}`);
+      if (outcome.failure === undefined) faults.push(`${id} is not caught in ${length} seeds: ${title}`);
       else catchingSeeds.set(level, (catchingSeeds.get(level) ?? new Set<number>()).add(outcome.failure.seed));
     }),
   );

@@ -22,6 +22,7 @@ Simulation:
   --run-ms N        the duration of faults and load in each seed, in virtual milliseconds
   --log-disks       run the real store on every simulated disk
   --sick            let disks hang or crawl for good, instead of the random faults
+  --short           short runs with dense faults, two to five voters, and often no delays
   --reconfig all    change the members in all seeds, or in none (default: some, every third seed)
   --founding all    begin with new stores in all seeds, or in none (default: some, every fourth seed)
   --faults 3,7      inject only the faults with these numbers
@@ -80,6 +81,7 @@ function readOptions(): Options | undefined {
       clients: { type: 'string' },
       'log-disks': { type: 'boolean', default: false },
       sick: { type: 'boolean', default: false },
+      short: { type: 'boolean', default: false },
       reconfig: { type: 'string', default: 'some' },
       founding: { type: 'string', default: 'some' },
       faults: { type: 'string' },
@@ -92,6 +94,7 @@ function readOptions(): Options | undefined {
   if (minutes !== undefined && values.seeds !== undefined) throw new RangeError('give either --seeds or --minutes, not both');
   if ((values.story || values.html !== undefined) && values.seed === undefined)
     throw new RangeError('--html and --story show one run: name it with --seed N');
+  if (values.short && (level !== 'zab' || values.sick)) throw new RangeError('--short needs --level zab, and excludes --sick');
   const endless = minutes === undefined ? 100 : SEEDS_WITHOUT_END;
   return {
     seeds: optionalWhole('seeds', values.seeds, 1) ?? endless,
@@ -110,6 +113,7 @@ function readOptions(): Options | undefined {
     clients: optionalWhole('clients', values.clients, 1),
     logDisks: values['log-disks'],
     sick: values.sick,
+    short: values.short,
     reconfig: share('reconfig', values.reconfig),
     founding: share('founding', values.founding),
     onlyFaults: values.faults?.split(',').map((number) => whole('faults', number, 0)),
@@ -195,11 +199,11 @@ async function runMany(options: Options): Promise<boolean> {
   return report(tally, options, total);
 }
 
-function report(tally: Tally, { jobs, level, sick, reconfig, founding }: Options, total: string): boolean {
+function report(tally: Tally, { jobs, level, sick, short, reconfig, founding }: Options, total: string): boolean {
   const conditions = conditionsOf(level, { reconfigures: reconfig !== 'none', founds: founding !== 'none' });
   console.log(`${tally.progress(total)} | ${jobs} processes | ${tally.perCore(jobs)}`);
-  // The conditions below are those of the random faults.
-  if (sick === true) return tally.failures.length === 0;
+  // The conditions below are those of long runs under the random faults.
+  if (sick === true || short === true) return tally.failures.length === 0;
   console.log(
     `${Math.round(tally.virtualMs / 1000)} virtual seconds, ${tally.faults} faults, ${tally.committed} txns committed, ${tally.repeated} seeds run twice. Conditions reached:`,
   );

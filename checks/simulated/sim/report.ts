@@ -106,6 +106,7 @@ export function replayCommand({ seed, servers, level = 'server', onlyFaults, kno
   if (knobs?.runMs !== undefined) words.push(`--run-ms ${knobs.runMs}`);
   if (knobs?.clients !== undefined) words.push(`--clients ${knobs.clients}`);
   if (knobs?.logDisks === true) words.push('--log-disks');
+  if (knobs?.short === true) words.push('--short');
   if (knobs?.sickens === true) return [...words, '--sick'].join(' ');
   const reconfigures = knobs?.reconfigures === true;
   if (reconfigures !== reconfiguresByDefault(seed)) words.push(`--reconfig ${reconfigures ? 'all' : 'none'}`);

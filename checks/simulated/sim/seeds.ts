@@ -14,6 +14,8 @@ export interface SeedOptions {
   readonly logDisks: boolean;
   /** True if disks fall sick for good, instead of the random faults. */
   readonly sick?: boolean;
+  /** True for short runs, in which any knob meets any other. */
+  readonly short?: boolean;
   /** The seeds in which the members change. */
   readonly reconfig: Share;
   /** The seeds in which the servers begin with new stores. */
@@ -59,7 +61,7 @@ export function foundsByDefault(seed: number): boolean {
 
 export function simulationOf(
   seed: number,
-  { level, servers, runMs, clients, logDisks, sick, reconfig, founding, onlyFaults }: SeedOptions,
+  { level, servers, runMs, clients, logDisks, sick, short, reconfig, founding, onlyFaults }: SeedOptions,
 ): SimulationOptions {
   const reconfigures = reconfig === 'some' ? reconfiguresByDefault(seed) : reconfig === 'all';
   const founds = founding === 'some' ? foundsByDefault(seed) : founding === 'all';
@@ -72,6 +74,7 @@ export function simulationOf(
       ...(runMs !== undefined && { runMs }),
       ...(clients !== undefined && { clients }),
       ...(logDisks && { logDisks }),
+      ...(short === true && { short }),
       ...(sick === true ? { sickens: true } : { ...(reconfigures && { reconfigures }), ...(founds && { founds }) }),
     },
   };

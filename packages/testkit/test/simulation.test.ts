@@ -29,6 +29,12 @@ describe('a simulation', () => {
     expect(new Map(sometimes).get('voter removed')).toBeGreaterThan(0);
   });
 
+  it('violates no property in short runs, which end sooner than the faults of a long one', () => {
+    const results = simulateSeeds(runs(40), { level: 'zab', knobs: { short: true } });
+    for (const { seed, violation } of results) expect({ seed, violation }).toEqual({ seed, violation: undefined });
+    expect(Math.min(...results.map(({ virtualMs }) => virtualMs))).toBeLessThan(10_000);
+  });
+
   it('passes and is deterministic with the real store on every disk', () => {
     const knobs = { runMs: 8000, faultEveryMs: 700, logDisks: true };
     const results = simulateSeeds(runs(2), { level: 'zab', knobs });

@@ -5,7 +5,16 @@
  *   not unsafe, because discovery then fails, but it wastes an election.
  * - VoteHonesty: a server votes only if the store on its disk is undamaged and marked.
  */
-import { type ChannelId, compareVotes, hasQuorum, isSlowNotice, type Notification, type Sid, type Status } from '@quorate/zab/internal';
+import {
+  type ChannelId,
+  type Config,
+  compareVotes,
+  hasQuorum,
+  isSlowNotice,
+  type Notification,
+  type Sid,
+  type Status,
+} from '@quorate/zab/internal';
 import { isEligible } from './config-timeline.js';
 import { describeQuorum } from './describe-quorum.js';
 import type { ReferenceHistory } from './reference-history.js';
@@ -39,9 +48,15 @@ export class ElectionChecker {
   readonly #lastSaid = new Map<Sid, Notification>();
   /** The servers that have reported a slow disk since their start, and so may abstain. */
   readonly #slow = new Set<Sid>();
+  /** The `neverLead` with which each server was started. */
+  readonly #neverLead = new Map<Sid, readonly Sid[] | undefined>();
 
   constructor(reference: ReferenceHistory) {
     this.#reference = reference;
+  }
+
+  onStart(sid: Sid, { neverLead }: Config): void {
+    this.#neverLead.set(sid, neverLead);
   }
 
   onNotification(sid: Sid, from: Sid, notification: Notification): void {
@@ -54,6 +69,7 @@ export class ElectionChecker {
     if (leader === sid && !this.#reference.votes(sid)) return;
     // A vote counts only if its candidate may lead in a configuration that this server knows.
     if (this.#reference.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
+    if (this.#neverLead.get(sid)?.includes(leader) === true) return;
     const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
     election.heard.set(notification.electionEpoch, round.set(from, notification));
     if (notification.state === 'LOOKING') election.decided.delete(from);

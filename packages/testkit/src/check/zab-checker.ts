@@ -249,6 +249,7 @@ export class ZabChecker {
   /** Notes the configuration with which a server is started. */
   onStart(sid: Sid, config: Config): void {
     this.reference.server(sid).configs = [config];
+    this.#election.onStart(sid, config);
     this.#founding?.onStart(sid);
     this.#persistence.onStart(sid);
   }

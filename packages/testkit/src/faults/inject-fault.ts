@@ -18,6 +18,7 @@ export type LastingFault =
   | { readonly type: 'crash' | 'pause' | 'fullDisk'; readonly server: Sid }
   | { readonly type: 'slowDisk'; readonly server: Sid; readonly factor: number }
   | { readonly type: 'stallDisk'; readonly server: Sid; readonly operation: DiskOperation; readonly delayMs: number }
+  | { readonly type: 'neverLead'; readonly server: Sid; readonly sids: readonly Sid[] }
   | { readonly type: 'clockRate'; readonly server: Sid; readonly rate: number }
   /** With `resets`, some streams across the cut are reset after a random delay. */
   | { readonly type: 'cutLinks'; readonly routes: readonly Route[]; readonly resets?: boolean }
@@ -62,6 +63,9 @@ export function injectFault({ ensemble, network }: SimWorld, fault: LastingFault
     }
     case 'handOver':
       return ensemble.server(fault.server)?.handOver(fault.to);
+    case 'neverLead':
+      ensemble.setNeverLead(fault.server, fault.sids);
+      return () => ensemble.setNeverLead(fault.server, undefined);
     case 'clockRate':
       return override(ensemble.clock(fault.server), 'rate', fault.rate, 1);
     case 'jumpWallClock':

@@ -2,6 +2,7 @@
 
 import { InvariantError } from '@quorate/protocol';
 import type { Config, Effect, Input, Sid, Snapshot, StoredImage, WireViolation } from '@quorate/zab';
+import { WorkChecker } from '../check/work-checker.js';
 import type { ZabChecker } from '../check/zab-checker.js';
 import type { SimWorld } from '../sim-world.js';
 import type { ByteFault } from '../world/byte-faults.js';
@@ -16,6 +17,7 @@ export class EnsembleRecorder implements EnsembleObserver {
   #checker: ZabChecker | undefined;
   readonly #reference: ZabChecker['reference'];
   readonly #changes: ChangeCoverage;
+  readonly #work: WorkChecker;
   readonly #onEffect: (sid: Sid, effect: Effect) => void;
   /** Learners between NEWLEADER and UPTODATE. */
   readonly #synchronizing = new Set<Sid>();
@@ -26,6 +28,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     this.#checker = checker;
     this.#reference = checker.reference;
     this.#changes = new ChangeCoverage(checker.reference, world.sometimes);
+    this.#work = new WorkChecker(world.verdict, world.knobs.tickTimeMs, (sid) => world.ensemble.clock(sid).now());
     this.#onEffect = onEffect;
   }
 
@@ -44,6 +47,7 @@ export class EnsembleRecorder implements EnsembleObserver {
     this.#noteEffect(sid, effect);
     this.#changes.onEffect(sid, effect);
     this.#checker?.onEffect(sid, effect);
+    this.#work.onEffect(sid, effect);
     this.#onEffect(sid, effect);
   }
 
@@ -71,6 +75,7 @@ export class EnsembleRecorder implements EnsembleObserver {
 
   onDown(sid: Sid): void {
     this.#changes.onDown(sid);
+    this.#work.onDown(sid);
     const view = this.#reference.server(sid);
     if (view.leads && view.ordered !== view.delivered) this.#world.sometimes.note('leader lost with proposals that were not delivered');
     this.#synchronizing.delete(sid);

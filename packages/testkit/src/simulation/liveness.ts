@@ -13,6 +13,7 @@
 import type { Random } from '@quorate/ports';
 import { formatZxid, membersOf } from '@quorate/protocol/internal';
 import { hasQuorum, type Sid } from '@quorate/zab';
+import { isEligible } from '../check/config-timeline.js';
 import { type ReferenceHistory, sameBytes } from '../check/reference-history.js';
 import type { Load } from '../load/load.js';
 import type { SimWorld } from '../sim-world.js';
@@ -133,8 +134,10 @@ export class Liveness {
   run(): void {
     const boundMs = livenessBoundMs(this.#world.knobs);
     this.#parts.load.settle();
-    if (!this.#runUntil(() => this.#allServe(), boundMs) && !this.#isLeaderFull())
-      return this.#fail(`not all healthy servers serve ${boundMs} ms after the last fault`);
+    if (!this.#runUntil(() => this.#allServe(), boundMs) && !this.#isLeaderFull()) {
+      if (!this.#lacksCandidate()) this.#fail(`not all healthy servers serve ${boundMs} ms after the last fault`);
+      return;
+    }
     let isAcknowledged = false;
     this.#parts.load.probe(() => {
       isAcknowledged = true;
@@ -148,7 +151,7 @@ export class Liveness {
       return this.#fail(`the healthy servers did not reach the same transaction within ${boundMs} ms`);
     this.#compareStates();
     // The other seeds try the rest, with ticks that are much shorter.
-    if (this.#world.knobs.sickens === true) return;
+    if (this.#world.knobs.sickens === true || this.#world.knobs.short === true) return;
     this.#checkLeaderIsStable();
     if (this.#healthy.length < this.#ensemble.inService.length) return;
     this.#checkFailOvers();
@@ -223,6 +226,24 @@ export class Liveness {
   #isLeaderFull(): boolean {
     const { leader } = this.#ensemble;
     return leader !== undefined && this.#ensemble.disk(leader).isFull;
+  }
+
+  /**
+   * Returns true if only voters of `neverLead` have a history that a quorum could follow. Any other
+   * leader might lose committed txns, so the ensemble must stay down.
+   */
+  #lacksCandidate(): boolean {
+    const { neverLead } = this.#world.knobs;
+    const ensemble = this.#ensemble;
+    if (neverLead === undefined || ensemble.leader !== undefined) return false;
+    const intact = this.#healthy.filter((sid) => ensemble.disk(sid).counts || ensemble.server(sid)?.status.votes === true);
+    const mayFollow = (sid: Sid, leader: Sid): boolean => {
+      const own = this.#parts.reference.server(sid);
+      const other = this.#parts.reference.server(leader);
+      return intact.includes(sid) && (own.flushedCurrentEpoch - other.flushedCurrentEpoch || own.flushed.zxid - other.flushed.zxid) <= 0;
+    };
+    const able = intact.filter((leader) => isEligible(ensemble.config, leader) && ensemble.isQuorum((sid) => mayFollow(sid, leader)));
+    return ensemble.isQuorum((sid) => intact.includes(sid)) && able.every((sid) => neverLead.includes(sid));
   }
 
   /** Returns true if the leader is in the core. A broken server can lead only while it is idle. */

@@ -21,6 +21,7 @@ import { SimWorld } from '../sim-world.js';
 import type { RunRecord } from '../trace/run-record.js';
 import { RunRecorder } from '../trace/run-recorder.js';
 import { configOf, drawKnobs, type Knobs, OPTIONAL_KNOBS, sidsOf } from '../world/knobs.js';
+import { shortKnobs } from '../world/short-knobs.js';
 import { type ServerContext, SimEnsemble, type SimServer } from '../world/sim-ensemble.js';
 import type { SimProcess } from '../world/sim-process.js';
 import { Availability } from './availability.js';
@@ -123,7 +124,8 @@ class Simulation extends SimWorld {
       wrapTransport: true,
       onLiveness: true,
     });
-    const knobs: Knobs = { ...(options.knobs?.sickens === true ? sickKnobs(drawn) : drawn), ...options.knobs };
+    const sized = options.knobs?.short === true ? shortKnobs(drawn, { servers }) : drawn;
+    const knobs: Knobs = { ...(options.knobs?.sickens === true ? sickKnobs(drawn) : sized), ...options.knobs };
     super(seed, knobs, options.eventsKept);
     this.#options = options;
     const configIn = level === 'zab' ? configInLedgerTxn : configInServerTxn;
@@ -172,7 +174,8 @@ class Simulation extends SimWorld {
     this.#load.start();
     if (this.knobs.sickens === true) return new Sickness(this, this.#parts).run();
     this.#faults.start();
-    this.#availability.start();
+    // The limit of an outage allows for few faults at once. A short run must only recover.
+    if (this.knobs.short !== true) this.#availability.start();
     this.#tasks.runUntil(this.knobs.runMs);
   }
 

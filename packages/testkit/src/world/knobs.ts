@@ -12,12 +12,16 @@ export interface Knobs {
   readonly observers: number;
   /** The weight of each voter, all in one group. Undefined for a plain majority. */
   readonly weights: readonly number[] | undefined;
+  /** The voters that may not lead; none if absent. */
+  readonly neverLead?: readonly Sid[];
   /** True if the members change during the run, with spare servers; false if absent. */
   readonly reconfigures?: boolean;
   /** True if the voters begin with new stores and must found the ensemble; false if absent. */
   readonly founds?: boolean;
   /** True if disks fall sick for good, instead of the random faults; false if absent. */
   readonly sickens?: boolean;
+  /** True for a short run with dense faults, in which any knob meets any other; false if absent. */
+  readonly short?: boolean;
   readonly tickTimeMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -76,6 +80,8 @@ export const OPTIONAL_KNOBS: OptionNames<{ [Name in keyof Knobs as object extend
   reconfigures: true,
   founds: true,
   sickens: true,
+  short: true,
+  neverLead: true,
   losesOnlyRestorableDisks: true,
   paced: true,
 };
@@ -84,9 +90,19 @@ export const OPTIONAL_KNOBS: OptionNames<{ [Name in keyof Knobs as object extend
 const WEIGHTS = [2, 1, 2, 0, 2];
 
 /** Returns the voters, observers and weights that the knobs describe. */
-export function configOf({ servers, observers, weights }: Pick<Knobs, 'servers' | 'observers' | 'weights'>): Config {
+export function configOf({
+  servers,
+  observers,
+  weights,
+  neverLead,
+}: Pick<Knobs, 'servers' | 'observers' | 'weights' | 'neverLead'>): Config {
   const sids = Array.from({ length: servers + observers }, (_, i) => i + 1);
-  const config = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };
+  const config = {
+    version: 0,
+    voters: sids.slice(0, servers),
+    observers: sids.slice(servers),
+    ...(neverLead !== undefined && { neverLead }),
+  };
   return weights === undefined ? config : { groups: [{ weights: new Map(weights.map((weight, i) => [i + 1, weight])) }], ...config };
 }
 
@@ -94,8 +110,9 @@ export function configOf({ servers, observers, weights }: Pick<Knobs, 'servers' 
 const SERVERS_TO_RECONFIGURE = 6;
 
 /** Returns all servers: the initial members, and then the spares. */
-export function sidsOf({ servers, observers, reconfigures }: Knobs): Sid[] {
-  return Array.from({ length: Math.max(servers + observers, reconfigures === true ? SERVERS_TO_RECONFIGURE : 0) }, (_, i) => i + 1);
+export function sidsOf({ servers, observers, reconfigures, short }: Knobs): Sid[] {
+  const withSpares = short === true ? servers + 1 : SERVERS_TO_RECONFIGURE;
+  return Array.from({ length: Math.max(servers + observers, reconfigures === true ? withSpares : 0) }, (_, i) => i + 1);
 }
 
 /**

@@ -24,6 +24,12 @@ export interface LinkDefect {
   readonly messageBytesMax?: number;
   /** True if a firewall drops new streams. Open streams and datagrams pass. */
   readonly dropsDials?: boolean;
+  /** True if new streams are refused at once, as by a closed port. */
+  readonly refusesDials?: boolean;
+  /** True if all streams are held up, while datagrams pass. */
+  readonly blocksStreams?: boolean;
+  /** True if all datagrams are lost, while streams pass. */
+  readonly dropsDatagrams?: boolean;
 }
 
 /** The highest share of lost or late datagrams at which a link counts as healthy. */

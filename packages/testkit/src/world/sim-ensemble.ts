@@ -132,6 +132,8 @@ interface Host<S> {
   server?: S | undefined;
   /** The configuration that the server is started with. */
   config: Config;
+  /** The voters that this server alone is told not to elect, from its next start on. */
+  distrusted?: readonly Sid[] | undefined;
   isRetired?: boolean;
   onConfig?: (() => void) | undefined;
 }
@@ -204,7 +206,18 @@ export class SimEnsemble<S extends SimServer> {
   reinstall(sid: Sid): void {
     const host = this.#host(sid);
     host.disk.wipe();
-    host.config = { ...this.config, version: 0 };
+    // Only the initial configuration has `neverLead`, on which all servers must agree.
+    if (this.#options.knobs.neverLead === undefined) host.config = { ...this.config, version: 0 };
+  }
+
+  /** Restarts a server with a `neverLead` of its own, or with the common one again. */
+  setNeverLead(sid: Sid, sids: readonly Sid[] | undefined): void {
+    const host = this.#host(sid);
+    if (host.distrusted === sids) return;
+    host.distrusted = sids;
+    if (!this.isUp(sid)) return;
+    this.crash(sid);
+    this.start(sid);
   }
 
   /** Puts back a copy of every disk. All servers must be down. */
@@ -259,11 +272,13 @@ export class SimEnsemble<S extends SimServer> {
     const process = new SimProcess(clock, host.clock);
     const transport = this.#transport(sid, process);
     const storage = host.disk.open(process);
-    observer.onStart?.(sid, host.config);
+    const neverLead = host.distrusted?.filter((other) => host.config.voters.includes(other));
+    const config = neverLead === undefined ? host.config : { ...host.config, neverLead };
+    observer.onStart?.(sid, config);
     host.process = process;
     host.server = createServer({
       sid,
-      config: host.config,
+      config,
       process,
       network,
       transport: wrapTransport?.(transport, sid) ?? transport,
@@ -305,12 +320,13 @@ export class SimEnsemble<S extends SimServer> {
     return channelsAreLegal && disk.counts && !disk.isSlow && !disk.isFull && clock.rate === 1;
   }
 
-  /** Ends the disk and clock faults of a server, and resumes it if it is paused. */
+  /** Ends the faults of a server's disk, clock and configuration, and resumes it if it is paused. */
   heal(sid: Sid): void {
     const { disk, clock, process } = this.#host(sid);
     disk.heal();
     clock.rate = 1;
     process?.resume();
+    this.setNeverLead(sid, undefined);
   }
 
   /** Makes the byte channels keep their contract from now on. */

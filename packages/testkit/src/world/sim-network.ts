@@ -116,7 +116,7 @@ export class SimNetwork {
   datagram(link: Link, deliver: () => void): void {
     const { random } = this.#options;
     const { datagramLossPermille, datagramCopyPermille } = this.#conditions;
-    if (chance(random, datagramLossPermille)) return;
+    if (link.defect?.dropsDatagrams === true || chance(random, datagramLossPermille)) return;
     const copies = chance(random, datagramCopyPermille) ? 2 : 1;
     for (let i = 0; i < copies; i++) {
       // A datagram can still arrive after hundreds of later ones.

@@ -142,7 +142,7 @@ export class Direction {
     back.far = near;
     const onArrival = (): void => {
       if (!near.isOpen) return;
-      this.far = accept();
+      this.far = this.link.defect?.refusesDials === true ? undefined : accept();
       back.push(this.far === undefined ? CLOSE : OPENED);
     };
     this.push(new Connect(onArrival));
@@ -169,6 +169,7 @@ export class Direction {
   get #isBlocked(): boolean {
     const { isCut, defect } = this.link;
     if (isCut || defect === undefined) return isCut;
+    if (defect.blocksStreams === true) return true;
     const item = this.#queue[0]?.item;
     return item instanceof Connect ? defect.dropsDials === true : bytesOf(item) > (defect.messageBytesMax ?? Number.POSITIVE_INFINITY);
   }

@@ -58,9 +58,19 @@ function stallDisk(context: FaultContext): void {
   context.begin({ type: 'stallDisk', server, operation, delayMs }, millis(random, 500, 8_000));
 }
 
+/** Makes the flushes of a server hang. Meanwhile others may return empty, so that it is needed. */
+export function hangFlushes(context: FaultContext): void {
+  const { random, ensemble } = context;
+  const server = pick(random, context.sids);
+  const forMs = millis(random, 500, 8_000);
+  context.note(describeStall(server, 'flush', HANGS));
+  context.begin({ type: 'stallDisk', server, operation: 'flush', delayMs: HANGS }, forMs);
+  for (const other of context.othersThan(server, ensemble.leader ?? server))
+    if (chance(random, 500)) context.later(millis(random, 0, forMs), () => wipe(context, other));
+}
+
 /** Restarts a server with an empty disk. */
-export function wipe(context: FaultContext): void {
-  const sid = context.victim();
+export function wipe(context: FaultContext, sid = context.victim()): void {
   if (!context.canLose(sid)) return;
   context.crash(sid);
   context.later(context.outageMs(), () => {

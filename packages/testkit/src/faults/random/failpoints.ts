@@ -30,6 +30,14 @@ const STEPS: readonly ProtocolStep[] = [
   (effect) => effect.type === 'deliver',
 ];
 
+/** The critical steps, and those of an election. */
+export const ALL_STEPS: readonly ProtocolStep[] = [
+  ...STEPS,
+  (effect) => effect.type === 'notify',
+  (effect) => effect.type === 'openToLeader',
+  (effect) => effect.type === 'status' && !effect.status.serving,
+];
+
 /** Called with the server that must crash now. */
 export type OnHit = (sid: Sid, between: 'effects' | 'turns') => void;
 

@@ -31,7 +31,7 @@ export interface FaultPolicy {
 /** The ensemble without the methods that only the injector may call. */
 type EnsembleView = Omit<
   SimWorld['ensemble'],
-  'crash' | 'start' | 'heal' | 'healChannels' | 'restoreAll' | 'retire' | 'recall' | 'reinstall' | 'clock' | 'disk'
+  'crash' | 'start' | 'heal' | 'healChannels' | 'restoreAll' | 'retire' | 'recall' | 'reinstall' | 'setNeverLead' | 'clock' | 'disk'
 > & {
   disk(sid: Sid): Pick<ServerDisk, 'entries' | 'hasSnapshot' | 'remember'>;
 };

@@ -152,6 +152,37 @@ export function impairLinks(context: FaultContext): void {
   context.begin({ type: 'impairLinks', routes: bothWays([sid], some), defect }, 2 * context.outageMs());
 }
 
+/** Breaks the votes or the channels of a server in one direction, as a firewall's rule does. */
+export function blockPort(context: FaultContext): void {
+  const { random } = context;
+  const sid = context.victim();
+  const others = shuffled(random, context.othersThan(sid));
+  const some = chance(random, 600) ? others : others.slice(0, 1);
+  const [from, to] = chance(random, 500) ? [[sid], some] : [some, [sid]];
+  block(context, { from, to }, millis(random, 500, 8_000));
+}
+
+/** Breaks the votes or the channels of many links at once, each in its own way. */
+export function blockManyPorts(context: FaultContext): void {
+  const { random, sids } = context;
+  const permille = between(random, 300, 900);
+  const forMs = millis(random, 2_000, 8_000);
+  for (const from of sids)
+    for (const to of context.othersThan(from)) if (chance(random, permille)) block(context, { from: [from], to: [to] }, forMs);
+}
+
+function block(context: FaultContext, { from, to }: Record<'from' | 'to', readonly Sid[]>, forMs: number): void {
+  const [words, defect] = pick<readonly [string, LinkDefect]>(context.random, [
+    ['refuse channels', { refusesDials: true }],
+    ['hold up channels', { blocksStreams: true }],
+    ['lose votes', { dropsDatagrams: true }],
+    ['refuse channels and lose votes', { refusesDials: true, dropsDatagrams: true }],
+  ]);
+  context.note(`the links from ${from} to ${to} ${words}`);
+  context.begin({ type: 'impairLinks', routes: oneWay(from, to), defect }, forMs);
+  if (chance(context.random, 700)) resetBetween(context, from, to);
+}
+
 export function resetChannels(context: FaultContext): void {
   const sid = context.victim();
   const others = context.othersThan(sid).filter(() => chance(context.random, 600));

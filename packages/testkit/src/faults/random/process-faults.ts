@@ -111,3 +111,15 @@ export function askToHandOver(context: FaultContext): void {
   context.note(`S${leader} is asked to hand over to ${to === undefined ? 'any server' : `S${to}`}`);
   context.inject({ type: 'handOver', server: leader, to });
 }
+
+/**
+ * Restarts a server with another list of candidates. Servers then refuse each other's votes, as
+ * they do while an operator replaces a voter in one file after another. The quorums stay the same.
+ */
+export function disputeCandidates(context: FaultContext): void {
+  const { random } = context;
+  const server = context.victim();
+  const sids = context.othersThan(server).filter(() => chance(random, 500));
+  context.note(`S${server} gets the neverLead [${sids}]`);
+  context.begin({ type: 'neverLead', server, sids }, millis(random, 500, 8_000));
+}

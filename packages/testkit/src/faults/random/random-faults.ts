@@ -8,12 +8,14 @@
 import type { Random } from '@quorate/ports';
 import type { Effect, Sid } from '@quorate/zab';
 import type { SimWorld } from '../../sim-world.js';
-import { millis, pick, STREAMS } from '../../world/random-streams.js';
-import { failFlush, fillUp, rollBackDisk, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
-import { Failpoints } from './failpoints.js';
+import { chance, millis, pick, STREAMS } from '../../world/random-streams.js';
+import { failFlush, fillUp, hangFlushes, rollBackDisk, rot, rotMany, slowDisk, wipe, wipeMany } from './disk-faults.js';
+import { ALL_STEPS, Failpoints } from './failpoints.js';
 import { FaultContext, type FaultPolicy } from './fault-context.js';
 import { disturbFounding } from './founding-faults.js';
 import {
+  blockManyPorts,
+  blockPort,
   cutBetweenTwo,
   cutOffUntilLeaderCrashes,
   cutOneWay,
@@ -32,6 +34,7 @@ import {
   crashAtFailpoint,
   crashLoop,
   crashOne,
+  disputeCandidates,
   drift,
   jumpWallClock,
   losePower,
@@ -90,6 +93,17 @@ const DISASTERS: readonly FaultKind[] = [
   { draw: rotMany, weight: 30 },
 ];
 
+/** The additional faults of short runs. They leave servers running, but in need of each other. */
+const SHORT_KINDS: readonly FaultKind[] = [
+  { draw: blockPort, weight: 200 },
+  { draw: blockManyPorts, weight: 100 },
+  { draw: disputeCandidates, weight: 30 },
+  { draw: hangFlushes, weight: 200 },
+  { draw: wipe, weight: 40 },
+  { draw: askToHandOver, weight: 80 },
+  { draw: resetChannels, weight: 40 },
+];
+
 /** The probability that a seed enables a kind of fault, per thousand. */
 const KIND_PERMILLE = 600;
 
@@ -111,9 +125,11 @@ export class RandomFaults {
     this.#world = world;
     this.#options = options;
     this.#failpoints = new Failpoints(world.clock);
+    const random = world.streams.stream(STREAMS.serverFaultKinds);
     const all = KINDS.filter(({ isHarsh }) => options.gentle !== true || isHarsh !== true);
-    const some = enableSome(world.streams.stream(STREAMS.serverFaultKinds), all, KIND_PERMILLE);
-    this.#kinds = repeatedByWeight([...some, ...(options.losesOnlyRestorableDisks ? [] : DISASTERS)]);
+    const some = enableSome(random, all, KIND_PERMILLE);
+    const extra = world.knobs.short === true ? enableSome(random, SHORT_KINDS, KIND_PERMILLE) : [];
+    this.#kinds = repeatedByWeight([...some, ...extra, ...(options.losesOnlyRestorableDisks ? [] : DISASTERS)]);
   }
 
   start(): void {
@@ -121,7 +137,12 @@ export class RandomFaults {
     if (knobs.founds === true) this.#drawFault(disturbFounding);
     const anyFault: DrawFault = (context) => pick(context.random, this.#kinds)(context);
     const change: DrawFault = (context) => reconfigure(context, () => anyFault(context));
-    this.#repeat(anyFault, knobs.faultEveryMs, streams.stream(STREAMS.serverFaults));
+    // Without delays a whole election takes one instant, which no fault at a random time can split.
+    const withAmbush: DrawFault = (context) => {
+      if (chance(context.random, 400)) context.failpoints.arm(context.random, () => context.later(0, () => anyFault(context)), ALL_STEPS);
+      anyFault(context);
+    };
+    this.#repeat(knobs.short === true ? withAmbush : anyFault, knobs.faultEveryMs, streams.stream(STREAMS.serverFaults));
     const random = streams.stream('changes');
     if (knobs.reconfigures === true) this.#repeat(change, pick(random, CHANGE_EVERY_MS), random);
   }
@@ -154,7 +175,7 @@ export class RandomFaults {
   end(core: readonly Sid[]): void {
     this.#over = true;
     this.#failpoints.disable();
-    const { ensemble, streams } = this.#world;
+    const { ensemble, streams, knobs } = this.#world;
     const random = streams.stream('outsiders');
     const context = new FaultContext(this.#world, this.#options, { random, number: 0, failpoints: this.#failpoints, isOver: () => false });
     context.inject({ type: 'healNetwork' });
@@ -163,6 +184,8 @@ export class RandomFaults {
       if (core.includes(server)) context.inject({ type: 'start', server });
       else breakForEver(context, server, core);
     }
+    // A flush that has failed while the disk hung stops its server only now.
+    for (const server of core) context.restartAfter(knobs.tickTimeMs, server);
     context.note(core.length === ensemble.inService.length ? 'all faults end' : `the faults end for servers ${core}`);
   }
 }

@@ -75,7 +75,7 @@ function visit(key: string) {
 
 const orders = {
   /** @param containerMib the limit that the process is told. Nothing enforces it. */
-  async open(where: unknown, containerMib: number) {
+  async open(where: unknown, containerMib: number, { memoryBytes }: { memoryBytes: number | undefined }) {
     process.constrainedMemory = () => containerMib * MIB;
     const note = (_: object, message: string): void => {
       hasOutgrown ||= message.includes('its state needs');
@@ -83,6 +83,7 @@ const orders = {
     };
     coordinator = await openCoordinator(where as string, {
       registry,
+      ...(memoryBytes !== undefined && { memoryBytes }),
       sessionTimeoutMs: 10_000,
       logger: { info() {}, warn: note, error: note },
     });
@@ -146,8 +147,8 @@ const orders = {
   },
 
   /** Asks as an instance with a worker does, which has to hold the queue. */
-  async countAsWorker() {
-    const queue = await coordinator.queue('q');
+  async countAsWorker(name = 'q') {
+    const queue = await coordinator.queue(name);
     queue.work(({ signal }) => once(signal, 'abort'));
     return queue.counts();
   },

@@ -1,9 +1,10 @@
 /** The parts of the check. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { startServer } from '@quorate/node';
+import { type RunningServer, startServer } from '@quorate/node';
 import type { QueueOptions } from '@quorate/service';
 import { freePorts } from '../../harness/free-ports.ts';
+import { chosenReleases } from '../../harness/release-table.ts';
 import { COUNTS, type CountName } from './counts.ts';
 import type { Filled } from './instance.ts';
 import type { ShapeName } from './shapes.ts';
@@ -14,7 +15,7 @@ const MANY = [...ONE, ...Array.from({ length: 49 }, (_, at) => `q${at}`)];
 const NO_MEMORY = /^FULL: .* MiB of memory .*--max-old-space-size/;
 const LARGE = { heapMib: 1_024, containerMib: 4_096 };
 /** The releases that must open whatever this code has accepted. */
-const WAY_BACK = ['0.6.0', '0.5.0'];
+const WAY_BACK = chosenReleases('all', '0.5.0');
 
 export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   tiny: (site) => tryBacklog(site, 'tiny'),
@@ -31,6 +32,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   ids: tryIds,
   caller: tryLargerCaller,
   'too-small': tryTooSmall,
+  'too-many': tryTooMany,
   'small-256': (site) => tryBusy(site, 'reminder', { containerMib: 256 }),
   'small-512': (site) => tryBusy(site, 'reminder', { containerMib: 512 }),
   'small-1024': (site) => tryBusy(site, 'reminder', { containerMib: 1_024 }),
@@ -42,6 +44,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   upgrade: tryUpgrade,
   reminders: (site) => tryReminders(site, '0.4.0'),
   'reminders-0.6': (site) => tryReminders(site, '0.6.0'),
+  'room-of-0.6': tryRoomOfRelease06,
   overfilled: tryOverfilled,
   join: tryJoin,
   keys: tryKeys,
@@ -137,6 +140,30 @@ async function tryTooSmall(site: Site): Promise<void> {
   await drain(await site.restart(small, { heapMib: Number(heapMib), containerMib: Number(containerMib) }), added);
 }
 
+/** A small worker opens eight queues at once, of which only some fit. */
+async function tryTooMany(site: Site): Promise<void> {
+  const names = MANY.slice(0, 8);
+  await using server = await startSeparateServer();
+  const where = server.clientAddress;
+  const large = await site.start({ ...LARGE, where });
+  await Promise.all(names.map((name) => large.call('countAsWorker', name)));
+  refused(await large.call('fill', names, 'document', { tasksMax: 100 }), /tasksMax/);
+  await large.call('close');
+  const small = await site.restart(large, { heapMib: 64, where });
+  const open = (name: string): Promise<unknown> =>
+    small.call('countAsWorker', name).then(
+      ({ deferred }) => deferred,
+      ({ code }) => code,
+    );
+  // Each round waits for another load of the queues that have failed.
+  for (let round = 0; round < 2; round++) {
+    const outcomes = await Promise.all(names.map(open));
+    console.log(`  ${outcomes.join(', ')}`);
+    assert.deepEqual(new Set(outcomes), new Set([100, 'FULL']));
+  }
+  assert.equal(await small.call('lock'), true);
+}
+
 /** The queue is larger than one that 0.4.0 could open with the small heap. */
 async function tryUpgrade(site: Site): Promise<void> {
   const old = await site.start({ ...LARGE, release: '0.4.0' });
@@ -156,6 +183,22 @@ async function tryReminders(site: Site, release: string): Promise<void> {
   await checkCost('opened', next);
   assert.equal(await next.call('clearDeferred', 'q'), 90_000);
   assert.equal(await next.call('isNewId', 0), true);
+}
+
+/** Follows the page on upgrading, which says how a queue of 0.6.0 gets its room back. */
+async function tryRoomOfRelease06(site: Site): Promise<void> {
+  const start = inContainer(512);
+  const old = await site.start({ ...start, release: '0.6.0' });
+  refused(await old.call('fill', ONE, 'reminder', { tasksMax: 90_000 }), /tasksMax/);
+  await old.call('close');
+  const upgraded = await site.restart(old, start);
+  await upgraded.call('countAsWorker');
+  await assert.rejects(upgraded.call('isNewId', 0), { code: 'FULL' });
+  await upgraded.call('close');
+  const raised = await site.restart(upgraded, { ...start, memoryBytes: 2 * 512 * 2 ** 20 });
+  assert.equal((await raised.call('countAsWorker')).deferred, 90_000);
+  refused(await raised.call('fill', ONE, 'tiny', { tasksMax: 91_000 }), /tasksMax/);
+  await checkCost('with memoryBytes', raised);
 }
 
 /** With a `tasksMax`, release 0.5.0 keeps no memory for errors, and cannot open its queue again. */
@@ -200,11 +243,7 @@ async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<v
 }
 
 async function tryBusyAtSeparateServer(site: Site): Promise<void> {
-  await using server = await startServer({
-    memory: true,
-    client: { host: '127.0.0.1', port: 0 },
-    log: { info() {}, warn() {}, error() {} },
-  });
+  await using server = await startSeparateServer();
   await tryBusy(site, 'large', { where: server.clientAddress });
 }
 
@@ -256,6 +295,10 @@ async function tryCount(site: Site, name: CountName): Promise<void> {
   // Calls that wait store nothing that a restart would have to open.
   if ('waits' in COUNTS[name]) assert.equal(await second.call('lock'), true);
   else assert.equal((await second.call('exhaust', name)).count, count);
+}
+
+function startSeparateServer(): Promise<RunningServer> {
+  return startServer({ memory: true, client: { host: '127.0.0.1', port: 0 }, log: { info() {}, warn() {}, error() {} } });
 }
 
 function refused({ count, sum, refusal }: Filled, expected = NO_MEMORY): Filled {

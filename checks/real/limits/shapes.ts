@@ -12,6 +12,8 @@ export const SHAPES = {
   tiny: { text: '' },
   usual: { text: 'x'.repeat(1_000), optionsOf: (number) => ({ id: idOf(number) }) },
   large: { text: 'x'.repeat(5_000) },
+  /** Two of these leave a quarter of a page of V8's heap empty. */
+  document: { text: 'x'.repeat(100_000), optionsOf: () => ({ delayMs: 86_400_000 }) },
   /** The longest data, id and key, in characters of two bytes on the heap and three in the log. */
   longest: {
     text: '語'.repeat(131_000),

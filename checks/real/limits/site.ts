@@ -16,6 +16,8 @@ export interface Start {
   readonly heapMib?: number;
   readonly containerMib?: number;
   readonly semiSpaceMib?: number;
+  /** The option of that name. */
+  readonly memoryBytes?: number;
   /** Default: the code of the working tree. */
   readonly release?: string | undefined;
 }
@@ -54,7 +56,7 @@ export class Site {
     const program = await this.#programOf(start.release);
     const instance = new Remote<Orders>(program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
     this.#instances.push(instance);
-    await instance.call('open', where, containerMib);
+    await instance.call('open', where, containerMib, { memoryBytes: start.memoryBytes });
     return instance;
   }
 

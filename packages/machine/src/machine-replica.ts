@@ -139,6 +139,8 @@ export class MachineReplica<State = unknown, C = unknown> {
           for (const call of [...this.#followers, ...this.#waits]) failCall(call, error);
           this.#metrics?.close();
           this.#listeners.look();
+          // Of several loads that fill the process, the first to fail makes room for the others.
+          if (error.code === 'STATE_TOO_LARGE' && observers.size === 0) this.#core.discard();
           end(error.code === 'CLOSED' ? undefined : error);
         },
       },

@@ -121,6 +121,52 @@ test('a snapshot is not restored if that would fill the heap', async () => {
   expect(await openLarge({ heapBytes: 6 * MIB, residentBytes: MIB }, 'snapshot')).toBe('STATE_TOO_LARGE');
 });
 
+test.each([
+  [3, 'STATE_TOO_LARGE'],
+  [1, undefined],
+])('a heap that is half full, with gaps of %d MiB, answers %s', async (gapMib, code) => {
+  expect(await openLarge({ heapBytes: 4 * MIB, gapBytes: gapMib * MIB, residentBytes: MIB }, 'log')).toBe(code);
+});
+
+test.each([
+  { what: 'long strings of a larger process', mib: 150, overheadMib: 0, usedMib: 165, gapMib: 60, opens: false },
+  { what: 'short strings beside much garbage', mib: 150, overheadMib: 0, usedMib: 230, gapMib: 10, opens: true },
+  { what: 'gaps that leave room', mib: 150, overheadMib: 0, usedMib: 165, gapMib: 40, opens: true },
+  { what: 'long strings that it would accept', mib: 109, overheadMib: 0, usedMib: 125, gapMib: 105, opens: true },
+  { what: 'small tasks that it has accepted', mib: 160, overheadMib: 100, usedMib: 165, gapMib: 60, opens: true },
+])('a heap of 256 MiB with $what goes on: $opens', async ({ mib, overheadMib, usedMib, gapMib, opens }) => {
+  const measure = () => ({ heapBytes: usedMib * MIB, gapBytes: gapMib * MIB, residentBytes: 0 });
+  const budget = new MemoryBudget({ heapBytes: 256 * MIB, containerBytes: Infinity, hasServer: false, measure });
+  const footprintOf = ({ all }: { all: string[] }): number => (all.length > 0 ? mib : 100) * MIB;
+  const log = new MemoryLog();
+  const replica = log.open(notes, 'a', { internals: { memory: { budget, footprintOf, overheadOf: () => overheadMib * MIB } } });
+  const outcome = await settled(
+    log.clock,
+    replica.submit('add', '').then(() => replica.ready()),
+  ).catch(({ code }) => code);
+  expect(outcome).toBe(opens ? undefined : 'STATE_TOO_LARGE');
+});
+
+test.each(['loading', 'observed'])('%s replicas never grow into the memory of one that has failed, and is not yet freed', async (kind) => {
+  const [log, budget] = [new MemoryLog(), budgetOf(16)];
+  const large = log.open(notes, 'large');
+  for (let count = 0; count < 40; count++) await settled(log.clock, large.submit('add', TEXT));
+  let peakBytes = 0;
+  const footprintOf = ({ all }: { all: string[] }): number => {
+    peakBytes = Math.max(peakBytes, replicas.flatMap((replica) => observe(replica).state.all).length * TEXT.length);
+    return all.length * TEXT.length;
+  };
+  const replicas: (typeof large)[] = [];
+  for (const name of 'abcd') replicas.push(log.open(notes, name, within(budget, footprintOf)));
+  if (kind === 'observed') for (const replica of replicas) observe(replica).onChange(() => {});
+  const outcomes = await settled(log.clock, Promise.allSettled(replicas.map((replica) => replica.ready())));
+  await log.pass(1);
+  const opened = outcomes.filter(({ status }) => status === 'fulfilled');
+  expect(peakBytes).toBeLessThan(budget.bytesMax + replicas.length * TEXT.length);
+  expect(budget.use.footprints.count).toBe(opened.length);
+  if (kind === 'loading') expect(opened).toHaveLength(1);
+});
+
 /** Gives a state of 2 MB to a process with a heap of 8 MiB. Returns the code of its error. */
 async function openLarge(usage: MemoryUsage | undefined, from: 'snapshot' | 'log'): Promise<unknown> {
   const log = new MemoryLog();

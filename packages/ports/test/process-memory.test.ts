@@ -68,5 +68,6 @@ test('this process uses some of its memory', () => {
   const [usage, limits] = [memoryUsage(), memoryLimits()];
   expect(limits.heapBytes).toBeLessThan(Infinity);
   expect(usage.heapBytes).toBeLessThan(limits.heapBytes);
+  expect(usage.gapBytes).toBeGreaterThan(0);
   expect(usage.residentBytes).toBeLessThan(limits.containerBytes);
 });

@@ -217,7 +217,8 @@ export class MachineCore implements LogHandler {
     if (this.#stopped !== undefined) return;
     this.#stopped = error;
     this.#queue.stop();
-    this.#copies.memory.release();
+    // In a full process, other replicas must not grow into this memory before `discard` frees it.
+    if (error.code !== 'STATE_TOO_LARGE') this.#copies.memory.release();
     this.#alarm.stop();
     this.lag.stop();
     this.#comparison.reset();
@@ -230,6 +231,7 @@ export class MachineCore implements LogHandler {
   /** Frees the only state copy of an ended replica, which an error or a worker may still retain. */
   discard(): void {
     if (this.#copies.isSingle) this.#copies.live.discard();
+    this.#copies.memory.release();
   }
 
   deliver(entry: Uint8Array, timeMs: number): void {

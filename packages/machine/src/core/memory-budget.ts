@@ -6,6 +6,7 @@
  * - What they have taken may grow to `STRETCH` times that. Other machines take commands up to here.
  * - Up to `bytesMax`, a state is taken to fit. Above that the process is measured, and a replica
  *   stops if the memory is nearly full. So the process lives, and no estimate locks data away.
+ *   Only gaps in the heap can bring that measurement forward (`isFilledByGaps`).
  *
  * So a process with the same memory can open all that was accepted, also with release 0.5.
  */
@@ -93,11 +94,25 @@ export class MemoryBudget {
 
   /**
    * Returns true if a measurement shows that the process can take so many more bytes of heap,
-   * within the memory that was stated.
+   * within the memory that was stated. The gaps in the heap count as used.
    */
   hasFree(bytes: number): boolean {
     const free = this.measureFree({ withinStated: true });
-    return free !== undefined && bytes <= Math.min(free.heapBytes, free.residentBytes);
+    return free !== undefined && bytes <= Math.min(free.heapBytes - (free.gapBytes ?? 0), free.residentBytes);
+  }
+
+  /**
+   * Returns true if the heap is full although the footprints fit, because long strings have left
+   * gaps that no footprint counts. Gaps at most double the data, and the room is less than half of
+   * the heap. So data within the room, which this process would accept itself, is never measured.
+   *
+   * @param bytes the sum of the footprints.
+   */
+  isFilledByGaps(bytes: number): boolean {
+    const heap = spareOf(this.#memory.heapBytes, HEAP);
+    if (bytes - this.use.overheads.bytes <= heap / HEAP.roomBytes) return false;
+    const { heapBytes = Infinity, gapBytes = 0 } = this.measureFree() ?? {};
+    return bytes + gapBytes > heap / HEAP.bytesMax && gapBytes > heapBytes;
   }
 
   /**
@@ -115,6 +130,7 @@ export class MemoryBudget {
     return {
       heapBytes: FULL_HEAP_SHARE * heapBytes - used.heapBytes,
       residentBytes: FULL_CONTAINER_SHARE * wholeBytes - used.residentBytes,
+      gapBytes: used.gapBytes,
     };
   }
 

@@ -21,16 +21,24 @@ export interface MemoryLimits {
   readonly wholeHeapBytes?: number;
 }
 
-/** Both figures include garbage. One that the runtime does not show is `Infinity`. */
+/** The sizes in use include garbage. One that the runtime does not show is `Infinity`. */
 export interface MemoryUsage {
   readonly heapBytes: number;
   readonly residentBytes: number;
+  /**
+   * The unused bytes in the pages of the old generation. V8's limit counts whole pages, and long
+   * strings can leave half of each empty. `heapBytes` does not include them.
+   */
+  readonly gapBytes?: number | undefined;
 }
 
 interface Modules {
   'node:fs': { readFileSync(path: string, encoding: 'utf8'): string };
   'node:os': { totalmem(): number };
-  'node:v8': { getHeapStatistics(): { heap_size_limit: number } };
+  'node:v8': {
+    getHeapStatistics(): { heap_size_limit: number };
+    getHeapSpaceStatistics(): { space_name: string; space_size: number; space_used_size: number }[];
+  };
   'node:worker_threads': { resourceLimits: { maxOldGenerationSizeMb?: number; maxYoungGenerationSizeMb?: number } };
   'node:process': {
     execArgv: string[];
@@ -52,7 +60,17 @@ export function memoryLimits(): MemoryLimits {
 
 export function memoryUsage(): MemoryUsage {
   const { heapUsed = Infinity, rss = Infinity } = ask('node:process', (it) => it.memoryUsage()) ?? {};
-  return { heapBytes: heapUsed, residentBytes: rss };
+  return { heapBytes: heapUsed, residentBytes: rss, gapBytes: gapBytes() };
+}
+
+/** Returns undefined if V8 has renamed its spaces, whose names Node does not promise. */
+function gapBytes(): number | undefined {
+  const spaces = ask('node:v8', (v8) => v8.getHeapSpaceStatistics());
+  const [old, young] = ['old_space', 'new_space'].map((name) => spaces?.find(({ space_name }) => space_name === name));
+  if (!old?.space_used_size || young === undefined) return undefined;
+  const bytes = old.space_size - old.space_used_size;
+  // The next collection may move all young objects at once, and they will leave such gaps too.
+  return bytes + young.space_used_size * Math.min(1, bytes / old.space_used_size);
 }
 
 /** Returns the size of V8's old generation. V8 shows only the sum of both generations. */

@@ -165,7 +165,9 @@ export class StateMemory {
   }
 
   #fits(bytes: number): boolean {
-    return bytes <= Math.max(this.bytes, SMALL_BYTES_MAX, this.#budget.bytesMax - this.#othersBytes);
+    if (bytes <= Math.max(this.bytes, SMALL_BYTES_MAX)) return true;
+    const sum = bytes + this.#othersBytes;
+    return sum <= this.#budget.bytesMax && !this.#budget.isFilledByGaps(sum);
   }
 
   /** @param unbuiltBytes the heap that must be free besides what the process uses now. */

@@ -82,7 +82,7 @@ export async function bystanders(world: World): Promise<void> {
   ]);
 }
 
-/** Release 0.7.0 postpones tasks that have returned late. This code joins or replaces its worker. */
+/** Release 0.7.0 postpones tasks that return late. This code joins or replaces its worker. */
 export async function postponed(world: World, earlier: ReadonlyMap<string, typeof startInstance>): Promise<void> {
   const { clock, random } = world;
   const plan = world.plan({ tasks: spread(random, 1, 10), stalls: spread(random, 1, 4), oldStays: pick(random, [true, false]) });

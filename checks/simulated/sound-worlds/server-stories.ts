@@ -76,7 +76,7 @@ async function uploadOverNarrowLink(world: World): Promise<void> {
   world.measure('mean write at the leader, ms', mean(writes), 5);
 }
 
-/** Many clients fill the links with small writes, while the holders of locks write larger values. */
+/** Many clients fill the links with small writes, while holders of locks write larger values. */
 export async function mixedWriters(world: World): Promise<void> {
   const { clock, random } = world;
   const servers = new Servers(world, 3);

@@ -1,4 +1,4 @@
-/** A client gets only QUOTA_EXCEEDED at a limit of the heap, so the server's log names the limit. */
+/** A client gets only QUOTA_EXCEEDED at a limit of the heap, so the server's log names it. */
 import v8 from 'node:v8';
 import type { Client } from '@quorate/client';
 import { CreateMode } from '@quorate/protocol';

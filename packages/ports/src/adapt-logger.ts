@@ -46,7 +46,8 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   // Other loggers have `transports` too, such as Egg's. Only winston's is also a stream.
   if (logger.transports !== undefined && typeof logger.pipe === 'function')
     return (level, fields, message) => {
-      // winston's own methods name no parameter. Those of a user's replacement have an unknown order.
+      // winston's own methods name no parameter. If a user has replaced them, the order of the
+      // parameters is unknown, and only `log` is safe.
       const method = logger[level]?.length === 0 ? level : 'log';
       // With a second argument, winston would drop the fields of a message that has a `%`.
       logger[method]({ ...plainFields(fields), level, message: withCause(message, fields) });
@@ -64,7 +65,7 @@ function withCause(message: string, { err, reason }: { readonly err?: unknown; r
   return message.includes(text) ? message : `${message}: ${text}`;
 }
 
-/** Returns the message of an error and those of its parts. Node's `AggregateError` has none itself. */
+/** Returns the messages of an error and of its parts. Node's `AggregateError` has none itself. */
 function messageOf(error: Error): string {
   const messages = [error, ...(partsOf(error) ?? []).slice(0, CAUSES_MAX)].map((each) => (isError(each) ? each.message : each));
   return [...new Set(messages)].filter((each) => typeof each === 'string' && each !== '').join('; ');

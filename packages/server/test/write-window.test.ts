@@ -1,7 +1,10 @@
 import { VirtualClock } from '@quorate/ports';
-import { expect, test } from 'vitest';
+import { MemoryStorage } from '@quorate/zab';
+import { expect, test, vi } from 'vitest';
 import { WriteWindow } from '../src/connections/write-window.js';
+import type { Server } from '../src/index.ts';
 import type { PendingRequest } from '../src/messages/pending-request.js';
+import { TestEnsemble } from './support/test-ensemble.ts';
 
 /** Lets each port ask for its number of writes. Each fills the window, except those of port s. */
 function start(left: Record<string, number>) {
@@ -73,4 +76,15 @@ test('a window that is lifted lets all writes go', () => {
   window.review();
   clock.advance(0);
   expect(scene.order).toBe('abc');
+});
+
+test('a large write leaves the window before its flush, also if a small one crosses behind it', () => {
+  const ensemble = new TestEnsemble().ready();
+  const follower = ensemble.followers[0] as Server;
+  const writers = [300_000, 1, 300_000].map((bytes) => ({ client: ensemble.client(follower), data: 'x'.repeat(bytes) }));
+  using _ = vi.spyOn(MemoryStorage.prototype, 'append').mockImplementation(() => {});
+  for (const { client, data } of writers) client.setData('/', data);
+  expect(follower.outstandingCount).toBe(2);
+  ensemble.settle();
+  expect(follower.outstandingCount).toBe(3);
 });

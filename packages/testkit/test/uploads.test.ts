@@ -125,12 +125,6 @@ test.each([false, true])('slow disks hold no write back (at the leader: %s)', as
   expect(await timeOf(...upload(clients, 400_000))).toBeLessThan(3 * 600);
 });
 
-test.each([false, true])('a small write behind large ones does not make them wait for disks (at the leader: %s)', async (atLeader) => {
-  const { holder, clients, timeOf } = start({ uploaders: 16, atLeader, flushMs: 600 });
-  const uploads = upload(clients, 100_000);
-  expect(await timeOf(...uploads, holder.setData('/', ''))).toBeLessThan(3 * 600);
-});
-
 test('the largest writes cost no lease if all links are narrow', async () => {
   const { clock, holder, clients, losses, timeOf } = start({ uploaders: 8, defect: { bytesPerMs: 1_250 } });
   const uploads = upload(clients, 1_000_000, 3);

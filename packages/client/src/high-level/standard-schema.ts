@@ -49,7 +49,10 @@ export function describeIssues(issues: readonly SchemaIssue[]): string {
   return issues.map(describeIssue).join('; ');
 }
 
-/** Recognises a promise of any class. Under zone.js, even the native `then` returns another one. */
+/**
+ * Recognises a promise of any class. Under Angular's zones, even the native `then` returns a
+ * promise of another class.
+ */
 export function isThenable<T>(answer: T | Promise<T>): answer is Promise<T> {
   return typeof (answer as Promise<T> | undefined)?.then === 'function';
 }

@@ -40,7 +40,7 @@ export interface AssignedRun {
   readonly attempt: number;
   readonly rules: RetryRules;
   readonly hasPermit: boolean;
-  /** True for an isolated run (runs/late-return.ts). */
+  /** True for an isolated run (../runs/late-return.ts). */
   readonly ignoresListeners: boolean;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;

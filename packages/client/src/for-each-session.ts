@@ -6,11 +6,12 @@
  * of the old client fails.
  */
 
-import { isError } from '@quorate/ports/internal';
+import { isError, platformWarning, type Timer } from '@quorate/ports/internal';
 import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
-import { clientUnlessAborted, nextClient } from './next-client.js';
+import { endedError } from './connection/failure-reasons.js';
+import { clientUnlessAborted, nextClient, onEnd } from './next-client.js';
 import { onAbort, throwIfAborted } from './waiting/aborts.js';
 
 /** The pause after a failed attempt to make a new client, in milliseconds. */
@@ -21,8 +22,10 @@ const PAUSE_MS = 500;
  * expired.
  *
  * Create in `live` everything that belongs to a session: ephemerals, locks, watches, caches. `live`
- * may run several times, so it must be safe to repeat. It ends by itself when its session ends,
- * because every call and every loop of the client does. The client is closed when `live` has ended.
+ * may run several times, so it must be safe to repeat. The client is closed when `live` has ended.
+ *
+ * The next session begins only after `live` has ended. Every call and every loop of the client ends
+ * with the session. Pass `signal` to any other wait: it aborts when the client ends.
  *
  * @param connect makes a client: `() => connect('zk1:2181,zk2:2181')`. If the first call rejects
  * with CONNECTION_LOSS, because no server can be reached, that error is thrown. Later calls that
@@ -39,7 +42,7 @@ const PAUSE_MS = 500;
  */
 export async function forEachSession<T>(
   connect: () => Promise<Client>,
-  live: (client: Client) => Promise<T>,
+  live: (client: Client, session: { readonly signal: AbortSignal }) => Promise<T>,
   options?: Pick<CallOptions, 'signal'>,
 ): Promise<T> {
   checkFunction('connect', connect);
@@ -50,20 +53,39 @@ export async function forEachSession<T>(
     throwIfAborted(signal);
     const connecting = last === undefined ? connect() : nextClient(connect, { clock: last.clock, pauseMs: PAUSE_MS, signal });
     const client: Client = await clientUnlessAborted(Promise.resolve(connecting), signal);
-    const ignoreSignal = onAbort(signal, () => void client.close());
+    const session = new AbortController();
+    let warning: Timer | undefined;
+    const ignoreSignal = onAbort(signal, (reason) => {
+      session.abort(reason);
+      void client.close();
+    });
+    const ignoreEnd = onEnd(client, () => {
+      session.abort(endedError(client.state, client.disconnectReason));
+      if (client.state === 'EXPIRED') warning = client.clock.setTimer(client.sessionTimeoutMs, () => warnOfHoldUp(client));
+    });
     try {
       throwIfAborted(signal);
-      const result = await live(client);
+      const result = await live(client, { signal: session.signal });
       if (client.state !== 'EXPIRED') return result;
     } catch (error) {
       throwIfAborted(signal);
       if (client.state !== 'EXPIRED' || !isEndOfSession(error)) throw error;
     } finally {
       ignoreSignal();
+      ignoreEnd();
+      warning?.cancel();
+      session.abort(endedError('CLOSED', undefined));
       await client.close();
     }
     last = client;
   }
+}
+
+function warnOfHoldUp({ logger }: Client): void {
+  const message =
+    'the session has expired, and forEachSession opens no new one until its callback ends. Let the callback take (client, { signal }), and pass that signal to what it waits for';
+  if (logger === undefined) platformWarning(message);
+  else logger.warn({}, message);
 }
 
 /**

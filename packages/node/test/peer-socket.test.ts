@@ -56,6 +56,21 @@ test('bytes of any size keep their order, and every wait for room ends', async (
   );
 });
 
+test.each([500, 20_000])('a wait for room ends after many writes of %i bytes, each in a turn of its own', async (size) => {
+  const { peer, complete } = slowPeer();
+  const writes = Math.ceil(PEER_ROOM_BYTES / size) + 1;
+  for (let i = 0; i < writes; i++) {
+    peer.send(new Uint8Array(size));
+    await nextTurn();
+  }
+  const ready = vi.fn();
+  peer.awaitRoom(ready);
+  await nextTurn();
+  expect(ready).not.toHaveBeenCalled();
+  for (let i = 0; i < writes; i++) complete();
+  expect(ready).toHaveBeenCalledOnce();
+});
+
 test('a peer that leaves 64 MiB unread is cut off, and the log says so once', () => {
   const warn = vi.fn();
   const stalled = new PassThrough({ transform() {} });

@@ -1,4 +1,5 @@
 /** Each duty of an application is done for it, or its first breach is named. */
+import { borrowing } from '@quorate/protocol/internal';
 import type { Run, Snapshot, Storage } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { foundedName, isFounded, nameOf } from '../src/founding/ensemble-id.js';
@@ -97,6 +98,21 @@ describe('a snapshot', () => {
     expect(() => [...unread]).toThrow('read too late');
     ensemble.settle();
     expect(ensemble.failures).toEqual([expect.stringContaining('read too late')]);
+  });
+
+  test.each([false, true])('may give all its pieces in one buffer, with lazySnapshots: %s', (lazySnapshots) => {
+    const methods: Methods = {
+      lazySnapshots,
+      *snapshot() {
+        const buffer = new Uint8Array(1);
+        for (const byte of encode(this.state)) yield buffer.fill(byte);
+      },
+    };
+    // Quorate's own stores borrow their bytes. Any other store would get copies in any case.
+    const change: TextsOptions['change'] = ({ storage }) => ({ snapshotEvery: 2, storage: borrowing(storage) });
+    const ensemble = new TextsEnsemble({ methods, change });
+    const texts = ensemble.write(10);
+    expect([textsAfterRestart(ensemble), ensemble.failures]).toEqual([texts, []]);
   });
 
   test.each(['snapshotIfIdle', 'snapshotBeforeStop'] as const)('waits for the end of a run if deliver calls %s', (call) => {

@@ -259,3 +259,10 @@ describe('the members', () => {
     await expect(world.run(world.start(bank, 1).started())).rejects.toMatchObject({ code: 'WRONG_VERSION' });
   });
 });
+
+test('members that list only each other as voters name that mistake', async () => {
+  const members = new Members();
+  members.start(bank, 2, { voters: [1] });
+  const submitted = members.start(bank, 1, { voters: [2] }).read(() => 0);
+  await expect(members.run(submitted)).rejects.toThrow('server 1 is not among its own voters (2)');
+});

@@ -5,6 +5,7 @@ export { isSlowNotice } from './disk/disk-watch.js';
 export { isPromise, typeName } from './driver/arguments.js';
 export { CheckedStorage } from './driver/checked-storage.js';
 export { StallableStorage } from './driver/stallable-storage.js';
+export { describeUnlisted } from './driver/unlisted-watch.js';
 export { describeFailedElections } from './election/attendance.js';
 export { compareVotes } from './election/vote.js';
 export { nameOf } from './founding/ensemble-id.js';

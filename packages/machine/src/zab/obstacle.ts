@@ -1,4 +1,11 @@
-import { describeFailedElections, diskObstacleOf, linkObstacleOf, type NoLeaderReasons, type Replica } from '@quorate/zab/internal';
+import {
+  describeFailedElections,
+  describeUnlisted,
+  diskObstacleOf,
+  linkObstacleOf,
+  type NoLeaderReasons,
+  type Replica,
+} from '@quorate/zab/internal';
 import type { MemberHost } from './member-options.js';
 
 /** Returns the reason why a member does not serve, or undefined if it does. */
@@ -9,6 +16,7 @@ export function obstacleOf(replica: Replica, host: MemberHost | undefined): stri
   const series = describeFailedElections(noLeaderReasons, (sid) => `replica ${sid}`);
   if (status.leader !== undefined) return series ?? `leader ${status.leader} has not brought this replica up to date yet`;
   if (noLeaderReasons === undefined) return 'no leader is elected yet';
+  if (noLeaderReasons.unlisted !== undefined) return describeUnlisted(replica.sid, config);
   const reasons = [
     ...noLeaderReasons.unreached.map((sid) => [`replica ${sid} is out of reach`, host?.whyUnreached?.(sid)].filter(Boolean).join(' ')),
     ...noLeaderReasons.foreign.map((sid) => `replica ${sid} has a store from another founding`),

@@ -40,6 +40,7 @@ import { SnapshotWatch } from './snapshot-watch.js';
 import { Snapshotter } from './snapshotter.js';
 import { Timers } from './timers.js';
 import { checkArrival, startTransport } from './transport-checks.js';
+import { reasonsWithUnlisted, UnlistedWatch } from './unlisted-watch.js';
 
 const NOTHING = new Uint8Array(0);
 
@@ -114,6 +115,8 @@ export class Replica {
   /** The last txn that the application was given. */
   #applied = 0 as Zxid;
   readonly #timers: Timers;
+  /** Undefined if the members can change, so that this server may wait to be added. */
+  readonly #unlistedWatch: UnlistedWatch | undefined;
   readonly #channels: Channels;
 
   /**
@@ -147,6 +150,7 @@ export class Replica {
       onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
       onFailure: (error) => this.#fail(error),
     });
+    if (options.reconfiguration === undefined) this.#unlistedWatch = new UnlistedWatch(options.clock, (error) => this.#fail(error));
     const isWriting = (): boolean => this.#peer?.state.lane.length !== 0;
     const enqueue = (input: Input): void => this.#enqueue(input);
     this.#timers = new Timers(options.clock, enqueue, isWriting);
@@ -183,7 +187,7 @@ export class Replica {
 
   /** The reasons why no leader is found; undefined if there is one or it is too early to say. */
   get noLeaderReasons(): NoLeaderReasons | undefined {
-    return this.#stopped ? undefined : this.#peer?.noLeaderReasons;
+    return this.#stopped ? undefined : this.#peer && reasonsWithUnlisted(this.#peer);
   }
 
   /** @deprecated Use `noLeaderReasons`. */
@@ -270,10 +274,10 @@ export class Replica {
   /**
    * Reads the storage and joins the ensemble.
    *
-   * @throws TypeError if it was called before.
+   * @throws TypeError if this replica was started or stopped before.
    */
   start(): void {
-    if (this.#started) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
+    if (this.#started || this.#stopped) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
     this.#started = true;
     this.#storage.recover((result) => {
       if (this.#stopped) return;
@@ -294,6 +298,7 @@ export class Replica {
     this.#noOpDeadline?.cancel();
     this.#snapshots.stop();
     this.#timers.stop();
+    this.#unlistedWatch?.stop();
     try {
       if (this.#started) this.#options.transport.stop();
     } finally {
@@ -596,6 +601,7 @@ export class Replica {
     checkArrival(input);
     this.#onInput?.(input);
     peer.step(input);
+    if (input.type === 'timer' && !this.#stopped) this.#unlistedWatch?.look(peer);
     if (input.type === 'timer' || input.type === 'snapshotSaved') this.#reportTrouble();
     return true;
   }

@@ -15,6 +15,11 @@ export interface NoLeaderReasons {
   readonly foreign: readonly Sid[];
   /** Voters whose disks are slow, so that they may abstain. Absent if there are none. */
   readonly slow?: readonly Sid[];
+  /**
+   * This server's sid, if its configuration lacks it and no voter votes. The likely cause is that
+   * each server lists only the others. `voteless` then says nothing about their stores.
+   */
+  readonly unlisted?: Sid;
   /** The series of failed elections since this server last served. Absent if there is none. */
   readonly failedElections?: {
     /** The servers that were elected in vain. */

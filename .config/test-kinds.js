@@ -37,7 +37,7 @@ export const LONG = [
   'packages/node/test/{admin,apache-files,backup,client-tls,connection-suite,early-peers,following-clients,join-ensemble,join-plans}.test.ts',
   'packages/node/test/{join-signals,link-memory,operators,peer-ensemble,peer-transport,raw-opcodes,reconfig,start-machine}.test.ts',
   'packages/node/test/{admin-access,file-disk,peer-sasl,stock-zoo-cfg,stream-link,tls-renewal,tls-trust,udp,websocket}.test.ts',
-  'packages/node/test/{disk-threads,machine-backup,own-network}.test.ts',
+  'packages/node/test/{disk-threads,machine-backup,replica-restarts,own-network}.test.ts',
   'packages/protocol/test/totality.test.ts',
   'packages/quorate/test/{busy-process,catch-up,leader-seeker,process-end,reconfiguration,subtree-cache}.test.ts',
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',

@@ -133,6 +133,7 @@ export class LogStorage implements Storage {
    * Completes with a RangeError if the store is not empty or the ensemble has no name.
    */
   format(mark: Mark, done: Completion): void {
+    if (this.#tasks.refusesOpening(done)) return;
     this.#tasks.runInBackground(
       () => this.#format(mark),
       this.#tasks.answering<void>((error) => done(error ?? undefined)),
@@ -148,6 +149,7 @@ export class LogStorage implements Storage {
   }
 
   recover(done: (result: StoredImage | Error) => void): void {
+    if (this.#tasks.refusesOpening(done)) return;
     this.#tasks.runInBackground(() => this.#recover(), this.#tasks.answering(done));
   }
 

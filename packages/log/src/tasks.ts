@@ -80,6 +80,17 @@ export class Tasks {
   }
 
   /**
+   * Returns true if the store has failed or is closed. `done` then gets an error, even after
+   * `close`: the caller is a new server, which would otherwise wait for ever.
+   */
+  refusesOpening(done: (error: Error) => void): boolean {
+    if (!this.#closed) return this.refuses(done);
+    const message = 'this LogStorage is closed, as happens when its server stops: make a new LogStorage, on a new disk object';
+    this.#options.clock.defer(() => done(new TypeError(message, this.#failure && { cause: this.#failure })));
+    return true;
+  }
+
+  /**
    * Calls back in a later turn. So no callback comes before its call has returned, and none after
    * `close`.
    */

@@ -18,7 +18,8 @@ import { warnOfUnknown } from './platform/unknown-options.js';
 export interface Disk {
   /**
    * Locks the directory for this process. This must be the first call. `close` releases the lock,
-   * and so does any exit of the process. The error is LOCKED if another process holds it.
+   * and so does any exit of the process. The error is LOCKED if another process holds it. A disk
+   * that was closed before this call may answer with an error that says so.
    */
   lock(done: Finished): void;
   /** Lists the names of all files, in no particular order. */

@@ -163,6 +163,8 @@ export class MemoryDisk implements Disk {
   // Disk
 
   lock(done: Finished): void {
+    if (this.#closed)
+      return this.#options.clock.defer(() => done(new DiskError('FORBIDDEN', 'this MemoryDisk is closed: make a new one by its reopen()')));
     this.#call('lock', undefined, done, () => {
       if (this.#holder.disk !== undefined) throw new DiskError('LOCKED', 'another process has this disk');
       this.#holder.disk = this;

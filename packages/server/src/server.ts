@@ -500,7 +500,7 @@ export class Server {
     return this.#replica.snapshotBeforeStop(done);
   }
 
-  /** Stops abruptly, like a crash, and closes every link. A new `Server` may reuse the storage. */
+  /** Stops abruptly, like a crash, and closes every link. Only the stored data survives. */
   stop(): void {
     if (this.#stopped) return;
     this.#stopped = true;

@@ -5,14 +5,16 @@ import { callbackify, promisify } from 'node:util';
 import {
   type Answered,
   type Disk,
-  type DiskError,
+  DiskError,
   type DiskFile,
   type Finished,
   mayBeOpenElsewhere,
+  nextTick,
   onceClosed,
   warnOfUnknown,
 } from '@quorate/ports/internal';
 import { fileIdOf, system } from '../system.js';
+import { noteClosing, predecessorsReleased } from './closing-disks.js';
 import { DirectoryGuard } from './directory-guard.js';
 import { DiskCalls } from './disk-calls.js';
 import { diskError } from './disk-errors.js';
@@ -51,6 +53,8 @@ export class FileDisk implements Disk {
   #outstanding = 0;
   #closed = false;
   #isReleasing = false;
+  /** Ends the wait of `lock` for an earlier disk. */
+  #stopWaiting: (() => void) | undefined;
   /** Resolves when the disk is closed and another process may lock the directory. */
   readonly released: Promise<void>;
   #onReleased!: () => void;
@@ -67,7 +71,8 @@ export class FileDisk implements Disk {
 
   /**
    * Returns the disk for a directory; `lock` creates the directory if needed. Every file in it
-   * except the lock belongs to the store.
+   * except the lock belongs to the store. If this process has just closed another disk there, `lock`
+   * waits for its release.
    *
    * If somebody replaces the directory, deletes its lock or overwrites its open files, every later
    * change and flush fails with IO.
@@ -80,6 +85,8 @@ export class FileDisk implements Disk {
   }
 
   lock(done: Finished): void {
+    if (this.#closed)
+      return nextTick(done, new DiskError('FORBIDDEN', `the FileDisk of ${this.#directory} is closed: make a new one by FileDisk.open`));
     this.#call<undefined>(undefined, done as Answered<undefined>, (callback) => {
       this.#acquireLock().then(
         () => callback(null),
@@ -89,6 +96,12 @@ export class FileDisk implements Disk {
   }
 
   async #acquireLock(): Promise<void> {
+    const closed = new Promise<void>((resolve) => {
+      this.#stopWaiting = resolve;
+    });
+    const waiting = predecessorsReleased(this.#directory, closed);
+    if (waiting !== undefined) await waiting;
+    if (this.#closed) return;
     if (!this.#ownsLoop) this.#freeThread ??= diskThreads.keepOne();
     this.#locked = await LockedDirectory.open(this.#directory);
     this.#guard = new DirectoryGuard(this.#locked, this.#written);
@@ -183,6 +196,8 @@ export class FileDisk implements Disk {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.#stopWaiting?.();
+    noteClosing({ directory: this.#directory, id: this.#locked?.id, released: this.released });
     this.#releaseIfIdle();
   }
 

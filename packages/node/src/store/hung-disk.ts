@@ -28,7 +28,7 @@ interface DiskWait {
 
 /** Waits until a directory is released, or warns and gives up. The release then comes later. */
 export async function awaitRelease(released: Promise<unknown>, { dataDir, log, ms = DISK_WAIT_MS }: DiskWait): Promise<void> {
-  for (let waitedMs = 0; waitedMs < ms; waitedMs += STEP_MS) if (await endsWithin(realClock, STEP_MS, released)) return;
+  if (await endsWithinDiskWait(released, ms)) return;
   const forget = (): void => void unfinished.delete(released);
   unfinished.add(released);
   released.then(forget, forget);
@@ -36,6 +36,12 @@ export async function awaitRelease(released: Promise<unknown>, { dataDir, log, m
     { dataDir },
     `the disk of ${dataDir} has not answered for ${ms} ms, so the close goes on without it. Until it answers, the directory stays locked, and only a kill ends this process: check the disk`,
   );
+}
+
+/** Returns true if work ends within the time that a sound disk needs. */
+export async function endsWithinDiskWait(work: Promise<unknown>, ms = DISK_WAIT_MS): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs < ms; waitedMs += STEP_MS) if (await endsWithin(realClock, STEP_MS, work)) return true;
+  return false;
 }
 
 /** Returns true if a close has left a call behind, for which `process.exit` would wait. */

@@ -21,6 +21,8 @@ const UNSYNCABLE = ['EACCES', 'EPERM', 'EINVAL', 'EROFS', 'ENOTSUP'];
 export class LockedDirectory {
   readonly path: string;
   readonly descriptor: number;
+  /** The result of `fileIdOf`. */
+  readonly id: string;
   /** The path for changes. On Linux it follows the directory, wherever that is moved. */
   readonly anchor: string;
   readonly #lock: DirectoryLock;
@@ -29,6 +31,7 @@ export class LockedDirectory {
   private constructor(path: string, descriptor: number, lock: DirectoryLock) {
     this.path = path;
     this.descriptor = descriptor;
+    this.id = fileIdOf(descriptor);
     this.anchor = anchorOf(descriptor) ?? path;
     this.#lock = lock;
   }

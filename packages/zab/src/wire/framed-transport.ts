@@ -94,6 +94,7 @@ class FramedTransport implements Transport {
   }
 
   start(handler: TransportHandler): void {
+    this.#stopped = false;
     this.#handler = handler;
     this.#bytes.start((channel) => FramedLink.accept(this.#context, channel));
   }
@@ -121,6 +122,7 @@ class FramedTransport implements Transport {
   stop(): void {
     this.#stopped = true;
     for (const sender of this.#senders.values()) sender.stop();
+    this.#senders.clear();
     for (const link of [...this.#context.links]) link.abandon();
     this.#bytes.stop();
   }

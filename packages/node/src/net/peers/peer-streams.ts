@@ -15,6 +15,7 @@ import { type DialOptions, dial } from './peer-dial.js';
 import { checkExposure, PeerPorts, type PeerPortsOptions } from './peer-ports.js';
 import { PeerSocket, tuned } from './peer-socket.js';
 import { checkQuorumTls, PeerContext } from './peer-tls.js';
+import { reusedTransportError } from './reused-transport.js';
 
 export interface PeerStreamsOptions extends PeerPortsOptions {
   readonly sid: Sid;
@@ -106,6 +107,7 @@ export class TcpPeerStreams implements PeerStreams {
   }
 
   open(to: Sid, purpose: ChannelPurpose, handler: ByteChannelHandler, announced?: string): ByteChannel {
+    if (this.#stopped && this.#accept !== undefined) throw reusedTransportError('peerTransport');
     const { clock, random, onDialFailure } = this.#options;
     const address = this.#announcedEndpoint(to, announced) ?? this.#endpointOf(to, purpose);
     const stream = new PeerSocket(this.#sockets);

@@ -4,6 +4,7 @@
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { HostResolver } from '@quorate/connect';
 import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
@@ -12,6 +13,7 @@ import { listenError } from '../listen-error.js';
 import { addressesOf } from '../listen-port.js';
 import { isLoopback } from '../plain-address.js';
 import { PeerSocket } from './peer-socket.js';
+import { reusedTransportError } from './reused-transport.js';
 import { PAYLOAD_BYTES_MAX, type Segment, UdpStream } from './udp-stream.js';
 
 export interface UdpPeersOptions {
@@ -47,6 +49,8 @@ export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport>
     );
   // A socket has one version of IP, and all peers must choose the same. `bind` reports a bad name.
   const addresses = await addressesOf(own.host).catch(() => [own.host]);
+  // A transport that was stopped in this turn releases its port in the next.
+  await nextTurn();
   const socket = createSocket(addresses.every(isIPv6) ? 'udp6' : 'udp4');
   await new Promise<void>((resolve, reject) => {
     socket.once('error', (error) => reject(listenError(error, own.host, own.port)));
@@ -79,6 +83,7 @@ class UdpPeers implements ByteTransport {
   }
 
   open(to: Sid, handler: ByteChannelHandler): ByteChannel {
+    if (this.#stopped && this.#accept !== undefined) throw reusedTransportError('udpPeers');
     const address = this.#options.servers.get(to);
     const peer = new PeerSocket(this.#peers);
     peer.handle(handler);
@@ -100,9 +105,9 @@ class UdpPeers implements ByteTransport {
   }
 
   stop(): void {
+    this.#accept = undefined;
     if (this.#stopped) return;
     this.#stopped = true;
-    this.#accept = undefined;
     for (const peer of [...this.#peers]) peer.abandon();
     // Let the last datagrams go out first.
     setImmediate(() => {

@@ -14,6 +14,7 @@ import type * as WebSockets from '../websocket-stream.js';
 import { checkExposure } from './peer-ports.js';
 import { PeerSocket, tuned } from './peer-socket.js';
 import { PeerContext, type PeerTls } from './peer-tls.js';
+import { reusedTransportError } from './reused-transport.js';
 
 /** The largest frame body, plus room for its header. */
 const MESSAGE_BYTES_MAX = FRAME_BODY_BYTES_MAX + 1024;
@@ -116,6 +117,7 @@ class WebsocketPeers implements ByteTransport {
   }
 
   open(to: Sid, handler: ByteChannelHandler): ByteChannel {
+    if (this.#stopped && this.#accept !== undefined) throw reusedTransportError('websocketPeers');
     const url = this.#urls.get(to);
     const stream = new PeerSocket(this.#streams);
     stream.handle(handler);

@@ -122,6 +122,7 @@ class ZookeeperTransport implements Transport {
   }
 
   start(handler: TransportHandler): void {
+    this.#stopped = false;
     this.#handler = handler;
     this.#streams.start((stream) =>
       stream.purpose === 'ELECTION' ? this.#acceptElector(stream) : new LeaderEnd(this.#context, stream).link,
@@ -149,6 +150,7 @@ class ZookeeperTransport implements Transport {
   stop(): void {
     this.#stopped = true;
     for (const elector of this.#electors.values()) elector.stop();
+    this.#electors.clear();
     for (const timer of this.#strangers) timer.cancel();
     for (const link of [...this.#context.links]) link.abandon();
     this.#streams.stop();

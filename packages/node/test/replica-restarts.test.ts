@@ -1,4 +1,4 @@
-/** A replica is stopped, and the next one starts in the same turn, with new parts or the old ones. */
+/** A replica is stopped, and the next one starts at once, with new parts or the old ones. */
 import { mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * The disks of this process that are closed, and still hold their directories. A disk keeps its lock
- * until its last call has ended, so a successor that comes at once must wait for it.
+ * The disks of this process that are closed, and still hold their directories. A disk keeps its
+ * lock until its last call has ended, so a successor that comes at once must wait for it.
  */
 import { ignoringErrors } from '../ignoring-errors.js';
 import { fileIdOf } from '../system.js';
@@ -23,8 +23,8 @@ export function noteClosing(disk: ClosingDisk): void {
 
 /**
  * Waits until the closed disks of a directory have released it, and warns if that takes long.
- * Returns undefined if there are none. Ids are compared, because a directory may have several paths,
- * and a path may have come to name another directory.
+ * Returns undefined if there are none. Ids are compared, because a directory may have several
+ * paths, and a path may have come to name another directory.
  *
  * @param givenUp ends the wait early.
  */

@@ -71,8 +71,8 @@ export class FileDisk implements Disk {
 
   /**
    * Returns the disk for a directory; `lock` creates the directory if needed. Every file in it
-   * except the lock belongs to the store. If this process has just closed another disk there, `lock`
-   * waits for its release.
+   * except the lock belongs to the store. If this process has just closed another disk there,
+   * `lock` waits for its release.
    *
    * If somebody replaces the directory, deletes its lock or overwrites its open files, every later
    * change and flush fails with IO.

@@ -1,6 +1,6 @@
 /**
- * Finds the mistake of listing only the other servers as `voters`, as some libraries ask for. Then no
- * server votes, and each takes the others' stores for empty.
+ * Finds the mistake of listing only the other servers as `voters`, as some libraries ask for. Then
+ * no server votes, and each takes the others' stores for empty.
  *
  * A list without this server proves nothing by itself: such a server follows a leader, and may be
  * added later. The mistake shows only in that none of the listed servers votes either.

@@ -34,7 +34,7 @@ import {
   VersionedConfig,
 } from 'quorate';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { freePorts } from '../../examples/src/processes/free-ports.ts';
+import { freePorts } from '../harness/free-ports.ts';
 
 const WORKS = /^works$/;
 const CLOSED = /closed|stopped|disposed/;

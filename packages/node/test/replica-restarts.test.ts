@@ -7,8 +7,8 @@ import { realClock as clock, type Disk, MemoryDisk, realRandom as random } from 
 import { framed, MemoryByteNetwork, MemoryNetwork, MemoryStorage, Replica, type Storage, type Transport } from '@quorate/zab';
 import { MemoryPeerStreams, zookeeperWire } from '@quorate/zab/internal';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
-import { freePorts } from '../../../examples/src/processes/free-ports.ts';
 import { FileDisk, peerTransport, udpPeers, websocketPeers } from '../src/index.js';
 import { LockedDirectory } from '../src/store/locked-directory.js';
 import { completed, recovered } from '../src/store/store-calls.js';

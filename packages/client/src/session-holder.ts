@@ -67,6 +67,7 @@ export abstract class SessionHolder {
   /** @internal */
   protected readonly watches: PersistentWatches;
   readonly #connector: Connector;
+  readonly #releaseConnector: (() => void) | undefined;
   #closed: Promise<void> | undefined;
 
   /**
@@ -114,6 +115,7 @@ export abstract class SessionHolder {
     this.requestBytesMax = requestBytesMax;
     this.dispatch = new Dispatch({ machine: this.#machine, clock: this.clock, random: this.random, requestBytesMax, chroot, rule });
     this.watches = new PersistentWatches(this.dispatch);
+    this.#releaseConnector = connector.retain?.(this.logger);
     this.#machine.start();
   }
 
@@ -254,6 +256,7 @@ export abstract class SessionHolder {
     if (isFinal(state)) {
       this.#states.end();
       this.watches.end();
+      this.#releaseConnector?.();
     }
     this.#listeners.callAll(state);
   }

@@ -1,7 +1,15 @@
 /** The options of an ensemble, their defaults, and their validation. */
 import type { Clock, Random } from '@quorate/ports';
 import { checkByRules, checkFunction, checkObject, checkWhole, type OptionRule, SID_MAX } from '@quorate/protocol/internal';
-import { CHOSEN_OPTION_RULES, type ChosenOptions, type Sid, type Storage, type Transport } from '@quorate/server/internal';
+import {
+  CHOSEN_OPTION_RULES,
+  type ChosenOptions,
+  checkEnsembleMedium,
+  type EnsembleMedium,
+  type Sid,
+  type Storage,
+  type Transport,
+} from '@quorate/server/internal';
 
 /** The greatest number of servers: one for each sid. */
 export const SERVERS_MAX = SID_MAX;
@@ -11,6 +19,9 @@ export const SERVERS = 3;
 
 /** The default tick. A real network needs a longer one (ZooKeeper: 2,000). */
 export const TICK_TIME_MS = 50;
+
+/** The default tick on a medium. It is longer than a round trip through a distant broker. */
+export const MEDIUM_TICK_TIME_MS = 200;
 
 /** The default limits, in ticks. They are twice the usual ones, because the tick is so short. */
 export const INIT_LIMIT = 20;
@@ -35,7 +46,7 @@ export interface EnsembleOptions extends ChosenOptions {
    * but do not vote. Their sids follow those of the voters.
    */
   readonly observers?: number | undefined;
-  /** The unit of all times, in milliseconds, 1 to 60,000; 50 when absent. */
+  /** The unit of all times, in milliseconds, 1 to 60,000; 50 when absent, or 200 with `medium`. */
   readonly tickTimeMs?: number | undefined;
   /**
    * Ticks that discovery and synchronization of a server may go without progress, 1 to 10,000; 20
@@ -49,6 +60,11 @@ export interface EnsembleOptions extends ChosenOptions {
    * ticks, whichever is longer.
    */
   readonly maxSessionTimeoutMs?: number | undefined;
+  /**
+   * Your own network, on which the servers reach each other and take the clients of
+   * `mediumConnector`. Its errors become warnings of the process.
+   */
+  readonly medium?: EnsembleMedium | undefined;
   /**
    * Returns the transport by which a server reaches its peers. Called at every start of the server.
    * The default is a network in memory.
@@ -78,6 +94,7 @@ export interface EnsembleOptions extends ChosenOptions {
 const RULES: Readonly<Record<keyof EnsembleOptions | 'signal', OptionRule>> = {
   servers: (name, value) => checkWhole(name, value, 1, SERVERS_MAX),
   observers: (name, value) => checkWhole(name, value, 0, SERVERS_MAX - 1),
+  medium: (_, medium) => checkEnsembleMedium(medium as EnsembleMedium),
   transport: checkFunction,
   storage: checkFunction,
   onFailure: checkFunction,
@@ -90,6 +107,8 @@ const RULES: Readonly<Record<keyof EnsembleOptions | 'signal', OptionRule>> = {
 /** @throws TypeError for an invalid or unknown option, with its name and its rule. */
 export function checkEnsembleOptions(options: EnsembleOptions): void {
   checkByRules('an ensemble', options, RULES);
+  if (options.medium !== undefined && options.transport !== undefined)
+    throw new TypeError('medium and transport exclude each other: an ensemble has one network');
   const { servers = SERVERS, observers = 0 } = options;
   if (servers + observers > SERVERS_MAX)
     throw new TypeError(`servers and observers together must be ${SERVERS_MAX} at most, not ${servers + observers}`);

@@ -6,7 +6,7 @@ import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorat
 import { AcceptedLinks } from './accepted-links.js';
 import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
-import { checkEnsembleOptions, type EnsembleOptions } from './ensemble-options.js';
+import { checkEnsembleOptions, type EnsembleOptions, MEDIUM_TICK_TIME_MS } from './ensemble-options.js';
 import { InProcessConnection } from './in-process-connection.js';
 import { type CoordinatorShape, type SessionOrClient, sessionIdOf, sessionIdsOf, type Uplink, Uplinks } from './instances.js';
 import type { EnsembleMembers } from './member-changes.js';
@@ -35,7 +35,11 @@ export class Ensemble {
   #turn = 0;
 
   private constructor(options: EnsembleOptions) {
-    this.#group = new ServerGroup(options, () => this.#reconfigurer.wake());
+    this.#group = new ServerGroup(
+      options.medium === undefined ? options : { ...options, tickTimeMs: options.tickTimeMs ?? MEDIUM_TICK_TIME_MS },
+      () => this.#reconfigurer.wake(),
+      (link, sid) => this.#accepted.accept(link, this.#group.find(sid)?.server),
+    );
     this.#reconfigurer = new Reconfigurer(this.#group);
     this.#uplinks = new Uplinks(this.#group.clock);
     this.#accepted = new AcceptedLinks(this.#group.clock);
@@ -357,7 +361,7 @@ export class Ensemble {
       if (!Array.isArray(group)) throw new TypeError('each group of a partition must be an array of sids');
       for (const sid of group) this.#openPlace(sid);
     }
-    this.#memoryNetwork().partition(groups);
+    this.#splittableNetwork().partition(groups);
   }
 
   /**
@@ -385,7 +389,7 @@ export class Ensemble {
    */
   heal(): void {
     const wasCut = [this.#uplinks.heal(), this.#accepted.heal()].includes(true);
-    if (!wasCut || this.#group.network !== undefined) this.#memoryNetwork().heal();
+    if (!wasCut || this.#group.network !== undefined) this.#splittableNetwork().heal();
   }
 
   /**
@@ -435,7 +439,7 @@ export class Ensemble {
     return place;
   }
 
-  #memoryNetwork(): MemoryNetwork {
+  #splittableNetwork(): Pick<MemoryNetwork, 'partition' | 'heal'> {
     if (this.#group.isClosed) throw closedError();
     if (this.#group.network === undefined)
       throw new EnsembleError('OWN_TRANSPORT', 'the servers speak over your own transport: partition it there');

@@ -30,6 +30,8 @@ export interface FramedConnectorOptions {
   readonly random?: Random | undefined;
 }
 
+export const FRAMED_OPTION_NAMES = ['servers', 'responseBytesMax', 'clock', 'random'];
+
 /** The longest wait for the handshake of the frames. A client may give up sooner. */
 const ANSWER_TIMEOUT_MS = 10_000;
 
@@ -43,18 +45,23 @@ const ANSWER_TIMEOUT_MS = 10_000;
  */
 export function framedConnector(bytes: ByteTransport, options: FramedConnectorOptions): Connector {
   checkByteTransport(bytes);
-  checkRequiredOptions('framedConnector', options, ['servers', 'responseBytesMax', 'clock', 'random']);
+  checkRequiredOptions('framedConnector', options, FRAMED_OPTION_NAMES);
+  checkConnectorOptions(options);
   const { servers, responseBytesMax = RESPONSE_BYTES_MAX, clock = realClock, random = realRandom } = options;
-  checkOption(Array.isArray(servers) && servers.length > 0, 'servers', 'a list of sids like [1, 2, 3]', servers);
-  for (const sid of servers) checkWhole('each of servers', sid, 1, SID_MAX);
-  checkWhole('responseBytesMax', responseBytesMax, 1, 0x7fff_ffff);
   const [sids, ports] = [[...servers], { clock, random, answerTimeoutMs: ANSWER_TIMEOUT_MS }];
+  bytes.useForClient?.(sids);
   bytes.start(refuseChannel);
   return {
     servers: sids.length,
     connect: (index, handler) =>
       borrowing(new FramedConnection((owner) => ClientStream.open(bytes, sids[index] as Sid, owner, ports), handler, responseBytesMax)),
   };
+}
+
+export function checkConnectorOptions({ servers, responseBytesMax }: FramedConnectorOptions): void {
+  checkOption(Array.isArray(servers) && servers.length > 0, 'servers', 'a list of sids like [1, 2, 3]', servers);
+  for (const sid of servers) checkWhole('each of servers', sid, 1, SID_MAX);
+  if (responseBytesMax !== undefined) checkWhole('responseBytesMax', responseBytesMax, 1, 0x7fff_ffff);
 }
 
 class FramedConnection implements Connection {

@@ -167,6 +167,7 @@ export {
   type Storage,
   type Transport,
 } from '@quorate/server';
+export type { EnsembleMedium } from '@quorate/server/internal';
 export type { AddOptions, ConnectOptions, HandOverOptions, ReadyOptions } from './call-options.js';
 export * from './deprecated.js';
 export { Ensemble } from './ensemble.js';
@@ -174,5 +175,6 @@ export { EnsembleError, type EnsembleErrorCode } from './ensemble-error.js';
 export { type EnsembleOptions, SERVERS_MAX, SESSION_TIMEOUT_MAX_MS, TICK_TIME_MS } from './ensemble-options.js';
 export { type FramedConnectorOptions, framedConnector } from './framed-connector.js';
 export { inProcessConnector } from './in-process-connector.js';
+export { mediumConnector } from './medium-connector.js';
 export type { EnsembleMembers } from './member-changes.js';
 export type { ServerInfo } from './place.js';

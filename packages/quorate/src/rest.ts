@@ -20,6 +20,7 @@ interface JumpingClock extends Clock {
 
 /** The options with which something may be due at any time, although nothing has changed. */
 const RESTLESS_OPTIONS = [
+  'medium',
   'transport',
   'storage',
   'requestThrottle',

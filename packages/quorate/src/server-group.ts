@@ -16,6 +16,7 @@ import {
 } from '@quorate/server/internal';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { type EnsembleOptions, INIT_LIMIT, SERVERS, SYNC_LIMIT, sessionTimeoutMaxMs, TICK_TIME_MS } from './ensemble-options.js';
+import { MediumNetwork, type MediumNetworkOptions } from './medium-network.js';
 import { newestLeader } from './newest-leader.js';
 import { DOWN, infoOf, type Place, roleOf, type ServerInfo } from './place.js';
 import { backgroundClock, ProcessHold } from './process-hold.js';
@@ -28,14 +29,14 @@ export class ServerGroup {
   readonly serverClock: Clock;
   /**
    * The timer that keeps the process alive while a caller waits. Undefined with a custom clock,
-   * transport or storage: such an ensemble keeps the process alive until `close`.
+   * medium, transport or storage: such an ensemble keeps the process alive until `close`.
    */
   readonly hold: ProcessHold | undefined;
   /** The control that omits heartbeats while nothing changes; undefined unless time is virtual. */
   readonly rest: Rest | undefined;
   readonly random: Random;
   /** Undefined with a custom transport. */
-  readonly network: MemoryNetwork | undefined;
+  readonly network: MemoryNetwork | MediumNetwork | undefined;
   /** The members that the options name. */
   readonly #founders: Config;
   /** The newest configuration that any server has known to be committed. */
@@ -57,15 +58,18 @@ export class ServerGroup {
   #failure: EnsembleError | undefined;
   isClosed = false;
 
-  /** @param onMembersSeen called when a server may have learned of other members. */
-  constructor(options: EnsembleOptions, onMembersSeen: () => void) {
+  /**
+   * @param onMembersSeen called when a server may have learned of other members.
+   * @param accept takes a client that has come over the medium.
+   */
+  constructor(options: EnsembleOptions, onMembersSeen: () => void, accept: MediumNetworkOptions['accept']) {
     this.#onMembersSeen = onMembersSeen;
     this.options = options;
     this.clock = options.clock ?? realClock;
     const { tickTimeMs = TICK_TIME_MS, initLimit = INIT_LIMIT, syncLimit = SYNC_LIMIT } = options;
     const timeoutsMs = (options.maxSessionTimeoutMs ?? sessionTimeoutMaxMs(tickTimeMs)) + (initLimit + syncLimit) * tickTimeMs;
     this.rest = Rest.of(options, timeoutsMs, () => this.places);
-    if (options.clock === undefined && options.transport === undefined && options.storage === undefined) {
+    if ((options.clock ?? options.medium ?? options.transport ?? options.storage) === undefined) {
       this.serverClock = new TickClock(backgroundClock(this.clock));
       this.hold = new ProcessHold({
         clock: this.clock,
@@ -76,7 +80,8 @@ export class ServerGroup {
       this.serverClock = this.rest?.serverClock ?? options.clock ?? new TickClock(realClock);
     }
     this.random = options.random ?? realRandom;
-    this.network = options.transport === undefined ? new MemoryNetwork({ clock: this.clock }) : undefined;
+    if (options.medium !== undefined) this.network = new MediumNetwork(options.medium, { clock: this.clock, random: this.random, accept });
+    else if (options.transport === undefined) this.network = new MemoryNetwork({ clock: this.clock });
     const { servers = SERVERS, observers = 0 } = options;
     const sids = Array.from({ length: servers + observers }, (_, index) => index + 1);
     this.#founders = { version: 0, voters: sids.slice(0, servers), observers: sids.slice(servers) };

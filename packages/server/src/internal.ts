@@ -2,16 +2,23 @@
 
 export { type MachineTime, type ProbeEnd, RollCall, type SilenceRecord, sessionPassword } from '@quorate/session/internal';
 export {
+  type ByteChannel,
   type ByteTransport,
   ClientStream,
   type ClientStreamHandler,
+  channelsOn,
   checkByteTransport,
   checkConfig,
+  checkEnsembleMedium,
   describeDiskTrouble,
+  type EnsembleMedium,
   hasSameQuorums,
   isChangeComplete,
+  onceAMinute,
+  peersOver,
   refuseChannel,
   StallableStorage,
+  warnOfMediumError,
 } from '@quorate/zab/internal';
 export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';

@@ -72,6 +72,8 @@ function identityOf(where: Where): unknown {
       return `join:${resolve(String(parsed.options.dataDir))}`;
     case 'source':
       return parsed.source;
+    case 'medium':
+      return parsed.servers.medium;
     case 'servers':
       return parsed.servers.connect;
   }

@@ -25,7 +25,8 @@ export type { Channel, ChannelHandler, Transport, TransportHandler } from './tra
 export type { ByteChannel, ByteChannelHandler, ByteTransport } from './wire/byte-transport.js';
 export { type FramedOptions, framed } from './wire/framed-transport.js';
 export { MemoryByteNetwork, type Way } from './wire/memory-byte-network.js';
-export { type Medium, type MultiplexedOptions, multiplexed } from './wire/multiplexed/multiplexed.js';
+export type { Medium } from './wire/multiplexed/medium.js';
+export { type MultiplexedOptions, multiplexed } from './wire/multiplexed/multiplexed.js';
 export type { ChannelPurpose, WireRule, WireViolation } from './wire/violation.js';
 export type { AcceptedStream, PeerStreams } from './wire/zookeeper/peer-streams.js';
 export type { ZookeeperPayloads } from './wire/zookeeper/zookeeper-payloads.js';

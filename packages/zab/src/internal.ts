@@ -2,7 +2,7 @@
 
 export { describeDiskTrouble, diskObstacleOf, linkObstacleOf } from './disk/disk-trouble.js';
 export { isSlowNotice } from './disk/disk-watch.js';
-export { isPromise, typeName } from './driver/arguments.js';
+export { isBytes, isPromise, typeName } from './driver/arguments.js';
 export { CheckedStorage } from './driver/checked-storage.js';
 export { StallableStorage } from './driver/stallable-storage.js';
 export { describeUnlisted } from './driver/unlisted-watch.js';
@@ -21,7 +21,22 @@ export { safeSessionTimeoutMs } from './timing.js';
 export { hasHandOverEnded, isChangeComplete } from './transitions.js';
 export type { SocketHandler } from './wire/byte-transport.js';
 export { ClientStream, type ClientStreamHandler, checkByteTransport, refuseChannel } from './wire/client-stream.js';
+export {
+  addressNameOf,
+  channelsOn,
+  checkEnsembleMedium,
+  type EnsembleMedium,
+  MEDIUM_TIMEOUT_MS,
+  onceAMinute,
+  peersOver,
+  warnOfMediumError,
+} from './wire/ensemble-medium.js';
 export { FRAME_BODY_BYTES_MAX, PAYLOAD_BYTES_MAX } from './wire/frame.js';
+export { mediumStateOf } from './wire/framed-transport.js';
+export { describeThrown } from './wire/multiplexed/medium.js';
+export { type Multiplexer, PACKET_BYTES_DEFAULT } from './wire/multiplexed/multiplexed.js';
+export { HEADER_BYTES as PACKET_HEADER_BYTES } from './wire/multiplexed/packet.js';
 export { paced } from './wire/paced.js';
+export { WINDOW_BYTES } from './wire/send-window.js';
 export { AuthenticatedStreams, type PeerLoginFailure, type PeerLoginOptions } from './wire/zookeeper/authenticated-streams.js';
 export { MemoryPeerStreams } from './wire/zookeeper/memory-peer-streams.js';

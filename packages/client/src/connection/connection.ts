@@ -81,6 +81,8 @@ export interface Connector {
    * then move there, and take their `firstServer` for the leader.
    */
   readonly findLeader?: ((epoch: number, done: (leader: number | undefined) => void) => void) | undefined;
+  /** @internal Announces a client and its logger. The client calls the result when it ends. */
+  readonly retain?: ((logger: { warn(fields: object, message: string): void } | undefined) => () => void) | undefined;
   /** @internal The clock of heartbeats and leases, if the servers' time can stand still. */
   readonly heartbeatClock?: Clock | undefined;
   /** @internal Returns what this process knows of the server without a connection. */

@@ -84,6 +84,8 @@ export class RunningServer {
   readonly #diskLog: DiskLog;
   readonly #waiting = new Set<() => void>();
   readonly #ports = new ServerPorts();
+  /** The tasks that close the listeners on other networks; undefined once the core has stopped. */
+  #afterStop: (() => Promise<unknown>)[] | undefined = [];
   #closed: Promise<void> | undefined;
   #failure: Error | undefined;
   #leadingSinceMs: number | undefined;
@@ -183,6 +185,18 @@ export class RunningServer {
     return linkObstacleOf(this.#server);
   }
 
+  /** @internal Resolves when the store has been read, with the error if the server has failed. */
+  get storeOpened(): Promise<Error | undefined> {
+    return Promise.race([this.#store.opened, this.ended]).then(() => this.#failure);
+  }
+
+  /** @internal Adds a task that closes a listener. Throws if the server has stopped already. */
+  afterStop(task: () => Promise<unknown>): void {
+    if (this.#afterStop !== undefined) return void this.#afterStop.push(task);
+    const reason = this.#failure === undefined ? 'it was closed' : this.#failure.message;
+    throw new Error(`server ${this.sid} has stopped, so start another one: ${reason}`, { cause: this.#failure });
+  }
+
   /** The newest configuration that this server knows to be committed. */
   get config(): Config {
     return this.#server.config;
@@ -279,7 +293,13 @@ export class RunningServer {
     if (this.#failure === undefined) await this.#handOver();
     if (this.#config.memory !== true) await this.#saveSnapshot();
     // Each connection sends its pending replies and then closes.
-    await this.#ports.closeClientPorts(() => this.#server.stop());
+    let goodbyes: Promise<unknown>[] = [];
+    await this.#ports.closeClientPorts(() => {
+      this.#server.stop();
+      goodbyes = this.#afterStop?.map((task) => task()) ?? [];
+      this.#afterStop = undefined;
+    });
+    await Promise.all(goodbyes);
     const released = this.#lastCopy.saved.then(() => this.#store.released);
     await awaitRelease(released, { dataDir: this.#config.dataDir, log: this.#log });
     await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);

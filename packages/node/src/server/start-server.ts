@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { defaultRealm, type VerifiableMechanism } from '@quorate/connect/internal';
-import { realClock } from '@quorate/ports';
+import { isDiskError, realClock } from '@quorate/ports/internal';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from '../apache/unimported-data.js';
 import { loggerOf } from '../logging/logger.js';
@@ -12,6 +12,7 @@ import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from 
 import { type EarlyParts, RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
 import { ownLibraries, type ServerLibraries } from './server-libraries.js';
+import { type MediumConfig, ServerMedium } from './server-medium.js';
 import { transportOf } from './server-transport.js';
 import { ServerStore } from './store/server-store.js';
 
@@ -23,6 +24,8 @@ import { ServerStore } from './store/server-store.js';
  * not imported.
  * @throws Error if `dataDir` is missing, and `createDataDir` is false.
  * @throws Error if the mechanism in `sasl` lacks its library or its key.
+ * @throws DiskError LOCKED if the directory is in use, and the server has `medium`, `transport` or
+ * `client: false`. Such a server first reads its directory.
  * @throws ListenError if a port cannot be opened.
  * @throws Error if the ensemble in `join` does not answer, or another member has this sid.
  *
@@ -31,8 +34,20 @@ import { ServerStore } from './store/server-store.js';
  * await server.ready();
  * console.log(`zkCli.sh -server ${server.clientAddress}`);
  */
-export function startServer(config: ServerConfig | OwnTransportConfig): Promise<RunningServer> {
-  return startWatchedServer(config, {});
+export async function startServer(given: ServerConfig | OwnTransportConfig | MediumConfig): Promise<RunningServer> {
+  const medium = (given as Partial<MediumConfig>).medium !== undefined ? new ServerMedium(given as MediumConfig) : undefined;
+  const config = medium?.config ?? (given as ServerConfig);
+  const server = await startWatchedServer(config, {});
+  // A TCP port refuses a second process. On another network, it would take the first one's address.
+  const mayLackPorts = config.transport !== undefined || config.client === false;
+  if (medium === undefined && !(mayLackPorts && config.dataDir !== undefined)) return server;
+  const failure = await server.storeOpened;
+  if (failure === undefined) medium?.serve(server);
+  else if (medium !== undefined || (isDiskError(failure) && failure.code === 'LOCKED')) {
+    await server.close();
+    throw failure;
+  }
+  return server;
 }
 
 /** Starts a server like `startServer`, and shows its core to `watcher`. */

@@ -74,7 +74,8 @@ export function explainClose(end: End): string {
   const inFlight = [end, ...(end.peer === undefined ? [] : [end.peer])]
     .filter(({ isDelivered }) => !isDelivered)
     .map(({ sent, arrived, server }) => `${nameMessage(sent, arrived)} of server ${server.sid} was in flight${nameLargest(sent, arrived)}`);
-  return `server ${end.server.sid} got onClose while ${inFlight.join(' and ') || 'nothing was in flight'}, ${end.route}`;
+  const advice = end.peer === undefined ? '. If a transport cannot be reached at once after its start, give the world ready' : '';
+  return `server ${end.server.sid} got onClose while ${inFlight.join(' and ') || 'nothing was in flight'}, ${end.route}${advice}`;
 }
 
 /** Names a larger message behind `sent[first]`, if any. A transport may have sent both at once. */

@@ -74,6 +74,8 @@ export class Trial {
   situation: string | undefined;
   /** Returns a count that changes whenever the implementation gets something done. */
   progress: () => number = () => 0;
+  /** Returns an error that the implementation has reported, and that may explain a failure. */
+  reportedError: () => Error | undefined = () => undefined;
   /** The multiple of `timeoutMs` that a wait may take. */
   #patience = 1;
   readonly #rule: string;
@@ -104,7 +106,9 @@ export class Trial {
 
   error(finding: TrialFinding): ContractError {
     const { rule = this.#rule } = finding;
-    const detail = this.situation === undefined ? finding.detail : `${this.situation}: ${finding.detail}`;
+    const reported = this.reportedError();
+    const seen = reported === undefined ? finding.detail : `${finding.detail}. Before that, ${reported.message}`;
+    const detail = this.situation === undefined ? seen : `${this.situation}: ${seen}`;
     return new ContractError(
       { ...finding, rule, detail, seed: this.seed },
       this.toRecord?.(`${this.#rule}, seed ${this.seed}`, rule, detail),

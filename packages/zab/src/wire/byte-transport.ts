@@ -27,6 +27,16 @@ export interface ByteTransport {
   setConfigs?(configs: readonly Config[]): void;
   /** Closes every channel and reports nothing more. */
   stop(): void;
+  /** @internal Announces, before `start`, that the clients of these servers will use it. */
+  useForClient?(servers: readonly Sid[]): void;
+  /** @internal */
+  readonly mediumState?: MediumState;
+}
+
+/** What the test kit may learn about the medium below a transport. */
+export interface MediumState {
+  readonly isListening: boolean;
+  readonly lastError: Error | undefined;
 }
 
 /** One end of a byte channel. */

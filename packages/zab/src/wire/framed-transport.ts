@@ -3,7 +3,7 @@ import { borrowing, JuteWriter } from '@quorate/protocol/internal';
 import { type Config, checkSid, type Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
-import type { ByteTransport } from './byte-transport.js';
+import type { ByteTransport, MediumState } from './byte-transport.js';
 import { ElectionSender } from './election-sender.js';
 import { PAYLOAD_BYTES_MAX } from './frame.js';
 import { FramedChannel } from './framed-channel.js';
@@ -62,6 +62,11 @@ export function framed(bytes: ByteTransport, options: FramedOptions): Transport 
   return borrowing(new FramedTransport(bytes, options));
 }
 
+/** Returns undefined unless the transport is `framed` around `multiplexed`. */
+export function mediumStateOf(transport: Transport): MediumState | undefined {
+  return (transport as Partial<FramedTransport>).mediumState;
+}
+
 class FramedTransport implements Transport {
   readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly #bytes: ByteTransport;
@@ -93,6 +98,10 @@ class FramedTransport implements Transport {
     };
   }
 
+  get mediumState(): MediumState | undefined {
+    return this.#bytes.mediumState;
+  }
+
   start(handler: TransportHandler): void {
     this.#stopped = false;
     this.#handler = handler;
@@ -110,6 +119,8 @@ class FramedTransport implements Transport {
   }
 
   open(to: Sid, handler: ChannelHandler): Channel {
+    // A stopped transport reports nothing, and must leave no timer of a handshake.
+    if (this.#stopped) return { send() {}, awaitRoom() {}, close() {} };
     const channel = new FramedChannel(FramedLink.open(this.#context, this.#bytes, { peer: to, purpose: 'LEARNER' }), this.#encoder);
     channel.handle(handler);
     return channel;

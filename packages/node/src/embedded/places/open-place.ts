@@ -18,6 +18,8 @@ export async function openPlace(where: ParsedWhere, options: PlaceOptions): Prom
       return (await import('./memory-place.js')).openMemory(where.address, options);
     case 'servers':
       return (await import('./connector-place.js')).openServers(where.servers, options);
+    case 'medium':
+      return (await import('./medium-place.js')).openMedium(where.servers, options);
     case 'source':
       return givenPlace(where.source);
     case 'file':

@@ -2,6 +2,7 @@
 import type { Client } from '@quorate/client';
 import type { ConnectorTls, SaslLogin } from '@quorate/connect';
 import { checkBoolean, checkNames } from '@quorate/protocol/internal';
+import type { EnsembleMedium, Sid } from 'quorate';
 import { looksLikePath } from '../../system.js';
 import type { JoinOptions } from '../join/join-options.js';
 import { directoryOf } from './file-url.js';
@@ -20,6 +21,17 @@ export interface SecuredServers {
   readonly preferLeader?: boolean | undefined;
 }
 
+/**
+ * Servers on your own network.
+ *
+ * @inline
+ */
+export interface MediumServers extends Pick<SecuredServers, 'auth'> {
+  readonly medium: EnsembleMedium;
+  /** The sids of the servers that sessions may use. */
+  readonly servers: readonly Sid[];
+}
+
 /** A source of sessions, such as an `Ensemble`, or an `Actor` of `underFaults`. */
 export interface SessionSource {
   /** @param options are absent unless the caller has chosen a timeout. */
@@ -33,19 +45,21 @@ export interface SessionSource {
  * - `'file:DIRECTORY'`, or such a URL: in one of the processes that name the directory.
  * - `{ join }`: in the instances of the service, with the options of `joinEnsemble`.
  * - A connect string, or `{ connect, tls, auth, sasl }`: on separate servers.
+ * - `{ medium, servers, auth }`: on servers that have the option `medium`.
  * - An `Ensemble`, or any other object whose `connect()` returns a client.
  */
-export type Where = string | URL | { readonly join: JoinOptions } | SecuredServers | SessionSource;
+export type Where = string | URL | { readonly join: JoinOptions } | SecuredServers | MediumServers | SessionSource;
 
 export type ParsedWhere =
   | { readonly kind: 'memory'; readonly address: string }
   | { readonly kind: 'file'; readonly directory: string }
   | { readonly kind: 'join'; readonly options: JoinOptions }
   | { readonly kind: 'servers'; readonly servers: SecuredServers }
+  | { readonly kind: 'medium'; readonly servers: MediumServers }
   | { readonly kind: 'source'; readonly source: SessionSource };
 
 const FORMS =
-  "'memory', 'file:DIRECTORY', a connect string like 'zk1:2181,zk2:2181/app', { connect, tls, auth }, { join: { … } } or an Ensemble";
+  "'memory', 'file:DIRECTORY', a connect string like 'zk1:2181,zk2:2181/app', { connect, tls, auth }, { medium, servers }, { join: { … } } or an Ensemble";
 
 /** @throws TypeError that says what would be right. No message repeats a password. */
 export function parseWhere(where: Where): ParsedWhere {
@@ -60,6 +74,11 @@ export function parseWhere(where: Where): ParsedWhere {
     if (typeof where.join !== 'object' || where.join === null)
       throw new TypeError('join must be the options of joinEnsemble, like { name, dataDir, listen, members, secret }');
     return { kind: 'join', options: where.join };
+  }
+  if ('medium' in where) {
+    checkNames('{ medium }', where, ['medium', 'servers', 'auth']);
+    checkAuth(where.auth);
+    return { kind: 'medium', servers: where };
   }
   if ('connect' in where) return { kind: 'servers', servers: checkServers(where as SecuredServers) };
   throw wrong(`{ ${Object.keys(where).join(', ')} }`);
@@ -96,9 +115,13 @@ function checkServers(servers: SecuredServers): SecuredServers {
   const scheme = /^([a-z][a-z\d+.-]*):\/\//i.exec(hosts)?.[1];
   if (scheme !== undefined && scheme !== 'dns-srv') throw wrong(`a URL that begins with ${scheme}://`);
   if (/^[^/]*@/.test(hosts)) throw new TypeError("a connect string has no user: write { connect: 'zk1:2181', auth: 'user:password' }");
-  if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError("auth must be 'user:password'");
+  checkAuth(auth);
   if (preferLeader !== undefined) checkBoolean('preferLeader', preferLeader);
   return { ...servers, connect: hosts };
+}
+
+function checkAuth(auth: unknown): void {
+  if (auth !== undefined && !(typeof auth === 'string' && auth.includes(':'))) throw new TypeError("auth must be 'user:password'");
 }
 
 function wrong(given: string): TypeError {

@@ -1,11 +1,12 @@
 /** ZooKeeper's client port over the user's own byte channels. */
 import { Duplex } from 'node:stream';
+import { endsWithin } from '@quorate/client/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import { checkFunction, checkOptions } from '@quorate/protocol/internal';
 import { type ByteChannel, type ByteTransport, ClientStream, checkByteTransport, refuseChannel } from '@quorate/zab/internal';
 import { loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
-import { CONNECTIONS_MAX, HANDSHAKE_TIMEOUT_MS } from './limits.js';
+import { CONNECTIONS_MAX, GOODBYE_MS, HANDSHAKE_TIMEOUT_MS } from './limits.js';
 import { type Acceptor, checkListenOptions, type ListenOptions, newLinks, newListenerShare } from './listen.js';
 import { refusals } from './refusals.js';
 
@@ -23,8 +24,9 @@ export interface FramedListener extends Disposable {
 /**
  * Accepts the clients of `framedConnector`, with the limits of `listen`. It starts the transport,
  * which must not be that of the peers. Its clients have no address, so no `ip` ACL admits them.
+ * The listener of a `RunningServer` closes when that server ends.
  *
- * @throws TypeError if an option is invalid.
+ * @throws TypeError if an option is invalid; Error if the server has ended.
  */
 export function listenFramed(acceptor: Acceptor, bytes: ByteTransport, options: FramedListenOptions = {}): FramedListener {
   checkFunction('accept of the server', acceptor?.accept);
@@ -37,6 +39,19 @@ export function listenFramed(acceptor: Acceptor, bytes: ByteTransport, options: 
   const refuse = refusals(options, share.counts);
   const log = withoutRepeats(loggerOf(options), { keyOf: (_, message) => message });
   const sockets = new Set<FramedSocket>();
+  let isOpen = false;
+  // A listener that outlived its server would close the channels of the server's successor.
+  acceptor.afterStop?.(async () => {
+    const lastReplies = [...sockets]
+      .filter((socket) => socket.writableEnded)
+      .map((socket) => new Promise((resolve) => socket.once('close', resolve)));
+    await endsWithin(realClock, GOODBYE_MS, Promise.all(lastReplies));
+    try {
+      close();
+    } catch (err) {
+      log.warn({ err }, "the stop of the clients' transport has failed");
+    }
+  });
   bytes.start((channel) => {
     if (sockets.size >= connectionsMax) {
       refuse('', 'total');
@@ -47,10 +62,10 @@ export function listenFramed(acceptor: Acceptor, bytes: ByteTransport, options: 
     serve(socket, { address: '', remotePort: 0, ids: [], socket });
     return socket.stream.channelHandler;
   });
-  let isClosed = false;
+  isOpen = true;
   function close(): void {
-    if (isClosed) return;
-    isClosed = true;
+    if (!isOpen) return;
+    isOpen = false;
     for (const socket of sockets) socket.destroy();
     bytes.stop();
   }

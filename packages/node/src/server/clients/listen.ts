@@ -92,6 +92,8 @@ export interface Acceptor {
   readonly reportingServer?: QuorateServer | undefined;
   /** @internal Returns the acceptor for one of several servers. */
   acceptorOf?(sid: Sid): Acceptor;
+  /** @internal Adds a task for the end of the server. Throws if the server has ended. */
+  afterStop?(task: () => Promise<unknown>): void;
 }
 
 /**

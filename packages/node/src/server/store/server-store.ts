@@ -39,9 +39,12 @@ interface StoreParts {
 }
 
 export class ServerStore {
+  #onOpened!: () => void;
   readonly storage: Storage;
   /** Resolves when the store is closed, and another process may open its files. */
   readonly released: Promise<void>;
+  /** Resolves when the server has got the store's contents, or the error in reading them. */
+  readonly opened = new Promise<void>((resolve) => (this.#onOpened = resolve));
   /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
   /** The last snapshot; undefined if there is none yet. */
@@ -81,6 +84,7 @@ export class ServerStore {
       recover: (done) => {
         const finish = (result: StoredImage | Error): void => {
           this.#image = undefined;
+          this.#onOpened();
           if (!this.#closed) done(result);
         };
         this.read().then(finish, finish);

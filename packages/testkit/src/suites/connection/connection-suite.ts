@@ -61,6 +61,7 @@ class RecordingClient implements ConnectionHandler {
 
   onClose(reason?: Error): void {
     this.#closeReason = reason;
+    if (reason?.message !== undefined) this.#trial.reportedError = () => new Error(`a connection closed with "${reason.message}"`);
     this.events.push('close');
   }
 

@@ -1,5 +1,5 @@
 /** Stands in for the servers above the transports under test: it causes traffic, and waits. */
-import type { Sid, Transport } from '@quorate/zab';
+import { mediumStateOf, type Sid, type Transport } from '@quorate/zab/internal';
 import { isEqual } from '../../check/difference.js';
 import type { End, TestedServer } from '../../monitors/channel-end.js';
 import { explainSilence, explainUnreportedClose } from '../../monitors/diagnosis.js';
@@ -20,7 +20,8 @@ export interface TransportSource {
   transport(sid: Sid): Transport | Promise<Transport>;
   /**
    * Resolves when a started transport can be reached, for example once a broker has confirmed its
-   * subscription. It is also called after `mendMedium`. If absent, a transport is ready at once.
+   * subscription. It is also called after `mendMedium`. If absent, a transport is ready at once,
+   * or with `multiplexed` when the medium's `listen` has finished.
    */
   ready?(sid: Sid, transport: Transport): void | Promise<void>;
   /** True to test `Notification.configs`, which only reconfiguration needs; false if absent. */
@@ -41,6 +42,10 @@ export class Driver extends TransportMonitor {
     this.#trial = trial;
     trial.toRecord = (...violation) => traffic.toRecord(...violation);
     trial.progress = () => this.progress;
+    trial.reportedError = () => {
+      const errors = this.#servers.flatMap(({ transport }) => mediumStateOf(transport)?.lastError ?? []);
+      return errors.find(({ cause }) => cause !== undefined) ?? errors[0];
+    };
     trial.onFinish(() => this.finish());
   }
 
@@ -66,6 +71,8 @@ export class Driver extends TransportMonitor {
   }
 
   async #untilReady({ sid, transport }: TestedServer): Promise<void> {
+    const isListening = (): boolean => mediumStateOf(transport)?.isListening !== false;
+    if (!isListening()) await this.#trial.until(isListening, `the medium's listen of server ${sid}`);
     const ready = this.#source.ready?.(sid, transport);
     if (ready !== undefined) await this.#trial.untilSettled(ready, `the world's ready(${sid})`);
   }

@@ -8,28 +8,13 @@ import {
   JuteWriter,
   SID_MAX,
 } from '@quorate/protocol/internal';
-import { checkMethods, isBytes, isPromise, typeName } from '../../driver/arguments.js';
+import { checkMethods, isBytes, typeName } from '../../driver/arguments.js';
 import { checkSid, type Sid } from '../../membership/config.js';
-import type { ByteChannel, ByteChannelHandler, ByteTransport } from '../byte-transport.js';
+import type { ByteChannel, ByteChannelHandler, ByteTransport, MediumState } from '../byte-transport.js';
+import { attempt, describeThrown, type Medium, MediumError } from './medium.js';
 import { decodePacket, encodePacket, type Packet } from './packet.js';
 import { type ChannelHost, PacketChannel } from './packet-channel.js';
-
-/**
- * A network that carries packets to addresses, such as message ports or the subjects of a broker.
- * It may lose or repeat packets, but should keep the order of those from one sender to one address.
- */
-export interface Medium {
-  /**
-   * Sends a packet, which the medium may keep or transfer. If it throws or rejects, the packet's
-   * channel closes at once. So do that if you know that nobody listens.
-   */
-  send(address: string, packet: Uint8Array): unknown;
-  /**
-   * Passes the packets for an address to `onPacket`, and returns the function that ends this. The
-   * medium may reuse a packet's array after the call.
-   */
-  listen(address: string, onPacket: (packet: Uint8Array) => void): (() => unknown) | PromiseLike<() => unknown>;
-}
+import { Subscription } from './subscription.js';
 
 export interface MultiplexedOptions {
   /** The name that all ends share. Each listens at this name, a dot, and its sid. */
@@ -50,12 +35,15 @@ export interface MultiplexedOptions {
 const TIMEOUT_MS_DEFAULT = 4_000;
 
 /** The size that every data channel of WebRTC should keep to (RFC 8831, section 6.6). */
-const PACKET_BYTES_DEFAULT = 16 * 1024;
+export const PACKET_BYTES_DEFAULT = 16 * 1024;
 const PACKET_BYTES_MIN = 256;
+
+const STOPPED = 'the transport was stopped: call multiplexed again for each use';
 
 /**
  * Builds byte channels from a medium that only carries packets. They have flow control, and close
- * if a packet is lost or the other end falls silent.
+ * if a packet is lost or the other end falls silent. Its sends overlap: it does not wait for a
+ * promise of `send`. For servers and their clients, the option `medium` is simpler.
  *
  * @throws TypeError if an option is invalid.
  *
@@ -72,96 +60,157 @@ const PACKET_BYTES_MIN = 256;
  * const transport = framed(multiplexed(medium, { name: 'peers', ...ports }), ports);
  */
 export function multiplexed(medium: Medium, options: MultiplexedOptions): ByteTransport {
-  checkMethods('the medium', medium, ['send', 'listen']);
   checkRequiredOptions('multiplexed', options, ['name', 'sid', 'clock', 'random', 'timeoutMs', 'packetBytesMax', 'onError']);
-  const { name, sid, clock, random, timeoutMs, packetBytesMax, onError } = options;
+  checkMediumAndLimits(medium, options);
+  const { name, sid, clock, random, onError } = options;
   checkText('name', name);
   checkMethods('the option clock', clock, ['setTimer', 'defer']);
   checkMethods('the option random', random, ['uint32']);
   if (sid !== undefined) checkSid(sid);
-  if (timeoutMs !== undefined) checkWhole('timeoutMs', timeoutMs, 1);
-  if (packetBytesMax !== undefined) checkWhole('packetBytesMax', packetBytesMax, PACKET_BYTES_MIN);
   if (onError !== undefined) checkFunction('onError', onError);
-  return new Multiplexer(medium, options);
+  return new Multiplexer(medium, options, { isOption: false });
 }
 
-class Multiplexer implements ByteTransport {
+export function checkMediumAndLimits(medium: Medium, limits: Pick<MultiplexedOptions, 'timeoutMs' | 'packetBytesMax'>): void {
+  checkMethods('the medium', medium, ['send', 'listen']);
+  if (limits.timeoutMs !== undefined) checkWhole('timeoutMs', limits.timeoutMs, 1);
+  if (limits.packetBytesMax !== undefined) checkWhole('packetBytesMax', limits.packetBytesMax, PACKET_BYTES_MIN);
+}
+
+interface Manner {
+  /**
+   * True for the option `medium`. A channel's next packet then waits for the promise of `send`, and
+   * `start` does not throw what `listen` throws.
+   */
+  readonly isOption: boolean;
+  /** Returns true if the packets for a peer are to be dropped. */
+  readonly isCut?: ((peer: number) => boolean) | undefined;
+}
+
+/**
+ * The channels of one end of a medium. Nothing is sent before the medium listens, because the
+ * answer would be lost. After `stop` nothing is received, but the channels send their last packets.
+ */
+export class Multiplexer implements ByteTransport {
   readonly #medium: Medium;
   readonly #options: MultiplexedOptions;
+  readonly #manner: Manner;
   /** The number in this end's address. */
-  readonly #own: number;
+  #own: number;
   readonly #host: ChannelHost;
   readonly #writer = new JuteWriter();
   readonly #channels = new Map<string, PacketChannel>();
   /** The channels that wait for their flush. */
   readonly #scheduled = new Set<PacketChannel>();
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
-  /** Defined while the medium listens. Nothing is sent before, because its answer would be lost. */
-  #unlisten: (() => unknown) | undefined;
-  /** The reason why the medium will never listen. */
-  #failure: string | undefined;
+  #subscription: Subscription | undefined;
+  #hasListened = false;
+  #pendingSends = 0;
+  #lastError: Error | undefined;
+  #isForClient = false;
   #isStopped = false;
+  #onEnded: (() => void) | undefined;
 
-  constructor(medium: Medium, options: MultiplexedOptions) {
+  constructor(medium: Medium, options: MultiplexedOptions, manner: Manner) {
     const { sid, clock, random, timeoutMs = TIMEOUT_MS_DEFAULT, packetBytesMax = PACKET_BYTES_DEFAULT } = options;
     this.#medium = medium;
     this.#options = options;
-    this.#own = sid ?? SID_MAX + 1 + drawId(random);
+    this.#manner = manner;
+    this.#own = sid ?? drawClientNumber(random);
     this.#host = {
       clock,
       timeoutMs,
       packetBytesMax,
       schedule: (channel) => this.#schedule(channel),
-      transmit: (channel, packet) =>
-        this.#send(channel.peer, { ...packet, from: this.#own, channel: channel.id }, (cause) =>
-          this.#fail(channel, `the medium's send failed: ${String(cause)}`, { cause }),
-        ),
-      fail: (channel, problem) => this.#fail(channel, this.#unlisten === undefined ? "the medium's listen has not finished" : problem),
+      transmit: (channel, packet) => this.#send(channel, { ...packet, from: this.#own, channel: channel.id }),
+      failByPendingSend: (channel) =>
+        this.#fail(channel, "the promise of the medium's send has not settled. Check the network, or raise timeoutMs", MediumError),
+      fail: (channel, problem) => this.#fail(channel, this.#subscription?.isListening ? problem : "the medium's listen has not finished"),
       onEnded: (channel) => {
         this.#channels.delete(keyOf(channel.peer, channel.id));
         this.#scheduled.delete(channel);
+        this.#noteProgressOfStop();
       },
     };
   }
 
+  get mediumState(): MediumState {
+    return { isListening: this.#subscription?.isListening === true, lastError: this.#lastError };
+  }
+
+  /** Gives up a sid that is a server's, because two ends at one address close each other's channels. */
+  useForClient(servers: readonly Sid[]): void {
+    if (this.#accept !== undefined) return;
+    this.#isForClient = true;
+    if (servers.includes(this.#own) || Subscription.isTaken(this.#medium, this.#addressOf(this.#own)))
+      this.#own = drawClientNumber(this.#options.random);
+  }
+
   start(accept: (channel: ByteChannel) => ByteChannelHandler): void {
     if (this.#accept !== undefined) throw new TypeError('a transport starts once: call multiplexed again for each use');
+    if (this.#isStopped) throw new TypeError(STOPPED);
     this.#accept = accept;
-    const result = this.#medium.listen(this.#addressOf(this.#own), (bytes) => this.#onBytes(bytes));
-    if (!isPromise(result)) return this.#onListening(result);
-    result
-      .then((unlisten) => this.#onListening(unlisten))
-      .then(undefined, (cause) => {
-        this.#failure = `the medium's listen failed: ${String(cause)}. Start again with a new transport`;
-        this.#report(this.#failure, { cause });
-        this.#host.clock.defer(this.#flush);
-      });
+    const { clock, timeoutMs } = this.#host;
+    const address = this.#addressOf(this.#own);
+    if (Subscription.isTaken(this.#medium, address))
+      this.#report(
+        new MediumError(`two ends listen at ${address}: give each ensemble its own name, each server its own sid, and a client no sid`),
+      );
+    let mayThrow = !this.#manner.isOption;
+    const thrown: unknown[] = [];
+    this.#subscription = new Subscription(this.#medium, address, {
+      clock,
+      timeoutMs,
+      onPacket: (bytes) => this.#onBytes(bytes),
+      onChange: () => {
+        this.#hasListened ||= this.mediumState.isListening;
+        clock.defer(this.#flush);
+      },
+      onError: (error) => (mayThrow ? thrown.push(error.cause) : this.#report(error)),
+      onEnded: () => this.#noteProgressOfStop(),
+    });
+    this.#subscription.begin();
+    mayThrow = false;
+    if (thrown.length === 0) return;
+    this.stop();
+    throw thrown[0];
   }
 
   open(to: Sid, handler: ByteChannelHandler): ByteChannel {
+    if (this.#isStopped) return this.#refuse(handler);
     const channel = this.#add(to, drawId(this.#options.random));
-    if (this.#isStopped) channel.end();
-    else channel.open(handler);
+    channel.open(handler);
     return channel;
   }
 
   stop(): void {
+    if (this.#isStopped) return;
     this.#isStopped = true;
     for (const channel of this.#channels.values()) {
-      channel.close();
-      channel.flush();
-      channel.end();
+      // The user stops a client's transport, so the client would otherwise wait for a timeout.
+      if (this.#isForClient) this.#host.clock.defer(() => channel.handler?.onClose(STOPPED));
+      channel.finish();
     }
-    // The user may have closed the medium already.
-    if (this.#unlisten !== undefined) this.#attempt(this.#unlisten, () => {});
-    this.#unlisten = undefined;
+    this.#subscription?.end();
+    this.#noteProgressOfStop();
   }
 
-  #onListening(unlisten: () => unknown): void {
-    checkFunction("the result of the medium's listen", unlisten, 'a function that ends the listening');
-    this.#unlisten = unlisten;
-    if (this.#isStopped) this.stop();
-    else this.#host.clock.defer(this.#flush);
+  /** Calls `done` once the transport has stopped, and no call of the medium is pending. */
+  whenEnded(done: () => void): void {
+    this.#onEnded = done;
+    this.#noteProgressOfStop();
+  }
+
+  #noteProgressOfStop(): void {
+    if (!this.#isStopped || this.#channels.size > 0 || this.#pendingSends > 0 || this.#subscription?.hasEnded === false) return;
+    this.#onEnded?.();
+    this.#onEnded = undefined;
+  }
+
+  /** Returns a channel that only reports that the transport has stopped. */
+  #refuse(handler: ByteChannelHandler): ByteChannel {
+    const timer = this.#host.clock.setTimer(0, () => handler.onClose(STOPPED));
+    return { send() {}, awaitRoom() {}, close: () => timer.cancel() };
   }
 
   #add(peer: number, id: number): PacketChannel {
@@ -179,41 +228,55 @@ class Multiplexer implements ByteTransport {
   }
 
   readonly #flush = (): void => {
-    if (this.#unlisten === undefined && this.#failure === undefined) return;
+    const failure = this.#subscription?.failure;
+    if (!this.#subscription?.isListening && failure === undefined) return;
     const channels = [...this.#scheduled];
     this.#scheduled.clear();
     for (const channel of channels) {
-      if (this.#failure === undefined) channel.flush();
-      else this.#fail(channel, this.#failure);
+      if (failure === undefined) channel.flush();
+      else this.#fail(channel, failure);
     }
   };
 
-  #send(to: number, packet: Packet, onFailure: (cause: unknown) => void): void {
-    if (this.#unlisten !== undefined)
-      this.#attempt(() => this.#medium.send(this.#addressOf(to), encodePacket(packet, this.#writer)), onFailure);
-  }
-
-  /** Calls the medium, and reports an exception or a rejection in a later turn. */
-  #attempt(call: () => unknown, onFailure: (cause: unknown) => void): void {
-    try {
-      const result = call();
-      if (isPromise(result)) result.then(undefined, onFailure);
-    } catch (cause) {
-      this.#host.clock.defer(() => onFailure(cause));
-    }
+  /** Returns true if the channel must wait for `onSent`. It learns of the outcome in a later turn. */
+  #send(channel: PacketChannel, packet: Packet): boolean {
+    if (!this.#hasListened || this.#manner.isCut?.(channel.peer)) return false;
+    const { clock } = this.#host;
+    let [isSent, hasReturned] = [false, false];
+    const onSent = (): void => {
+      isSent = true;
+      this.#pendingSends--;
+      if (hasReturned && this.#manner.isOption) clock.defer(() => channel.onSent());
+      this.#noteProgressOfStop();
+    };
+    const onFailure = (cause: unknown): void => {
+      this.#pendingSends--;
+      this.#fail(channel, `the medium's send failed: ${describeThrown(cause)}`, MediumError, { cause });
+      this.#noteProgressOfStop();
+    };
+    this.#pendingSends++;
+    attempt(
+      () => this.#medium.send(this.#addressOf(channel.peer), encodePacket(packet, this.#writer)),
+      onSent,
+      (cause) => (hasReturned ? onFailure(cause) : clock.defer(() => onFailure(cause))),
+    );
+    hasReturned = true;
+    return this.#manner.isOption && !isSent;
   }
 
   // Receiving
 
   /** Handles the packet in a later turn, so a medium may deliver from inside `send`. */
   #onBytes(bytes: Uint8Array): void {
-    if (!isBytes(bytes)) return this.#report(`the medium passed a packet as ${typeName(bytes)}: convert it to a Uint8Array`);
+    if (!isBytes(bytes))
+      return this.#report(new MediumError(`the medium passed a packet as ${typeName(bytes)}: convert it to a Uint8Array`));
     try {
       const packet = decodePacket(bytes);
       this.#host.clock.defer(() => this.#onPacket(packet));
     } catch (cause) {
       if (!isProtocolError(cause)) throw cause;
-      this.#report(`a packet to ${this.#addressOf(this.#own)} was dropped: ${cause.message}. Pass each one on whole, as bytes`, { cause });
+      const message = `a packet to ${this.#addressOf(this.#own)} was dropped: ${cause.message}. Pass each one on whole, as bytes`;
+      this.#report(new MediumError(message, { cause }));
     }
   }
 
@@ -230,20 +293,27 @@ class Multiplexer implements ByteTransport {
     channel.receive(packet);
   }
 
-  #fail(channel: PacketChannel, problem: string, options?: ErrorOptions): void {
+  #fail(channel: PacketChannel, problem: string, Kind: typeof MediumError = Error, options?: ErrorOptions): void {
     if (channel.hasEnded) return;
     const message = `a channel to ${this.#addressOf(channel.peer)} was closed: ${problem}`;
-    this.#report(message, options);
+    this.#report(new Kind(message, options));
     channel.end(message);
   }
 
-  #report(message: string, options?: ErrorOptions): void {
-    if (!this.#isStopped) this.#options.onError?.(new Error(message, options));
+  #report(error: Error): void {
+    if (this.#isStopped) return;
+    // The medium's own error says more than the broken channels that follow it.
+    if (error instanceof MediumError || !(this.#lastError instanceof MediumError)) this.#lastError = error;
+    this.#options.onError?.(error);
   }
 
   #addressOf(number: number): string {
     return `${this.#options.name}.${number}`;
   }
+}
+
+function drawClientNumber(random: Random): number {
+  return SID_MAX + 1 + drawId(random);
 }
 
 /** Returns 52 random bits. */

@@ -23,7 +23,10 @@ export interface ChannelHost {
   readonly packetBytesMax: number;
   /** Asks for a call of `flush` in a later turn. */
   schedule(channel: PacketChannel): void;
-  transmit(channel: PacketChannel, packet: Omit<Packet, 'from' | 'channel'>): void;
+  /** Returns true if the next packet must wait until the host calls `onSent`, in a later turn. */
+  transmit(channel: PacketChannel, packet: Omit<Packet, 'from' | 'channel'>): boolean;
+  /** Reports that a channel must close because `onSent` has not come. The host calls `end`. */
+  failByPendingSend(channel: PacketChannel): void;
   /** Reports why a channel must close. The host calls `end`. */
   fail(channel: PacketChannel, problem: string): void;
   onEnded(channel: PacketChannel): void;
@@ -47,6 +50,10 @@ export class PacketChannel implements ByteChannel {
   #waitingForRoom: (() => void)[] = [];
   /** The number of ticks since the last packet arrived. */
   #silentTicks = 0;
+  /** The number of ticks since the pending send began; undefined if no send is pending. */
+  #sendingTicks: number | undefined;
+  /** True if the transport has stopped, so that no confirmation will open the window again. */
+  #isFinishing = false;
   #timer: Timer;
 
   constructor(host: ChannelHost, peer: number, id: number) {
@@ -84,12 +91,24 @@ export class PacketChannel implements ByteChannel {
     this.#host.schedule(this);
   }
 
+  /** Closes the channel after the bytes that the window allows now. */
+  finish(): void {
+    this.#isFinishing = true;
+    this.close();
+    this.flush();
+  }
+
+  onSent(): void {
+    this.#sendingTicks = undefined;
+    if (!this.hasEnded) this.flush();
+  }
+
   /** Sends what the window allows. */
   flush(): void {
     const window = this.#window;
-    while (!this.hasEnded && (this.#due !== undefined || window.maySend))
+    while (!this.hasEnded && !this.#isSending && (this.#due !== undefined || window.maySend))
       this.#transmit(this.#due ?? 'DATA', this.#host.packetBytesMax - HEADER_BYTES);
-    if (this.#stage === 'CLOSING' && window.queuedBytes === 0) this.end();
+    if (this.#stage === 'CLOSING' && !this.#isSending && (window.queuedBytes === 0 || this.#isFinishing)) this.end();
     else if (window.queuedBytes > QUEUE_BYTES_MAX)
       this.#host.fail(this, `${window.queuedBytes} bytes wait to be sent. Check the network's speed, and the other end's CPU`);
     else if (window.queuedBytes + window.unconfirmedBytes < ROOM_BYTES)
@@ -97,7 +116,7 @@ export class PacketChannel implements ByteChannel {
   }
 
   receive({ type, sequence, confirmedBytes, payload }: Packet): void {
-    if (type === 'CLOSE') return this.#release();
+    if (type === 'CLOSE') return this.#isStuck ? this.#host.failByPendingSend(this) : this.#release();
     if (sequence < this.#receivedPackets) return;
     if (sequence > this.#receivedPackets)
       return this.#host.fail(this, 'a packet was lost or overtaken. If that is frequent, check that the medium keeps their order');
@@ -117,6 +136,15 @@ export class PacketChannel implements ByteChannel {
     this.#release(reason);
   }
 
+  get #isSending(): boolean {
+    return this.#sendingTicks !== undefined;
+  }
+
+  /** True if a send has been pending for so long that it explains a silence at either end. */
+  get #isStuck(): boolean {
+    return (this.#sendingTicks ?? 0) >= TIMEOUT_TICKS / 2;
+  }
+
   #release(reason?: string): void {
     const wasOpen = this.#stage === 'OPEN';
     this.#stage = 'ENDED';
@@ -134,7 +162,8 @@ export class PacketChannel implements ByteChannel {
     const confirmedBytes = this.#receivedBytes;
     this.#receivedBytes = 0;
     this.#due = undefined;
-    this.#host.transmit(this, { type, sequence: this.#sentPackets++, confirmedBytes, payload: this.#window.take(bytesMax) });
+    const packet = { type, sequence: this.#sentPackets++, confirmedBytes, payload: this.#window.take(bytesMax) };
+    if (this.#host.transmit(this, packet)) this.#sendingTicks = 0;
   }
 
   #scheduleTick(): Timer {
@@ -142,7 +171,10 @@ export class PacketChannel implements ByteChannel {
     return clock.setTimer(timeoutMs / TIMEOUT_TICKS, () => {
       this.#timer = this.#scheduleTick();
       this.#silentTicks++;
-      if (this.#silentTicks > TIMEOUT_TICKS)
+      if (this.#sendingTicks !== undefined) this.#sendingTicks++;
+      const isOver = Math.max(this.#silentTicks, this.#sendingTicks ?? 0) > TIMEOUT_TICKS;
+      if (isOver && this.#isStuck) this.#host.failByPendingSend(this);
+      else if (isOver)
         this.#host.fail(
           this,
           `nothing has arrived for ${timeoutMs} ms. Check that a process listens there, or raise timeoutMs if the medium is slow`,

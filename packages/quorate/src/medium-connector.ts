@@ -1,0 +1,82 @@
+/** Connects clients to servers that have the option `medium`. */
+import type { ClientLogger, Connector } from '@quorate/client';
+import { realClock, realRandom } from '@quorate/ports';
+import { borrowing, checkRequiredOptions } from '@quorate/protocol/internal';
+import {
+  type ByteTransport,
+  channelsOn,
+  checkEnsembleMedium,
+  type EnsembleMedium,
+  onceAMinute,
+  warnOfMediumError,
+} from '@quorate/server/internal';
+import { checkConnectorOptions, FRAMED_OPTION_NAMES, type FramedConnectorOptions, framedConnector } from './framed-connector.js';
+
+/** A client or a connection. The connector listens while it has one. */
+interface User {
+  readonly logger?: Pick<ClientLogger, 'warn'> | undefined;
+}
+
+/**
+ * Returns a connector to servers on your own network. It listens while one of its clients lives, so
+ * there is nothing to stop. The errors of the medium go to the loggers of those clients.
+ *
+ * @throws TypeError if an option is invalid.
+ *
+ * @example
+ * const connect = (medium: EnsembleMedium) =>
+ *   Client.connect({ connector: mediumConnector({ medium, servers: [1, 2, 3] }) });
+ */
+export function mediumConnector(options: FramedConnectorOptions & { readonly medium: EnsembleMedium }): Connector {
+  checkRequiredOptions('mediumConnector', options, ['medium', ...FRAMED_OPTION_NAMES]);
+  const { medium, responseBytesMax, clock = realClock, random = realRandom } = options;
+  checkEnsembleMedium(medium);
+  checkConnectorOptions(options);
+  const servers = [...options.servers];
+  const users = new Set<User>();
+  let started: { readonly channels: ByteTransport; readonly connector: Connector } | undefined;
+
+  const onError = onceAMinute(clock, (error) => {
+    const loggers = new Set([...users].flatMap(({ logger }) => logger ?? []));
+    if (loggers.size === 0) warnOfMediumError(error);
+    for (const logger of loggers) logger.warn(error.cause === undefined ? {} : { err: error.cause }, error.message);
+  });
+
+  function start(): Connector {
+    const channels = channelsOn(medium, 'clients', { clock, random, onError });
+    started = { channels, connector: framedConnector(channels, { servers, responseBytesMax, clock, random }) };
+    return started.connector;
+  }
+
+  function retain(logger?: User['logger']): () => void {
+    const user: User = { logger };
+    users.add(user);
+    return () => {
+      if (!users.delete(user) || users.size > 0) return;
+      started?.channels.stop();
+      started = undefined;
+    };
+  }
+
+  return {
+    servers: servers.length,
+    retain,
+    connect(index, handler) {
+      // A connector that wraps this one does not pass `retain` on.
+      const release = retain();
+      const connection = (started?.connector ?? start()).connect(index, {
+        onOpen: () => handler.onOpen(),
+        onMessage: (message) => handler.onMessage(message),
+        onClose(reason) {
+          handler.onClose(reason);
+          release();
+        },
+      });
+      const ending = (method: 'close' | 'abort') => () => {
+        connection[method]?.();
+        release();
+      };
+      return borrowing({ send: connection.send.bind(connection), close: ending('close'), abort: ending('abort') });
+    },
+  };
+}

@@ -107,7 +107,7 @@ export const folders = {
     'suites',
     'fast-check',
   ],
-  'testkit/src/suites': ['ensemble', 'connection', 'storage', 'transport'],
+  'testkit/src/suites': ['ensemble', 'connection', 'storage', 'transport', 'medium'],
   'dashboard/src': ['tree', 'coordination', 'health', 'http'],
   'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
   'node/src/net': ['local', 'tls', 'http', 'peers', 'members'],

@@ -37,7 +37,7 @@ export const LONG = [
   'packages/node/test/{admin,apache-files,backup,client-tls,connection-suite,early-peers,following-clients,join-ensemble,join-plans}.test.ts',
   'packages/node/test/{join-signals,link-memory,operators,peer-ensemble,peer-transport,raw-opcodes,reconfig,start-machine}.test.ts',
   'packages/node/test/{admin-access,file-disk,peer-sasl,stock-zoo-cfg,stream-link,tls-renewal,tls-trust,udp,websocket}.test.ts',
-  'packages/node/test/{disk-threads,machine-backup,replica-restarts,own-network}.test.ts',
+  'packages/node/test/{disk-threads,machine-backup,medium,replica-restarts,own-network}.test.ts',
   'packages/protocol/test/totality.test.ts',
   'packages/quorate/test/{busy-process,catch-up,leader-seeker,process-end,reconfiguration,subtree-cache}.test.ts',
   'packages/recipes/test/{herd,long-running,scenarios}.test.ts',
@@ -46,7 +46,7 @@ export const LONG = [
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,log-memory,permissions}.test.ts',
   'packages/service/test/queues/holds.test.ts',
   'packages/session/test/session-tracker.test.ts',
-  'packages/testkit/test/{*-suite,*under-faults,check-transport,model,silent-server,simulation,sim-byte-transport}.test.ts',
+  'packages/testkit/test/{*-suite,*under-faults,check-medium,check-transport,model,silent-server,simulation,sim-byte-transport}.test.ts',
   'packages/tree/test/{page-snapshot,replay,shapes}.test.ts',
   'packages/zab/test/{crash-between-effects,sick-disks,wrong-arguments}.test.ts',
 ];

@@ -4,7 +4,8 @@ import { realClock, realRandom, SeededRandom, VirtualClock } from '@quorate/port
 import { type ClientMessage, encodeClientMessage, NO_ZXID, OpCode, Permission } from '@quorate/protocol';
 import type { ClientLink } from '@quorate/server';
 import { connectionSuite, transportSuite } from '@quorate/testkit';
-import { ClientStream, framed, MemoryByteNetwork, multiplexed, type Sid } from '@quorate/zab/internal';
+import { checkTransport } from '@quorate/testkit/fast-check';
+import { ClientStream, framed, type Medium, MemoryByteNetwork, multiplexed, type Sid } from '@quorate/zab/internal';
 import { Client, Ensemble, framedConnector } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { DirectMedium } from '../../../checks/harness/direct-medium.ts';
@@ -20,7 +21,9 @@ transportSuite({
   world() {
     const [clock, random, medium] = [new VirtualClock(), new SeededRandom(1), new DirectMedium()];
     const deliver = (copies: number) => () => void Object.assign(medium, { copiesOf: () => copies });
-    const transport = (sid: Sid) => framed(multiplexed(medium, { name: 'peers', sid, clock, random }), { sid, clock, random });
+    const slow: Medium = { ...medium, listen: (...call) => new Promise((done) => clock.setTimer(30, () => done(medium.listen(...call)))) };
+    const transport = (sid: Sid) =>
+      framed(multiplexed(sid === 1 ? medium : slow, { name: 'peers', sid, clock, random }), { sid, clock, random });
     return { clock, transport, reconfigures: true, breakMedium: deliver(0), mendMedium: deliver(1) };
   },
 });
@@ -35,6 +38,17 @@ connectionSuite({
     const { close } = listenFramed(ensemble, network.transport(1));
     return { connector: framedConnector(network.transport(9), { servers: [1] }), stop: close, close: () => ensemble.close().then(close) };
   },
+});
+
+test("the kit's failure shows the error of the medium's send", async () => {
+  function world() {
+    const [clock, random, medium] = [new VirtualClock(), new SeededRandom(1), new DirectMedium()];
+    medium.copiesOf = ({ length }) => (length < 1_000 ? 1 : JSON.parse('too long'));
+    return { clock, transport: (sid: Sid) => framed(multiplexed(medium, { name: 'n', sid, clock, random }), { sid, clock, random }) };
+  }
+  await expect(checkTransport({ world, seed: 1, steps: [{ type: 'send', from: 1, to: 2, bytes: 2_000 }] })).rejects.toThrow(
+    /send failed.*too long/,
+  );
 });
 
 async function served(options: FramedListenOptions = {}, acceptorOf = (ensemble: Ensemble): Acceptor => ensemble) {

@@ -30,12 +30,13 @@ export {
   onceAMinute,
   peersOver,
   warnOfMediumError,
+  withoutWarnings,
 } from './wire/ensemble-medium.js';
 export { FRAME_BODY_BYTES_MAX, PAYLOAD_BYTES_MAX } from './wire/frame.js';
 export { mediumStateOf } from './wire/framed-transport.js';
 export { describeThrown } from './wire/multiplexed/medium.js';
 export { type Multiplexer, PACKET_BYTES_DEFAULT } from './wire/multiplexed/multiplexed.js';
-export { HEADER_BYTES as PACKET_HEADER_BYTES } from './wire/multiplexed/packet.js';
+export { decodePacket, HEADER_BYTES as PACKET_HEADER_BYTES } from './wire/multiplexed/packet.js';
 export { paced } from './wire/paced.js';
 export { WINDOW_BYTES } from './wire/send-window.js';
 export { AuthenticatedStreams, type PeerLoginFailure, type PeerLoginOptions } from './wire/zookeeper/authenticated-streams.js';

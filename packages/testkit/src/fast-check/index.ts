@@ -8,6 +8,7 @@ export type { TransportContext, TransportFactory } from '../scenario/simulated-s
 export { ViolationError } from '../schedules/replay.js';
 export type { FaultOptions, FaultRun } from '../schedules/run-schedule.js';
 export type { TransportStep } from '../suites/transport/steps.js';
+export { checkMedium } from './check-medium.js';
 export { type CheckTransportOptions, checkTransport } from './check-transport.js';
 export { acls, paths, requests } from './client-requests.js';
 export { type FaultSchedulesOptions, faultSchedules } from './fault-schedules.js';

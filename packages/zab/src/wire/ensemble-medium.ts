@@ -27,6 +27,8 @@ export const MEDIUM_TIMEOUT_MS = 3_000;
 const REPEAT_MS = 60_000;
 const WARNINGS_MAX = 100;
 
+const QUIET = Symbol('quiet');
+
 /** One server or client on a medium. */
 export interface MediumEnd {
   /** Undefined for a client. */
@@ -49,11 +51,16 @@ export function addressNameOf({ name }: EnsembleMedium, kind: 'peers' | 'clients
   return name === undefined ? kind : `${name}.${kind}`;
 }
 
+/** Marks the medium of a test that causes errors on purpose. */
+export function withoutWarnings(medium: EnsembleMedium): EnsembleMedium {
+  return Object.assign(medium, { [QUIET]: true });
+}
+
 export function channelsOn(medium: EnsembleMedium, kind: 'peers' | 'clients', end: MediumEnd): Multiplexer {
   const { timeoutMs = MEDIUM_TIMEOUT_MS, packetBytesMax } = medium;
   return new Multiplexer(
     medium,
-    { ...end, name: addressNameOf(medium, kind), timeoutMs, packetBytesMax },
+    { ...end, onError: QUIET in medium ? undefined : end.onError, name: addressNameOf(medium, kind), timeoutMs, packetBytesMax },
     { isOption: true, isCut: end.isCut },
   );
 }

@@ -1,5 +1,5 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
-import { type ByteChannel, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
+import { type ByteChannel, framed, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DirectMedium } from '../../../../checks/harness/direct-medium.ts';
@@ -121,6 +121,17 @@ test('a stop sends the last bytes, and leaves no listener and no timer', () => {
   expect(clock.step()).toBe(false);
 });
 
+test('a stopped transport does not start, and sets no timer', () => {
+  const ports = { sid: 1, clock: new VirtualClock(), random: new SeededRandom(1) };
+  const bytes = multiplexed(new DirectMedium(), { name: 'n', ...ports });
+  const transport = framed(bytes, ports);
+  transport.stop();
+  expect(() => bytes.start(() => expect.unreachable())).toThrow('was stopped: call multiplexed again');
+  expect(() => transport.start({ onNotification() {}, onChannel: () => expect.unreachable() })).toThrow('was stopped: call framed again');
+  transport.open(2, { onMessage() {}, onClose() {} });
+  expect(ports.clock.step()).toBe(false);
+});
+
 describe('a medium', () => {
   const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   const refuse = (): never => {
@@ -156,6 +167,58 @@ describe('a medium', () => {
     await turn();
     clock.advance(0);
     expect(errors.at(-1)).toMatch(/n\.1 was closed: the medium's listen failed.*nobody listens/);
+  });
+
+  test('whose listen has rejected is tried again', async () => {
+    const { clock, medium } = connected({}, ({ listen }, left = 2) => ({
+      listen: async (...call) => (left-- > 0 ? refuse() : listen(...call)),
+    }));
+    for (let i = 0; i < 2; i++) await turn().then(() => clock.advance(1_000));
+    expect(medium.listeners.size).toBe(2);
+  });
+
+  test('whose listen throws fails the start', () => {
+    expect(() => connected({}, () => ({ listen: refuse }))).toThrow('nobody listens');
+  });
+
+  test('gets the next packet while the promise of its send is pending', () => {
+    const { clock, channel, arrived } = connected({}, ({ send }) => ({ send: (...call) => new Promise(() => send(...call)) }));
+    channel.send(new Uint8Array(100_000));
+    clock.advance(0);
+    expect(Buffer.concat(arrived)).toHaveLength(100_000);
+  });
+
+  test('that ends a listening by its address leaves no successor deaf, however long its calls take', async () => {
+    const delays = fc.array(fc.constantFrom(0, 1, 50, 10_000), { minLength: 12, maxLength: 12 });
+    const property = fc.asyncProperty(delays, fc.boolean(), async (drawn, overlaps) => {
+      const [clock, bus, left] = [new VirtualClock(), new DirectMedium(), [...drawn]];
+      const sleep = (ms = left.pop() ?? 0) => new Promise<void>((resolve) => clock.setTimer(ms, resolve));
+      const medium: Medium = {
+        send: bus.send,
+        listen: (...call) =>
+          sleep()
+            .then(() => bus.listen(...call))
+            .then((end) => () => sleep().then(end)),
+      };
+      const errors: string[] = [];
+      const create = () =>
+        multiplexed(medium, { name: 'n', sid: 1, clock, random: new SeededRandom(1), onError: ({ message }) => errors.push(message) });
+      const lives = [create(), create(), create()];
+      const restarts = (async () => {
+        for (const [at, life] of lives.entries()) {
+          if (!overlaps) lives[at - 1]?.stop();
+          life.start(() => expect.unreachable());
+          lives[at - 1]?.stop();
+          await sleep();
+        }
+      })();
+      do await turn();
+      while (clock.step());
+      await restarts;
+      bus.send('n.1', new Uint8Array(1));
+      expect(errors.at(-1)).toContain('a packet to n.1 was dropped');
+    });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 
   test('whose listen returns no function is refused', () => {

@@ -5,10 +5,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { Client, type Connector, framedConnector, isZooKeeperError } from 'quorate';
+import { Client, type Connector, isZooKeeperError, mediumConnector } from 'quorate';
 import { tcpConnector } from 'quorate/node';
-import { realClock as clock, realRandom as random } from 'quorate/ports';
-import { multiplexed } from 'quorate/zab';
 
 export interface Load {
   readonly kills: number;
@@ -28,18 +26,15 @@ const WRITERS = 16;
 const WRITES_BETWEEN_KILLS = 500;
 
 const { kills, writesMin, tcpPorts }: Load = JSON.parse(process.argv[2] as string);
-const { createHub, mediumOf } = await import(new URL('medium.mjs', import.meta.url).href);
-const newPort = createHub();
-const medium = mediumOf(newPort());
+const { medium } = await import(new URL('medium.mjs', import.meta.url).href);
 
 function start(sid: number): Worker {
-  const port = newPort();
-  return new Worker(new URL('server.mjs', import.meta.url), { workerData: { sid, port }, transferList: [port] });
+  return new Worker(new URL('server.mjs', import.meta.url), { workerData: { sid } });
 }
 
 function connectorTo(servers: readonly number[]): Connector {
   if (tcpPorts !== undefined) return tcpConnector(servers.map((sid) => `127.0.0.1:${tcpPorts[sid - 1]}`).join());
-  return framedConnector(multiplexed(medium, { name: 'clients', clock, random }), { servers });
+  return mediumConnector({ medium, servers });
 }
 
 function connect(servers: readonly number[]): Promise<Client> {

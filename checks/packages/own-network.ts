@@ -1,6 +1,6 @@
 /** Runs the files of the page "On your own network" on the installed package. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -29,7 +29,7 @@ export function tryOwnNetwork(project: string): Promise<void> {
 }
 
 /** Rejects if an acknowledged write is lost. */
-export async function loadOwnNetwork(project: string, network: 'message ports' | 'NATS' | 'TCP', load: Load): Promise<LoadResult> {
+export async function loadOwnNetwork(project: string, network: 'threads' | 'NATS' | 'TCP', load: Load): Promise<LoadResult> {
   const folder = join(savePage(project), PAGE);
   const source = readFileSync(join(import.meta.dirname, 'own-network-load.ts'), 'utf8');
   writeFileSync(join(folder, 'load.mjs'), transformSync(source, { loader: 'ts' }).code);
@@ -46,13 +46,11 @@ export async function loadOwnNetwork(project: string, network: 'message ports' |
 /** Replaces the medium by the page's adapter for NATS. */
 function useBroker(folder: string, address: string): void {
   const library = pathToFileURL(createRequire(import.meta.url).resolve('@nats-io/transport-node'));
-  renameSync(join(folder, 'medium.mjs'), join(folder, 'ports.mjs'));
   const medium = `
     import library from '${library}';
     import { mediumOf as overNats } from './${blocks.find(({ code }) => code.includes('nats.publish'))?.file}';
-    export { createHub } from './ports.mjs';
     const nats = await library.connect({ servers: '${address}' });
-    export const mediumOf = () => overNats(nats);`;
+    export const medium = overNats(nats);`;
   writeFileSync(join(folder, 'medium.mjs'), medium);
 }
 

@@ -1,7 +1,7 @@
 /** The names that a newcomer needs of each entry. The sidebar has the entries in this order. */
 export const FIRST_NAMES: Readonly<Record<string, readonly string[]>> = {
   quorate: ['Ensemble', 'Client', 'CreateMode', 'isZooKeeperError', 'Lock'],
-  'quorate/zab': ['Replica', 'Application', 'Transport', 'Storage', 'multiplexed'],
+  'quorate/zab': ['Replica', 'Application', 'Transport', 'Storage', 'Medium'],
   'quorate/tree': ['DataTree'],
   'quorate/session': ['SessionTracker', 'WatchTable', 'SessionTable'],
   'quorate/log': ['LogStorage', 'inspect'],
@@ -12,7 +12,7 @@ export const FIRST_NAMES: Readonly<Record<string, readonly string[]>> = {
   'quorate/connect': ['connect', 'tcpConnector', 'tlsFiles'],
   'quorate/recipes': ['Lock', 'LeaderLatch', 'Membership', 'Discovery', 'Counter'],
   'quorate/testkit': ['virtualEnsemble', 'transportSuite', 'storageSuite', 'simulate'],
-  'quorate/testkit/fast-check': ['checkTransport', 'underFaults', 'replay'],
+  'quorate/testkit/fast-check': ['checkMedium', 'checkTransport', 'underFaults', 'replay'],
   'quorate/machine': ['defineMachine', 'openMachine', 'MachineReplica'],
   'quorate/service': ['openCoordinator', 'Coordinator', 'Queue', 'LockManager', 'Limiter'],
   'quorate/node': ['connect', 'startServer', 'joinEnsemble', 'listen', 'startMachine'],

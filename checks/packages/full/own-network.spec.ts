@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { project } from '../installed.ts';
 import { loadOwnNetwork } from '../own-network.ts';
 
-const NETWORKS = ['message ports', 'NATS'] as const;
+const NETWORKS = ['threads', 'NATS'] as const;
 
 test.each(NETWORKS)('servers over %s lose no write in 20 kills', async (network) => {
   await loadOwnNetwork(await project(), network, { kills: 20, writesMin: 0 });

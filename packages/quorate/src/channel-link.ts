@@ -122,7 +122,7 @@ export class ChannelLink implements ClientLink {
   }
 
   #onHandshake(body: Uint8Array): void {
-    const { hasReadOnly: _, ...request } = decodeConnectRequest(body);
+    const request = decodeConnectRequest(body);
     this.#handshakeTimer.cancel();
     this.#port = this.#accept(borrowing(this));
     this.#port.receive(request);

@@ -3,6 +3,7 @@ import type { ClientLogger, Connector } from '@quorate/client';
 import { realClock, realRandom } from '@quorate/ports';
 import { borrowing, checkRequiredOptions } from '@quorate/protocol/internal';
 import {
+  addressNameOf,
   type ByteTransport,
   channelsOn,
   checkEnsembleMedium,
@@ -64,8 +65,12 @@ export function mediumConnector(options: FramedConnectorOptions & { readonly med
     connect(index, handler) {
       // A connector that wraps this one does not pass `retain` on.
       const release = retain();
+      let isOpen = false;
       const connection = (started?.connector ?? start()).connect(index, {
-        onOpen: () => handler.onOpen(),
+        onOpen() {
+          isOpen = true;
+          handler.onOpen();
+        },
         onMessage: (message) => handler.onMessage(message),
         onClose(reason) {
           handler.onClose(reason);
@@ -76,7 +81,16 @@ export function mediumConnector(options: FramedConnectorOptions & { readonly med
         connection[method]?.();
         release();
       };
-      return borrowing({ send: connection.send.bind(connection), close: ending('close'), abort: ending('abort') });
+      return borrowing({
+        send: connection.send.bind(connection),
+        close: ending('close'),
+        abort: ending('abort'),
+        get obstacle() {
+          if (isOpen) return undefined;
+          if (!started?.channels.mediumState?.isListening) return "the medium's listen has not finished";
+          return `nobody has answered at ${addressNameOf(medium, 'clients')}.${servers[index]} of the medium`;
+        },
+      });
     },
   };
 }

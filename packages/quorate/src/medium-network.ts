@@ -1,4 +1,6 @@
-/** The network of an ensemble that has the option `medium`. It takes the place of the one in memory. */
+/**
+ * The network of an ensemble that has the option `medium`. It takes the place of the one in memory.
+ */
 import { type Clock, platformWarning, type Random } from '@quorate/ports/internal';
 import { borrowing } from '@quorate/protocol/internal';
 import {

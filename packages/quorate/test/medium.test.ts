@@ -143,7 +143,8 @@ test.each(Array.from({ length: 30 }, (_, seed) => seed))(
 
 test('a client that finds no server names the address, and stops listening', async () => {
   const { bus, connect } = network();
-  await expect(connect(bus)).rejects.toThrow(/clients\.1 was closed: nothing has arrived/);
+  await expect(connect(bus)).rejects.toThrow('nobody has answered at clients.1');
+  await expect(connect({ ...bus, listen: () => new Promise(() => {}) })).rejects.toThrow('listen has not finished');
   expect(bus.listeners.size).toBe(0);
 });
 

@@ -2,6 +2,7 @@
 
 export { type MachineTime, type ProbeEnd, RollCall, type SilenceRecord, sessionPassword } from '@quorate/session/internal';
 export {
+  addressNameOf,
   type ByteChannel,
   type ByteTransport,
   ClientStream,

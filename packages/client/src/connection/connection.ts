@@ -13,6 +13,8 @@ import type { ClientMessage, EnsembleConfig, ServerMessage } from '@quorate/prot
 export interface Connection {
   /** The host of the server, once the connection is open. Kerberos finds the server by it. */
   readonly host?: string | undefined;
+  /** @internal The reason why the connection is not open yet, if one is known. */
+  readonly obstacle?: string | undefined;
   /**
    * Sends a message. Messages arrive in the order of sending. On a closed connection this does
    * nothing.

@@ -226,9 +226,10 @@ export class ServerLink {
   /** Gives up the current attempt after a time, in milliseconds. */
   #limitAttempt(ms: number): void {
     this.#timer?.cancel();
-    this.#timer = this.#clock.setTimer(Math.max(0, ms), () =>
-      this.#owner.onLost(this.#login?.delay ?? new Error(`no session within ${Math.ceil(this.#handshakeMs)} ms`)),
-    );
+    this.#timer = this.#clock.setTimer(Math.max(0, ms), () => {
+      const why = this.#connection?.obstacle === undefined ? '' : `: ${this.#connection.obstacle}`;
+      this.#owner.onLost(this.#login?.delay ?? new Error(`no session within ${Math.ceil(this.#handshakeMs)} ms${why}`));
+    });
   }
 
   /** Returns a handler for a new connection. It is silent once the link has another handler. */

@@ -23,7 +23,9 @@ import type { RunningServer } from './running-server.js';
  * @inline
  */
 export interface MediumConfig extends Omit<ServerConfig, 'servers' | 'transport' | 'join' | 'peerHost' | 'peerTls' | 'peerSasl'> {
-  /** Your network. The server then opens a TCP port only if `client` or another option names one. */
+  /**
+   * Your network. The server then opens a TCP port only if `client` or another option names one.
+   */
   readonly medium: EnsembleMedium;
   /** Every server of the ensemble, including this one. By default the server is standalone. */
   readonly servers?: readonly (Sid | Pick<ServerAddress, 'sid' | 'observer'>)[] | undefined;

@@ -20,7 +20,10 @@ interface CheckMediumOptions {
   readonly runs?: number | undefined;
   /** The seed of the packets; a new one each time if absent. */
   readonly seed?: number | undefined;
-  /** The longest wait for a packet; the medium's `timeoutMs` if absent. After an outage it is fourfold. */
+  /**
+   * The longest wait for a packet; the medium's `timeoutMs` if absent. After an outage it is
+   * fourfold.
+   */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -35,7 +38,9 @@ const RULES: Record<keyof CheckMediumOptions, OptionRule> = {
 const RUNS = 30;
 /** The multiple of the timeout after which shrinking ends. */
 const SHRINK_TIMEOUTS = 10;
-/** The share of lost packets at which most joins fail, because each needs a dozen packets in a row. */
+/**
+ * The share of lost packets at which most joins fail, because each needs a dozen packets in a row.
+ */
 const LOSS_MAX = 0.15;
 
 /**
@@ -108,7 +113,10 @@ async function testedMediumOf(mediumOf: Parameters<typeof checkMedium>[0], optio
   };
 }
 
-/** Varies one thing after the other, so that a failure has one cause: the bytes, the size, the order. */
+/**
+ * Varies one thing after the other, so that a failure has one cause: the bytes, the size, the
+ * order.
+ */
 async function checkPackets(tested: TestedMedium, runs: number): Promise<void> {
   const [min, max] = [PACKET_HEADER_BYTES, tested.packetBytesMax];
   const bytes = Array.from({ length: 256 }, (_, byte) => byte);
@@ -148,7 +156,9 @@ interface PacketProperty<Input> {
   readonly advice?: string;
 }
 
-/** @throws ContractError for the simplest input that breaks the same rule as the first that fails. */
+/**
+ * @throws ContractError for the simplest input that breaks the same rule as the first that fails.
+ */
 async function holds<Input>(
   tested: TestedMedium,
   runs: number,

@@ -33,7 +33,7 @@ export interface ByteTransport {
   readonly mediumState?: MediumState;
 }
 
-/** What the test kit may learn about the medium below a transport. */
+/** The state of the medium below a transport, for reports and for the test kit. */
 export interface MediumState {
   readonly isListening: boolean;
   readonly lastError: Error | undefined;

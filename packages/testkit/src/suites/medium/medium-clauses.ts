@@ -130,7 +130,9 @@ export const addressClauses: readonly MediumClause[] = [
 
 export const loadClauses: readonly MediumClause[] = [channelsSendAtOnce, burstsArrive];
 
-/** Checks that the adapter works after an outage. Returns false if the break has stopped nothing. */
+/**
+ * Checks that the adapter works after an outage. Returns false if the break has stopped nothing.
+ */
 export async function outlastsOutage(probe: MediumProbe, outage: { begin(): unknown; end(): unknown }): Promise<boolean> {
   const all = await Promise.all(ENDS.map((end) => probe.listen(end)));
   await reachAll(probe, all);

@@ -161,7 +161,9 @@ export class MediumProbe {
     );
   }
 
-  /** Sends the lanes side by side, again and again, until each of their packets has arrived once. */
+  /**
+   * Sends the lanes side by side, again and again, until each of their packets has arrived once.
+   */
   async carry(...lanes: readonly Lane[]): Promise<void> {
     let packets = await this.#sendRound(lanes);
     const isLost = (at: number): boolean => packets[at]?.arrivedAt.size === 0;
@@ -272,7 +274,10 @@ export function drawTag(): string {
   return `x${realRandom.uint32().toString(36)}`;
 }
 
-/** Puts a tag before the last dot, so that the address keeps its beginning, its parts and its number. */
+/**
+ * Puts a tag before the last dot, so that the address keeps its beginning, its parts and its
+ * number.
+ */
 export function tagged(address: string, tag: string): string {
   return address.replace(/(?=\.\d+$)/, tag);
 }

@@ -94,7 +94,7 @@ async function failOver({ medium }: WatchedNetwork, trial: Trial, data: Uint8Arr
 async function run(tested: TestedMedium, test: NetworkTest): Promise<void> {
   const { seed, timeoutMs } = tested;
   let first: ContractError | undefined;
-  for (let tries = 0; tries < TRIES; tries++) {
+  for (let tries = 1; ; tries++) {
     const network = new WatchedNetwork(tested);
     try {
       // A channel may take longer than its timeout to notice a silence.
@@ -103,9 +103,9 @@ async function run(tested: TestedMedium, test: NetworkTest): Promise<void> {
       if (!(error instanceof ContractError)) throw error;
       const { text = 'send and listen passed their own tests', cause = error } = network.thrown ?? {};
       first ??= new ContractError({ rule: error.rule, detail: `${text}, and then a test above them failed: ${error.detail}`, cause, seed });
+      if (tries === TRIES) throw first;
     } finally {
       await network.close();
     }
   }
-  throw first;
 }

@@ -48,7 +48,7 @@ export function describeChange(sent: Uint8Array, arrived: Uint8Array): string | 
   const resized = `${describePacket(sent)} arrived with ${withCommas(arrived.length)} bytes`;
   if (at === arrived.length) return `${resized}: it was cut or split`;
   if (at === sent.length) return `${resized}: it was padded or joined with another, or a whole ArrayBuffer was passed for a view of it`;
-  if (at === 0 && sent.length !== arrived.length)
+  if (at < PACKET_HEADER_BYTES && sent.length !== arrived.length)
     return `${resized}, which begin with other bytes. Undo every encoding and envelope, and pass no whole ArrayBuffer for a view of it`;
   const change = `byte ${hex(sent[at] as number)} came back changed, as ${hex(arrived[at] as number)}`;
   return `${change}, at offset ${withCommas(at)} of a packet of ${withCommas(sent.length)} bytes. If the network carries text, use base64`;

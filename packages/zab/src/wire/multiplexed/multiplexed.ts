@@ -138,7 +138,9 @@ export class Multiplexer implements ByteTransport {
     return { isListening: this.#subscription?.isListening === true, lastError: this.#lastError };
   }
 
-  /** Gives up a sid that is a server's, because two ends at one address close each other's channels. */
+  /**
+   * Gives up a sid that is a server's, because two ends at one address close each other's channels.
+   */
   useForClient(servers: readonly Sid[]): void {
     if (this.#accept !== undefined) return;
     this.#isForClient = true;
@@ -238,7 +240,9 @@ export class Multiplexer implements ByteTransport {
     }
   };
 
-  /** Returns true if the channel must wait for `onSent`. It learns of the outcome in a later turn. */
+  /**
+   * Returns true if the channel must wait for `onSent`. It learns of the outcome in a later turn.
+   */
   #send(channel: PacketChannel, packet: Packet): boolean {
     if (!this.#hasListened || this.#manner.isCut?.(channel.peer)) return false;
     const { clock } = this.#host;

@@ -15,8 +15,8 @@ import { attempt, describeThrown, type Medium, MediumError } from './medium.js';
 const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 1_000;
 
-/** The subscriptions that have not ended. Transports have nothing else in common than a medium. */
-const subscriptions = new WeakMap<Medium, Set<Subscription>>();
+/** The subscriptions that have not ended, by address. Transports share nothing but their medium. */
+const subscriptions = new WeakMap<Medium, Map<string, readonly Subscription[]>>();
 
 export interface SubscriptionOptions {
   readonly clock: Clock;
@@ -53,11 +53,7 @@ export class Subscription {
 
   /** Returns true if a transport of this medium listens at the address, or tries to. */
   static isTaken(medium: Medium, address: string): boolean {
-    return Subscription.#at(medium, address).some((each) => each.#isWanted);
-  }
-
-  static #at(medium: Medium, address: string): Subscription[] {
-    return [...(subscriptions.get(medium) ?? [])].filter((each) => each.#address === address);
+    return subscriptionsAt(medium, address).some((each) => each.#isWanted);
   }
 
   get isListening(): boolean {
@@ -69,7 +65,7 @@ export class Subscription {
   }
 
   begin(): void {
-    subscriptions.set(this.#medium, (subscriptions.get(this.#medium) ?? new Set<Subscription>()).add(this));
+    this.#register([...this.#others, this]);
     if (this.#hasPredecessor) this.#setTimer(this.#options.timeoutMs, () => this.#listen());
     else this.#listen();
   }
@@ -81,8 +77,19 @@ export class Subscription {
     else if (this.#stage === 'LISTENING') this.#stopListening();
   }
 
+  /** The other subscriptions at this address. */
+  get #others(): Subscription[] {
+    return subscriptionsAt(this.#medium, this.#address).filter((each) => each !== this);
+  }
+
+  #register(all: readonly Subscription[]): void {
+    const byAddress = subscriptions.get(this.#medium) ?? new Map<string, readonly Subscription[]>();
+    subscriptions.set(this.#medium, byAddress.set(this.#address, all));
+    if (all.length === 0) byAddress.delete(this.#address);
+  }
+
   get #hasPredecessor(): boolean {
-    return Subscription.#at(this.#medium, this.#address).some((each) => !each.#isWanted);
+    return this.#others.some((each) => !each.#isWanted);
   }
 
   #listen(): void {
@@ -132,8 +139,8 @@ export class Subscription {
 
   #finish({ hasListened }: { readonly hasListened: boolean }): void {
     this.#stage = 'ENDED';
-    subscriptions.get(this.#medium)?.delete(this);
-    for (const other of Subscription.#at(this.#medium, this.#address)) {
+    this.#register(this.#others);
+    for (const other of this.#others) {
       other.#isDoubtful ||= hasListened;
       if (other.#stage === 'WAITING' && !other.#hasPredecessor) other.#listen();
       else if (other.#stage === 'LISTENING' && hasListened) other.#stopListening();
@@ -151,4 +158,8 @@ export class Subscription {
   #report(problem: string, options?: ErrorOptions): void {
     this.#options.onError(new MediumError(`the medium's listen at ${this.#address} ${problem}`, options));
   }
+}
+
+function subscriptionsAt(medium: Medium, address: string): readonly Subscription[] {
+  return subscriptions.get(medium)?.get(address) ?? [];
 }

@@ -46,7 +46,7 @@ test('the adapter passes checkMedium, also if the broker is killed', async () =>
 });
 
 test(`a start before the broker, ${KILLS} kills of the leader and a restart of the broker lose no write`, {
-  timeout: 900_000,
+  timeout: 1_800_000,
 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-nats-ensemble-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

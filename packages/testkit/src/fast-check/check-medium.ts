@@ -189,6 +189,7 @@ async function holds<Input>(
     }
   };
   const parameters = { seed: tested.seed, numRuns: examples.length + runs, examples: examples.map((input): [Input] => [input]) };
-  const { failed, errorInstance } = await fc.check(fc.asyncProperty(inputs, passes), parameters);
-  if (failed) throw failures.at(-1) ?? errorInstance;
+  await fc.assert(fc.asyncProperty(inputs, passes), parameters).catch((error: unknown) => {
+    throw failures.at(-1) ?? error;
+  });
 }

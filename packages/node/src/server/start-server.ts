@@ -8,7 +8,7 @@ import { checkImported } from '../apache/unimported-data.js';
 import { loggerOf } from '../logging/logger.js';
 import { awaitRelease } from '../store/hung-disk.js';
 import { warnOfInnerOptions } from './config/inner-options.js';
-import { checkedServerConfig, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
+import { checkedServerConfig, isStandalone, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { type EarlyParts, RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
 import { ownLibraries, type ServerLibraries } from './server-libraries.js';
@@ -25,7 +25,7 @@ import { ServerStore } from './store/server-store.js';
  * @throws Error if `dataDir` is missing, and `createDataDir` is false.
  * @throws Error if the mechanism in `sasl` lacks its library or its key.
  * @throws DiskError LOCKED if the directory is in use, and the server has `medium`, `transport` or
- * `client: false`. Such a server first reads its directory.
+ * no port for clients or peers. Such a server first reads its directory.
  * @throws ListenError if a port cannot be opened.
  * @throws Error if the ensemble in `join` does not answer, or another member has this sid.
  *
@@ -39,8 +39,7 @@ export async function startServer(given: ServerConfig | OwnTransportConfig | Med
   const config = medium?.config ?? (given as ServerConfig);
   const server = await startWatchedServer(config, {});
   // A TCP port refuses a second process. On another network, it would take the first one's address.
-  const mayLackPorts = config.transport !== undefined || config.client === false;
-  if (medium === undefined && !(mayLackPorts && config.dataDir !== undefined)) return server;
+  if (medium === undefined && (config.dataDir === undefined || !needsOwnNetwork(config as ServerConfig))) return server;
   const failure = await server.storeOpened;
   if (failure === undefined) medium?.serve(server);
   else if (medium !== undefined || (isDiskError(failure) && failure.code === 'LOCKED')) {
@@ -48,6 +47,11 @@ export async function startServer(given: ServerConfig | OwnTransportConfig | Med
     throw failure;
   }
   return server;
+}
+
+function needsOwnNetwork(config: ServerConfig): boolean {
+  const { transport, client, secureClient, webSocket } = config;
+  return transport !== undefined || (client === false && (secureClient ?? webSocket) === undefined && isStandalone(config));
 }
 
 /** Starts a server like `startServer`, and shows its core to `watcher`. */

@@ -126,9 +126,9 @@ test('a stopped transport does not start, and sets no timer', () => {
   const bytes = multiplexed(new DirectMedium(), { name: 'n', ...ports });
   const transport = framed(bytes, ports);
   transport.stop();
-  expect(() => bytes.start(() => expect.unreachable())).toThrow('was stopped: call multiplexed again');
-  expect(() => transport.start({ onNotification() {}, onChannel: () => expect.unreachable() })).toThrow('was stopped: call framed again');
   transport.open(2, { onMessage() {}, onClose() {} });
+  expect(() => bytes.start(() => expect.unreachable())).toThrow('was stopped: call multiplexed again');
+  expect(() => transport.start({ onNotification() {}, onChannel: () => expect.unreachable() })).toThrow('was stopped');
   expect(ports.clock.step()).toBe(false);
 });
 

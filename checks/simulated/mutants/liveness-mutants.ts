@@ -29,6 +29,13 @@ export const LIVENESS_MUTANTS: readonly Mutant[] = [
     edits: [{ file: ESTABLISHMENT, find: " || state.stage === 'DRAINING'", replace: '' }],
   },
   {
+    id: 'awaits-withdrawn-candidate',
+    title: 'a quorum votes for ever for a candidate that has crashed or lost its store',
+    origin: 'this code',
+    rule: 1,
+    edits: [{ file: 'packages/zab/src/election/attendance.ts', find: 'heard.get(sid)', replace: 'heard.get(-sid)' }],
+  },
+  {
     id: 'non-candidate-deposes',
     title: 'every leader steps down for the uncommitted txns of a voter that cannot lead',
     origin: 'this code',

@@ -215,3 +215,17 @@ test.each([
   ensemble.run();
   expect(ensemble.peer(3).state.ensembleId).toBe(ensembleId);
 });
+
+test('a store is not reported as new while it saves an epoch', () => {
+  const ensemble = new TestEnsemble([1, 2]);
+  for (const sid of [1, 2]) ensemble.start(sid, { mark: { ensembleId: 'test', begins: makeZxid(0, 0) } });
+  ensemble.hold(1);
+  ensemble.run();
+  ensemble.flush(1);
+  ensemble.run();
+  ensemble.crash(2);
+  ensemble.run();
+  expect([ensemble.peer(1).status.state, ensemble.peer(1).standing.isNew]).toEqual(['LOOKING', false]);
+  ensemble.flush(1);
+  expect(ensemble.peer(1).standing).toMatchObject({ isNew: true, currentEpoch: 1 });
+});

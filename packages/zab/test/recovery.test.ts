@@ -64,3 +64,37 @@ describe('Rule 8: a voter that cannot lead has the newest history', () => {
     expect(withoutList.delivered(3)).toContain(makeZxid(1, 2));
   });
 });
+
+describe('Rule 1: a quorum votes for a candidate that', () => {
+  /** Both servers have heard server 3 in an earlier round, and pass its vote on in a later one. */
+  function votingForAbsent(): TestEnsemble {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    const vote = { leader: 3, zxid: makeZxid(0, 0), peerEpoch: 1 };
+    for (const sid of [1, 2]) {
+      ensemble.start(sid, image(1));
+      ensemble.step(sid, { type: 'notification', from: 3, notification: { state: 'LOOKING', electionEpoch: 0, vote } });
+    }
+    ensemble.step(2, { type: 'notification', from: 1, notification: { state: 'LOOKING', electionEpoch: 2, vote } });
+    return ensemble;
+  }
+
+  test('has lost its store, and then elects another', () => {
+    const ensemble = votingForAbsent();
+    ensemble.start(3, { mark: undefined });
+    expect(ensemble.elect()).toBe(2);
+  });
+
+  test('has fallen silent, and then elects another', () => {
+    expect(votingForAbsent().elect()).toBe(2);
+  });
+
+  test('returns soon, and elects it', () => {
+    const ensemble = votingForAbsent();
+    for (let i = 0; i < 10; i++) {
+      ensemble.run();
+      ensemble.fire(1 + (i % 2), 'election');
+    }
+    ensemble.start(3, image(1));
+    expect(ensemble.elect()).toBe(3);
+  });
+});

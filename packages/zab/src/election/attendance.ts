@@ -1,4 +1,7 @@
-/** Tracks which voters a LOOKING server hears from, to explain why it finds no leader. */
+/**
+ * Tracks which voters a LOOKING server hears from, to give up absent candidates, and to explain why
+ * it finds no leader. Each election begins with an empty record, and counts time in its timeouts.
+ */
 
 import { isForeign } from '../founding/ensemble-id.js';
 import { type Config, mayLead, type Sid } from '../membership/config.js';
@@ -34,8 +37,11 @@ export interface NoLeaderReasons {
 export interface AttendanceState {
   /** The number of election timeouts, at most a tick apart. It includes an initial back-off. */
   timeouts: number;
-  /** For each voter: the value of `timeouts` when it was last heard, and whether it can vote. */
-  readonly heard: Map<Sid, { readonly timeout: number; readonly votes: boolean }>;
+  /**
+   * For each voter: the value of `timeouts` when it was last heard, whether it can vote, and
+   * whether its vote was empty.
+   */
+  readonly heard: Map<Sid, { readonly timeout: number; readonly votes: boolean; readonly isEmpty: boolean }>;
 }
 
 /** The number of timeouts, about a tick and a half, within which a connected voter is heard. */
@@ -57,7 +63,13 @@ export function beginAttendance(): AttendanceState {
 export function noteHeard({ heard, timeouts }: AttendanceState, config: Config, from: Sid, { state, vote }: Notification): void {
   // A voter that may not lead sends an empty vote until it hears of a candidate.
   const votes = state !== 'LOOKING' || vote.peerEpoch >= 0 || !mayLead(config, from);
-  heard.set(from, { timeout: timeouts, votes });
+  heard.set(from, { timeout: timeouts, votes, isEmpty: vote.peerEpoch < 0 });
+}
+
+/** Returns true for a server that was heard, but now sends empty votes or has fallen silent. */
+export function hasWithdrawn({ heard, timeouts }: AttendanceState, sid: Sid): boolean {
+  const last = heard.get(sid);
+  return last !== undefined && (last.isEmpty || timeouts - last.timeout >= SILENT_TIMEOUTS_MAX);
 }
 
 /** Returns why no leader is found; undefined if it is too early to say or nothing is wrong. */

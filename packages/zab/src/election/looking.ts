@@ -35,6 +35,7 @@ import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
 import {
   type AttendanceState,
   beginAttendance,
+  hasWithdrawn,
   type NoLeaderReasons,
   noLeaderReasonsOf,
   noteHeard,
@@ -435,6 +436,8 @@ export class Looking implements Role {
     this.state.attendance.timeouts++;
     if (this.#reviewCandidacy()) return this.#decide();
     if (this.#dropUnheardCandidate()) return;
+    // Only a new round makes the voters forget a vote that they pass on to each other.
+    if (this.#awaitsWithdrawnCandidate) this.#beginRound(this.#peer.state.electionEpoch + 1);
     // Resend the vote. It may have been lost, and servers that have decided speak only if asked.
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
@@ -485,6 +488,13 @@ export class Looking implements Role {
     this.#peer.suspect(vote.leader);
     this.#beginRound(state.electionEpoch + 1);
     return this.#hasRound;
+  }
+
+  /** True if a quorum agrees on a candidate whose own vote will not come. */
+  get #awaitsWithdrawnCandidate(): boolean {
+    const { vote, attendance, finalizing } = this.state;
+    if (!this.#votes || finalizing || !hasWithdrawn(attendance, vote.leader)) return false;
+    return hasElectionQuorum(this.#peer, vote.leader, this.#supportersOf(vote));
   }
 
   /** Stands for election among Apache servers, if they need this server's history. */

@@ -320,7 +320,7 @@ export class SimEnsemble<S extends SimServer> {
     return channelsAreLegal && disk.counts && !disk.isSlow && !disk.isFull && clock.rate === 1;
   }
 
-  /** Ends the faults of a server's disk, clock and configuration, and resumes it if it is paused. */
+  /** Ends the faults of a server's disk, clock and configuration, and any pause. */
   heal(sid: Sid): void {
     const { disk, clock, process } = this.#host(sid);
     disk.heal();

@@ -13,7 +13,7 @@
  *
  * - The timer `election` is always pending, so a lost vote is sent again within a tick.
  * - The timer `finalize` is pending only while a quorum agrees with this server's vote.
- * - No vote makes this server dial beyond its quota (`quota.ts`). It keeps looking instead.
+ * - No vote makes this server dial beyond its quota. It keeps looking instead.
  * - Safety depends on no rule of this file. Discovery decides whether the elected server may lead.
  */
 

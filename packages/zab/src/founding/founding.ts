@@ -90,7 +90,7 @@ export class Founding extends PeerPoll<FoundingState> {
     // The first promise follows this write on the log lane, so the write is durable by then.
     const mark = markOfAgreement(peer.state.mark as Mark, peer.config, { own: peer.standing, greatest });
     if (mark !== peer.state.mark) peer.saveMark(mark);
-    // Without a txn, any founder may lead. Its epoch must exceed those of an earlier founding, which
+    // Without a txn, any founder may lead. Its epoch must exceed those of a former founding, which
     // this server may have promised and forgotten. Else an empty history would outvote new txns.
     if (greatest.lastZxid === 0 && greatest.currentEpoch > peer.state.acceptedEpoch) peer.saveAcceptedEpoch(greatest.currentEpoch);
     // Reset the back-off: this server had no vote in its earlier elections.

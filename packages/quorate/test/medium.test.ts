@@ -129,15 +129,15 @@ test.each(Array.from({ length: 30 }, (_, seed) => seed))(
   async (seed) => {
     const { bus, clock, random, run, sleep, start, connect } = network(seed);
     let isMuted = false;
-    const medium: EnsembleMedium = { ...bus, send: (...call) => isMuted || void clock.setTimer(50, () => bus.send(...call)) };
+    const medium: EnsembleMedium = { ...bus, send: (...call) => isMuted || void clock.setTimer(80, () => bus.send(...call)) };
     const ensemble = await start(medium, { tickTimeMs: 2_000, initLimit: 10, syncLimit: 5 });
-    const hold = await run(new Lock(await connect(medium), '/lock').acquire());
+    const { signal } = await run(new Lock(await connect(medium), '/lock').acquire());
     await run(sleep(5_000 + (random.uint32() % 3_000)));
     isMuted = true;
     ensemble.crash();
     isMuted = false;
     await run(sleep(20_000));
-    expect(hold.signal.aborted).toBe(false);
+    expect(signal.aborted).toBe(false);
   },
 );
 

@@ -36,6 +36,13 @@ export const LIVENESS_MUTANTS: readonly Mutant[] = [
     edits: [{ file: 'packages/zab/src/election/attendance.ts', find: 'heard.get(sid)', replace: 'heard.get(-sid)' }],
   },
   {
+    id: 'call-prolongs-wait',
+    title: 'a member waits for ever on a half-open channel, because its leader keeps calling it',
+    origin: 'this code',
+    rule: 41,
+    edits: [{ file: 'packages/zab/src/election/vote.ts', find: 'counterOf(zxid) === 0', replace: 'counterOf(zxid) < 0' }],
+  },
+  {
     id: 'non-candidate-deposes',
     title: 'every leader steps down for the uncommitted txns of a voter that cannot lead',
     origin: 'this code',

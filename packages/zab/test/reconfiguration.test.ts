@@ -338,3 +338,19 @@ test('Rule 41: servers that disagree about who votes do not answer each other fo
   // Each may repeat its vote 16 times (rule 57).
   expect(ensemble.run()).toBeLessThan(30 + 2 * 16);
 });
+
+test('Rule 41: the calls of a leader do not keep a member waiting on a channel that it lacks', () => {
+  const ensemble = new TestEnsemble([1, 2, 3]);
+  for (const sid of [2, 3]) ensemble.start(sid, image(2, ...RECORDED));
+  expect(ensemble.elect()).toBe(3);
+  ensemble.start(1, image(2, ...RECORDED));
+  ensemble.run(() => ensemble.peer(1).status.state === 'FOLLOWING');
+  ensemble.drop(() => true);
+  const waits = ensemble.timesSet(1, 'init');
+  ensemble.fire(3, 'tick');
+  ensemble.run();
+  expect(ensemble.timesSet(1, 'init')).toBe(waits);
+  ensemble.fire(1, 'init');
+  ensemble.settle();
+  expect(ensemble.peer(1).status.serving).toBe(true);
+});

@@ -1,5 +1,5 @@
 /** The order of votes (class `FastLeaderElection.totalOrderPredicate`). */
-import type { Zxid } from '@quorate/protocol';
+import { counterOf, epochOf, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Sid } from '../membership/config.js';
 import type { Vote } from '../messages.js';
 
@@ -44,4 +44,17 @@ export function establishedVote(elected: Vote, epoch: number): Vote {
  */
 export function sameLeadership(a: Vote, b: Vote): boolean {
   return a.leader === b.leader && a.peerEpoch === b.peerEpoch;
+}
+
+/**
+ * Returns the vote with which a leader calls a member from which it has no channel. Its zxid has
+ * the counter 0, which no txn has. A server that looks for a leader ignores that zxid.
+ */
+export function callingVote(vote: Vote): Vote {
+  return { ...vote, zxid: makeZxid(vote.peerEpoch, 0) };
+}
+
+/** Returns true for a result of `callingVote`. */
+export function isCallingVote({ zxid, peerEpoch }: Vote): boolean {
+  return zxid > 0 && epochOf(zxid) === peerEpoch && counterOf(zxid) === 0;
 }

@@ -14,7 +14,7 @@
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { DiskCheckContext } from '../disk/disk-watch.js';
-import { establishedVote } from '../election/vote.js';
+import { callingVote, establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
 import type { Run } from '../log.js';
@@ -438,7 +438,7 @@ export class Leading implements Role {
     const { membership, config, sid } = this.#peer;
     if (!membership.isDynamic) return;
     for (const member of membersOf(config))
-      if (member !== sid && this.#term.learners.of(member) === undefined) this.#peer.notify(member, 'LEADING', this.vote);
+      if (member !== sid && this.#term.learners.of(member) === undefined) this.#peer.notify(member, 'LEADING', callingVote(this.vote));
   }
 
   #onPing(learner: Learner, round: number, payload: Uint8Array): void {

@@ -20,7 +20,7 @@ import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@
 import * as apache from '../apache-policy.js';
 import type { DiskCheckContext } from '../disk/disk-watch.js';
 import { isFailedSuspect } from '../election/candidates.js';
-import { establishedVote } from '../election/vote.js';
+import { establishedVote, isCallingVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { grantsVote } from '../founding/founding-plan.js';
 import type { ChannelId, TimerName } from '../io.js';
@@ -618,6 +618,8 @@ export class Following implements Role {
       }
     }
     if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
+    // The leader knows nothing of this channel, which may be open only at this end.
+    if (isCallingVote(notification.vote)) return;
     // The leader is still saving its promise, and can send nothing on the channel before that.
     if (stage === 'DISCOVERY' && from === this.#leader && notification.state === 'LEADING' && notification.isApache !== true)
       this.#awaitLeader();

@@ -75,19 +75,12 @@ export const CORRECT_STORES: Record<string, Suite> = {
       },
     }),
   LogStorage: changedStore({}),
-  'a store that transfers bytes, completes with null, writes an epoch early, and prefers a snapshot to a long read': tableStore(
-    (db, sound) => ({
-      append: (run, done) => sound.append(transferred(run), () => done(null as never)),
-      saveSnapshot: (zxid, pieces, done) => sound.saveSnapshot(zxid, Array.from(pieces, transferred), () => done(null as never)),
-      installSnapshot: (snapshot, runs, done) => sound.installSnapshot(transferred(snapshot), transferred(runs), done),
-      // This is safe, because a server saves currentEpoch only after its history is durable.
-      saveCurrentEpoch(epoch, done) {
-        db.tables.currentEpoch = epoch;
-        sound.saveCurrentEpoch(epoch, done);
-      },
-      ...reading(({ runs, after }) => (db.above(after).length > 200 ? undefined : runs))(db, sound),
-    }),
-  ),
+  'a store that transfers bytes, completes with null, and prefers a snapshot to a long read': tableStore((db, sound) => ({
+    append: (run, done) => sound.append(transferred(run), () => done(null as never)),
+    saveSnapshot: (zxid, pieces, done) => sound.saveSnapshot(zxid, Array.from(pieces, transferred), () => done(null as never)),
+    installSnapshot: (snapshot, runs, done) => sound.installSnapshot(transferred(snapshot), transferred(runs), done),
+    ...reading(({ runs, after }) => (db.above(after).length > 200 ? undefined : runs))(db, sound),
+  })),
   'MemoryDisk, transferring bytes and reading into Buffers': changedDisk(
     inEveryFile((file) => ({
       write: (offset, bytes, done) => file.write(offset, transferred(bytes), done),
@@ -97,11 +90,11 @@ export const CORRECT_STORES: Record<string, Suite> = {
 };
 
 export const BROKEN_STORES: Record<string, Broken> = {
-  'completes an epoch ahead of earlier appends': [
-    tableStore((db) => ({
+  'saves an epoch ahead of earlier appends': [
+    tableStore((db, sound) => ({
       saveCurrentEpoch(epoch, done) {
         db.tables.currentEpoch = epoch;
-        db.after(0, done);
+        sound.saveCurrentEpoch(epoch, done);
       },
     })),
     /order/,

@@ -123,6 +123,11 @@ export class Caller {
     const image = await this.#store.restart();
     const verdict = judgeRecovery(timelineOf(this.#states, this.#durable, false), image);
     if (typeof verdict === 'string') throw this.#trial.error({ detail: verdict });
+    const { history } = StorageModel.stateOf(image);
+    this.#trial.check(
+      this.#states.slice(verdict.durable.currentEpoch).some((state) => state.history === history),
+      'currentEpoch has survived, but an earlier change of the log has not: write them in the order of their calls',
+    );
     this.#committed = image.snapshot?.zxid ?? START;
     const covered = lastZxidIn(StorageModel.stateOf({ ...image, runs: [] }).history);
     this.#trial.check(

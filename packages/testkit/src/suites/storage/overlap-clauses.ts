@@ -29,6 +29,7 @@ const INTERRUPTED: Readonly<Record<string, Calls>> = {
     caller.append({ txns: 1 });
   },
   'a close while an epoch or the mark is saved leaves the old or the new one'(caller) {
+    caller.append();
     caller.saveMark();
     caller.saveEpochs();
   },

@@ -20,7 +20,7 @@ function budgetOf(heapMib: number, containerMib = Infinity, hasServer = false): 
 }
 
 function within(budget: MemoryBudget, footprintOf?: (state: { all: string[] }) => number): OpenOptions {
-  return { internals: { memory: { budget, footprintOf } } };
+  return { internals: { memory: { budget, footprintOf, hasLongStrings: () => true } } };
 }
 
 test('the room is what the manual says', () => {
@@ -124,22 +124,25 @@ test('a snapshot is not restored if that would fill the heap', async () => {
 test.each([
   [3, 'STATE_TOO_LARGE'],
   [1, undefined],
-])('a heap that is half full, with gaps of %d MiB, answers %s', async (gapMib, code) => {
-  expect(await openLarge({ heapBytes: 4 * MIB, gapBytes: gapMib * MIB, residentBytes: MIB }, 'log')).toBe(code);
+])('a heap that is over half full, with gaps of %d MiB, answers %s', async (gapMib, code) => {
+  expect(await openLarge({ heapBytes: 5 * MIB, gapBytes: gapMib * MIB, residentBytes: MIB }, 'log')).toBe(code);
 });
 
 test.each([
   { what: 'long strings of a larger process', mib: 150, overheadMib: 0, usedMib: 165, gapMib: 60, opens: false },
-  { what: 'short strings beside much garbage', mib: 150, overheadMib: 0, usedMib: 230, gapMib: 10, opens: true },
+  { what: 'long strings beside much garbage', mib: 150, overheadMib: 0, usedMib: 230, gapMib: 10, opens: true },
+  { what: 'short strings and free space', mib: 150, overheadMib: 0, usedMib: 165, gapMib: 60, opens: true },
   { what: 'gaps that leave room', mib: 150, overheadMib: 0, usedMib: 165, gapMib: 40, opens: true },
   { what: 'long strings that it would accept', mib: 109, overheadMib: 0, usedMib: 125, gapMib: 105, opens: true },
   { what: 'small tasks that it has accepted', mib: 160, overheadMib: 100, usedMib: 165, gapMib: 60, opens: true },
-])('a heap of 256 MiB with $what goes on: $opens', async ({ mib, overheadMib, usedMib, gapMib, opens }) => {
+])('a heap of 256 MiB with $what goes on: $opens', async ({ what, mib, overheadMib, usedMib, gapMib, opens }) => {
   const measure = () => ({ heapBytes: usedMib * MIB, gapBytes: gapMib * MIB, residentBytes: 0 });
   const budget = new MemoryBudget({ heapBytes: 256 * MIB, containerBytes: Infinity, hasServer: false, measure });
   const footprintOf = ({ all }: { all: string[] }): number => (all.length > 0 ? mib : 100) * MIB;
   const log = new MemoryLog();
-  const replica = log.open(notes, 'a', { internals: { memory: { budget, footprintOf, overheadOf: () => overheadMib * MIB } } });
+  const replica = log.open(notes, 'a', {
+    internals: { memory: { budget, footprintOf, overheadOf: () => overheadMib * MIB, hasLongStrings: () => !what.startsWith('short') } },
+  });
   const outcome = await settled(
     log.clock,
     replica.submit('add', '').then(() => replica.ready()),

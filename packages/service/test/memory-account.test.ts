@@ -137,3 +137,15 @@ describe('queues that fill at the same time share the memory limit', () => {
     expect(added.isNew).toBe(true);
   });
 });
+
+test.each([
+  [5_000, 0],
+  [50_000, 1],
+])('with tasks of %i characters, %i queues count the gaps of the heap', async (length, count) => {
+  const world = await SlowWorld.open();
+  const { coordinator } = await world.join({});
+  const queue = await world.settle(coordinator.queue('q'));
+  queue.work(() => {});
+  await world.settle(Promise.all(Array.from({ length: 10 }, () => queue.add('x'.repeat(length), LATER))));
+  expect(coordinator.inspection.memory.use.longStrings.count).toBe(count);
+});

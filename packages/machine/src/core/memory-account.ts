@@ -42,6 +42,8 @@ export class MemoryAccount {
   readonly footprints = new Footprints();
   /** The parts of the footprints that are only V8's objects, and no data. */
   readonly overheads = new Footprints();
+  /** The footprints of the states that consist of long strings, which leave gaps in the heap. */
+  readonly longStrings = new Footprints();
   /** The room that is kept free for the growth of what was accepted. It stops no replica. */
   readonly reserves = new Footprints();
   /** The memory that stand-ins have reserved for their loads, beyond their footprints so far. */

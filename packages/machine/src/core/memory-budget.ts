@@ -94,7 +94,7 @@ export class MemoryBudget {
 
   /**
    * Returns true if a measurement shows that the process can take so many more bytes of heap,
-   * within the memory that was stated. The gaps in the heap count as used.
+   * within the memory that was stated. The gaps of long strings count as used.
    */
   hasFree(bytes: number): boolean {
     const free = this.measureFree({ withinStated: true });
@@ -110,7 +110,7 @@ export class MemoryBudget {
    */
   isFilledByGaps(bytes: number): boolean {
     const heap = spareOf(this.#memory.heapBytes, HEAP);
-    if (bytes - this.use.overheads.bytes <= heap / HEAP.roomBytes) return false;
+    if (this.use.longStrings.count === 0 || bytes - this.use.overheads.bytes <= heap / HEAP.roomBytes) return false;
     const { heapBytes = Infinity, gapBytes = 0 } = this.measureFree() ?? {};
     return bytes + gapBytes > heap / HEAP.bytesMax && gapBytes > heapBytes;
   }
@@ -130,7 +130,8 @@ export class MemoryBudget {
     return {
       heapBytes: FULL_HEAP_SHARE * heapBytes - used.heapBytes,
       residentBytes: FULL_CONTAINER_SHARE * wholeBytes - used.residentBytes,
-      gapBytes: used.gapBytes,
+      // Any other gaps are free space, which V8 uses again.
+      gapBytes: Math.min(used.gapBytes ?? 0, this.use.longStrings.bytes),
     };
   }
 
@@ -139,7 +140,7 @@ export class MemoryBudget {
     // The advice is enough to open the state, and also to work with it.
     const needed = (cost: Cost): number =>
       mibOf(cost.baseBytes + Math.max(cost.bytesMax * (othersBytes + UNREAD_GROWTH * bytes), cost.roomBytes * (othersBytes + bytes)));
-    const left = Math.floor(Math.max(0, this.bytesMax - othersBytes) / MIB);
+    const left = Math.floor(Math.max(0, this.bytesMax - othersBytes - (this.measureFree()?.gapBytes ?? 0)) / MIB);
     const fact = `its state needs at least ${mibOf(bytes)} MiB of memory, and this process has ${left} MiB for it`;
     const step = `start the process with --max-old-space-size=${needed(HEAP)}, and give its container ${needed(this.#container)} MiB`;
     return new MachineError('STATE_TOO_LARGE', `${fact}. Nothing is lost: ${step}`);

@@ -314,6 +314,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
   async #openReplica(link: Link<State, C>, signal: AbortSignal): Promise<ZnodeReplica<State, C>> {
     const { sessions, compatibleWith, logger, memory: budget } = this.#context;
     const { machine, path, queries, memory } = this.#spec;
+    const { footprintOf, overheadOf, hasLongStrings } = memory;
     const mayTake = (bytes: number, unbuiltBytes: number): boolean => this.#policy.mayTake(bytes, unbuiltBytes) || this.#needsState;
     const open = (version: typeof machine, more?: MachineOptions) =>
       openZnodeReplica(sessions.current, {
@@ -321,7 +322,7 @@ export class ReopeningReplica<State, C, Q = unknown> {
         machine: version,
         options: { ...this.#options, signal, ...more },
         queries,
-        memory: { budget, footprintOf: memory.footprintOf, overheadOf: memory.overheadOf, isStandIn: this.#isStandIn, mayTake },
+        memory: { budget, footprintOf, overheadOf, hasLongStrings, isStandIn: this.#isStandIn, mayTake },
         onHalfDeleted: this.#onHalfDeleted,
         onConverted: () => warnOfConversion(logger, this.#spec),
       });

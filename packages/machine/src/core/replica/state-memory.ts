@@ -24,6 +24,8 @@ export interface MemoryOptions {
   readonly footprintOf?: ((state: never) => number) | undefined;
   /** Returns the part of that which is only V8's objects, and no data. The default is none. */
   readonly overheadOf?: ((state: never) => number) | undefined;
+  /** Returns true if most of that is in strings so long that few fit into a page of the heap. */
+  readonly hasLongStrings?: ((state: never) => boolean) | undefined;
   /** Returns true while the replica only stands in, and gives its memory to any other. */
   readonly isStandIn?: () => boolean;
   /** Checks each new footprint before it is accounted. Returns false if the replica must stop. */
@@ -46,6 +48,7 @@ export class StateMemory {
   readonly #isLimiting: boolean;
   readonly #footprintOf: MemoryOptions['footprintOf'];
   readonly #overheadOf: MemoryOptions['overheadOf'];
+  readonly #hasLongStrings: MemoryOptions['hasLongStrings'];
   readonly #isStandIn: () => boolean;
   readonly #mayTake: MemoryOptions['mayTake'];
   /** True if the budget counts this replica as a stand-in. */
@@ -66,6 +69,7 @@ export class StateMemory {
     this.#isLimiting = isLimiting;
     this.#footprintOf = footprintOf;
     this.#overheadOf = overheadOf;
+    this.#hasLongStrings = options.hasLongStrings;
     this.#isStandIn = isStandIn;
     this.#mayTake = options.mayTake;
   }
@@ -101,6 +105,7 @@ export class StateMemory {
   onChanged({ state, ledger }: Contents, entryBytes = 0): void {
     if (this.#footprintOf !== undefined) {
       const bytes = Math.ceil(this.#footprintOf(state as never));
+      if (!this.#isReleased) this.#budget.use.longStrings.set(this, this.#hasLongStrings?.(state as never) ? bytes : undefined);
       this.#checkFit(bytes, { unbuiltBytes: 0 });
       return this.#set(bytes, this.#overheadOf?.(state as never));
     }
@@ -154,9 +159,9 @@ export class StateMemory {
   }
 
   release(): void {
-    const { snapshots, unbuilt, overheads, footprints } = this.#budget.use;
+    const { snapshots, unbuilt, overheads, longStrings, footprints } = this.#budget.use;
     this.#isReleased = true;
-    for (const sum of [snapshots, unbuilt, overheads, footprints]) sum.set(this, undefined);
+    for (const sum of [snapshots, unbuilt, overheads, longStrings, footprints]) sum.set(this, undefined);
   }
 
   get #othersBytes(): number {

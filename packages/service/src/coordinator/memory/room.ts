@@ -27,6 +27,8 @@ export interface MemoryView<State> {
   readonly footprintOf: (state: State) => number;
   /** Returns the part of that which is no data. */
   readonly overheadOf: (state: State) => number;
+  /** Returns true if the state leaves notable gaps in the pages of the heap. */
+  readonly hasLongStrings?: (state: State) => boolean;
   /** Returns the share of the room that the state claims. */
   readonly loadOf: (state: State) => number;
   /** Returns its room; undefined if the version in force cannot store one. */

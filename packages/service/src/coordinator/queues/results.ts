@@ -6,7 +6,6 @@ import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { errorOf, failureOf } from '../runs/failure.js';
-import type { Isolation } from './isolation.js';
 import { STEP_ENTRIES, type StoredResult } from './machine/state.js';
 import { RESULT_LIFETIME_MS } from './machine/waiters.js';
 import type { QueueGroup } from './open-queue.js';
@@ -22,16 +21,14 @@ interface Answer extends AddedTask {
 export class Results {
   readonly #context: Context;
   readonly #group: QueueGroup;
-  readonly #isolation: Isolation;
   readonly #closing = new AbortController();
   readonly #waiters = new Set<string>();
   readonly #ended: TurnBatch<string>;
   #calls = 0;
 
-  constructor(context: Context, group: QueueGroup, isolation: Isolation) {
+  constructor(context: Context, group: QueueGroup) {
     this.#context = context;
     this.#group = group;
-    this.#isolation = isolation;
     allowManyListeners(this.#closing.signal);
     // If that fails, the machine drops the results after their lifetime.
     this.#ended = new TurnBatch(context.atEndOfTurn, (waiters) => {
@@ -42,7 +39,6 @@ export class Results {
   /** @param add adds a task for which a call of this name waits. */
   async wait(add: (waiter: string) => Promise<AddedTask>, signal: AbortSignal | undefined): Promise<Answer> {
     this.#closing.signal.throwIfAborted();
-    this.#isolation.beforeAwaitingTask();
     const waiter = `${formatSessionId(this.#context.sessions.client.sessionId)}-${++this.#calls}`;
     const adding = add(waiter);
     this.#waiters.add(waiter);

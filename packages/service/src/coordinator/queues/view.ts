@@ -16,6 +16,12 @@ const V1_FAILURE_BYTES = 1_000;
 /** The parts of the footprint of each thing that are only V8's objects. */
 const OVERHEAD_BYTES = { task: 200, timer: 640, line: 150, id: 220, usedId: 80 };
 
+/**
+ * An eighth of a page of V8's heap. Shorter strings leave less than that of each page empty, which
+ * the margin of the memory budget covers.
+ */
+const LONG_STRING_BYTES = (256 * 1024) / 8;
+
 export type AnyQueue = QueueState | V1.QueueState;
 
 interface TasksView {
@@ -58,6 +64,7 @@ export const queueMemory: MemoryView<AnyQueue> = {
   storedRoomOf: (state) => (isVersion2(state) ? state.room : undefined),
   footprintOf,
   overheadOf,
+  hasLongStrings,
   loadOf,
 };
 
@@ -72,6 +79,11 @@ function converted(tasks: Map<number, V1.StoredTask>): TasksView {
       for (const task of tasks.values()) yield taskOf(task);
     },
   };
+}
+
+function hasLongStrings(state: AnyQueue): boolean {
+  const { bytes, waiting, deferred, running, failed, rejected } = state;
+  return bytes > LONG_STRING_BYTES * (waiting.size + deferred.size + running.size + failed.size + rejected.size);
 }
 
 function footprintOf(state: AnyQueue): number {

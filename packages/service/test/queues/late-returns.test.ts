@@ -127,8 +127,24 @@ test('an isolated task can wait for another that the same stalls have isolated',
   expect(await world.settled(queue.counts())).toEqual(NOTHING);
 });
 
+test.each(['q', 'another queue'])('an isolated task that adds to %s never succeeds half done beside one that computes', async (name) => {
+  const { world, queue, coordinator, compute } = await setUp();
+  const [copies, addedTo] = await world.settled(Promise.all([coordinator.queue('copies'), coordinator.queue(name)]));
+  copies.work(
+    async ({ signal }) => {
+      await addedTo.add('later', { delayMs: 1e9 });
+      let rows = 0;
+      for (const stop = AbortSignal.any([signal]); rows < 20 && !stop.aborted; rows++) await world.sleep(100);
+      return rows;
+    },
+    { attempts: name === 'q' ? 2 : 1 },
+  );
+  queue.work((given) => world.sleep(300).then(() => compute(given)));
+  expect(await world.settled(Promise.all([copies.run(0), queue.run('a')]))).toEqual([20, 'report']);
+});
+
 test('a call of run from elsewhere lets no two isolated tasks overlap', async () => {
-  const { world, queue, coordinator, block } = await setUp();
+  const { world, queue, member, coordinator, block } = await setUp();
   const other = await world.settled(coordinator.queue<string>('other'));
   let runs = 0;
   for (const each of [queue, other]) each.work(({ signal }) => ++runs && world.sleep(Infinity, signal));
@@ -138,6 +154,7 @@ test('a call of run from elsewhere lets no two isolated tasks overlap', async ()
   other.run('c').catch(() => {});
   await world.pass(5_000);
   expect(runs).toBe(2 + 2 + 1);
+  expect(member.log.filter((line) => line.includes('waits for the end of an isolated task'))).toHaveLength(1);
 });
 
 test.each([

@@ -63,7 +63,7 @@ export class Run {
     this.#context = context;
     this.#options = options;
     const { record, previous, task, retries, guard } = options;
-    const ignoresListeners = record.attempt > 1 && namesLateReturn(previous?.cause);
+    const ignoresListeners = (): boolean => record.attempt > 1 && namesLateReturn(previous?.cause);
     this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, ignoresListeners, onSignal: guard });
   }
 

@@ -81,7 +81,7 @@ export class FailureNotifier {
     };
     const call = (): Promise<void> => this.#callWithLease(notice, ignoresListeners, report);
     // A handler that may kill the process must not get a task blamed that runs alone.
-    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolation.run(live, call));
+    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolation.run({ queue: queue.name, runs: live }, call));
   }
 
   /** Resolves after `report`, or if the worker ends first. */

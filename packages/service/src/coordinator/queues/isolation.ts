@@ -1,39 +1,64 @@
 /**
  * Lets the tasks that may kill or block the process run one at a time, so that each is blamed only
  * for what it does itself. The queues of a coordinator share one `Isolation`.
+ *
+ * There is one exception. A task that has added to a queue may be waiting for the added task, and
+ * the same stalls may have isolated both. Each would then wait for the other for ever. So the
+ * isolated tasks of that queue may run beside it, again one at a time.
  */
 
-/** The runs of one worker. */
-interface Runs {
-  /** Defined if the present call comes from one of them. */
-  readonly calling: object | undefined;
+interface Candidate {
+  readonly queue: string;
+  /** The runs of its worker. `calling` is defined if the present call comes from one of them. */
+  readonly runs: { readonly calling: object | undefined };
+  /** Called if it has to wait for a task of that queue. */
+  onWait?(queue: string): void;
+  /** Called if another isolated task begins beside it. */
+  onShared?(): void;
+}
+
+interface Turn extends Candidate {
+  /** The queues to which its task has added. */
+  readonly addedTo: Set<string>;
 }
 
 export class Isolation {
-  /** Resolves when the newest work has had its turn. */
-  #last = Promise.resolve();
-  #turn: { readonly runs: Runs; readonly end: () => void } | undefined;
+  /** The oldest comes first. Only the newest admits another. */
+  readonly #running: Turn[] = [];
+  /** Each with the function that begins it, in order. A worker has at most a few. */
+  readonly #waiting = new Map<Turn, () => void>();
 
-  /** Runs work after all that was given before. */
-  async run(runs: Runs, work: () => Promise<void>): Promise<void> {
-    const before = this.#last;
-    let end!: () => void;
-    this.#last = new Promise((resolve) => (end = resolve));
-    await before;
-    this.#turn = { runs, end };
+  async run(candidate: Candidate, work: () => Promise<void>): Promise<void> {
+    const turn: Turn = { ...candidate, addedTo: new Set() };
+    await new Promise<void>((begin) => {
+      this.#waiting.set(turn, begin);
+      this.#admit();
+      if (this.#waiting.has(turn)) turn.onWait?.((this.#running.at(-1) as Turn).queue);
+    });
     try {
       await work();
     } finally {
-      if (this.#turn?.end === end) this.#turn = undefined;
-      end();
+      this.#running.splice(this.#running.indexOf(turn), 1);
+      this.#admit();
     }
   }
 
-  /**
-   * Ends the present turn if its own task makes this call, because it waits for another task. The
-   * same stalls may have isolated that task too, and each would then wait for the other for ever.
-   */
-  beforeAwaitingTask(): void {
-    if (this.#turn?.runs.calling !== undefined) this.#turn.end();
+  /** Notes that the present call adds a task to a queue. */
+  onAdding(queue: string): void {
+    const turn = this.#running.find(({ runs }) => runs.calling !== undefined);
+    if (turn === undefined) return;
+    turn.addedTo.add(queue);
+    this.#admit();
+  }
+
+  #admit(): void {
+    const newest = this.#running.at(-1);
+    for (const [turn, begin] of this.#waiting) {
+      if (newest !== undefined && !newest.addedTo.has(turn.queue)) continue;
+      newest?.onShared?.();
+      this.#waiting.delete(turn);
+      this.#running.push(turn);
+      return begin();
+    }
   }
 }

@@ -40,9 +40,10 @@ export class LiveRuns {
   }
 
   /** Runs work, and reports its end before the session counts as idle. */
-  perform({ ignoresListeners }: { readonly ignoresListeners: boolean }, work: Work, report: (result: AttemptResult) => void): void {
+  perform(run: { readonly ignoresListeners: boolean }, work: Work, report: (result: AttemptResult) => void): void {
     const { sessions, tasks, scopes } = this.#context;
     const task = tasks.begin(this.#member.znode.client);
+    const ignoresListeners = (): boolean => run.ignoresListeners;
     const live = { task, attempt: new Attempt({ clock: sessions.clock, task, timeoutMs: this.#timeoutMs, ignoresListeners }) };
     this.#all.add(live);
     void live.attempt

@@ -50,7 +50,7 @@ export class OpenQueue implements Registered {
       (left) => this.log.workerDied(left),
     );
     this.submitter = new TaskSubmitter(context, this.group);
-    this.results = new Results(context, this.group, isolation);
+    this.results = new Results(context, this.group);
     context.metrics?.queueOpened(name, figuresReader(context, this.group));
   }
 

@@ -69,7 +69,9 @@ export class Producer {
 
   add(input: unknown, options: AddOptions | undefined, origin: Origin): Promise<AddedTask> {
     return new Promise((resolve, reject) => {
-      const subject = `a task of ${this.#queue().group.spec.subject}`;
+      const { name, group, isolation } = this.#queue();
+      isolation.onAdding(name);
+      const subject = `a task of ${group.spec.subject}`;
       const data = jsonOf(subject, input);
       if (data.length > DATA_LENGTH_MAX) {
         const fact = `${subject} has ${data.length} characters as JSON, and may have ${DATA_LENGTH_MAX}`;

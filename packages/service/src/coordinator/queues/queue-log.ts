@@ -67,6 +67,11 @@ export class QueueLog {
     this.#ofTask('warn', run, `was interrupted, and will run again${cure}`, err === undefined ? { reason } : { reason, err });
   }
 
+  awaitsIsolation(run: LoggedRun, other: string): void {
+    const step = 'If that one waits for this one, cancel it, and give its worker a timeoutMs';
+    this.#ofTask('warn', run, `is isolated, and waits for the end of an isolated task of the queue ${quoted(other)}. ${step}`, {});
+  }
+
   succeededLate(run: LoggedRun): void {
     this.#ofTask('warn', run, LATE_SUCCESS, {});
   }

@@ -40,8 +40,8 @@ export interface AssignedRun {
   readonly attempt: number;
   readonly rules: RetryRules;
   readonly hasPermit: boolean;
-  /** True for an isolated run (../runs/late-return.ts). */
-  readonly ignoresListeners: boolean;
+  /** True for an isolated run, unless another has begun beside it (../runs/late-return.ts). */
+  ignoresListeners: boolean;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;
   withdrawn: TaskExtras['withdrawn'];
@@ -186,7 +186,10 @@ export class WorkerSession {
   async #startAlone(run: AssignedRun): Promise<void> {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
     await Promise.all(others.map(untilEnded));
-    await this.#parts.queue.isolation.run(this.#parts.live, async () => {
+    const { queue, live } = this.#parts;
+    const onWait = (other: string): void => queue.log.awaitsIsolation(run, other);
+    const onShared = (): void => void (run.ignoresListeners = false);
+    await queue.isolation.run({ queue: queue.name, runs: live, onWait, onShared }, async () => {
       if (run.stage !== 'assigned') return;
       await this.#announce(run);
       await untilEnded(run);

@@ -30,8 +30,11 @@ interface AttemptOptions {
   readonly clock: Clock;
   readonly task: Task;
   readonly timeoutMs?: number | undefined;
-  /** True if a return succeeds although listeners have seen a stall's abort (late-return.ts). */
-  readonly ignoresListeners: boolean;
+  /**
+   * Returns true if a return succeeds although listeners have seen the abort of a stall
+   * (late-return.ts). It is asked at the end of the run.
+   */
+  readonly ignoresListeners: () => boolean;
   /** Called if the task asks for its signal before that has aborted. */
   onSignal?(): void;
 }
@@ -133,7 +136,7 @@ export class Attempt {
 
   #resultOf({ value, thrown }: Pick<AttemptResult, 'value' | 'thrown'>): AttemptResult {
     const { task, ignoresListeners } = this.#options;
-    const isLateSuccess = thrown === undefined && ignoresListeners && task.noticed?.isUncertain === true;
+    const isLateSuccess = thrown === undefined && ignoresListeners() && task.noticed?.isUncertain === true;
     // A task that has returned is done, unless it may have returned early because of an abort.
     const noticed = thrown === undefined && !isLateSuccess ? task.noticed : undefined;
     const signal = task.wasAborted && (thrown !== undefined || noticed !== undefined) ? task.signal : undefined;

@@ -71,7 +71,7 @@ describe('watches', () => {
     const server = small();
     const [honest, paths] = [server.connect(), times(20, (n) => `/${1_000 + n}`)];
     for (const path of paths) honest.exists(path, true);
-    for (const client of times(250, () => server.connect())) client.exists('/9999', true);
+    for (const client of times(220, () => server.connect())) client.exists('/9999', true);
     return { ...server, honest, paths };
   }
   const restoring = (existWatches: string[]): Request => ({
@@ -110,6 +110,17 @@ describe('watches', () => {
     expect(answer(second, second.exists('/', true))).toBe('QUOTA_EXCEEDED');
     answer(first, first.create('/1000'));
     expect(answer(first, first.exists('/1000', true))).toBe('OK');
+  });
+
+  it('of large connections are restored only up to three quarters of the heap, and those of small ones always', () => {
+    const { connect } = small({ heapBytes: 2 * HEAP_BYTES });
+    const restores = (count: number): boolean => {
+      const client = connect();
+      client.send(restoring(times(count, (n) => `/${1_000 + n}`)));
+      return !client.isClosed;
+    };
+    const quarter = Math.ceil(HEAP_BYTES / 2 / 170);
+    expect([quarter, quarter, quarter, quarter, 1].map(restores)).toEqual([true, true, true, false, true]);
   });
 
   it('that were restored beyond the limit of a connection can be set again after their event', () => {

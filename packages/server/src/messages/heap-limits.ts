@@ -9,9 +9,8 @@ export interface HeapLimits {
   /** The limit on large decoded requests, in flight or held (`BulkyRequests`). */
   readonly bulkBytesMax: number;
   /**
-   * The limits on watches. The total refuses only a large connection that grows, which is how a
-   * leak looks. Watches that come from another server must fit whatever the total is, and must not
-   * take the room of connections with few watches.
+   * The limits on watches. The totals refuse only large connections, so neither a leak nor the
+   * clients of a server that has stopped can take the room of connections with few watches.
    */
   readonly watchBytesMax: {
     /** The size up to which a connection may grow. */
@@ -23,6 +22,11 @@ export interface HeapLimits {
      * that one connection may restore, or set again after their events.
      */
     readonly growing: number;
+    /**
+     * The total from which a large connection restores no more. Below it, two full servers can take
+     * all clients of a third. Without it, restarts gather the leaks of all servers at one.
+     */
+    readonly restoring: number;
   };
   /** The limit on the heap that closing one session needs to delete its ephemerals. */
   readonly ephemeralsBytesMax: number;
@@ -38,6 +42,7 @@ export function heapLimits(heapBytes = Infinity): HeapLimits {
       connection: (heapBytes * 3) / 8,
       few: heapBytes / 512,
       growing: heapBytes / 2,
+      restoring: (heapBytes * 3) / 4,
     },
     ephemeralsBytesMax: heapBytes / 2,
     aclsBytesMax: heapBytes / 2,

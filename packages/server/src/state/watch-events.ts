@@ -122,7 +122,9 @@ export class WatchEvents {
     const paths = [request.dataWatches, request.existWatches, request.childWatches, ...persistent].flat();
     const bytes = paths.reduce((sum, path) => sum + watchesBytes(1, path.length), 0);
     this.#countsMax.set(port, (this.#countsMax.get(port) ?? 0) + paths.length);
-    return this.#bytesOf(port) + bytes <= this.#heap.watchBytesMax.growing && this.#fitsTable(port);
+    const { few, growing, restoring } = this.#heap.watchBytesMax;
+    const ownBytes = this.#bytesOf(port) + bytes;
+    return (ownBytes <= few || (ownBytes <= growing && this.#bytes < restoring)) && this.#fitsTable(port);
   }
 
   #bytesOf(port: Connection): number {

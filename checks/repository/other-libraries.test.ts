@@ -37,6 +37,15 @@ const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
     const adapted = (fields: object, message: string) => logger.info(message, { count: Object.keys(fields).length });
     return Object.assign(logger.child({}), { info: adapted, warn: adapted, error: adapted });
   },
+  'winston with methods that join their arguments'(stream) {
+    const logger = winstonWith(winston.format.json())(stream);
+    const joining = (...args: unknown[]) => logger.info(args.join(' '));
+    return Object.assign(logger.child({}), { info: joining, warn: joining, error: joining });
+  },
+  "winston's module"(stream) {
+    winston.configure({ transports: [new winston.transports.Stream({ stream })] });
+    return winston;
+  },
   'winston without fields': winstonWith(winston.format.printf(({ message }) => String(message))),
   Egg(stream) {
     const transport = Object.assign(new egg.Transport({ level: 'INFO' }), {

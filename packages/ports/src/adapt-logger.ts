@@ -11,7 +11,7 @@ type Logger = Record<Level, (fields: object, message: string) => void>;
 /** The properties by which the libraries differ. */
 interface Library extends Record<Level | 'log', (...args: unknown[]) => void> {
   readonly transports?: unknown;
-  readonly pipe?: unknown;
+  readonly add?: unknown;
   readonly addSerializers?: unknown;
   readonly serializers?: { readonly err?: unknown } | null;
 }
@@ -43,14 +43,16 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (typeof logger.addSerializers === 'function' && logger.serializers?.err === undefined)
     return (level, fields, message) => logger[level](plainFields(fields), message);
   if (typeof logger.log !== 'function') return undefined;
-  // Other loggers have `transports` too, such as Egg's. Only winston's is also a stream.
-  if (logger.transports !== undefined && typeof logger.pipe === 'function')
+  // Other loggers have `transports` too, such as Egg's. winston's also has `add` for them.
+  if (logger.transports !== undefined && typeof logger.add === 'function')
     return (level, fields, message) => {
       // winston's own methods name no parameter. If a user has replaced them, the order of the
       // parameters is unknown, and only `log` is safe.
       const method = logger[level]?.length === 0 ? level : 'log';
       // With a second argument, winston would drop the fields of a message that has a `%`.
-      logger[method]({ ...plainFields(fields), level, message: withCause(message, fields) });
+      const entry = { ...plainFields(fields), level, message: withCause(message, fields) };
+      // A replacement without named parameters may join its arguments.
+      logger[method](Object.defineProperty(entry, 'toString', { value: () => entry.message }));
     };
   if (logger.info !== undefined) return undefined;
   // Nest takes a second argument for a context, a stack or a further line.

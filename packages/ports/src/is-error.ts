@@ -4,10 +4,13 @@ export function isError(value: unknown): value is Error {
 }
 
 /** The fields that remain of an error that was sent as JSON, or never had the class `Error`. */
-type ErrorFields = Partial<Record<'message' | 'code' | 'errno', unknown>>;
+type ErrorFields = Partial<Record<'name' | 'message' | 'code' | 'errno' | 'error', unknown>>;
 
 /** The beginning of an error as text, such as `EIO: i/o error` or `TypeError: fetch failed`. */
 const ERROR_TEXT = /^(E[A-Z]{2,}|\w*Error)\b/;
+
+/** The words and the codes of HTTP by which a reply says that all is well. */
+const SUCCESS_CODE = /^(ok|success|2\d\d)$/i;
 
 /**
  * Returns true if a user's answer reports a failure: it is an error, or has the fields or the text
@@ -16,15 +19,26 @@ const ERROR_TEXT = /^(E[A-Z]{2,}|\w*Error)\b/;
 export function reportsFailure(answer: unknown): boolean {
   if (typeof answer === 'string') return ERROR_TEXT.test(answer);
   if (typeof answer !== 'object' || answer === null) return false;
-  const { message, code, errno } = answer as ErrorFields;
-  return isError(answer) || isText(message) || isText(code) || Boolean(errno);
+  const { name, message, code, errno, error } = answer as ErrorFields;
+  if (
+    isError(answer) ||
+    Boolean(errno) ||
+    isText(error) ||
+    isText(Object(error).message) ||
+    (typeof name === 'string' && name.endsWith('Error'))
+  )
+    return true;
+  return code ? !SUCCESS_CODE.test(String(code)) : isText(message) && !SUCCESS_CODE.test(String(message));
 }
 
 /** Returns an error as it is. Any other value becomes the cause of a new error. */
 export function asError(failure: unknown): Error {
   if (isError(failure)) return failure;
-  const { message, code, errno }: ErrorFields = Object(failure);
-  const described = Object(failure) === failure ? message || code || (errno && `errno ${errno}`) : failure;
+  const { name, message, code, errno, error }: ErrorFields = Object(failure);
+  const described =
+    Object(failure) === failure
+      ? message || code || (errno && `errno ${errno}`) || (isText(error) ? error : Object(error).message) || name
+      : failure;
   return new Error(String(described || 'a failure without a description'), { cause: failure });
 }
 

@@ -3,6 +3,7 @@
  * exchange, and the limits on memory, rounds and time. A conversation ends once.
  */
 import {
+  asError,
   type Clock,
   isError,
   type SaslExchange,
@@ -91,8 +92,12 @@ export class LoginConversation {
   step(mechanism: SaslMechanism, peerHost: string, token: Uint8Array | null): void {
     assert(!this.#isStepping && !this.#hasEnded, 'a mechanism takes one step at a time');
     if (++this.#steps > LOGIN_STEPS_MAX) return this.#role.onFailure(`the login is not complete after ${LOGIN_STEPS_MAX} rounds`);
+    try {
+      this.#exchange ??= mechanism.begin(peerHost);
+    } catch (error) {
+      return this.#role.onFailure(asError(error).message);
+    }
     this.#isStepping = true;
-    this.#exchange ??= mechanism.begin(peerHost);
     takeSaslStep(this.#exchange, token ?? NO_BYTES, (result) => {
       if (this.#hasEnded) return;
       this.#isStepping = false;

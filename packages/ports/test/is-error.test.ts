@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { asError, reportsFailure } from '../src/is-error.js';
+
+test.each([
+  [{ code: 14 }, '14'],
+  [{ code: 500, message: 'down' }, 'down'],
+  [{ error: new Error('full') }, 'full'],
+  [{ name: 'QuotaExceededError' }, 'QuotaExceededError'],
+])('the reply %j is a failure', (answer, message) => {
+  expect(reportsFailure(answer)).toBe(true);
+  expect(asError(answer).message).toBe(message);
+});
+
+test.each([{ code: 'OK' }, { code: 200, message: 'stored' }, { code: 0, message: 'success' }, { error: null }, { name: 'manifest-a' }])(
+  'the reply %j is a success',
+  (answer) => expect(reportsFailure(answer)).toBe(false),
+);

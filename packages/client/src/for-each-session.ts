@@ -25,7 +25,8 @@ const PAUSE_MS = 500;
  * may run several times, so it must be safe to repeat. The client is closed when `live` has ended.
  *
  * The next session begins only after `live` has ended. Every call and every loop of the client ends
- * with the session. Pass `signal` to any other wait: it aborts when the client ends.
+ * with the session. Pass `signal` to any other wait: it aborts when the client ends. A second
+ * parameter that has a default keeps that default, and gets no signal.
  *
  * @param connect makes a client: `() => connect('zk1:2181,zk2:2181')`. If the first call rejects
  * with CONNECTION_LOSS, because no server can be reached, that error is thrown. Later calls that
@@ -40,6 +41,17 @@ const PAUSE_MS = 500;
  *   for await (const config of client.watchData('/config')) apply(config);
  * });
  */
+export function forEachSession<T>(
+  connect: () => Promise<Client>,
+  live: (client: Client, session: { readonly signal: AbortSignal }) => Promise<T>,
+  options?: Pick<CallOptions, 'signal'>,
+): Promise<T>;
+/** Runs a function whose further parameters have defaults of their own. */
+export function forEachSession<T>(
+  connect: () => Promise<Client>,
+  live: (client: Client) => Promise<T>,
+  options?: Pick<CallOptions, 'signal'>,
+): Promise<T>;
 export async function forEachSession<T>(
   connect: () => Promise<Client>,
   live: (client: Client, session: { readonly signal: AbortSignal }) => Promise<T>,
@@ -65,7 +77,17 @@ export async function forEachSession<T>(
     });
     try {
       throwIfAborted(signal);
-      const result = await live(client, { signal: session.signal });
+      let hasTakenSignal = false;
+      const given = {
+        get signal() {
+          hasTakenSignal = true;
+          return session.signal;
+        },
+      };
+      // A function like `(client, path = '/here') => …` must keep its default.
+      const result = await (live.length === 1 ? (live as (client: Client) => Promise<T>)(client) : live(client, given));
+      // The callback may have returned early because of the abort.
+      if (hasTakenSignal) throwIfAborted(signal);
       if (client.state !== 'EXPIRED') return result;
     } catch (error) {
       throwIfAborted(signal);
@@ -83,7 +105,7 @@ export async function forEachSession<T>(
 
 function warnOfHoldUp({ logger }: Client): void {
   const message =
-    'the session has expired, and forEachSession opens no new one until its callback ends. Let the callback take (client, { signal }), and pass that signal to what it waits for';
+    'the session has expired, and forEachSession opens no new one until its callback ends. Let the callback take (client, { signal }) without a default, and pass that signal to what it waits for';
   if (logger === undefined) platformWarning(message);
   else logger.warn({}, message);
 }

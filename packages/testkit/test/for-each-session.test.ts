@@ -65,3 +65,19 @@ test('has its signal aborted when it has returned', async () => {
   const { outcome } = await provider(async (signal) => signal);
   expect(await outcome).toHaveProperty('aborted', true);
 });
+
+test('has not succeeded if it returns at the signal of the loop', async () => {
+  const { shutdown, outcome } = await provider((signal) => once(signal, 'abort'));
+  shutdown.abort('enough');
+  expect(await outcome).toBe('enough');
+});
+
+test('keeps the default of its second parameter, and its result after an abort that it cannot see', async () => {
+  await using ensemble = await virtualEnsemble();
+  const shutdown = new AbortController();
+  const live = async (_: Client, path = '/here'): Promise<string> => {
+    shutdown.abort();
+    return path;
+  };
+  expect(await forEachSession(() => ensemble.connect(), live, { signal: shutdown.signal })).toBe('/here');
+});

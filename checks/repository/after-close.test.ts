@@ -347,5 +347,7 @@ test.each(Object.entries(ROWS))('%s', (_, check) => check());
 test('a replica that was stopped before its start does not start', () => {
   const replica = newReplica();
   replica.stop();
-  expect(() => replica.start()).toThrow('make a new Replica');
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  replica.start();
+  expect(warn.mock.calls.join()).toContain('make a new Replica');
 });

@@ -16,9 +16,17 @@ import { Log } from './log.js';
 import type { Sid } from './membership/config.js';
 import type { ConfigHistory } from './membership/config-history.js';
 import type { MembershipState } from './membership/membership.js';
-import type { QuotaState } from './quota.js';
+import type { Notification } from './messages.js';
 import { noSetbacks, type Setbacks } from './setbacks.js';
 import type { Mark, Salvage, Snapshot, StoredImage } from './storage.js';
+
+/** The work that one receiver has caused in this tick (quota.ts), and the last vote sent to it. */
+export interface SpentQuota {
+  changes: number;
+  repeats: number;
+  dials: number;
+  last: Notification | undefined;
+}
 
 export interface PeerState {
   /** The highest epoch that this server has promised. Invariant: currentEpoch <= acceptedEpoch. */
@@ -70,7 +78,7 @@ export interface PeerState {
   readonly suspects: Map<Sid, number>;
   setbacks: Setbacks;
   /** The votes and dials that this server has sent in the present tick. */
-  readonly quota: QuotaState;
+  readonly quota: Map<Sid, SpentQuota>;
   /** The peers known to be Apache servers. */
   readonly apaches: Set<Sid>;
   /** The voters that were silent when this server last offered its history, and have been since. */

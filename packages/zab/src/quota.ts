@@ -18,6 +18,7 @@ import type { Status } from './application.js';
 import { sameVote } from './election/vote.js';
 import type { Sid } from './membership/config.js';
 import type { Notification } from './messages.js';
+import type { PeerState, SpentQuota } from './peer-state.js';
 import type { Timing } from './timing.js';
 
 /**
@@ -41,16 +42,11 @@ const SERVING_FACTOR = 64;
 
 type Work = keyof typeof PER_TICK_MAX;
 
-/** The work that one receiver has caused in this tick, and the last vote that it was sent. */
-type Spent = Record<Work, number> & { last: Notification | undefined };
-
-export type QuotaState = Map<Sid, Spent>;
-
 /** The part of a `Peer` that the quota uses. */
 interface QuotaHost {
   readonly timing: Timing;
   readonly status: Status;
-  readonly state: { readonly quota: QuotaState };
+  readonly state: Pick<PeerState, 'quota'>;
   setTimer(name: 'quota', ms: number): void;
 }
 
@@ -78,7 +74,7 @@ function hasRoom({ state, status }: QuotaHost, to: Sid, work: Work): boolean {
   return (state.quota.get(to)?.[work] ?? 0) < PER_TICK_MAX[work] * (status.serving ? SERVING_FACTOR : 1);
 }
 
-function spentOn(peer: QuotaHost, to: Sid): Spent {
+function spentOn(peer: QuotaHost, to: Sid): SpentQuota {
   const { quota } = peer.state;
   if (quota.size === 0) peer.setTimer('quota', peer.timing.tickTimeMs);
   const spent = quota.get(to) ?? { changes: 0, repeats: 0, dials: 0, last: undefined };

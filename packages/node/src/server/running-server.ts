@@ -262,13 +262,12 @@ export class RunningServer {
    * vote. With `join`, it also waits until the server is a member.
    *
    * @throws the signal's reason, or the error that stopped the server.
-   * @throws TypeError if it is called after `close`. A wait that began earlier is ended only by its
+   * @throws TypeError if the server has stopped. A wait that began earlier is ended only by its
    * signal, because a rejection that nobody handles would end the process during its shutdown.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     warnOfUnknown('RunningServer.ready', options, { signal: true }, this.#config.log ?? this.#config.logger);
-    if (this.#closed !== undefined && !this.#view.isReady())
-      throw this.#failure ?? new TypeError(`server ${this.sid} is closed: start a new one by startServer`);
+    if (this.#afterStop === undefined) throw this.#failure ?? new TypeError(`server ${this.sid} is closed: start a new one by startServer`);
     await this.#waitUntil(() => this.#view.isReady(), options.signal);
   }
 

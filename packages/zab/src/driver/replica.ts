@@ -8,7 +8,7 @@
  * caller.
  */
 
-import { type Clock, knownOf, type Timer, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, knownOf, platformWarning, type Timer, warnOfUnknown } from '@quorate/ports/internal';
 import { checkFunction, counterOf, Fifo, unreachable, type Zxid } from '@quorate/protocol/internal';
 import { holdsLostTxns } from '../apache-policy.js';
 import type { Application, Status } from '../application.js';
@@ -274,10 +274,12 @@ export class Replica {
   /**
    * Reads the storage and joins the ensemble.
    *
-   * @throws TypeError if this replica was started or stopped before.
+   * @throws TypeError if it was called before.
    */
   start(): void {
-    if (this.#started || this.#stopped) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
+    if (this.#started) throw new TypeError('a replica starts once: to restart a server, make a new Replica');
+    // A shutdown may overtake a deferred start, and an exception would then end the process.
+    if (this.#stopped) return platformWarning('Quorate: a replica that was stopped does not start: make a new Replica');
     this.#started = true;
     this.#storage.recover((result) => {
       if (this.#stopped) return;

@@ -14,7 +14,8 @@ export interface Config extends EnsembleConfig {
   /**
    * Voters whose votes count but which are never elected, such as Quorate servers in an ensemble
    * with Apache servers. Default: none. No leader serves while, in every quorum, only these voters
-   * have the newest history.
+   * have the newest history. If the others form a quorum, they discard what only these voters have,
+   * so never format a store again after it was lost.
    */
   readonly neverLead?: readonly Sid[];
 }

@@ -75,6 +75,14 @@ describe.each(['option', 'parts'] as const)('a server with the %s', (way) => {
   });
 });
 
+test('an own transport starts only after startServer has resolved', async () => {
+  const medium = new DirectMedium();
+  const server = await site(medium).start('parts');
+  expect(medium.listeners.has('peers.1')).toBe(false);
+  await server.ready();
+  expect(medium.listeners.has('peers.1')).toBe(true);
+});
+
 test('a server logs a failed listen, serves later, and awaits the end of its listening', async () => {
   const bus = new DirectMedium();
   let refusals = 4;
@@ -98,8 +106,10 @@ test("a client gives up a server's sid, and keeps any other", async () => {
   const medium = new DirectMedium();
   const { start, bytes } = site(medium);
   await start('parts');
-  for (const sid of [1, 9]) await (await Client.connect({ connector: framedConnector(bytes('clients', sid), { servers: [1] }) })).close();
+  for (const sid of [1, 9, 9])
+    await (await Client.connect({ connector: framedConnector(bytes('clients', sid), { servers: [1] }) })).close();
   expect([...medium.listeners.keys()]).toContain('clients.9');
+  expect([...medium.listeners.keys()].filter((address) => /\d{4}/.test(address))).toHaveLength(1);
 });
 
 test('the clients of a stopped transport say so', async () => {

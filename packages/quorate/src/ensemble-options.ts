@@ -20,8 +20,11 @@ export const SERVERS = 3;
 /** The default tick. A real network needs a longer one (ZooKeeper: 2,000). */
 export const TICK_TIME_MS = 50;
 
-/** The default tick on a medium. It is longer than a round trip through a distant broker. */
-export const MEDIUM_TICK_TIME_MS = 200;
+/**
+ * The default times on a medium. The tick is longer than a round trip through a distant broker. The
+ * limits last as long as those of a separate server, because heartbeats wait behind large writes.
+ */
+const MEDIUM_TIMES = { tickTimeMs: 200, initLimit: 100, syncLimit: 50 };
 
 /** The default limits, in ticks. They are twice the usual ones, because the tick is so short. */
 export const INIT_LIMIT = 20;
@@ -112,4 +115,11 @@ export function checkEnsembleOptions(options: EnsembleOptions): void {
   const { servers = SERVERS, observers = 0 } = options;
   if (servers + observers > SERVERS_MAX)
     throw new TypeError(`servers and observers together must be ${SERVERS_MAX} at most, not ${servers + observers}`);
+}
+
+/** Adds the default times of a medium, unless the user has chosen a tick. */
+export function withMediumTimes(options: EnsembleOptions): EnsembleOptions {
+  if (options.medium === undefined || options.tickTimeMs !== undefined) return options;
+  const { initLimit = MEDIUM_TIMES.initLimit, syncLimit = MEDIUM_TIMES.syncLimit } = options;
+  return { ...options, tickTimeMs: MEDIUM_TIMES.tickTimeMs, initLimit, syncLimit };
 }

@@ -6,7 +6,7 @@ import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorat
 import { AcceptedLinks } from './accepted-links.js';
 import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
-import { checkEnsembleOptions, type EnsembleOptions, MEDIUM_TICK_TIME_MS } from './ensemble-options.js';
+import { checkEnsembleOptions, type EnsembleOptions, withMediumTimes } from './ensemble-options.js';
 import { InProcessConnection } from './in-process-connection.js';
 import { type CoordinatorShape, type SessionOrClient, sessionIdOf, sessionIdsOf, type Uplink, Uplinks } from './instances.js';
 import type { EnsembleMembers } from './member-changes.js';
@@ -36,7 +36,7 @@ export class Ensemble {
 
   private constructor(options: EnsembleOptions) {
     this.#group = new ServerGroup(
-      options.medium === undefined ? options : { ...options, tickTimeMs: options.tickTimeMs ?? MEDIUM_TICK_TIME_MS },
+      withMediumTimes(options),
       () => this.#reconfigurer.wake(),
       (link, sid) => this.#accepted.accept(link, this.#group.find(sid)?.server),
     );

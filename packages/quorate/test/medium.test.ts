@@ -52,6 +52,14 @@ test('large writes and reads pass a pool whose sends overtake each other, and no
   expect(warnings).toEqual([]);
 });
 
+test('a large write on a slow pool does not depose the leader', async () => {
+  const { bus, run, sleep, start, connect } = network();
+  const medium: EnsembleMedium = { ...bus, packetBytesMax: 5_900, send: (...call) => sleep(20).then(() => bus.send(...call)) };
+  const ensemble = await start(medium);
+  await run((await connect(medium, { sessionTimeoutMs: 30_000, firstServer: 0 })).create('/a', new Uint8Array(600_000)));
+  expect(ensemble.servers.map(({ epoch }) => epoch)).toEqual([1, 1, 1]);
+});
+
 test('thousands of outstanding calls are all answered', async () => {
   const { bus, run, start, connect } = network();
   await start(bus);
@@ -124,13 +132,13 @@ test('a partition replaces the leader, and heal brings it back, without a warnin
   expect(warnings).toEqual([]);
 });
 
-test.each(Array.from({ length: 30 }, (_, seed) => seed))(
-  'with the times of startServer, a lock outlasts the silent death of the leader (seed %d)',
+test.each(Array.from({ length: 40 }, (_, seed) => seed))(
+  'with the times of startServer or of an ensemble, a lock outlasts the silent death of the leader (seed %d)',
   async (seed) => {
     const { bus, clock, random, run, sleep, start, connect } = network(seed);
     let isMuted = false;
     const medium: EnsembleMedium = { ...bus, send: (...call) => isMuted || void clock.setTimer(80, () => bus.send(...call)) };
-    const ensemble = await start(medium, { tickTimeMs: 2_000, initLimit: 10, syncLimit: 5 });
+    const ensemble = await start(medium, seed < 30 ? { tickTimeMs: 2_000, initLimit: 10, syncLimit: 5 } : {});
     const { signal } = await run(new Lock(await connect(medium), '/lock').acquire());
     await run(sleep(5_000 + (random.uint32() % 3_000)));
     isMuted = true;

@@ -187,7 +187,7 @@ export class RunningServer {
 
   /** @internal Resolves when the store has been read, with the error if the server has failed. */
   get storeOpened(): Promise<Error | undefined> {
-    return Promise.race([this.#store.opened, this.ended]).then(() => this.#failure);
+    return Promise.race([this.#store.opened(), this.ended]).then(() => this.#failure);
   }
 
   /** @internal Adds a task that closes a listener. Throws if the server has stopped already. */

@@ -177,6 +177,28 @@ describe('a medium', () => {
     expect(medium.listeners.size).toBe(2);
   });
 
+  test('whose listening never ends delays only the next start, and that says so', () => {
+    const [clock, errors] = [new VirtualClock(), [] as string[]];
+    let calls = 0;
+    const medium: Medium = { send() {}, listen: () => (calls++ === 0 ? () => new Promise(() => {}) : () => {}) };
+    const callsAtStart = [1, 2, 3].map(() => {
+      const bytes = multiplexed(medium, {
+        name: 'n',
+        sid: 1,
+        clock,
+        random: new SeededRandom(1),
+        onError: ({ message }) => errors.push(message),
+      });
+      bytes.start(() => expect.unreachable());
+      const atOnce = calls;
+      clock.advance(4_000);
+      bytes.stop();
+      return atOnce;
+    });
+    expect(callsAtStart).toEqual([1, 1, 3]);
+    expect(errors).toEqual([expect.stringContaining('for the end of an earlier one')]);
+  });
+
   test('whose listen throws fails the start', () => {
     expect(() => connected({}, () => ({ listen: refuse }))).toThrow('nobody listens');
   });

@@ -40,11 +40,12 @@ interface StoreParts {
 
 export class ServerStore {
   #onOpened!: () => void;
+  readonly #opened = new Promise<void>((resolve) => (this.#onOpened = resolve));
+  /** True if somebody has asked for `opened`. */
+  #isAwaited = false;
   readonly storage: Storage;
   /** Resolves when the store is closed, and another process may open its files. */
   readonly released: Promise<void>;
-  /** Resolves when the server has got the store's contents, or the error in reading them. */
-  readonly opened = new Promise<void>((resolve) => (this.#onOpened = resolve));
   /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
   /** The last snapshot; undefined if there is none yet. */
@@ -87,7 +88,13 @@ export class ServerStore {
           this.#onOpened();
           if (!this.#closed) done(result);
         };
-        this.read().then(finish, finish);
+        this.read().then((image) => {
+          if (!this.#isAwaited) return finish(image);
+          // The user's transport starts only after `startServer` has resolved, because it may use
+          // the result.
+          this.#onOpened();
+          setImmediate(finish, image);
+        }, finish);
       },
       close: () => {
         if (!this.#closed) storage.close();
@@ -108,6 +115,12 @@ export class ServerStore {
     const { mark, damage, snapshot, runs } = image;
     this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
     return image;
+  }
+
+  /** Resolves when the store has been read, or the server has got the error in reading it. */
+  opened(): Promise<void> {
+    this.#isAwaited = true;
+    return this.#opened;
   }
 
   #open({ dataDir, storage, sid = 1 }: ServerConfig, { log, meter, ownsLoop }: StoreParts): Pick<ServerStore, 'storage' | 'released'> {

@@ -101,7 +101,9 @@ async function run(tested: TestedMedium, test: NetworkTest): Promise<void> {
       return await test(network, { seed, timeoutMs: 2 * timeoutMs });
     } catch (error) {
       if (!(error instanceof ContractError)) throw error;
-      const { text = 'send and listen passed their own tests', cause = error } = network.thrown ?? {};
+      const { lost, sent } = tested.counts;
+      const losses = lost > 0 ? `, but lost ${lost} of ${sent} packets, each of which would close a channel` : '';
+      const { text = `send and listen passed their own tests${losses}`, cause = error } = network.thrown ?? {};
       first ??= new ContractError({ rule: error.rule, detail: `${text}, and then a test above them failed: ${error.detail}`, cause, seed });
       if (tries === TRIES) throw first;
     } finally {

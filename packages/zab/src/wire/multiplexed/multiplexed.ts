@@ -144,8 +144,10 @@ export class Multiplexer implements ByteTransport {
   useForClient(servers: readonly Sid[]): void {
     if (this.#accept !== undefined) return;
     this.#isForClient = true;
-    if (servers.includes(this.#own) || Subscription.isTaken(this.#medium, this.#addressOf(this.#own)))
-      this.#own = drawClientNumber(this.#options.random);
+    if (!servers.includes(this.#own)) return;
+    const taken = this.#addressOf(this.#own);
+    this.#own = drawClientNumber(this.#options.random);
+    this.#report(new Error(`${taken} is a server's address, so this client listens at a random one: give it no sid, or one of its own`));
   }
 
   start(accept: (channel: ByteChannel) => ByteChannelHandler): void {

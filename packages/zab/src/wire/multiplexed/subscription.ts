@@ -37,6 +37,8 @@ export class Subscription {
   readonly #options: SubscriptionOptions;
   #stage: 'WAITING' | 'BEGINNING' | 'LISTENING' | 'ENDING' | 'ENDED' = 'WAITING';
   #isWanted = true;
+  /** True if a successor has waited in vain for its end. No later one waits again. */
+  #isOverdue = false;
   /** True if another listening at this address has ended since this one began. */
   #isDoubtful = false;
   #unlisten: () => unknown = () => {};
@@ -66,7 +68,7 @@ export class Subscription {
 
   begin(): void {
     this.#register([...this.#others, this]);
-    if (this.#hasPredecessor) this.#setTimer(this.#options.timeoutMs, () => this.#listen());
+    if (this.#hasPredecessor) this.#setTimer(this.#options.timeoutMs, () => this.#giveUpWaiting());
     else this.#listen();
   }
 
@@ -89,7 +91,13 @@ export class Subscription {
   }
 
   get #hasPredecessor(): boolean {
-    return this.#others.some((each) => !each.#isWanted);
+    return this.#others.some((each) => !each.#isWanted && !each.#isOverdue);
+  }
+
+  #giveUpWaiting(): void {
+    for (const other of this.#others) other.#isOverdue ||= !other.#isWanted;
+    this.#listen();
+    this.#report(`has waited ${this.#options.timeoutMs} ms for the end of an earlier one. Check that the promise of that end settles`);
   }
 
   #listen(): void {

@@ -9,8 +9,8 @@ type ErrorFields = Partial<Record<'name' | 'message' | 'code' | 'errno' | 'error
 /** The beginning of an error as text, such as `EIO: i/o error` or `TypeError: fetch failed`. */
 const ERROR_TEXT = /^(E[A-Z]{2,}|\w*Error)\b/;
 
-/** The words and the codes of HTTP by which a reply says that all is well. */
-const SUCCESS_CODE = /^(ok|success|2\d\d)$/i;
+/** The words, the exit code and the codes of HTTP by which a reply says that all is well. */
+const SUCCESS_CODE = /^(ok|success|0|200|201|204)$/i;
 
 /**
  * Returns true if a user's answer reports a failure: it is an error, or has the fields or the text
@@ -20,14 +20,8 @@ export function reportsFailure(answer: unknown): boolean {
   if (typeof answer === 'string') return ERROR_TEXT.test(answer);
   if (typeof answer !== 'object' || answer === null) return false;
   const { name, message, code, errno, error } = answer as ErrorFields;
-  if (
-    isError(answer) ||
-    Boolean(errno) ||
-    isText(error) ||
-    isText(Object(error).message) ||
-    (typeof name === 'string' && name.endsWith('Error'))
-  )
-    return true;
+  if (isError(answer) || errno || (error && typeof error !== 'function')) return true;
+  if (typeof name === 'string' && name.endsWith('Error')) return true;
   return code ? !SUCCESS_CODE.test(String(code)) : isText(message) && !SUCCESS_CODE.test(String(message));
 }
 
@@ -35,10 +29,8 @@ export function reportsFailure(answer: unknown): boolean {
 export function asError(failure: unknown): Error {
   if (isError(failure)) return failure;
   const { name, message, code, errno, error }: ErrorFields = Object(failure);
-  const described =
-    Object(failure) === failure
-      ? message || code || (errno && `errno ${errno}`) || (isText(error) ? error : Object(error).message) || name
-      : failure;
+  const inner = isText(error) ? error : Object(error).message || Object(error).code;
+  const described = Object(failure) === failure ? message || code || (errno && `errno ${errno}`) || inner || name : failure;
   return new Error(String(described || 'a failure without a description'), { cause: failure });
 }
 

@@ -3,6 +3,8 @@ import { asError, reportsFailure } from '../src/is-error.js';
 
 test.each([
   [{ code: 14 }, '14'],
+  [{ code: 262, message: 'too slow' }, 'too slow'],
+  [{ error: { code: 'EIO' } }, 'EIO'],
   [{ code: 500, message: 'down' }, 'down'],
   [{ error: new Error('full') }, 'full'],
   [{ name: 'QuotaExceededError' }, 'QuotaExceededError'],

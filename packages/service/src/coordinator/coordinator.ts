@@ -85,7 +85,7 @@ export class Coordinator implements AsyncDisposable {
     this.#leaderLocks = new LockTable(context, joinPath(context.root, 'leaders'));
     this.#machines = new Machines(context);
     this.#jobs = new Jobs(context);
-    const isolation = new Isolation();
+    const isolation = new Isolation(context.sessions.clock);
     const withinMemory =
       <Open>(open: (name: string) => Open) =>
       (name: string): Open => {

@@ -117,30 +117,47 @@ describe.each(['q', 'another queue'])('tasks in %s, beside one that computes, do
   });
 });
 
-test('an isolated task can wait for another that the same stalls have isolated', async () => {
-  const { world, queue, coordinator, compute } = await setUp();
+test.each(['run', 'find'])('an isolated task can wait by %s for another that the same stalls have isolated', async (call) => {
+  const { world, queue, coordinator, block } = await setUp();
   const parents = await world.settled(coordinator.queue('parents'));
-  queue.work(compute);
-  parents.work(({ signal }) => queue.run('child', { id: 'child', signal }), { attempts: 1 });
-  await world.settled(parents.add('parent'));
-  await world.pass(30_000);
-  expect(await world.settled(queue.counts())).toEqual(NOTHING);
+  let childRuns = 0;
+  queue.work(({ signal }) => ++childRuns < 3 && world.sleep(Infinity, signal).then(() => world.sleep(500)));
+  parents.work(async ({ signal }) => {
+    if (call === 'run') await queue.run('', { id: 'child', signal });
+    else while (!signal.aborted && (await queue.find('child'))) await world.sleep(1_000, signal);
+  });
+  await world.settled(queue.add('', { id: 'child' }).then(() => parents.add('parent')));
+  for (let stall = 0; stall < 2; stall++) await world.pass(5_000).then(block);
+  await world.pass(50_000);
+  expect(childRuns).toBe(2);
+  await world.pass(20_000);
+  expect(await world.settled(parents.counts())).toEqual(NOTHING);
 });
 
-test.each(['q', 'another queue'])('an isolated task that adds to %s never succeeds half done beside one that computes', async (name) => {
-  const { world, queue, coordinator, compute } = await setUp();
-  const [copies, addedTo] = await world.settled(Promise.all([coordinator.queue('copies'), coordinator.queue(name)]));
+test.each([
+  { delayMs: 0, attempts: 1 },
+  { delayMs: 60_000, attempts: 2 },
+])('a task that adds another, and computes $delayMs ms later, lets none succeed half done', async ({ delayMs, attempts }) => {
+  const { world, queue, coordinator, compute, runs } = await setUp();
+  const copies = await world.settled(coordinator.queue('copies'));
   copies.work(
     async ({ signal }) => {
-      await addedTo.add('later', { delayMs: 1e9 });
       let rows = 0;
       for (const stop = AbortSignal.any([signal]); rows < 20 && !stop.aborted; rows++) await world.sleep(100);
-      return rows;
+      return world.sleep(600).then(() => rows);
     },
-    { attempts: name === 'q' ? 2 : 1 },
+    { attempts },
   );
-  queue.work((given) => world.sleep(300).then(() => compute(given)));
+  queue.work(
+    async (given) => {
+      await copies.add('later', { delayMs: 1e9 });
+      await world.sleep(1_000 + (runs() === 2 ? delayMs : 0));
+      return compute(given);
+    },
+    { attempts },
+  );
   expect(await world.settled(Promise.all([copies.run(0), queue.run('a')]))).toEqual([20, 'report']);
+  expect(runs()).toBe(2 + attempts);
 });
 
 test('a call of run from elsewhere lets no two isolated tasks overlap', async () => {

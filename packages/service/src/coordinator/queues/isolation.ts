@@ -2,10 +2,13 @@
  * Lets the tasks that may kill or block the process run one at a time, so that each is blamed only
  * for what it does itself. The queues of a coordinator share one `Isolation`.
  *
- * There is one exception. A task that has added to a queue may be waiting for the added task, and
- * the same stalls may have isolated both. Each would then wait for the other for ever. So the
- * isolated tasks of that queue may run beside it, again one at a time.
+ * There is one exception. A task that has added to a queue, or has looked a task up there, may be
+ * waiting for that task, and the same stalls may have isolated both. Each would then wait for the
+ * other for ever. So if it still runs a minute later, the isolated tasks of that queue may run
+ * beside it, again one at a time. Most tasks that only pass work on have ended by then.
  */
+import type { Clock, Timer } from '@quorate/ports';
+import { LATE_MS_MAX } from '@quorate/recipes/internal';
 
 interface Candidate {
   readonly queue: string;
@@ -13,23 +16,29 @@ interface Candidate {
   readonly runs: { readonly calling: object | undefined };
   /** Called if it has to wait for a task of that queue. */
   onWait?(queue: string): void;
-  /** Called if another isolated task begins beside it. */
+  /** Called if it comes to run beside another isolated task. */
   onShared?(): void;
 }
 
 interface Turn extends Candidate {
-  /** The queues to which its task has added. */
-  readonly addedTo: Set<string>;
+  /** The queues that its task has used, each with the timer that makes it an awaited one. */
+  readonly used: Map<string, Timer>;
+  readonly awaited: Set<string>;
 }
 
 export class Isolation {
+  readonly #clock: Clock;
   /** The oldest comes first. Only the newest admits another. */
   readonly #running: Turn[] = [];
   /** Each with the function that begins it, in order. A worker has at most a few. */
   readonly #waiting = new Map<Turn, () => void>();
 
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
   async run(candidate: Candidate, work: () => Promise<void>): Promise<void> {
-    const turn: Turn = { ...candidate, addedTo: new Set() };
+    const turn: Turn = { ...candidate, used: new Map(), awaited: new Set() };
     await new Promise<void>((begin) => {
       this.#waiting.set(turn, begin);
       this.#admit();
@@ -38,24 +47,30 @@ export class Isolation {
     try {
       await work();
     } finally {
+      for (const timer of turn.used.values()) timer.cancel();
       this.#running.splice(this.#running.indexOf(turn), 1);
       this.#admit();
     }
   }
 
-  /** Notes that the present call adds a task to a queue. */
-  onAdding(queue: string): void {
+  /** Notes that the present call adds a task to a queue, or looks one up. */
+  onUse(queue: string): void {
     const turn = this.#running.find(({ runs }) => runs.calling !== undefined);
-    if (turn === undefined) return;
-    turn.addedTo.add(queue);
-    this.#admit();
+    if (turn === undefined || turn.used.has(queue)) return;
+    const timer = this.#clock.setTimer(LATE_MS_MAX, () => {
+      turn.awaited.add(queue);
+      this.#admit();
+    });
+    // A task that hangs must not keep the process alive after `close`.
+    timer.unref?.();
+    turn.used.set(queue, timer);
   }
 
   #admit(): void {
     const newest = this.#running.at(-1);
     for (const [turn, begin] of this.#waiting) {
-      if (newest !== undefined && !newest.addedTo.has(turn.queue)) continue;
-      newest?.onShared?.();
+      if (newest !== undefined && !newest.awaited.has(turn.queue)) continue;
+      if (newest !== undefined) for (const each of [newest, turn]) each.onShared?.();
       this.#waiting.delete(turn);
       this.#running.push(turn);
       return begin();

@@ -40,7 +40,7 @@ export interface AssignedRun {
   readonly attempt: number;
   readonly rules: RetryRules;
   readonly hasPermit: boolean;
-  /** True for an isolated run, unless another has begun beside it (../runs/late-return.ts). */
+  /** True for an isolated run, unless it runs beside another (../runs/late-return.ts). */
   ignoresListeners: boolean;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;

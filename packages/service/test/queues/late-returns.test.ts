@@ -124,7 +124,7 @@ test.each(['run', 'find'])('an isolated task can wait by %s for another that the
   queue.work(({ signal }) => ++childRuns < 3 && world.sleep(Infinity, signal).then(() => world.sleep(500)));
   parents.work(async ({ signal }) => {
     if (call === 'run') await queue.run('', { id: 'child', signal });
-    else while (!signal.aborted && (await queue.find('child'))) await world.sleep(1_000, signal);
+    else while (!signal.aborted && (await queue.find('child'))) await world.sleep(100);
   });
   await world.settled(queue.add('', { id: 'child' }).then(() => parents.add('parent')));
   for (let stall = 0; stall < 2; stall++) await world.pass(5_000).then(block);

@@ -68,7 +68,7 @@ export class QueueLog {
   }
 
   awaitsIsolation(run: LoggedRun, other: string): void {
-    const step = 'If that one waits for this one, cancel it, and give its worker a timeoutMs';
+    const step = 'If that one still waits for this one after a minute, cancel it';
     this.#ofTask('warn', run, `is isolated, and waits for the end of an isolated task of the queue ${quoted(other)}. ${step}`, {});
   }
 

@@ -46,7 +46,7 @@ export const LONG = [
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,log-memory,permissions}.test.ts',
   'packages/service/test/queues/holds.test.ts',
   'packages/session/test/session-tracker.test.ts',
-  'packages/testkit/test/{*-suite,*under-faults,check-medium,check-transport,model,silent-server,simulation,sim-byte-transport}.test.ts',
+  'packages/testkit/test/{*-suite,*under-faults,check-medium,check-transport,model,silent-server,simulation,sim-byte-transport,uploads}.test.ts',
   'packages/tree/test/{page-snapshot,replay,shapes}.test.ts',
   'packages/zab/test/{crash-between-effects,sick-disks,wrong-arguments}.test.ts',
 ];

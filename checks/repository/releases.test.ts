@@ -87,6 +87,7 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
   test('programs print what they printed', () => {
     const programs = join(folder, 'programs');
     const names = readdirSync(programs)
+      .filter((name) => name !== 'modules')
       .sort()
       .filter((name) => IS_LINUX || !readFileSync(join(programs, name), 'utf8').includes('127.0.28.'));
     const { stdout, stderr } = spawnSync(

@@ -9,7 +9,7 @@
  * Afterwards, turn each program that the compiler rejects into JavaScript in an `.mjs`, and run
  * `npm run format`. Delete the programs that an earlier release has too. Move a fixed port to an
  * address that the manual does not use. Add the folder by `git add --force`, because a data
- * directory has a `.gitignore`. Files that a program imports go into a folder `modules`. Then add
+ * directory has a `.gitignore`. Files that a program imports go into `programs/modules`. Then add
  * the release to `checks/harness/release-table.ts`.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -30,12 +30,6 @@ export const EXCEPTIONS: readonly Exception[] = [
     sentence: 'On a narrow link, that load can delay its calls',
   },
   {
-    kind: 'listener',
-    figure: 'repeats',
-    since: '0.6.0',
-    sentence: 'A task that has noticed the loss of a lock runs again',
-  },
-  {
     kind: 'beside-apache',
     figure: 'time to pass the history on, ms',
     since: '0.6.0',

@@ -3,12 +3,12 @@ import { Client, framedConnector } from 'quorate';
 import { realClock as clock, realRandom as random } from 'quorate/ports';
 import { openCoordinator } from 'quorate/service';
 import { multiplexed } from 'quorate/zab';
-import { createHub, mediumOf } from '../modules/medium.mjs';
+import { createHub, mediumOf } from './modules/medium.mjs';
 
 const newPort = createHub();
 const workers = [1, 2, 3].map((sid) => {
   const port = newPort();
-  return new Worker(new URL('../modules/server.mjs', import.meta.url), { workerData: { sid, port }, transferList: [port] });
+  return new Worker(new URL('./modules/server.mjs', import.meta.url), { workerData: { sid, port }, transferList: [port] });
 });
 
 const port = newPort();

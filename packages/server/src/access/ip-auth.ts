@@ -6,6 +6,10 @@
  * `::ffff:10.0.0.1`, counts as IPv4, as in Java.
  */
 
+/** The most digits that always fit into Java's `int`. */
+const DIGITS_MAX = 9;
+const CODE_OF_ZERO = 0x30;
+
 /** Returns true if an ACL may name this id. */
 export function isIpId(id: string): boolean {
   return networkOf(id) !== undefined;
@@ -47,7 +51,7 @@ function networkOf(id: string): Network | undefined {
   const slash = id.indexOf('/');
   const bytes = bytesOf(slash === -1 ? id : id.slice(0, slash));
   if (bytes === undefined) return undefined;
-  const bits = slash === -1 ? bytes.length * 8 : numberOf(id.slice(slash + 1));
+  const bits = slash === -1 ? bytes.length * 8 : numberOf(id, slash + 1, id.length);
   return bits !== undefined && bits <= bytes.length * 8 ? { bytes, bits } : undefined;
 }
 
@@ -59,14 +63,15 @@ function bytesOf(address: string): readonly number[] | undefined {
   return isMapped ? bytes?.slice(12) : bytes;
 }
 
+/** Parses in place, because one multiRead may check hundreds of thousands of entries. */
 function fourBytesOf(address: string): readonly number[] | undefined {
-  const parts = address.split('.');
-  if (parts.length !== 4) return undefined;
-  const bytes: number[] = [];
-  for (const part of parts) {
-    const byte = numberOf(part);
+  const bytes = [0, 0, 0, 0];
+  for (let i = 0, start = 0; i < 4; i++) {
+    const end = i === 3 ? address.length : address.indexOf('.', start);
+    const byte = numberOf(address, start, end);
     if (byte === undefined || byte > 255) return undefined;
-    bytes.push(byte);
+    bytes[i] = byte;
+    start = end + 1;
   }
   return bytes;
 }
@@ -103,6 +108,14 @@ function groupsOf(text: string, mayEndInFour: boolean): number[] | undefined {
 }
 
 /** Parses like Java's `Integer.parseInt`, which accepts leading zeros and a plus sign. */
-function numberOf(text: string): number | undefined {
-  return /^\+?[0-9]{1,9}$/.test(text) ? Number(text) : undefined;
+function numberOf(text: string, start: number, end: number): number | undefined {
+  const first = text[start] === '+' ? start + 1 : start;
+  if (end <= first || end - first > DIGITS_MAX) return undefined;
+  let value = 0;
+  for (let at = first; at < end; at++) {
+    const digit = text.charCodeAt(at) - CODE_OF_ZERO;
+    if (digit < 0 || digit > 9) return undefined;
+    value = 10 * value + digit;
+  }
+  return value;
 }

@@ -1,5 +1,5 @@
 // Tests the packages of a release, installed without a registry.
-import { cpSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -83,15 +83,21 @@ describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('re
   function copied(part: string): string[] {
     cpSync(join(RELEASES, release, part), join(folder, part), { recursive: true });
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-    return readdirSync(join(folder, part)).flatMap((file) => (file.endsWith('.json') ? [] : join(folder, part, file)));
+    return readdirSync(join(folder, part)).flatMap((file) =>
+      file.endsWith('.json') || file === 'modules' ? [] : join(folder, part, file),
+    );
   }
 
   /** Runs modules in one process, and returns what they print. */
   function printedBy(entryPoints: string[]): Promise<string> {
     const outdir = mkdtempSync(join(folder, 'run-'));
     buildSync({ entryPoints, outdir, target: 'node20' });
+    const modules = join(folder, 'programs/modules');
+    if (existsSync(modules)) cpSync(modules, join(outdir, 'modules'), { recursive: true });
+    // Some programs keep their files in the user's home.
+    const home = 'process.env.HOME = process.env.USERPROFILE = process.cwd();\n';
     const imports = entryPoints.map((file) => `await import('./${basename(file).replace(/\w+$/, 'js')}');\n`);
-    writeFileSync(join(outdir, 'all.js'), imports.join(''));
+    writeFileSync(join(outdir, 'all.js'), home + imports.join(''));
     return run(outdir, process.execPath, 'all.js');
   }
 
@@ -104,7 +110,9 @@ describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('re
     const printed = (await printedBy(programs)).replace(/^Quorate: the job "cleanup" is paused.*\n/m, '');
     // Another finds a bug on purpose, which is reported before it is shrunk.
     const shrinking = /^\(node:\d+\) Warning: run .* is being shrunk.*\n\(Use .*\n/m;
-    expect(printed.replace(shrinking, '').trimEnd().split('\n')).toEqual(shown);
+    // A third kills a server on a medium, which the others report.
+    const killed = /^(server [12]: )?a channel to \w+\.3 was closed: nothing has arrived.*\n/gm;
+    expect(printed.replace(shrinking, '').replace(killed, '').trimEnd().split('\n')).toEqual(shown);
   });
 
   test('its names and programs compile', async () => {

@@ -68,7 +68,7 @@ export class QueueLog {
   }
 
   awaitsIsolation(run: LoggedRun, other: string): void {
-    const step = 'If that one still waits for this one after a minute, cancel it';
+    const step = 'If that lasts for minutes, see whether that task waits for this one, and then cancel it';
     this.#ofTask('warn', run, `is isolated, and waits for the end of an isolated task of the queue ${quoted(other)}. ${step}`, {});
   }
 

@@ -27,7 +27,8 @@ test('no guide names a release', async () => {
   // The benchmarks and the comparison name the releases of other programs.
   const references = ['data-formats', 'benchmarks', 'comparison'].map((name) => `docs/reference/${name}.md`);
   const upgrading = 'docs/operating/upgrading.md';
-  expect(await linesWith(RELEASE, [upgrading, 'docs/status.md', ...references]), `move this to ${upgrading}`).toEqual([]);
+  const exempt = [upgrading, 'docs/operating/older-releases.md', 'docs/status.md', ...references];
+  expect(await linesWith(RELEASE, exempt), `move this to ${upgrading}`).toEqual([]);
 });
 
 test('no guide says "txn"', async () => {

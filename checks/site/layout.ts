@@ -7,6 +7,7 @@ const WIDTHS = [360, 390, 430, 768, 820, 1024, 1280, 1366, 1440, 1470, 1512, 153
 /** Pages, each with a frame and the parts that must be within it. */
 const PLACES = [
   { route: '/docs/getting-started.html', frame: '.VPSidebar', parts: ':is(.text, .caret)' },
+  { route: '/docs/reference/servers.html', frame: '.vp-doc', parts: 'th' },
   { route: '/api/quorate-zab.html', frame: '.VPNavBar', parts: ':is(.title, .VPNavBarMenuLink, .button, .VPNavBarHamburger)' },
   { route: '/playground/#servers=7', frame: '.diagram', parts: '.head' },
 ];

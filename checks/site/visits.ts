@@ -17,6 +17,10 @@ const ANSWERS = {
   OOM: 'service/memory',
   'job on one pod kubernetes': 'service/jobs',
   LOCKED: 'troubleshooting',
+  'log compaction': 'reference/servers',
+  'leadership transfer': 'decisions/hand-over',
+  'stale reads': 'reference/guarantees',
+  'degraded node': 'reference/guarantees',
 };
 
 export async function checkSidebar(reader: Reader): Promise<void> {

@@ -1,6 +1,7 @@
 /**
  * Takes a service with a queue and limiters from release 0.4.0 to this code, under load, as
- * docs/operating/upgrading.md describes it: with `compatibleWith`, back again, and then for good.
+ * docs/operating/older-releases.md describes it: with `compatibleWith`, back again, and then for
+ * good.
  * Another service goes from the newest release through a canary and a rollback, with no option.
  *
  *     --short   only that one

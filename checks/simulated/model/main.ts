@@ -6,6 +6,11 @@
  *     --servers 3 --txns 2 --crashes 1 --elections 2 [--timeouts 0] [--cuts 0]
  *     --from start --servers 2 --dfs --max-states 5000000 [--every-order]
  *     --change 1,2:1,3 --txns 3              voters 1 and 2 become 1 and 3, by the third txn
+ *     --wipes N                              up to N restarts with an empty store
+ *     --damaged N                            up to N unreadable entries on the initial disks
+ *     --hand-overs N                         up to N requests to a leader to hand over
+ *     --beats N                              up to N heartbeats, at which a new epoch can begin
+ *     --epoch-txns N                         the counter of an epoch runs out after N txns
  *     --mutants [--only ZK-4646,ZK-4643]     injects known bugs, which must all be found
  *
  * Exits with 1 if a property fails, a scope is not exhausted, or a bug is not found. Exits with 2

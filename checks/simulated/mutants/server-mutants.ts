@@ -135,8 +135,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: TXN_APPLIER,
-        find: '    this.store.remove(node);\n    rows.setLong(parent, Long.pzxid, zxid);\n',
-        replace: '    this.store.remove(node);\n    void rows, zxid, parent;\n',
+        find: '    this.store.remove(node, path);\n    rows.setLong(parent, Long.pzxid, zxid);\n',
+        replace: '    this.store.remove(node, path);\n    void rows, zxid, parent;\n',
       },
       DIGEST_NOT_COMPARED,
     ],
@@ -149,8 +149,8 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: TXN_APPLIER,
-        find: 'this.remove(path, zxid, onChange);\n    }\n    return { err: 0 };\n',
-        replace: 'this.remove(path, 0 as Zxid, onChange);\n    }\n    return { err: 0 };\n',
+        find: 'this.remove(node, path, zxid, onChange);\n    }\n    return { err: 0 };\n',
+        replace: 'this.remove(node, path, 0 as Zxid, onChange);\n    }\n    return { err: 0 };\n',
       },
     ],
   },

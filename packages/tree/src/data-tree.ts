@@ -394,9 +394,7 @@ export class DataTree {
   /** Returns the paths of a session's ephemerals, in the order of their creation. */
   ephemeralsOf(session: bigint): string[] {
     if (typeof session !== 'bigint') refuse('session', 'a bigint', session);
-    const paths: string[] = [];
-    for (const node of this.store.ephemerals.nodesOf(session) ?? []) paths.push(this.store.rows.path(node));
-    return paths;
+    return this.store.rows.paths(this.store.ephemerals.nodesOf(session) ?? []);
   }
 
   /**

@@ -119,7 +119,7 @@ export class TxnApplier {
         return this.create(header, txn, onChange);
       case OpCode.delete:
       case OpCode.deleteContainer:
-        this.remove(txn.path, header.zxid, onChange);
+        this.remove(this.store.find(txn.path), txn.path, header.zxid, onChange);
         return { err: 0, path: txn.path };
       case OpCode.setData:
         return this.setData(header, txn, onChange);
@@ -216,7 +216,7 @@ export class TxnApplier {
     for (const path of paths) {
       const node = this.store.find(path);
       assert(node !== undefined && this.tree.persistedOwner(node) === clientId, 'a closed session names its own ephemerals');
-      this.remove(path, zxid, onChange);
+      this.remove(node, path, zxid, onChange);
     }
     return { err: 0 };
   }
@@ -225,15 +225,14 @@ export class TxnApplier {
    * Removes a znode. That changes the pzxid of the parent, but not its internal cversion, which
    * counts only creations.
    */
-  private remove(path: string, zxid: Zxid, onChange: ChangeListener): void {
+  private remove(node: NodeHandle | undefined, path: string, zxid: Zxid, onChange: ChangeListener): void {
     const { rows } = this.store;
-    const node = this.store.find(path);
     assert(node !== undefined, 'a deleted znode exists');
     assert(!isBuiltIn(path), 'a built-in znode is never deleted');
     const parent = rows.int(node, Int.parent) as NodeHandle;
     const digest = rows.int(node, Int.digest);
     const usage = usageOf(rows.dataLength(node));
-    this.store.remove(node);
+    this.store.remove(node, path);
     rows.setLong(parent, Long.pzxid, zxid);
     this.digests?.sum.subtract(digest);
     this.digests?.onStatChanged(parent);

@@ -244,13 +244,17 @@ export class ZnodePages {
     return `/${names.reverse().join('/')}`;
   }
 
-  /** Returns the length of the path, in characters. */
-  pathLength(handle: NodeHandle): number {
-    let length = handle === ROOT ? 1 : 0;
-    for (let node = handle; node !== ROOT; node = this.rows.int(node, Int.parent) as NodeHandle) {
-      length += this.blobs.nameLength(this.rows.int(node, Int.blob)) + 1;
-    }
-    return length;
+  /** Returns the paths of znodes, none of them the root. Siblings in a row share their prefix. */
+  paths(handles: Iterable<NodeHandle>): string[] {
+    let parent = ROOT;
+    let prefix = '/';
+    return Array.from(handles, (handle) => {
+      if (this.rows.int(handle, Int.parent) !== parent) {
+        parent = this.rows.int(handle, Int.parent) as NodeHandle;
+        prefix = parent === ROOT ? '/' : `${this.path(parent)}/`;
+      }
+      return prefix + this.name(handle);
+    });
   }
 
   /**

@@ -134,8 +134,8 @@ export class ZnodeStore {
     this.rows.setInt(node, Int.owner, this.ephemerals.add(owner, node));
   }
 
-  /** Removes a znode that has no children. */
-  remove(node: NodeHandle): void {
+  /** Removes a znode that has no children. `path` must be its path. */
+  remove(node: NodeHandle, path: string): void {
     const { rows } = this;
     assert(node !== ROOT, 'the root is never removed');
     assert(rows.int(node, Int.childCount) === 0, 'a removed znode has no children');
@@ -150,7 +150,7 @@ export class ZnodeStore {
     const owner = rows.int(node, Int.owner);
     if (owner !== NO_OWNER) this.ephemerals.remove(owner, node);
     this.acls.release(rows.int(node, Int.acl));
-    this.pathAndDataLength -= rows.pathLength(node) + rows.dataLength(node);
+    this.pathAndDataLength -= path.length + rows.dataLength(node);
     this.index.delete(node);
     this.forgetLists(parent);
     if (node === this.knownParentNode) {

@@ -53,7 +53,7 @@ test('a deleted parent is not found after another znode reuses its handle', () =
   const insert = (parent: NodeHandle, path: string): NodeHandle => store.insert(parent, path, null, OPEN_ACL_UNSAFE);
   const gone = insert(root, '/a');
   expect(store.find('/a/x')).toBeUndefined();
-  store.remove(gone);
+  store.remove(gone, '/a');
   const other = insert(root, '/b');
   expect(other).toBe(gone);
   insert(other, '/b/x');

@@ -14,6 +14,13 @@ export interface FrameWriterOptions {
   readonly schedule?: ((flush: () => void) => void) | undefined;
 }
 
+/** The place of a frame that many sockets send. Its bytes never change. */
+export interface SharedFrame {
+  readonly buffer: ArrayBufferLike;
+  readonly start: number;
+  readonly end: number;
+}
+
 /**
  * Writes the frames of one event loop turn to a socket in a single call, because a system call
  * costs as much as encoding many small frames. The frames share one buffer, because allocating a
@@ -25,6 +32,9 @@ export class FrameWriter {
   readonly #onUnread: (() => void) | undefined;
   readonly #schedule: (flush: () => void) => void;
   readonly #frames = new JuteWriter(0);
+  /** The first of the adjacent shared frames that come after `#frames`, and their total length. */
+  #shared: SharedFrame | undefined;
+  #sharedBytes = 0;
 
   constructor(socket: Duplex, { onWritten, onUnread, schedule = nextTick }: FrameWriterOptions = {}) {
     this.#socket = socket;
@@ -35,7 +45,7 @@ export class FrameWriter {
 
   /** The number of buffered bytes. */
   get waitingBytes(): number {
-    return this.#frames.length + this.#socket.writableLength;
+    return this.#frames.length + this.#sharedBytes + this.#socket.writableLength;
   }
 
   /**
@@ -43,16 +53,43 @@ export class FrameWriter {
    * the turn.
    */
   get frames(): JuteWriter {
-    if (this.#frames.length === 0) this.#schedule(this.flush);
+    this.#beginFrame();
     return this.#frames;
+  }
+
+  /**
+   * Writes a shared frame. Adjacent frames are copied together, because one txn can send tens of
+   * thousands of small events to each connection.
+   *
+   * @internal
+   */
+  writeShared(frame: SharedFrame): void {
+    if (this.#shared?.buffer !== frame.buffer || this.#shared.start + this.#sharedBytes !== frame.start) {
+      this.#beginFrame();
+      this.#shared = frame;
+    }
+    this.#sharedBytes += frame.end - frame.start;
   }
 
   /** Writes the buffered frames now. */
   readonly flush = (): void => {
+    this.#copyShared();
     if (this.#frames.length === 0) return;
     const bytes = this.#frames.take();
     if (!this.#socket.writable) return;
     this.#socket.write(bytes, this.#onWritten);
     if (this.#socket.writableLength > 0) this.#onUnread?.();
   };
+
+  #beginFrame(): void {
+    this.#copyShared();
+    if (this.#frames.length === 0) this.#schedule(this.flush);
+  }
+
+  #copyShared(): void {
+    if (this.#shared === undefined) return;
+    this.#frames.raw(new Uint8Array(this.#shared.buffer, this.#shared.start, this.#sharedBytes));
+    this.#shared = undefined;
+    this.#sharedBytes = 0;
+  }
 }

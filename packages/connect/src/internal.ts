@@ -2,7 +2,7 @@
 
 export { fileText } from './file-text.js';
 export { addressAt, askWord } from './four-letter-word.js';
-export { FrameWriter } from './frame-writer.js';
+export { FrameWriter, type SharedFrame } from './frame-writer.js';
 export { isLocalhost } from './host-resolver.js';
 export * from './index.js';
 export { pieceStream } from './piece-stream.js';

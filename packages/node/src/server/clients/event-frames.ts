@@ -1,20 +1,21 @@
-import { type EventMessage, encodeServerMessage, JuteWriter } from '@quorate/protocol';
+import type { SharedFrame } from '@quorate/connect/internal';
+import { type EventMessage, JuteWriter, writeServerMessage } from '@quorate/protocol/internal';
 
 /**
  * Caches the last encoded event. All watchers of an event receive the same message object in a row,
- * so it is encoded only once.
+ * so it is encoded only once. The frames of successive events mostly lie side by side.
  */
 export class EventFrames {
   readonly #writer = new JuteWriter();
-  #event: EventMessage | undefined;
-  #frame: Uint8Array = new Uint8Array(0);
+  #last: (SharedFrame & { readonly event: EventMessage }) | undefined;
 
-  /** Returns the shared frame of an event. The caller must not modify it. */
-  of(event: EventMessage): Uint8Array {
-    if (event !== this.#event) {
-      this.#frame = encodeServerMessage(event, this.#writer);
-      this.#event = event;
+  of(event: EventMessage): SharedFrame {
+    if (event !== this.#last?.event) {
+      this.#writer.clear();
+      writeServerMessage(this.#writer, event);
+      const { buffer, byteOffset, length } = this.#writer.cut();
+      this.#last = { event, buffer, start: byteOffset, end: byteOffset + length };
     }
-    return this.#frame;
+    return this.#last;
   }
 }

@@ -150,10 +150,9 @@ export class StreamLink implements ClientLink {
 
   send(message: ServerMessage): void {
     if (this.#ended) return;
-    const { frames } = this.#writer;
     if (message.kind === 'connected') this.#sendConnected(message);
-    else if (message.kind === 'event') frames.raw(this.#share.events.of(message));
-    else writeServerMessage(frames, message);
+    else if (message.kind === 'event') this.#writer.writeShared(this.#share.events.of(message));
+    else writeServerMessage(this.#writer.frames, message);
     const { waitingBytes } = this.#writer;
     if (waitingBytes > this.#outboxBytesMax) this.destroy();
     else if (waitingBytes > this.#share.memory.pauseBytes) this.#pausedByOutbox = true;

@@ -2,6 +2,38 @@
  * One server of the ensemble, as a deterministic state machine. `step(input)` updates the state and
  * pushes effects.
  *
+ * The peer owns what outlives a role: the epochs, the log, the pending writes and the record of
+ * failed elections. It passes inputs to its current role (`Looking`, `Following` or `Leading`),
+ * which changes that state through the methods here. A change of role takes effect within the call,
+ * so the former role must do nothing more afterwards.
+ *
+ * The stored state exists twice. `state` changes as soon as a write is ordered, and `state.durable`
+ * when the storage reports it as completed. Between them lies the *log lane* (`state.lane`): the
+ * queue of pending writes, which complete in order. Whatever a server acknowledges or applies must
+ * be read from `state.durable`.
+ *
+ * A store's *mark* names its ensemble, and says that the store has forgotten no promise and no
+ * acknowledged txn. Outside the founding of an ensemble, a server votes only with a marked and
+ * undamaged store.
+ *
+ * Invariants, which `invariants()` asserts after each step of a test ensemble and of the model
+ * checker:
+ *
+ * - currentEpoch <= acceptedEpoch: a server adopts a leader's history only after its promise.
+ * - Neither durable epoch is ahead of its counterpart in `state`.
+ * - lastDelivered <= lastCommitted: the application sees only committed txns.
+ * - While the server serves, lastDelivered <= durable.lastZxid: the application sees a txn only
+ *   after this server's own storage has completed its write.
+ * - While a write is pending, the disk's timer runs, so a hanging disk is noticed.
+ *
+ * packages/zab/test/invariants.ts adds one more in the tests:
+ *
+ * - If the lane is empty, the durable epochs and the durable end of the log equal those in `state`.
+ *   So nothing changes them without ordering a write.
+ *
+ * This file has no constants of its own. Times are in `timing.ts`, and sizes in `limits.ts` and
+ * `log.ts`.
+ *
  * Sources: Junqueira, Reed, Serafini, "Zab: High-performance broadcast for primary-backup systems"
  * (DSN 2011); ZooKeeper's Zab 1.0 page; and its classes QuorumPeer, FastLeaderElection, Leader,
  * LearnerHandler and Learner.
@@ -335,7 +367,8 @@ export class Peer implements RoleHost {
       if (from !== this.sid && !isForeign(this.state.ensembleId, configs?.ensembleId ?? '')) this.disk.noteSlowPeer(from);
       return;
     }
-    // A suspect that has finished an election and answers is neither deaf nor mute.
+    // A suspect that reports FOLLOWING has received the votes of others, and its own vote arrives
+    // here. Its links work in both directions, so the suspicion ends.
     if (notification.state === 'FOLLOWING') this.state.suspects.delete(from);
     if (configs !== undefined && this.configReader !== undefined && this.role instanceof Looking) {
       if (isForeign(this.state.ensembleId, configs.ensembleId)) return;
@@ -403,7 +436,11 @@ export class Peer implements RoleHost {
     else this.becomeFollowing({ leader, zxid: this.state.log.lastZxid, peerEpoch: this.state.currentEpoch });
   }
 
-  /** Reports a role's status. A sick server does not serve, unless it has to lead. */
+  /**
+   * Reports a role's status to the application, if it has changed. A learner whose disk or link is
+   * degraded (*sick*) is reported as not serving; a leader serves until it can hand over. Once a
+   * role is ready to serve, the record of failed elections is cleared.
+   */
   setStatus({ state, leader, epoch, serving }: Omit<Status, 'votes' | 'sick'>): void {
     if (serving) {
       this.state.failedTries = 0;
@@ -415,7 +452,8 @@ export class Peer implements RoleHost {
     }
     const { votes } = this;
     const sick = (this.disk.isSick || (serving && this.state.hasBadLink)) && state !== 'LEADING';
-    // A spread with an added field gives each status its own hidden class, and slows every reader.
+    // Both objects are written out. A spread with an added field would give each status its own
+    // hidden class in V8, and slow down all code that reads a status.
     const status: Status = sick ? { state, leader, epoch, serving: false, votes, sick } : { state, leader, epoch, serving, votes };
     const same =
       status.state === this.#status.state &&
@@ -425,7 +463,8 @@ export class Peer implements RoleHost {
       status.votes === this.#status.votes &&
       status.sick === this.#status.sick;
     if (same) return;
-    // The work of one election, or of a time of service, must not delay the next election.
+    // Reset the quota of votes and dials. What this server has sent in an earlier election, or
+    // while it served, must not delay the next election.
     if (status.serving !== this.#status.serving) this.state.quota.clear();
     this.#status = status;
     this.effects.push({ type: 'status', status });
@@ -548,7 +587,10 @@ export class Peer implements RoleHost {
     state.lastDelivered = through;
   }
 
-  /** Records that a leader has been silent for too long. */
+  /**
+   * Suspects a leader or a candidate that has been silent for too long. For some election timeouts,
+   * this server adopts no vote for it (see `setbacks.ts`).
+   */
   suspect(sid: Sid): void {
     const { suspects, failedTries } = this.state;
     // Renew the other suspicions too, or two faulty servers would be elected in turn.
@@ -592,6 +634,7 @@ export class Peer implements RoleHost {
     role.enter();
   }
 
+  /** The number of disk checks so far. Each write records it, so that its age can be told later. */
   get #check(): number {
     return this.state.disk.checks;
   }
@@ -603,6 +646,7 @@ export class Peer implements RoleHost {
     if (this.#role !== undefined) this.disk.wake();
   }
 
+  /** Applies the oldest `count` writes of the lane to `state.durable`, and tells the role. */
   #onCompleted(count: number): void {
     const { durable, lane } = this.state;
     assert(count <= lane.length, 'only what was ordered can complete');

@@ -19,6 +19,8 @@ import {
   type StoredImage,
   type TimerName,
 } from '@quorate/zab';
+import type { Looking } from '../src/election/looking.js';
+import { assertState, assertTimers } from './invariants.js';
 
 const MARK: Mark = { ensembleId: 'test' };
 const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, runs: [], mark: MARK };
@@ -168,15 +170,16 @@ export class TestEnsemble {
 
   step(sid: Sid, input: Input): void {
     if (this.#crashed.has(sid)) return;
-    const { peer } = this.#member(sid);
+    const { peer, timers } = this.#member(sid);
     peer.step(input);
-    peer.invariants();
+    assertState(peer);
     const effects = peer.effects.splice(0);
     for (const effect of effects) {
       if (this.#crashed.has(sid)) return;
       if (++this.#performed === this.#crashAt) this.crash(sid);
       else this.#perform(sid, effect);
     }
+    if (!this.#crashed.has(sid)) assertTimers(peer, timers);
   }
 
   /** The number of effects performed by all servers. */
@@ -216,12 +219,21 @@ export class TestEnsemble {
   }
 
   fire(sid: Sid, name: TimerName): void {
-    if (!this.#member(sid).timers.delete(name)) throw new Error(`server ${sid} has no timer ${name}`);
+    if (!this.hasTimer(sid, name)) throw new Error(`server ${sid} has no timer ${name}`);
     this.note(`${name} of ${sid} fires`);
     // There is no clock here, so each timeout stands for a tick that has passed.
     for (const other of this.#members.keys())
       if (this.isUp(other) && this.#member(other).timers.delete('quota')) this.step(other, { type: 'timer', name: 'quota' });
+    this.#member(sid).timers.delete(name);
     this.step(sid, { type: 'timer', name });
+  }
+
+  /** Moves a LOOKING server and its counted votes to a later round. It sends nothing. */
+  skipToRound(sid: Sid, electionEpoch: number): void {
+    const { state, role } = this.peer(sid);
+    const { received } = (role as Looking).state;
+    state.electionEpoch = electionEpoch;
+    for (const [from, notification] of received) received.set(from, { ...notification, electionEpoch });
   }
 
   hasTimer(sid: Sid, name: TimerName): boolean {

@@ -334,7 +334,7 @@ test('Rule 41: servers that disagree about who votes do not answer each other fo
   ensemble.start(1, image(2, ...RECORDED));
   ensemble.start(4, image(2, ...RECORDED, run(2, 2, 'voters 3 4 5')));
   // Server 4 tells server 1 of its later round, and server 1 takes that for an observer's question.
-  ensemble.peer(4).state.electionEpoch++;
+  ensemble.skipToRound(4, ensemble.peer(4).state.electionEpoch + 1);
   // Each may repeat its vote 16 times (rule 57).
   expect(ensemble.run()).toBeLessThan(30 + 2 * 16);
 });

@@ -595,7 +595,7 @@ describe('Rule 9', () => {
     const ensemble = new TestEnsemble([1, 2, 3], { observers: [4, 5], groups });
     for (const sid of [3, 4, 5]) ensemble.start(sid);
     // These servers have been looking for a while and are in a later round.
-    for (const sid of [3, 4, 5]) ensemble.peer(sid).state.electionEpoch = 7;
+    for (const sid of [3, 4, 5]) ensemble.skipToRound(sid, 7);
     ensemble.start(1);
     for (const sid of [3, 4, 5]) ensemble.fire(sid, 'election');
     expect(ensemble.run()).toBeLessThan(60);
@@ -1241,8 +1241,9 @@ describe('Rule 23', () => {
   test('Rule 23: the counter never overflows into the epoch (ZOOKEEPER-1277)', () => {
     const ensemble = serving([1, 2, 3]);
     // Four billion txns later.
-    const { log } = ensemble.peer(3).state;
+    const { log, durable } = ensemble.peer(3).state;
     log.reset(makeZxid(1, COUNTER_MAX));
+    durable.lastZxid = log.lastZxid;
     ensemble.step(3, { type: 'propose', payloads: [EMPTY] });
     expect(said(ensemble, 'PROPOSAL')).toBe(false);
     expect(log.lastZxid).toBe(makeZxid(1, COUNTER_MAX));

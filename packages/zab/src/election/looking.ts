@@ -1,20 +1,41 @@
 /**
- * LOOKING: fast leader election (class `FastLeaderElection`).
+ * LOOKING: fast leader election (class `FastLeaderElection`). One object lives for one election,
+ * which ends when this server begins to lead or to follow.
+ *
+ * A server first votes for itself. It adopts and passes on every better vote: one with a newer
+ * history, or with the same history and a greater sid. Votes are counted within a *round*
+ * (`electionEpoch`), and a voter joins any later round that it hears of. Because voters pass a vote
+ * on to each other, only a new round can take that vote back.
  *
  * A round ends when a quorum votes for the same server, and either every voter that seems alive has
  * voted or no better vote arrives within finalizeWait. If a leader is already established, a server
  * learns of it from the votes of its followers and joins it.
  *
- * A server does not vote for a *suspect*: a leader that has been silent towards it. A candidate
- * that has failed *stands back*. Both last for a number of *timeouts*, which are the firings of the
- * timer `election` (docs/decisions/election-timeouts.md).
+ * Unlike in ZooKeeper, the best vote does not always win (docs/decisions/election-timeouts.md):
  *
- * Invariants:
+ * - A server does not adopt a vote for a *suspect*: a leader that has been silent towards it.
+ * - A candidate that has failed to lead *stands back*: it prefers any other with its whole history.
+ * - A server with a slow disk *abstains*. Like a non-voter, it sends the *empty vote*, whose
+ *   peerEpoch is negative and which loses to every other vote.
+ *
+ * These exceptions are timed in *election timeouts*: the firings of the timer `election`, whose
+ * delay doubles from a tenth of a tick to one tick. ../timing.ts derives all delays. A quota
+ * (../quota.ts) bounds the votes and dials in a tick; a server that may not dial keeps looking.
+ *
+ * Safety depends on no rule of this file, because discovery decides whether the elected server may
+ * lead. A mistake here shows as an election that is slow or never ends.
+ *
+ * Invariants, which packages/zab/test/invariants.ts checks after each step of a test ensemble:
  *
  * - The timer `election` is always pending, so a lost vote is sent again within a tick.
- * - The timer `finalize` is pending only while a quorum agrees with this server's vote.
- * - No vote makes this server dial beyond its quota. It keeps looking instead.
- * - Safety depends on no rule of this file. Discovery decides whether the elected server may lead.
+ * - The timer `finalize` is pending exactly while `finalizing` is true.
+ * - Among Quorate's servers, `finalizing` is true only while a quorum agrees with this server's
+ *   vote.
+ * - A voter counts only votes of its current round. Unless it abstains, its own current vote is one
+ *   of them.
+ * - `decided` has only votes of servers that follow or lead.
+ * - Each server has introduced itself on at most one channel in `early`, because the leader's role
+ *   takes these channels over unchecked.
  */
 
 import { assert } from '@quorate/protocol';
@@ -55,12 +76,17 @@ import {
 import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } from './vote.js';
 
 /**
- * The number of timeouts that a slow server leaves to the sound ones. The first four take a tick
- * and a half, and even a server at its longest back-off votes within that time.
+ * The number of election timeouts for which a server with a slow disk abstains, before it concludes
+ * that the others need its vote. The first four take 0.1 + 0.2 + 0.4 + 0.8 ticks. That is the least
+ * number that outlasts the longest back-off of another voter, which is one tick.
+ *
+ * With fewer, the slow server could stand and win before a healthy one has voted. Each further
+ * timeout adds a tick to every election that has no quorum without the slow server.
  */
 const TIMEOUTS_TO_ABSTAIN = 4;
 
 interface LookingState {
+  /** The vote for the candidate that this server supports at present. */
   vote: Vote;
   /** True while this server neither stands nor votes, because its disk is slow. */
   abstains: boolean;
@@ -80,6 +106,7 @@ interface LookingState {
   announced: boolean;
   /** The leader whose closed channel caused this election. It has probably crashed. */
   readonly lostLeader: Sid | undefined;
+  /** The number of timeouts in this election, and when each other server was last heard. */
   readonly attendance: AttendanceState;
 }
 
@@ -282,7 +309,10 @@ export class Looking implements Role {
     if (this.#hasRound) this.#announce();
   }
 
-  /** Handles the vote of a FOLLOWING or LEADING server. Joins its leader if that has a quorum. */
+  /**
+   * Handles the vote of a FOLLOWING or LEADING server. This server joins the leader that the vote
+   * names, if that leader has a quorum.
+   */
   #onDecided(from: Sid, notification: Notification): void {
     const { state } = this.#peer;
     this.state.decided.set(from, notification);
@@ -306,7 +336,8 @@ export class Looking implements Role {
     const supporters = new Set<Sid>();
     for (const [from, notification] of this.state.decided) if (sameLeadership(notification.vote, vote)) supporters.add(from);
     if (isFailedSuspect(this.#peer, leader)) return this.#mayReturnTo(vote, supporters);
-    // This server's candidate has a quorum, whose members this server may not all be able to reach.
+    // This server's own candidate reports LEADING, so it has counted a quorum. This server need not
+    // count that quorum again, and may be unable to hear all of its members.
     if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
     // This server counts too, if it would vote for that leader in this round.
     const maySupport = this.#votes && (isInRound || apache.isSupportedInAnyRound(this.#peer, leader));
@@ -316,9 +347,12 @@ export class Looking implements Role {
   }
 
   /**
-   * Returns true if a suspect that this server has followed in vain is worth another try. If its
-   * history has failed to arrive, its followers may be waiting in vain too. If they all left and
-   * came back in turn, they would never meet in an election.
+   * Returns true if this server should try again to follow a suspect that it has failed to follow
+   * before. The other servers must be a quorum for the suspect.
+   *
+   * Even then, this server stays away if it has promised the suspect's epoch and never received the
+   * history. The other followers may be waiting for that history too. If they all left and came
+   * back in turn, they would never meet in an election.
    */
   #mayReturnTo({ leader, peerEpoch }: Vote, others: ReadonlySet<Sid>): boolean {
     const { acceptedEpoch, currentEpoch } = this.#peer.state;
@@ -334,7 +368,8 @@ export class Looking implements Role {
     const supporters = this.#supportersOf(this.state.vote);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
     if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();
-    // A candidate whose own vote does not arrive is out of reach, or has chosen another.
+    // If the candidate's own vote is missing, the candidate is unreachable or supports another
+    // server. It would not accept followers.
     if (this.#votes && !supporters.has(this.state.vote.leader) && apache.mayRefuseBestVote(this.#peer)) return this.#unfinalize();
     if (!mayDial(this.#peer, this.state.vote.leader)) return this.#unfinalize();
     if (membership.electors.every((voter) => this.state.received.has(voter) || this.#isGone(voter))) {
@@ -346,7 +381,11 @@ export class Looking implements Role {
     this.#peer.setTimer('finalize', this.#awaitsFounders ? foundersWaitMs(timing) : finalizeWaitMs(timing));
   }
 
-  /** True early in the first election after the founders have agreed. */
+  /**
+   * True during the first election of a new ensemble, in which a quorum waits longer for the other
+   * founding voters. A founder that misses this election has no vote at first. After syncLimit
+   * resends, a missing founder counts as gone.
+   */
   get #awaitsFounders(): boolean {
     const { state, timing } = this.#peer;
     return state.founding?.greatest !== undefined && state.failedTries === 1 && this.state.resends <= timing.syncLimit;
@@ -383,7 +422,10 @@ export class Looking implements Role {
     return true;
   }
 
-  /** Returns true for a leader that has just failed this server. Its vote is not worth a wait. */
+  /**
+   * Returns true for a former leader whose channel has closed, or which is suspected. It has
+   * probably crashed, so a round ends without waiting for its vote.
+   */
   #isGone(sid: Sid): boolean {
     return sid === this.state.lostLeader || this.#peer.state.suspects.has(sid);
   }
@@ -402,8 +444,9 @@ export class Looking implements Role {
 
   #conclude(): void {
     const vote = this.state.vote;
-    // The mended txns are being written. A voter then starts over, and any other server decides
-    // again at the next notification.
+    // This server is writing back the txns that its damaged store had lost, and takes no role
+    // meanwhile. Afterwards a voter restarts its election, and any other server decides again at
+    // the next notification.
     if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();
     if (vote.leader === this.#peer.sid) this.#lead();
     else this.#peer.becomeFollowing(vote);
@@ -444,12 +487,16 @@ export class Looking implements Role {
     this.#announce();
   }
 
-  /** Stands back, or stands again, if that is due. Returns true if it has sent a new vote. */
+  /**
+   * Withdraws or renews this server's candidacy, if the reasons to stand back have changed. Returns
+   * true if it has begun a new round with a new vote.
+   */
   #reviewCandidacy(): boolean {
     const { state } = this.#peer;
     const standsBack = shouldStandBack(this.#peer, this.state.attendance);
     if (standsBack === this.state.standsBack) return false;
-    // The candidate of a quorum is about to lead, and would wait for this server in vain.
+    // A quorum agrees on a candidate, which is about to lead. If this server began a new round now,
+    // that leader could be left without its quorum.
     if (!standsBack && this.state.finalizing) return false;
     this.state.standsBack = standsBack;
     if (!this.#votes) return false;
@@ -554,7 +601,10 @@ export class Looking implements Role {
     this.#peer.effects.push({ type: 'closeToLearner', channel, reason });
   }
 
-  /** Stands back if a voter has elected this server, and has waited for it in vain. */
+  /**
+   * Forgets the channel of an early learner. If that was a voter, it has elected this server and
+   * has given up waiting for it. This server seems to miss votes, so it stands back.
+   */
   onLearnerClosed(channel: ChannelId): void {
     const hasFollowed = this.state.early.get(channel)?.info?.type === 'FOLLOWERINFO';
     this.state.early.delete(channel);

@@ -9,6 +9,32 @@
  *
  * A leader whose quorum is gone steps down in the same turn, not at its next tick. Its followers
  * are electing already, and with its vote their first round ends without a wait.
+ *
+ * An epoch passes through DISCOVERY, PROMISING, EPOCH and SYNCHRONIZATION to BROADCAST. It may end
+ * by DRAINING, after which the same object begins its next epoch, or transfers the leadership in
+ * HANDOVER. `term.ts` describes each stage. The leader is *established* from its first BROADCAST
+ * on.
+ *
+ * The timer `init` is the deadline of the stages outside BROADCAST. The timer `tick` sends the
+ * heartbeats, two in a tick as in ZooKeeper's `Leader.lead`. So a learner's silence is counted in
+ * half ticks, and compared with twice its limit. Learners, also those of older releases, count on
+ * that rate: with rarer heartbeats they would doubt a healthy leader after fewer late messages.
+ * More frequent heartbeats would shorten syncLimit, unless the comparison changed with them.
+ *
+ * Invariants, which `invariants.ts` asserts after each step of a test ensemble and of the model
+ * checker:
+ *
+ * - After DISCOVERY, the leader's epoch is its acceptedEpoch: it has promised no later one.
+ * - It proposes nothing in an epoch before a quorum has its history and its own currentEpoch is
+ *   durable. So every txn of the epoch follows all that earlier epochs may have committed.
+ * - It serves exactly while it is in BROADCAST and has not told the application to pause.
+ * - It transfers the leadership only after all of its proposals are committed.
+ * - A server follows on at most one channel, an observer counts in no quorum, and only ACKs of the
+ *   current epoch count. Otherwise a minority could pass for a quorum.
+ * - A learner serves only under an established leader.
+ * - No learner is credited with a heartbeat round that has not begun, and a sync waits for delivery
+ *   only after its txns are committed. Otherwise a read after a sync could be stale.
+ * - Heartbeats are switched off (`rests`) only while the leader has no learner.
  */
 
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
@@ -71,7 +97,11 @@ export class Leading implements Role {
     return new Leading(peer, clonePlain(this.state));
   }
 
-  /** Names the epoch that the followers know, so that others can join while the disk is busy. */
+  /**
+   * The vote with which this leader answers a LOOKING server. While the leader saves a new epoch,
+   * the vote still names the previous one, as its followers' votes do. A server joins only if these
+   * votes agree, and would otherwise have to wait for the leader's disk.
+   */
   get vote(): Vote {
     const { elected, stage, epoch, historyEpoch } = this.state;
     return establishedVote(elected, stage === 'PROMISING' ? historyEpoch : epoch);
@@ -147,11 +177,15 @@ export class Leading implements Role {
     if (stage === 'DISCOVERY') return;
     const isCounted = (learner: Learner): boolean => (established ? learner.serves : learner.stage !== 'OPENED' && !learner.isAhead);
     if (!this.#term.learners.quorumOf(isCounted)) return this.#giveUp();
-    // A voter that has reconnected cannot promise this epoch again. Only a later epoch counts it.
+    // A voter's promise counts only the first time, so a voter that has reconnected cannot help to
+    // establish this epoch. If too few others are left, an election must begin a later epoch.
     if (stage === 'EPOCH' && !established && !this.#term.learners.quorumOf(mayPromise)) return this.#peer.becomeLooking();
   }
 
-  /** Steps down for lack of a quorum. If this leader never had one, its links may be to blame. */
+  /**
+   * Steps down for lack of a quorum. If this leader was never established, its own links may be
+   * faulty, so it lets other candidates go first in the next election.
+   */
   #giveUp(): void {
     if (!this.state.established) standBack(this.#peer);
     this.#peer.becomeLooking();
@@ -313,8 +347,9 @@ export class Leading implements Role {
     learner.acked = zxid;
     if (this.state.stage === 'SYNCHRONIZATION') this.#advance();
     else this.#establishment.admit(learner);
-    // Begin the epoch that marks a new server now, and not at the next heartbeat. Skip this if
-    // other learners are still being synchronized, because a new epoch dismisses them.
+    // A server with a new store gets its vote in the next epoch. Begin that epoch now, and not at
+    // the next heartbeat. Skip this if other learners are still being synchronized, because a new
+    // epoch dismisses them.
     if (this.#peer.membership.isDynamic && !this.#term.learners.all.some(isJoining)) this.#pauseIfDue();
   }
 
@@ -395,7 +430,10 @@ export class Leading implements Role {
     this.#checkQuorum();
   }
 
-  /** Tells the learners that LEADERINFO will come. No heartbeat may precede it on a channel. */
+  /**
+   * Tells the waiting learners that this leader is alive while it saves its own promise. It sends
+   * them its vote, because no heartbeat may precede LEADERINFO on a learner's channel.
+   */
   #keepLearnersWaiting(): void {
     for (const { sid, stage } of this.#term.learners.all) if (stage === 'INFORMED') this.#peer.notify(sid, 'LEADING', this.vote);
     this.#scheduleHalfTick();
@@ -419,7 +457,10 @@ export class Leading implements Role {
     this.#checkQuorum();
   }
 
-  /** Sets the timer of the next heartbeat, unless there is nobody to send it to or to wait for. */
+  /**
+   * Sets the timer of the next heartbeat. The only member of a fixed ensemble sets none while it
+   * has no learner, so that it does not wake an idle process.
+   */
   #scheduleHalfTick(): void {
     const { membership, config, timing } = this.#peer;
     this.state.rests = this.state.established && this.state.learners.size === 0 && !membership.isDynamic && membersOf(config).length === 1;
@@ -444,7 +485,8 @@ export class Leading implements Role {
   #onPing(learner: Learner, round: number, payload: Uint8Array): void {
     if (round > this.state.round) return this.#reject(learner, `PING answers round ${round}, but the latest is ${this.state.round}`);
     learner.round = Math.max(learner.round, round);
-    // This reply has overtaken ACKs that are long due, so neither link nor process is to blame.
+    // The learner answers the latest heartbeat although its ACKs are overdue. So its link and its
+    // process work, and its disk must be slow.
     if (learner.lateChecks > 0 && round === this.state.round) this.#peer.disk.noteSlowPeer(learner.sid);
     if (!learner.serves) return;
     if (payload.length > 0) this.#peer.effects.push({ type: 'heartbeatReceived', from: learner.sid, payload });

@@ -1,20 +1,43 @@
 /**
  * FOLLOWING and OBSERVING: the learner's side of discovery, synchronization and broadcast (classes
- * `Learner`, `Follower`, `Observer`).
+ * `Learner`, `Follower`, `Observer`). One object lives for one channel to one leader.
  *
- * Each step below waits until the write before it is durable:
+ * The leader counts on what a learner has acknowledged, even after a power loss. So each reply
+ * waits until the write before it is durable. These are the stages, with what ends each:
  *
- * - acceptedEpoch → ACKEPOCH
- * - history → currentEpoch → ACK(NEWLEADER)
- * - a proposal → its ACK, and its delivery once it is committed
+ * 1. DISCOVERY: LEADERINFO names the leader's epoch.
+ * 2. PROMISING: that epoch is durable as acceptedEpoch. The learner sends ACKEPOCH.
+ * 3. SYNCHRONIZATION: the history has arrived by DIFF, TRUNC or SNAP, and then NEWLEADER.
+ * 4. HISTORY: the history is durable.
+ * 5. EPOCH: currentEpoch is durable. The learner sends ACK(NEWLEADER).
+ * 6. ACKED: UPTODATE arrives. The learner begins to serve.
+ * 7. BROADCAST: the leader may begin a new epoch on the same channel. The stages then repeat from
+ *    PROMISING, while this server keeps serving.
+ *
+ * A message that does not fit the stage closes the channel, and never fails an assertion.
  *
  * An observer has no vote. It receives committed txns by INFORM and acknowledges only NEWLEADER.
- * Like a follower, it flushes a txn before it applies it. A voter with an unmarked store observes
- * until its leader begins the next epoch. If the members can change, every server earns a mark in
- * that way, and then acknowledges proposals. The leader alone decides whose ACKs count.
+ * Like a follower, it flushes a txn before it applies it. A voter needs the *mark* in its store,
+ * which says that the store has forgotten no promise. Without the mark, it observes until its
+ * leader begins the next epoch. If the members can change, every server earns a mark in that way,
+ * and then acknowledges proposals. The leader alone decides whose ACKs count.
  *
- * A leader may begin a new epoch on the same channel. The handshake then repeats from LEADERINFO,
- * while this server keeps serving.
+ * The leader's silence is counted in half ticks, because a leader sends two heartbeats in a tick,
+ * as ZooKeeper's does. That is the 2 in each conversion below; if one of them changes alone,
+ * syncLimit and initLimit no longer mean ticks. After about half of syncLimit, a follower *doubts*:
+ * it tells the other voters of the silence. It leaves the leader once a quorum doubts, or alone
+ * after syncLimit. ../timing.ts derives these times.
+ *
+ * Invariants, which packages/zab/test/invariants.ts checks after each step of a test ensemble:
+ *
+ * - From SYNCHRONIZATION on, the promise is durable. Otherwise a restarted learner could help an
+ *   older leader to a quorum.
+ * - In EPOCH, no write of the history is pending. Otherwise a crash could leave a new currentEpoch
+ *   with an old history, which would win an election and drop committed txns.
+ * - From ACKED on, the durable currentEpoch is the leader's, and every acknowledged txn is durable.
+ * - An incoming snapshot (`replacement`) exists only in SYNCHRONIZATION. At NEWLEADER, it and the
+ *   txns after it replace the stored history in one write.
+ * - The server serves clients only after this leader's first UPTODATE.
  */
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
@@ -35,7 +58,16 @@ import { beginFollowing, type FollowingState } from './following-state.js';
 import { LinkWatch, PROBE_TAG } from './link-watch.js';
 import { beginReplacement } from './replacement.js';
 
-/** A shorter lag hurts a learner's clients less than the loss of their connections would. */
+/**
+ * The least time by which this learner's disk must trail the quorum's commits for that lag to count
+ * against it. The unit is the disk check, normally 100 ms. A learner whose lags add up becomes
+ * *sick*, and closes its clients' connections (docs/decisions/sick-disks.md).
+ *
+ * The value is a judgement between 1, which applies to a leader, and the 15 checks after which a
+ * write has stalled. With a smaller value, clients would lose their connections for a delay that
+ * hurts them less than reconnecting. With a larger one, they would stay on a server that delays
+ * each of their writes by that time.
+ */
 const LAG_CHECKS_MIN = 3;
 
 export class Following implements Role {
@@ -77,14 +109,20 @@ export class Following implements Role {
     return { seesCommits, mayProbe: stage === 'BROADCAST', isLeftOut: this.#isLeftOut, lagMin: LAG_CHECKS_MIN };
   }
 
-  /** True if the leader has a sound quorum without this server. An Apache leader does not say. */
+  /**
+   * True if the leader no longer lists this server as synchronized, and has a quorum with healthy
+   * disks without it. An Apache leader sends no such list, so under it only a non-voter is left
+   * out.
+   */
   get #isLeftOut(): boolean {
     const { members, leaderIsApache } = this.state;
     const { sid, votes } = this.#peer;
     return leaderIsApache ? !votes : !members.includes(sid) && this.#othersCanServe;
   }
 
-  /** True if the other voters that the leader has last listed are a sound quorum. */
+  /**
+   * True if the other voters that the leader has last listed include a quorum with healthy disks.
+   */
   get #othersCanServe(): boolean {
     return this.#peer.disk.hasSoundQuorum((sid) => this.state.members.includes(sid));
   }
@@ -100,7 +138,8 @@ export class Following implements Role {
   }
 
   /**
-   * Treats a suspected leader as silent until it answers, because an election may need this vote.
+   * Doubts a leader that has failed this server before, until that leader answers. If the other
+   * voters begin an election meanwhile, this server can join it without waiting for a timeout.
    */
   #doubtFromStart(): void {
     this.state.doubters = new Set([this.#peer.sid]);
@@ -182,7 +221,8 @@ export class Following implements Role {
   }
 
   /**
-   * Counts a partial message as a sign of life, unless this server serves and could become stale.
+   * Counts a part of a long message as a sign that the leader is alive. A serving learner counts
+   * only whole messages, because its clients would read stale data while the bytes trickle in.
    */
   onLeaderProgress(channel: ChannelId): void {
     if (channel === this.state.channel && !this.state.serving) this.#noteHeard();
@@ -381,8 +421,11 @@ export class Following implements Role {
         if (durable.acceptedEpoch < current.epoch) return;
         // An adopted founding id is durable before this leader's history arrives.
         if (lane.some(({ type }) => type === 'saveMark')) return;
-        // A slow disk gets no history before it has stored its backlog.
+        // ACKEPOCH makes the leader send its history. A learner with a slow disk first completes
+        // its pending writes, so that they do not pile up in memory.
         if (lane.length > 0 && this.#peer.disk.isSlow) return;
+        // As in ZooKeeper (`Learner.registerWithLeader`), a currentEpoch of −1 says that this epoch
+        // was promised before, perhaps to another leader. The leader must not count that promise.
         current.stage = 'SYNCHRONIZATION';
         this.#send({
           type: 'ACKEPOCH',
@@ -497,7 +540,8 @@ export class Following implements Role {
   }
 
   #onNoAnswer(): void {
-    // The back-off before the next vote keeps this server silent for up to a tick.
+    // Tell the other voters of the doubt now. The back-off before this server's next vote will keep
+    // it silent for up to a tick.
     if (this.state.doubters !== undefined) this.#doubt();
     this.#leaveSilentLeader();
   }
@@ -518,7 +562,8 @@ export class Following implements Role {
       const untilDoubt = doubtHalfTicks(timing) - silence;
       const mayHurry = doubtLeadMs(timing) > 0;
       if (votes && untilDoubt <= 0) this.#doubt();
-      // The followers' ticks are out of step. One that is about to doubt agrees with the first.
+      // The followers' timers are out of step. Half a tick before its own doubt, a follower already
+      // counts the doubts of the others, so the quorum need not wait for the latest timer.
       else if (votes && untilDoubt === 1 && mayHurry) this.state.doubters = new Set([sid]);
       // Nobody tells an observer of the next leader, so it has to ask.
       else if (untilDoubt <= 0 && mayHurry && this.state.serving) return this.#leaveSilentLeader();
@@ -533,8 +578,10 @@ export class Following implements Role {
   }
 
   /**
-   * Replies unasked if the leader's heartbeat waits behind data that keeps arriving. The leader
-   * would else drop this server, and expire its sessions. Round 0 confirms no sync.
+   * Sends a heartbeat reply unasked if data has arrived in the last half tick, but no heartbeat.
+   * The heartbeat is then queued behind that data. Without a reply, the leader would drop this
+   * server and expire its sessions. The reply names round 0, which precedes every real round, so it
+   * cannot confirm a sync.
    */
   #answerLateHeartbeat(): void {
     const { hasSeenHeartbeat, missesHeartbeat, silentHalfTicks } = this.state;
@@ -542,7 +589,10 @@ export class Following implements Role {
     this.state.missesHeartbeat = hasSeenHeartbeat;
   }
 
-  /** Sends a SYNC of this server's own, if one is due. An Apache leader's link is not judged. */
+  /**
+   * Sends a SYNC to measure the round trip to the leader, if a measurement is due. The link to an
+   * Apache leader is not measured, and counts as good.
+   */
   #probeLink(): void {
     if (this.state.leaderIsApache) return this.#setBadLink(false);
     if (!this.#link.isProbeDue) return;
@@ -550,7 +600,10 @@ export class Following implements Role {
     this.#send({ type: 'SYNC', tag: PROBE_TAG });
   }
 
-  /** Makes this server sick because of its link, or ends that. It follows the leader either way. */
+  /**
+   * Records whether the link to the leader is too slow or silent. Behind a bad link, this server
+   * serves no clients, but keeps following the leader.
+   */
   #setBadLink(isBad: boolean): void {
     const { state, status } = this.#peer;
     if (state.hasBadLink === isBad) return;
@@ -558,7 +611,10 @@ export class Following implements Role {
     this.#peer.setStatus({ ...status, serving: this.state.serving });
   }
 
-  /** Reconnects if a sick disk is too far behind. The leader sends no txn before ACKEPOCH. */
+  /**
+   * Bounds the memory of the txns that wait for a degraded disk, by reconnecting to the leader. The
+   * leader sends no txn before ACKEPOCH, which this server holds back until its disk has caught up.
+   */
   #limitBacklog(): void {
     const { hasSyncPlan, leaderIsApache } = this.state;
     const isSpare = this.#peer.disk.isSick && (leaderIsApache || this.#isLeftOut);
@@ -618,7 +674,8 @@ export class Following implements Role {
       }
     }
     if (notification.state === 'LOOKING') this.#peer.notify(from, this.name, this.vote);
-    // The leader knows nothing of this channel, which may be open only at this end.
+    // A leader sends this kind of vote to a member from which it has no channel. So this server's
+    // channel may be open only at this end, and the vote is no reason to wait longer.
     if (isCallingVote(notification.vote)) return;
     // The leader is still saving its promise, and can send nothing on the channel before that.
     if (stage === 'DISCOVERY' && from === this.#leader && notification.state === 'LEADING' && notification.isApache !== true)

@@ -55,6 +55,53 @@ test.each(['closes', 'fails'])('a host that %s keeps its lock until its server h
   expect([new Set(heldAtClose), await hasHost(directory)]).toEqual([new Set([true]), false]);
 });
 
+test('candidates keep their invariants while one host after the other closes or fails', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-hand-over-'));
+  const running = new Map<HostCandidate, { fail(error: Error): void; isRetired: boolean }>();
+  // The checks are soft, because a candidate would take their errors for failures of its server.
+  const checkAlone = async (): Promise<void> => {
+    expect.soft(await hasHost(directory), 'invariant 1').toBe(true);
+    expect.soft(running.size, 'invariant 1').toBe(1);
+  };
+  async function start(candidate: HostCandidate): Promise<HostedServer> {
+    const state = { fail(_: Error): void {}, isRetired: false };
+    const server: Partial<HostedServer> = {
+      ended: new Promise((resolve) => (state.fail = resolve)),
+      retire: async () => void (state.isRetired = true),
+      async close() {
+        if (running.has(candidate)) await checkAlone();
+        running.delete(candidate);
+      },
+    };
+    running.set(candidate, state);
+    await checkAlone();
+    return server as HostedServer;
+  }
+  const ends = new Map<HostCandidate, Promise<void>>();
+  onTestFinished(async () => {
+    for (const candidate of ends.keys()) candidate.close();
+    await Promise.all(ends.values());
+    rmSync(directory, { recursive: true });
+  });
+  const fates = ['fails', 'closes', 'fails', 'closes'];
+  while (ends.size < fates.length) {
+    const common = { directory, purpose: FILE_PURPOSE, log: silent, onStatus() {} };
+    const candidate: HostCandidate = new HostCandidate({ ...common, start: () => start(candidate), onFailure: () => candidate.close() });
+    await candidate.retire();
+    ends.set(candidate, candidate.run());
+  }
+  for (const fate of fates) {
+    await expect.poll(() => running.size, { ...PATIENCE, message: 'invariant 2' }).toBe(1);
+    for (const [candidate, state] of new Map(running)) {
+      await expect.poll(() => state.isRetired, { ...PATIENCE, message: 'invariant 3' }).toBe(true);
+      if (fate === 'closes') candidate.close();
+      else state.fail(new Error('EIO'));
+      await ends.get(candidate);
+    }
+  }
+  expect(await hasHost(directory), 'invariant 2').toBe(false);
+});
+
 test.each(['lock-1', 'reports'])('a host closes its server if the socket %s is deleted', async (name) => {
   const { directory, failures, heldAtClose } = await host();
   rmSync(join(directory, 'local', name));

@@ -1,14 +1,37 @@
 /**
- * The memory for the states of all replicas of a process (docs/service/memory.md). A *footprint*
- * is the heap that a state takes. Three levels apply to the sum of the footprints:
+ * Derives the memory limits for the states of all replicas in a process from the sizes of its heap
+ * and its container (docs/service/memory.md). The budget only computes. The replicas record what
+ * they hold in `use`, the account that they share.
  *
- * - Up to `roomBytes`, queues and limiters take new things. Small ones may get more room.
- * - What they have taken may grow to `STRETCH` times that. Other machines take commands up to here.
- * - Up to `bytesMax`, a state is taken to fit. Above that the process is measured, and a replica
- *   stops if the memory is nearly full. So the process lives, and no estimate locks data away.
- *   Only gaps in the heap can bring that measurement forward (`isFilledByGaps`).
+ * - A *footprint* is the estimated heap size of a state.
+ * - *Overhead* is the part of a footprint that is V8's objects rather than data. It is not encoded,
+ *   so a server holds no copy of it.
+ * - A *reserve* is kept free for the timers and errors that accepted tasks need if they fail.
+ * - A *stand-in* is a replica that a process holds only while a queue's workers are away or busy.
  *
- * So a process with the same memory can open all that was accepted, also with release 0.5.
+ * Three levels apply to the sum of the footprints:
+ *
+ * - The *room*, which the manual calls the memory limit. Up to here, queues and limiters accept new
+ *   tasks and keys. It is `roomBytes`, or more if a server runs beside states with much overhead.
+ * - `STRETCH` times the room. Accepted data may grow up to here, and users' machines accept
+ *   commands.
+ * - `bytesMax`. Up to here, a state opens without a measurement, except for `isFilledByGaps`. Above
+ *   it, a replica stops if a measurement shows that the memory is nearly full. So the process
+ *   survives, and an estimate alone does not lock stored data away.
+ *
+ * Invariants, checked after each step in packages/machine/test/invariants/memory.test.ts:
+ *
+ * 1. `GROWTH_MAX` times the room is at most `bytesMax`, with any share of overhead. So a process
+ *    with the same memory can reopen all that was accepted.
+ * 2. That product is also at most what release 0.5 opens, so a rollback is possible.
+ * 3. Each state is offered its part of `RESERVED_SHARE`, however much the others hold. Only this
+ *    minimum can exceed what the others leave of the room.
+ * 4. Apart from that minimum, stand-ins do not reduce the room of other replicas.
+ * 5. `isFilledByGaps` is false for data within the room.
+ *
+ * The figures are estimates. No command reads them, so tuning needs no new version of a machine.
+ * But a smaller room rejects tasks that the last release accepted. After any change, run
+ * `npm run check limits`, which compares the peak memory of real processes with their containers.
  */
 import type { MemoryLimits, MemoryUsage } from '@quorate/ports/internal';
 import { MachineError } from './machine-error.js';
@@ -16,41 +39,96 @@ import { type Footprints, MemoryAccount } from './memory-account.js';
 
 const MIB = 1024 * 1024;
 
+/**
+ * The factor by which accepted data may outgrow the room, as tasks fail and get timers and errors.
+ * The value is a judgement, but it must equal the frozen constant of the same name in
+ * packages/service/src/coordinator/queues/machine/footprint.ts. With a larger value, users'
+ * machines would accept more than invariant 1 covers. With a smaller one, they would reject
+ * commands sooner, and stand-ins would decline queues that fit.
+ */
 export const STRETCH = 1.5;
-/** The most that a queue outgrows its room: `STRETCH`, plus the errors that it stores uncut. */
+
+/**
+ * The upper bound on a queue's footprint, as a multiple of its room. It is `STRETCH` times 1.05,
+ * rounded up, because a queue stores errors in full up to 105% of its room. A smaller value lets a
+ * queue grow beyond what release 0.5 opens. A larger one only loses capacity.
+ */
 const GROWTH_MAX = 1.6;
 
-/** The memory that a process needs without a state, and for each byte of a level. */
+/**
+ * A linear model of the heap or the container: a level is (size − `baseBytes`) / its factor. Larger
+ * figures lose capacity, and smaller ones risk that the process runs out of memory. Invariant 1
+ * needs `roomBytes` to be at least `GROWTH_MAX` times `bytesMax`.
+ */
 interface Cost {
+  /** The memory that the process needs without any state. */
   readonly baseBytes: number;
+  /** The bytes needed for each byte of room, with growth and under traffic. */
   readonly roomBytes: number;
+  /** The bytes needed for each byte of a state that only has to open. */
   readonly bytesMax: number;
 }
 
-/** V8 gives up before the heap is full, and the application needs some of it. */
+/**
+ * The model of the heap. The base and the factor 1.25 are judgements: states may fill 80% of the
+ * rest, because V8 aborts before the heap is full, and the application needs some of it. The factor
+ * 2.1 lies just above its lower bound of 2, which follows both from invariant 1 (1.6 × 1.25) and
+ * from gaps, which can double the size of the data.
+ */
 const HEAP: Cost = { baseBytes: 24 * MIB, roomBytes: 2.1, bytesMax: 1.25 };
-/** Garbage and an encoded snapshot come on top. */
+
+/**
+ * The model of a container without a server. Resident memory also holds garbage and an encoded
+ * snapshot, so a state counts twice. All three figures are judgements. Invariant 1 needs at least
+ * 3.2 in place of 3.5.
+ */
 const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
-/** A server holds up to two snapshots and two segments of the log, and at its start all twice. */
+
+/**
+ * The model of a container whose process also runs a server. A server holds up to two snapshots and
+ * two log segments, and holds all of them twice while it starts. The factor 12 is measured by `npm
+ * run check limits`: the peak comes when a busy server with a full queue restarts after a kill. The
+ * base and the factor 1.7 are judgements. The latter is low, so that stored data opens.
+ */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
-/** The resident bytes for each byte of overhead, garbage included. No server has a copy of it. */
+
+/**
+ * The resident bytes for each byte of overhead, garbage included. Beside a server it replaces the
+ * factor 12, so a queue of small tasks gets up to 12 / 5 times the room. The value is tuned for a
+ * full queue whose tasks all fail. With a smaller one, that queue can exceed its container. With a
+ * larger one, fewer small tasks fit.
+ */
 const OVERHEAD_COST = 5;
 
-/** The shares of the heap and of the container from which on a measured process counts as full. */
+/**
+ * The shares of the heap and of the container at which a measured process counts as full. Both are
+ * judgements, and docs/service/reference.md states them. With larger shares, V8 or the kernel may
+ * end the process before a replica stops. Smaller ones refuse stored data that would fit, the more
+ * so as a measurement includes garbage.
+ */
 const FULL_HEAP_SHARE = 0.85;
 const FULL_CONTAINER_SHARE = 0.95;
 
-/** The part of the room that is divided equally, so that one full machine does not stop all. */
+/**
+ * The share of the room that is divided equally among the states, so that one full queue does not
+ * make all others reject. The value is a judgement. The states together can exceed the room by this
+ * share, so a larger one uses up the margin of invariant 1. A smaller one starves the other queues.
+ */
 const RESERVED_SHARE = 1 / 8;
-/** The factor by which the unread rest of the log usually may enlarge a state. */
+
+/**
+ * The factor by which the unread rest of the log is assumed to enlarge a state that has failed to
+ * open. It is a judgement, and affects only the sizes that `shortage` advises. If it is too small,
+ * the user follows the advice and fails again. If it is too large, the advice wastes memory.
+ */
 const UNREAD_GROWTH = 2.2;
 
 export interface ProcessMemory extends MemoryLimits {
-  /** True if a server runs in this process, or may come to. */
+  /** True if a server runs in this process, or this process may take the server over. */
   readonly hasServer: boolean;
-  /** The memory that the user has stated. Estimates go by it instead of the container. */
+  /** The option `memoryBytes`. It replaces the size of the container in all estimates. */
   readonly statedBytes?: number | undefined;
-  /** Returns what the process uses now. Without it, `bytesMax` is final. */
+  /** Returns the present memory usage. Without this function, `bytesMax` is a hard limit. */
   readonly measure?: (() => MemoryUsage) | undefined;
 }
 
@@ -58,14 +136,15 @@ export const UNLIMITED: ProcessMemory = { heapBytes: Infinity, containerBytes: I
 
 export class MemoryBudget {
   readonly use: MemoryAccount;
-  /** The room that the states have, whatever they hold. */
+  /** The room of all states together, before overhead enlarges it. */
   readonly roomBytes: number;
+  /** The sum of the footprints above which the process must be measured. */
   readonly bytesMax: number;
-  /** The size of a snapshot that would end the process while it is only being fetched. */
+  /** The limit on the total size of the snapshots being fetched, which lie outside the heap. */
   readonly snapshotBytesMax: number;
   readonly #memory: ProcessMemory;
   readonly #container: Cost;
-  /** The greatest factor by which overhead enlarges the room. */
+  /** The largest factor by which overhead may enlarge the room, given invariants 1 and 2. */
   readonly #gainMax: number;
 
   constructor(memory = UNLIMITED, use = new MemoryAccount()) {
@@ -82,19 +161,24 @@ export class MemoryBudget {
     this.#gainMax = whole === Infinity || !hasServer ? 1 : roomBytesMax / this.roomBytes;
   }
 
-  /** Returns the footprint up to which a state may grow, if it counts with `ownBytes` now. */
+  /**
+   * Returns the size up to which one state may grow, beside the other states and their reserves.
+   * Stand-ins are left out, because they step down if their memory is needed.
+   *
+   * @param ownBytes the footprint and the reserve that the account now has for this state.
+   */
   roomFor(ownBytes: number, stretch = 1): number {
     return this.#roomFor(ownBytes, stretch, (sum) => sum.bytes - sum.standInBytes);
   }
 
-  /** Returns the same for a stand-in, for which the other stand-ins count too. */
+  /** Returns the size up to which a stand-in may grow. Here the other stand-ins count too. */
   roomForStandIn(ownBytes: number): number {
     return this.#roomFor(ownBytes, 1, (sum) => sum.bytes);
   }
 
   /**
-   * Returns true if a measurement shows that the process can take so many more bytes of heap,
-   * within the memory that was stated. The gaps of long strings count as used.
+   * Returns true if a measurement shows that the process can allocate `bytes` more on the heap, and
+   * stay within `statedBytes`. The gaps that long strings leave in heap pages count as used.
    */
   hasFree(bytes: number): boolean {
     const free = this.measureFree({ withinStated: true });
@@ -102,9 +186,10 @@ export class MemoryBudget {
   }
 
   /**
-   * Returns true if the heap is full although the footprints fit, because long strings have left
-   * gaps that no footprint counts. Gaps at most double the data, and the room is less than half of
-   * the heap. So data within the room, which this process would accept itself, is never measured.
+   * Returns true if fragmentation has filled the heap although the footprints fit. V8's limit
+   * counts whole pages, and long strings leave gaps in them that no footprint includes. Gaps at
+   * most double the data, and the room is less than half of the heap. So data within the room,
+   * which this process would itself accept, needs no measurement.
    *
    * @param bytes the sum of the footprints.
    */
@@ -116,11 +201,12 @@ export class MemoryBudget {
   }
 
   /**
-   * Returns the memory that the process can still take; undefined if it cannot be measured. Garbage
-   * counts as used.
+   * Returns the memory that the process can still allocate, or undefined if it cannot be measured.
+   * Garbage counts as used, and a figure is negative if the process is already too full.
    *
-   * @param withinStated false to go by the container. A stated figure may leave out the
-   * application, which is measured too.
+   * @param withinStated true to compare the resident memory with `statedBytes` instead of the
+   * container. That is stricter: the user may have subtracted the application's data from
+   * `statedBytes`, and the measurement counts that data again.
    */
   measureFree({ withinStated = false } = {}): MemoryUsage | undefined {
     const { heapBytes, containerBytes, statedBytes = containerBytes, measure } = this.#memory;
@@ -130,7 +216,7 @@ export class MemoryBudget {
     return {
       heapBytes: FULL_HEAP_SHARE * heapBytes - used.heapBytes,
       residentBytes: FULL_CONTAINER_SHARE * wholeBytes - used.residentBytes,
-      // Any other gaps are free space, which V8 uses again.
+      // Only gaps among long strings are lost. Other gaps are free space, which V8 reuses.
       gapBytes: Math.min(used.gapBytes ?? 0, this.use.longStrings.bytes),
     };
   }
@@ -149,11 +235,16 @@ export class MemoryBudget {
   #roomFor(ownBytes: number, stretch: number, counted: (sum: Footprints) => number): number {
     const { footprints, overheads, reserves } = this.use;
     const claimedBytes = counted(footprints) + counted(reserves);
-    // A reserve becomes timers and errors, which are only half overhead.
+    // A reserve turns into timers, which are overhead, and errors, which are data. Half is an
+    // estimate. Counting more as overhead lets failing tasks exceed the container, and counting
+    // less loses capacity.
     const overheadBytes = counted(overheads) + counted(reserves) / 2;
-    // A small state says little about what will come, and must not make the room swing.
+    // A small state says little about the tasks to come, so the share is taken of at least half of
+    // the room (a judgement). With a lower floor, a few tasks would make the room swing, and each
+    // swing costs a write. With a higher floor, a queue would look full before its room grows.
     const gain = this.#gainAt(overheadBytes / Math.max(claimedBytes, this.roomBytes / 2));
-    // Large tasks may come next, before the room can be lowered.
+    // Large tasks may arrive before the room can be lowered again. So the room grows by no more
+    // than the overhead and the reserves that already exist.
     const roomBytes = Math.min(gain * this.roomBytes, this.roomBytes + counted(overheads) + counted(reserves));
     const othersBytes = claimedBytes - ownBytes;
     const leastBytes = (RESERVED_SHARE * this.roomBytes) / Math.max(1, footprints.count);
@@ -172,8 +263,9 @@ export function mibOf(bytes: number): number {
 }
 
 /**
- * Returns the sum of the footprints above which release 0.5 refuses to open a state. These are its
- * figures, so they cannot be tuned.
+ * Returns the sum of the footprints above which release 0.5 refuses to open a state. Every number
+ * here is copied from that release, and must not be tuned. A larger result breaks the rollback of a
+ * full queue, and a smaller one loses capacity.
  */
 function bytesMaxOfRelease05({ heapBytes, wholeHeapBytes: whole, containerBytes, hasServer }: ProcessMemory): number {
   const heap = whole === undefined ? heapBytes : whole - Math.min(192 * MIB, whole / 8);
@@ -181,6 +273,11 @@ function bytesMaxOfRelease05({ heapBytes, wholeHeapBytes: whole, containerBytes,
   return Math.min(spareOf(heap, { baseBytes: 32 * MIB }) / 1.28, spareOf(containerBytes, container) / container.bytesMax);
 }
 
+/**
+ * Returns the memory that is left for states. It is at least a quarter of the whole, or a process
+ * smaller than `baseBytes` could hold nothing. A larger share would overfill such a process. The
+ * quarter is a judgement, but release 0.5 has it too, so `bytesMaxOfRelease05` must keep it.
+ */
 function spareOf(bytes: number, { baseBytes }: Pick<Cost, 'baseBytes'>): number {
   return Math.max(bytes - baseBytes, bytes / 4);
 }

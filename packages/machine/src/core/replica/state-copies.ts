@@ -1,10 +1,27 @@
 /**
- * The two copies of a replica's state (docs/decisions/machines.md). The live copy gives the results
- * and answers the queries. The trailing copy applies each entry after it, and is the one that
- * stands still for a comparison or a snapshot. No query touches it, so it speaks for the replica.
+ * Applies the log to the two copies of a replica's state (docs/decisions/machines.md).
  *
- * Until the first query, and while the state is small, the trailing copy is dormant, and the live
- * one speaks for the replica. For a trusted machine it stays so: the live copy itself stands still.
+ * The *live* copy gives the results of commands, and answers queries. The *trailing* copy applies
+ * each entry a second time. It can stand still while it is walked for a digest or a snapshot, so
+ * calls do not wait for that. A user's query may change the live copy by mistake. If the copies
+ * then differ, the live one is rebuilt from the trailing one, which is called *mending*.
+ *
+ * The *speaker* is the copy whose digests and snapshots represent this replica to the others. At
+ * first that is the live copy, and the trailing copy is *dormant*: only a small snapshot and the
+ * entries since are kept. The first query, a slow command or a large state wakes it. A trusted
+ * machine (a queue or a limiter) has harmless queries, and never wakes its trailing copy.
+ *
+ * Invariants, checked after each step in packages/machine/test/invariants/state-copies.test.ts:
+ *
+ * 1. Once a query has seen the live copy of a user's machine, the trailing copy is the speaker for
+ *    good. So no query affects a digest or a snapshot.
+ * 2. `events.speaker` hears of each command and each round of comparison exactly once and in log
+ *    order, also across the change of the speaker. A restore begins this sequence anew.
+ * 3. The trailing copy applies an entry only after the live copy has.
+ * 4. A snapshot holds exactly the entries that were delivered before `snapshot` was called. This is
+ *    why jobs for the trailing copy first pass through the live lane of the work queue.
+ *
+ * No constant here affects the replicated state, so replicas may differ in them.
  */
 import { assert, copyOfBytes, finish, type Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
@@ -19,21 +36,47 @@ import { StateMemory } from './state-memory.js';
 import { Suspects } from './suspects.js';
 import type { WorkQueue } from './work-queue.js';
 
-/** The number of steps after which a walk of the live copy is given up: the state is not small. */
+/**
+ * The number of steps after which a walk of the live copy is abandoned, and left to the trailing
+ * copy. A step covers about 8 KiB, so this matches `SMALL_BYTES_MAX`. With more steps, calls wait
+ * longer behind a digest. With fewer, small states pay for running each command twice.
+ */
 const LIVE_STEPS_MAX = 32;
-/** The time of a command from which on the trailing copy follows it at once. */
+
+/**
+ * The overrun of a time slice at which a command counts as slow, and wakes the trailing copy. The
+ * value is a judgement, and docs/machines/reference.md states it. With a smaller one, a pause for
+ * garbage collection wakes the copy for good. With a larger one, slower commands are repeated at
+ * some later time, and delay unrelated calls.
+ */
 const SLOW_MS = 100;
-/** The lag up to which entries wait for the trailing copy in decoded form, which is far larger. */
+
+/**
+ * The backlog of the trailing copy up to which its entries are kept in decoded form. The value is a
+ * judgement. Decoded entries are far larger than their bytes, so a larger value costs heap that no
+ * budget counts. With a smaller one, more entries are decoded twice.
+ */
 const DECODED_BYTES_MAX = 512 * 1024;
-/** The lag of the trailing copy that does not slow down the reading of the log. */
+
+/**
+ * The backlog of the trailing copy above which the reader of the log gets backpressure. The value
+ * is a judgement. With a smaller one, calls stall during a long snapshot. With a larger one, more
+ * entries wait in memory.
+ */
 const LAG_BYTES_MAX = 64 * 1024 * 1024;
-/** The size of the entries that is worth a snapshot, unless the last snapshot was large. */
+
+/**
+ * The least growth of the log between two snapshots. The value is a judgement. With a smaller one,
+ * frequent snapshots cost throughput. With a larger one, the log takes more space, and a restart
+ * replays more of it. `startMachine` gives the same figure to its store.
+ */
 export const LOG_BYTES = 16 * 1024 * 1024;
 
+/** The empty piece that the reader of a snapshot gets while the next piece is not encoded yet. */
 const NOT_READY = new Uint8Array(0);
 
 export interface CopyEvents extends Required<Pick<StateHost, 'onGap' | 'onUpgraded' | 'onTimerFailed' | 'onSilent'>> {
-  /** Called when the live copy has applied an entry of this time, or else restored a snapshot. */
+  /** Called when the live copy has applied an entry, or was restored (`timeMs` is undefined). */
   onApplied(timeMs: number | undefined, header?: Header): void;
   /** The events of the copy that speaks for the replica. */
   readonly speaker: Required<Pick<StateHost, 'onCommand' | 'onRoundEnd' | 'onVote'>> & {
@@ -44,7 +87,7 @@ export interface CopyEvents extends Required<Pick<StateHost, 'onGap' | 'onUpgrad
   onMismatch(place: string, wasQueried: boolean): boolean;
 }
 
-/** A snapshot between its maker and its reader. */
+/** The buffer between the job that encodes a snapshot and the iterator that reads it. */
 interface SnapshotJob {
   readonly pieces: Uint8Array[];
   isComplete: boolean;
@@ -63,25 +106,34 @@ export class StateCopies {
   readonly #suspects = new Suspects();
   /** Undefined once the trailing copy works. It is never dormant again. */
   #dormant: DormantCopy | undefined = new DormantCopy();
-  /** The live copy has spoken for the commands up to `index`, and the rounds before `round`. */
+  /**
+   * The point at which the speaker changed. The live copy has reported the commands up to `index`
+   * and the rounds before `round`, so the trailing copy replays those without reporting them.
+   */
   #handover = { index: 0, round: 0 };
-  /** The entry that each copy is applying. */
+  /** The entry that the live copy is applying. */
   #ahead: Applied = { entry: NOT_READY, timeMs: 0, results: [], state: undefined };
+  /** The entry that the trailing copy is applying, with the live copy's digests to compare. */
   #behind = this.#ahead;
   /** The number of commands of its entry that the trailing copy has run. */
   #followed = 0;
-  /** True if a query has seen the live copy: ever, and since its digest was last taken. */
+  /** True if a query has seen the live copy since the start, or since that copy was mended. */
   #wasQueried = false;
+  /** True if a query has seen the live copy since its digest was last taken. */
   #isUnchecked = false;
   /** The size of the state when the trailing copy was last walked. */
   #walkedBytes = 0;
+  /** True if a mismatch of the copies has been reported, and is not mended. */
   #differs = false;
   /** True from a mismatch until the live copy is replaced. */
   isMending = false;
   /** The state in the newest version's form, while an older version is in force. */
   #preview: { readonly revision: number; readonly state: unknown } | undefined;
   #snapshotBytes = 0;
-  /** The weight of the entries since the last snapshot. */
+  /**
+   * The size of the entries since the last snapshot, with their overhead. A new version sets it to
+   * infinity, which asks for a snapshot at once.
+   */
   #logBytes = 0;
 
   /** @throws MachineError BAD_VALUE, or the error of `initial` or of the codec. */
@@ -96,7 +148,7 @@ export class StateCopies {
       migratesInPlace: this.isSingle,
       isTurnOver: () => {
         const { overrunMs } = queue;
-        // Its own caller is to wait for the second run of a slow command, and not a later one.
+        // The second run of a slow command should delay its own caller, and not a later one.
         if (overrunMs > SLOW_MS) this.#wake();
         return overrunMs >= 0;
       },
@@ -131,7 +183,7 @@ export class StateCopies {
     return this.#dormant === undefined ? this.#trailing : this.live;
   }
 
-  /** The size of the entries that wait, as far as it should slow down the reading of the log. */
+  /** The size of the unapplied entries that counts for backpressure on the reader of the log. */
   get backlogBytes(): number {
     return this.#queue.live.backlogBytes + Math.max(0, this.#queue.trailing.backlogBytes - LAG_BYTES_MAX);
   }
@@ -148,6 +200,11 @@ export class StateCopies {
     return (speaker.ledger ?? live.ledger).measured.bytes + live.ledger.timers.bytes + live.ledger.effects.bytes;
   }
 
+  /**
+   * True if the log should be compacted. The log must also reach twice the size of the last
+   * snapshot, so the cost of snapshots stays proportional to the writes. The factor is a judgement,
+   * with the same trade-off as `LOG_BYTES`.
+   */
   get wantsSnapshot(): boolean {
     return this.#logBytes > Math.max(LOG_BYTES, 2 * this.#snapshotBytes);
   }
@@ -198,7 +255,12 @@ export class StateCopies {
     this.#queue.live.addTask(() => this.#queue.trailing.addTask(task));
   }
 
-  /** @param checkRunning throws if the replica has stopped. */
+  /**
+   * Returns the pieces of a snapshot of all entries delivered so far. Reading drives the work
+   * queue, and gives empty pieces while the encoding lags behind.
+   *
+   * @param checkRunning throws if the replica has stopped.
+   */
   snapshot(checkRunning: () => void): IterableIterator<Uint8Array> {
     const job: SnapshotJob = { pieces: [], isComplete: false, isAbandoned: false };
     this.#logBytes = 0;
@@ -253,6 +315,7 @@ export class StateCopies {
     this.#queue.trailing.add(this.#blaming(steps));
   }
 
+  /** Applies an entry to the live copy, and passes it on to the trailing or dormant copy. */
   *#lead(entry: Uint8Array, timeMs: number): Steps {
     const { trailing } = this.#queue;
     const records = decodeEntry(entry);
@@ -268,7 +331,10 @@ export class StateCopies {
     if (isDue) yield* this.#renewDormant();
   }
 
-  /** Returns a snapshot of the live copy, or wakes the trailing one if that will not do. */
+  /**
+   * Replaces the dormant copy by a new snapshot of the live copy, and returns that snapshot. If the
+   * state is too large, cannot be encoded or was queried, the trailing copy takes over instead.
+   */
   *#renewDormant(): Steps<readonly Uint8Array[] | undefined> {
     const pieces = this.#dormant && (yield* collect(this.live.snapshot(), SMALL_BYTES_MAX));
     // A query may have come between two steps.
@@ -277,6 +343,7 @@ export class StateCopies {
     return pieces;
   }
 
+  /** Applies an entry to the trailing copy. */
   *#follow(applied: Applied, decoded: Records | undefined): Steps {
     const { entry, timeMs, results } = applied;
     this.#behind = applied;
@@ -335,7 +402,11 @@ export class StateCopies {
     this.#snapshotBytes = bytes;
   }
 
-  /** Measures a small state: for the comparison, or to show what queries have done to it. */
+  /**
+   * Takes the digest of the live copy, if the state is small. While the live copy is the speaker,
+   * the digest is compared with other replicas. Later it shows whether a query has changed the
+   * copy.
+   */
   *#measureLive(): Steps<Measure | undefined> {
     if (this.#dormant === undefined && (!this.#isUnchecked || this.#walkedBytes > SMALL_BYTES_MAX)) return undefined;
     this.#isUnchecked = false;
@@ -348,7 +419,8 @@ export class StateCopies {
       }
       return void this.#wake();
     } catch {
-      // If a command has stored the value, the trailing copy stops the replica. Or they differ.
+      // The state holds a value that cannot be encoded. If a command has stored it, the trailing
+      // copy meets it too, and stops the replica. If a query has, this digest causes a mismatch.
       this.#wake();
       return { digest: 0, bytes: 0, heapBytes: 0 };
     }
@@ -401,7 +473,7 @@ export class StateCopies {
     }
   }
 
-  /** Adds to the error about a value in the state which command has stored it. */
+  /** Returns a BAD_VALUE error that names the command at fault. Other errors pass unchanged. */
   *#explain(error: unknown): Steps<unknown> {
     if (!isMachineError(error, 'BAD_VALUE')) return error;
     const culprit = (yield* this.#suspects.find()) ?? 'a command';

@@ -1,9 +1,25 @@
 /**
- * One process's part in running the server of a computer.
+ * Elects one of the processes that share a directory to run its server, and fails over when that
+ * process ends (docs/decisions/one-server-for-a-machine.md).
  *
- * The process that holds the lock of the socket directory is the host. The others stand by on a
- * connection to it, which ends however the host ends, and then race for the lock. No timeout takes
- * the lock from a host whose socket accepts (docs/decisions/directory-lock.md).
+ * The process that holds the lock of the socket directory is the *host*. The others are its
+ * *guests*. Each guest keeps a connection to the host, and gets *reports* over it, which serve as
+ * status and as heartbeat. The connection ends however the host ends, and the guests then race for
+ * the lock. No timeout takes the lock from a host whose socket accepts connections
+ * (docs/decisions/directory-lock.md).
+ *
+ * Invariants:
+ *
+ * 1. A candidate holds the lock from before its server starts until that server has closed, also
+ *    after a failure. So two processes never run the server at once.
+ * 2. A host that closes or fails releases the lock and disconnects its guests, so one of the
+ *    remaining candidates takes over.
+ * 3. After `retire`, every server of this candidate is retired, also one that starts later.
+ * 4. A host whose lock or report socket was deleted closes its server at its next report, because
+ *    another process can then become the host.
+ *
+ * packages/node/test/host-hand-over.test.ts checks 1 to 3 at each change of host, and 4 for both
+ * sockets. The values of the constants are judgements, and mutual exclusion depends on none.
  */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -21,21 +37,44 @@ import { followHost } from './host-reports.js';
 import type { HostedServer } from './hosted-server.js';
 import { screeningPlainUsers } from './plain-users.js';
 
-/** The longest pause after a lost race. It is random, because both racers may have backed off. */
+/**
+ * The longest pause after a lost race for the lock. The pause is random, because both racers may
+ * have backed off. With a shorter one, they collide again and poll harder. A longer one adds to the
+ * time of a failover.
+ */
 const RACE_PAUSE_MS_MAX = 10;
+
+/**
+ * The pause after a failure, before this process competes again. Other processes can take over
+ * meanwhile. With a shorter pause, a lasting fault such as a full disk causes a tight loop of
+ * restarts. A longer one prolongs the outage of a lone process.
+ */
 const RESTART_PAUSE_MS = 1_000;
 
-/** The time between two reports of a host that has a problem, and between two races against it. */
+/**
+ * The time between two reports of a host that has a problem, and between two attempts at the lock
+ * of a silent host. A shorter time costs processor time throughout an outage. A longer one leaves
+ * the guests with a stale status. Its sum with `REST_MS` is the longest gap between two reports,
+ * and must stay well below 2 s, after which a guest of release 0.3.0 takes the host for stopped.
+ */
 const PROBLEM_INTERVAL_MS = 100;
 
-/** The time for which a closing host serves on, so that the others can take what it has held. */
+/**
+ * The time for which a closing host goes on serving its guests, so that they can acquire the locks
+ * and leaderships that its process has just released. With a shorter time, those wait for the next
+ * server. A longer time delays every `close` of a host that has guests.
+ */
 const LINGER_MS = 100;
 
 export interface HostCandidateOptions {
   readonly directory: string;
   readonly purpose: HostReport['purpose'];
   readonly log: Logger;
-  /** @param follow must be called with a member as soon as it exists. */
+  /**
+   * Starts the server. It is called only while this process holds the lock.
+   *
+   * @param follow must be called with the ensemble's member, if there is one, as soon as it exists.
+   */
   start(signal: AbortSignal, follow: (member: EnsembleMember) => void): Promise<HostedServer>;
   onStatus(status: HostStatus & Pick<HostReport, 'rank'>): void;
   onFailure(error: Error): void;
@@ -83,11 +122,13 @@ export class HostCandidate {
     this.#monitor.forget();
   }
 
+  /** Tells the present server, and any later one, that this process is about to leave. */
   async retire(): Promise<void> {
     this.#isRetired = true;
     await this.#hosted?.retire?.();
   }
 
+  /** Begins to close. The promise of `run` resolves once the server and the lock are released. */
   close(): void {
     this.#closing.abort();
   }
@@ -106,19 +147,24 @@ export class HostCandidate {
   async #standBy({ reports }: SocketDirectory): Promise<void> {
     const last = await followHost(reports, this.#monitor, this.#closing.signal);
     if (last !== undefined) this.#publish({ isServing: false, problem: STARTING });
-    // The holder of the lock is starting or ending, or it was stopped just then.
+    // No report came: the holder of the lock is starting or ending, or was suspended while it did.
     else await sleep(this.#monitor.isSilent ? PROBLEM_INTERVAL_MS : Math.random() * RACE_PAUSE_MS_MAX);
   }
 
+  /** Runs the server until `close`. Throws if the server fails, or the lock is lost. */
   async #host(sockets: SocketDirectory, lock: LockedDirectory): Promise<void> {
     const { directory, purpose, log, start } = this.#options;
     const { signal } = this.#closing;
     const others = new Set<Socket>();
     let listener: AsyncDisposable | undefined;
     let reports: OwnSocket | undefined;
+    /** Ends the hosting. It is undefined until the server accepts clients. */
     let end: ((error?: Error) => void) | undefined;
     let timer: NodeJS.Timeout | undefined;
-    /** The guests behind the first, at the close. The first starts its thread meanwhile. */
+    /**
+     * All guests but the first, once this host is closing. They keep a rank, and so go on waiting.
+     * The first guest gets none, which tells it to start its server thread now (standby.ts).
+     */
     let waiting: ReadonlySet<Socket> | undefined;
     const rankOf = (socket: Socket, index: number): number | undefined => {
       if (purpose !== FILE_PURPOSE) return undefined;
@@ -130,7 +176,8 @@ export class HostCandidate {
       const outlook = this.#member?.outlook;
       const problem = outlook?.problem ?? (isServing ? undefined : STARTING);
       const status = { isServing, problem, report: outlook?.report, readsNewNotes: true };
-      // Without news, the host reports when a resting server wakes. A guest of 0.3.0 waits 2 s.
+      // A healthy host reports at the multiples of `REST_MS`, when an idle server wakes anyway. It
+      // skips a multiple that is less than `PROBLEM_INTERVAL_MS` away.
       const calmMs = REST_MS - ((performance.now() + PROBLEM_INTERVAL_MS) % REST_MS) + PROBLEM_INTERVAL_MS;
       clearTimeout(timer);
       timer = setTimeout(report, status.problem === undefined ? calmMs : PROBLEM_INTERVAL_MS);
@@ -145,7 +192,7 @@ export class HostCandidate {
     };
     const onGuest = (socket: Socket): void => {
       others.add(socket);
-      // The guests behind this one move up.
+      // When a guest leaves, a new report gives the guests behind it their lower ranks.
       socket.on('error', () => {}).on('close', () => others.delete(socket) && this.#report?.());
       socket.resume();
       this.#report?.();

@@ -1,10 +1,27 @@
 /**
- * Decides what one instance does next with the record of a job that is not running.
+ * Decides what one instance does next about a scheduled job: wait, write the job's record, or claim
+ * a run. All instances share that record, whose `throughMs` is a watermark: every scheduled time up
+ * to it was run or skipped. The planner does no I/O and reads no clock. job.ts performs each
+ * decision by a conditional write, which may lose a race, and calls `wrote` if it has succeeded.
  *
- * An instance may disagree with the record: it has another schedule, or the record lies far in its
- * future. Then it writes a doubt into the record, and any instance that agrees with the record
- * removes that. A doubt that stands shows that no such instance is left, and the doubter prevails.
- * So instances never take turns at overwriting each other, and none waits for one that is gone.
+ * A new instance replaces the stored schedule with its own at once, as a deployment needs. Later it
+ * may disagree with the record: its schedule was replaced in turn, or the watermark lies more than
+ * `FAR_MS` in its future. Then it writes a *doubt* into the record, and any instance that agrees
+ * with the record removes that doubt. A doubt that stands shows that no such instance is left, and
+ * the doubter prevails. So instances neither overwrite each other in turns, nor wait for one that
+ * is gone.
+ *
+ * Invariants, checked after each step in packages/service/test/invariants/job-planner.test.ts:
+ *
+ * 1. Nothing is decided while the job runs.
+ * 2. The first attempt at a scheduled time is claimed only if that time has come, and lies above
+ *    the watermark. The claim raises the watermark to it, so no other instance runs it too.
+ * 3. Only a *correction* lowers the watermark. It needs a doubt that has stood for `DOUBT_MS`, and
+ *    the clock of the ensemble's leader must agree that the watermark is far ahead.
+ * 4. An instance whose schedule was replaced restores it only after a doubt has stood for
+ *    `DOUBT_MS`. The exceptions are a record that the store has lost, and one from release 0.3.0.
+ * 5. An instance's doubts are at least `DOUBT_INTERVAL_MS` apart, unless its clock goes back.
+ * 6. A wait ends in the future, so the job never spins.
  */
 import { assert } from '@quorate/protocol/internal';
 import { type Doubt, type JobRecord, LATE_MS_MAX, type RunRecord, type SkipRecord } from '@quorate/recipes/internal';
@@ -15,14 +32,34 @@ import type { Outage } from '../outages.js';
 import { advanced, corrected, FAR_MS } from './clock-leaps.js';
 import { failuresOf, hasGoneBack, type JobRules, nextAttemptMs, nextStep, requestedMs } from './job-plan.js';
 
-/** The time for which a doubt must stand, and the least time between two, in milliseconds. */
+/**
+ * The time for which a doubt must stand unanswered. The value is a judgement. With a shorter time,
+ * an instance that is only slow to answer is overruled. A longer time delays the first run after a
+ * rollback, which docs/service/reference.md puts at ten seconds. It must stay below `LOOK_BACK_MS`.
+ */
 export const DOUBT_MS = 10_000;
+
+/**
+ * The least time between two doubts of one instance. The value is a judgement. While two schedules
+ * are deployed side by side, each doubt costs two writes, so a shorter time adds load. With a
+ * longer one, a frequent job stands still for longer after the last agreeing instance has gone.
+ */
 const DOUBT_INTERVAL_MS = 60_000;
 
-/** The time for which a doubter looks back when it prevails. Its last time may lie in there. */
+/**
+ * The distance into the past from which a doubter resumes the schedule when it prevails. It must
+ * exceed `DOUBT_MS`, or the scheduled time that caused the doubt is lost. It must stay below
+ * `LATE_MS_MAX`, or it uncovers times that are too late to run. Within that range it is a
+ * judgement.
+ */
 const LOOK_BACK_MS = LATE_MS_MAX / 2;
 
-/** A time this soon after a run counts as a backlog. A short interval is due at every look. */
+/**
+ * A scheduled time less than this after the end of the last run counts as a backlog, and lets a
+ * request (`runNow`) go first. The value is a judgement. It must exceed the time to read and claim
+ * the record, or a short interval is always due, and starves the request. With a larger value,
+ * requests displace more scheduled times that would have run punctually.
+ */
 const BACKLOG_MS = 1_000;
 
 /** The rules of a job, with its schedule in the words of the application. */
@@ -44,20 +81,21 @@ export interface ObservedRecord {
   readonly isOrphaned: boolean;
   /** True if release 0.3.0 has written it, which answers no doubt. */
   readonly isOfFirstRelease: boolean;
-  /** The write of the record, with the time of the ensemble's leader. */
+  /** The zxid of the record's last write, and its time by the clock of the ensemble's leader. */
   readonly stat: { readonly mzxid: number; readonly mtime: number };
+  /** The identity of the connection over which the record was read. */
   readonly connection: object;
 }
 
 export interface PlanningTime {
   readonly nowMs: number;
   readonly monotonicMs: number;
-  /** The time for which this look has waited behind those of other jobs. */
+  /** The time for which this decision has waited behind the steps of other jobs. */
   readonly queuedMs: number;
   readonly outage: Outage | undefined;
 }
 
-/** Something to log. Of a write or a claim, only the instance that has succeeded tells. */
+/** An event to log. For a write or a claim, only the instance that wins the race logs it. */
 export type Notice =
   | { readonly type: 'skipped'; readonly skips: readonly SkipRecord[] }
   | { readonly type: 'paused' }
@@ -68,7 +106,7 @@ export type Notice =
 /** The part of a run that is known before its claim. */
 type PlannedRun = Pick<RunRecord, 'scheduledAtMs' | 'attempt' | 'excused' | 'failures' | 'postponements' | 'isRequested'>;
 
-/** A write or a claim, which also creates the marker of a run. */
+/** The next step of a job. A claim is a write that also creates the marker znode of a run. */
 export type Decision = { readonly notice?: Notice | undefined } & (
   | { readonly type: 'wait'; readonly untilMs: number }
   | { readonly type: 'write'; readonly record: JobRecord }
@@ -80,15 +118,20 @@ export class JobPlanner {
   readonly #scheduleOf: ScheduleOf;
   /** The time since which this instance schedules the job. */
   #sinceMs: number;
-  /** The newest record that this instance has read or written. */
+  /**
+   * The newest record that this instance has read or written. It reveals a store that went back.
+   */
   #newest: JobRecord | undefined;
-  /** True until the record has named this instance's schedule. */
+  /**
+   * True while this instance counts as the latest deployment, and may replace the stored schedule
+   * without a doubt. That ends once the record has named this instance's schedule.
+   */
   #isLatest = true;
   /** The time of this instance's last doubt. */
   #doubtedAtMs = -Infinity;
-  /** A doubt that counts once it is written. */
+  /** The doubt that was last proposed. It sets `#doubtedAtMs` only if its write succeeds. */
   #doubting: { readonly record: JobRecord; readonly atMs: number } | undefined;
-  /** The doubt in the record, and the monotonic time at which this instance has first seen it. */
+  /** The doubt in the record, and the monotonic time at which this instance first saw it. */
   #standing: { readonly mzxid: number; readonly connection: object; readonly sinceMs: number } | undefined;
 
   constructor(rules: NamedRules, scheduleOf: ScheduleOf, sinceMs: number) {
@@ -97,7 +140,7 @@ export class JobPlanner {
     this.#sinceMs = sinceMs;
   }
 
-  /** Returns the record for a job that has none. One that was deleted begins anew. */
+  /** Returns the record for a job that has none. A job whose record was deleted begins now. */
   firstRecord(nowMs: number): JobRecord {
     const throughMs = this.#newest === undefined ? this.#startFrom(Math.min(this.#sinceMs, nowMs)) : nowMs;
     return this.#named({ throughMs, skipped: 0, success: null, leap: { fromMs: throughMs, toMs: throughMs } });
@@ -110,7 +153,7 @@ export class JobPlanner {
     if (this.#isOwn(record)) this.#isLatest = false;
   }
 
-  /** Returns undefined while the job runs. */
+  /** Returns the next step for a record that was just read, or undefined while the job runs. */
   decide(observed: ObservedRecord, time: PlanningTime): Decision | undefined {
     const { record } = observed;
     const { nowMs } = time;
@@ -137,22 +180,25 @@ export class JobPlanner {
     const { nowMs } = time;
     const againMs = run && nextAttemptMs(run, this.#rules, nowMs);
     if (run === undefined || againMs === undefined) return this.#newRun(observed, time);
-    // An operator who has mended the cause of a failure wants the time that has failed.
+    // A request repeats the failed run at once: the operator has presumably removed the cause.
     if (isRequested) return repeat(record, run, true);
     if (run.outcome === 'interrupted' && !isPaused) return repeat(record, run);
     const decision = this.#bySchedule(observed, time);
-    // The next time takes the place of a retry, unless every time matters.
+    // The next scheduled time replaces a retry, unless `catchUp: 'all'` demands every time.
     if (isPaused || decision.type === 'write' || (decision.type === 'claim' && this.#rules.catchUp !== 'all')) return decision;
     if (againMs <= nowMs) return repeat(record, run);
     return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, againMs) } : { type: 'wait', untilMs: againMs };
   }
 
-  /** Runs a due time before a request, which would make it overlap. A backlog takes turns. */
+  /**
+   * Chooses between a scheduled time and a request. A due time goes first, because it could be
+   * skipped as an overlap behind the requested run. A backlog of times alternates with requests.
+   */
   #newRun(observed: ObservedRecord, time: PlanningTime): Decision {
     const { record, isPaused, isRequested } = observed;
     const { run } = record;
     if (!isRequested) return this.#bySchedule(observed, time);
-    // During a pause, a short interval may have another time to skip at every look.
+    // A paused job with a short interval always has a time to skip, which would starve the request.
     const decision = isPaused ? undefined : this.#bySchedule(observed, time);
     const busyUntilMs = run?.isRequested ? -Infinity : (run?.endedAtMs ?? -Infinity) + BACKLOG_MS;
     if (decision?.type === 'write' || (decision?.type === 'claim' && decision.run.scheduledAtMs >= busyUntilMs)) return decision;
@@ -169,6 +215,7 @@ export class JobPlanner {
     return this.#isLatest ? this.#takeOver(observed, time) : this.#doubtSchedule(observed, time);
   }
 
+  /** Runs or skips the due times of a schedule, or waits for its next time. */
   #follow({ record, isPaused }: ObservedRecord, schedule: Schedule, { nowMs, queuedMs, outage }: PlanningTime): Decision {
     const step = nextStep(record, { ...this.#rules, schedule }, nowMs, { sinceMs: this.#sinceMs, queuedMs, outage, isPaused });
     if (step.type === 'wait') return { ...step, notice: isPaused ? { type: 'paused' } : aheadNotice(record, nowMs) };
@@ -208,7 +255,10 @@ export class JobPlanner {
     return { type: 'write', record: next, notice: { type: 'rescheduled', other: record } };
   }
 
-  /** Doubts a schedule at each of this instance's own times, or if nobody takes the next of its. */
+  /**
+   * Handles a record whose schedule has replaced this instance's. The instance doubts it when one
+   * of its own times is due, or when a time of the stored schedule is unclaimed after `DOUBT_MS`.
+   */
   #doubtSchedule(observed: ObservedRecord, time: PlanningTime): Decision {
     const { record } = observed;
     const notice: Notice = { type: 'outranked', other: record };
@@ -220,19 +270,25 @@ export class JobPlanner {
     return this.#doubtAt(Math.min(ownMs, overdueMs), { ...record, doubt: 'schedule' }, time, notice);
   }
 
-  /** Doubts a time at once, and again shortly before each time that it would hold up. */
+  /**
+   * Handles a watermark in the far future. The instance doubts it at once, and again shortly before
+   * each scheduled time that the watermark would suppress.
+   */
   #doubtTime(observed: ObservedRecord, time: PlanningTime): Decision {
     const { record, stat } = observed;
     const leftMs = this.#leftOfDoubt('time', observed, time);
     const notice = aheadNotice(record, time.nowMs);
     if (leftMs !== undefined && leftMs > 0) return { type: 'wait', untilMs: time.nowMs + leftMs, notice };
-    // If the servers have reached that time, the clock of this instance is behind.
+    // The write of the doubt carries the leader's time. If that is near the watermark, the record
+    // is right, and the clock of this instance is behind.
     if (leftMs === 0 && record.throughMs > stat.mtime + FAR_MS) {
       const next = corrected(record, time.nowMs - LOOK_BACK_MS);
       const nextMs = this.#storedSchedule(next)(next.throughMs);
       return { type: 'write', record: { ...next, nextMs }, notice: { type: 'corrected', throughMs: record.throughMs } };
     }
     const isFirst = this.#doubtedAtMs === -Infinity;
+    // The doubt comes two `DOUBT_MS` early: one to stand, and one as a margin (a judgement). With
+    // less than one, the run is late. With more, the answer is older when the time comes.
     const atMs = isFirst ? -Infinity : (this.#rules.schedule(this.#doubtedAtMs + 2 * DOUBT_MS) ?? Infinity) - 2 * DOUBT_MS;
     return this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
   }
@@ -247,18 +303,22 @@ export class JobPlanner {
   /** Returns the time for which a doubt must still stand; undefined if the record has none. */
   #leftOfDoubt(doubt: Doubt, { record, stat: { mzxid }, connection }: ObservedRecord, { monotonicMs }: PlanningTime): number | undefined {
     if (record.doubt !== doubt) return undefined;
-    // While this instance had no connection, the others may have had none.
+    // A new connection restarts the wait, because the outage may have kept others from answering.
     if (this.#standing?.mzxid !== mzxid || this.#standing.connection !== connection)
       this.#standing = { mzxid, connection, sinceMs: monotonicMs };
     return Math.max(0, Math.ceil(this.#standing.sinceMs + DOUBT_MS - monotonicMs));
   }
 
+  /** Moves the watermark past the times that had already run before a correction. */
   #pastSpent(record: JobRecord, spentMs: number): JobRecord {
     const next = advanced(record, Math.max(record.throughMs, spentMs));
     return { ...next, spent: undefined, nextMs: this.#storedSchedule(record)(next.throughMs) };
   }
 
-  /** Returns the time from which the own schedule holds. A single time holds even if past. */
+  /**
+   * Returns the time after which this instance's schedule applies. For a one-off job that is at
+   * most 1 ms before its time, so that the job is due even if that time has passed.
+   */
   #startFrom(ms: number): number {
     return Math.min(ms, (this.#rules.onlyMs ?? Infinity) - 1);
   }

@@ -1,10 +1,26 @@
 /**
- * Keeps the room in a machine's state at what its smallest member can hold, and warns before it is
- * full. Any member lowers the room. The one that has set it raises it again, or any other if that
- * one has gone.
+ * Keeps the *room* of a queue or a limiter, its memory limit, at what the smallest member can hold,
+ * and warns before the room is full. Commands must decide alike on all replicas, so the room is
+ * part of the replicated state. Each replica has a keeper, which compares the stored room with what
+ * its own process can offer, and submits `setRoom` if needed. The room names that replica as its
+ * *owner*.
  *
- * A stand-in leaves the room of a member alone, also while that is away. Until the first member
- * comes, the largest stand-in sets a *provisional* room, so that the queue stays within its memory.
+ * A *member* is a replica that needs the state for itself, as a worker does. A *stand-in* holds a
+ * queue only while the workers are away or busy. Until the first member comes, the largest stand-in
+ * sets a *provisional* room, so that some process can hold the queue.
+ *
+ * Invariants, checked after each step in packages/service/test/invariants/room-keeper.test.ts:
+ *
+ * 1. A keeper has at most one `setRoom` in flight.
+ * 2. Any member may lower the room. A member raises it only if it is the owner, or the owner has
+ *    gone.
+ * 3. A stand-in never proposes to replace the room of a member, even of one that is away. Otherwise
+ *    a small web process would shrink the queue at each deployment of the workers.
+ * 4. While memory and membership stay the same, the writes come to an end. The room then exceeds no
+ *    member's offer by more than the tolerance.
+ * 5. When a replica has ended, the memory account holds no reserve for it.
+ *
+ * The four shares below are judgements. No command reads them, so they may be tuned.
  */
 import { onAbort } from '@quorate/client/internal';
 import { mibOf } from '@quorate/machine/internal';
@@ -13,15 +29,38 @@ import type { MachineSpec, OpenReplica, Submitter } from '../reopening-replica.j
 import { BYTES_OF } from './heap-budget.js';
 import { MORE_MEMORY, type Room, type RoomCommands } from './room.js';
 
-/** The shares of the room at which the log warns, and below which it is ready to warn again. */
+/**
+ * The share of the room at which the log warns. The dashboard and docs/service/memory.md have the
+ * same figure. A larger share leaves less time to act before FULL, and a smaller one warns of
+ * ordinary backlogs.
+ */
 const WARNING_SHARE = 0.7;
+
+/**
+ * The share below which the warning is armed again. Nearer to `WARNING_SHARE`, a queue that hovers
+ * there floods the log. With a much smaller share, a second rise goes unreported.
+ */
 const CALM_SHARE = 0.5;
 
-/** The error of the room that is not worth a write: as a share of it, or of what is still free. */
+/**
+ * The deviation of the stored room that is never worth a write, as a share of the offered room. The
+ * offer changes whenever another state of the process does, so a smaller share costs more writes. A
+ * larger one lets a full queue exceed the memory of its smallest member by that much.
+ */
 const ROOM_TOLERANCE = 1 / 32;
+
+/**
+ * The tolerated deviation as a share of the room that is still free, if that is more. So the room
+ * becomes more exact as it fills. A smaller share costs writes for nearly empty queues. With a
+ * larger one, queues that fill together count on more of the same free memory.
+ */
 const FREE_TOLERANCE = 1 / 4;
 
-/** The marks of a provisional room: no replica owns it, and no id is forgotten for it. */
+/**
+ * The fields of a provisional room. No replica has the empty name, so any member replaces the room.
+ * A queue forgets the ids of succeeded tasks when they exceed a share of `fairBytes`, and this
+ * value prevents that: a small stand-in must not weaken deduplication.
+ */
 const PROVISIONAL = { replica: '', fairBytes: Number.MAX_SAFE_INTEGER };
 
 interface KeptRoom extends Room {
@@ -31,6 +70,7 @@ interface KeptRoom extends Room {
 
 interface StateWithMembers {
   readonly members: { readonly size: number };
+  /** The number of members that have ever joined. */
   readonly joins: number;
 }
 
@@ -38,6 +78,7 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
   readonly #context: Context;
   readonly #spec: MachineSpec<State, C>;
   #opened: OpenReplica<State, C> | undefined;
+  /** True while a `setRoom` of this keeper is in flight. */
   #isSetting = false;
   #hasWarned = false;
   /** The part of the account's `arrivingBytes` that goes to this machine. */
@@ -57,9 +98,10 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
   }
 
   /**
-   * The room of this replica, if that is full and the machine would not refuse by itself. Version 1
-   * never does. A stored room lags behind the other machines of the process, if they fill at the
-   * same time, or while the member that has set it is away.
+   * The room that this process offers, if the instance must itself refuse new tasks because of it;
+   * otherwise undefined. That is needed if the machine would accept too much. Version 1 stores no
+   * room at all. And a stored room is too high for a while if several machines of the process fill
+   * at the same time, or its owner is away.
    */
   get refusal(): Room | undefined {
     const opened = this.#opened;
@@ -72,7 +114,7 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     return isFull && this.#isLimiting(opened) ? this.#roomOf(opened, roomBytes) : undefined;
   }
 
-  /** Reserves room for what this instance sends to the machine, until the result is called. */
+  /** Reserves room for tasks in flight to the machine. Returns the function that releases it. */
   reserve(bytes: number): () => void {
     const count = (change: number): void => {
       this.#arrivingBytes += change;
@@ -97,7 +139,7 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     this.look();
   }
 
-  /** Sets the room, if that is due. */
+  /** Submits `setRoom` if the stored room must change, and otherwise warns if it is nearly full. */
   readonly look = (): void => {
     const opened = this.#opened;
     if (opened === undefined) return;
@@ -121,8 +163,9 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     if (stored === undefined) return undefined;
     const hasMembers = opened.state.members.size > 0;
     if (own === Number.POSITIVE_INFINITY || (opened.isStandIn() && hasMembers)) {
-      // A member of release 0.5 replaces a room at once only if there is none. Without members, a
-      // stand-in that still runs would set its room again.
+      // This replica offers no room, but may withdraw a provisional one: a member of release 0.5
+      // sets its room at once only if none is stored. Without members, the room of a running
+      // stand-in must stay, or the two replicas would set and withdraw it for ever.
       const isObsolete = stored?.standIn !== undefined && (hasMembers || !names.replicas.includes(stored.standIn));
       return isObsolete ? null : undefined;
     }
@@ -132,7 +175,10 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
       : undefined;
   }
 
-  /** Renews the reserve of a replica, and returns its figures. */
+  /**
+   * Returns the figures of a replica, and updates its *reserve* in the account: the memory that it
+   * claims beyond its footprint, for the replica's own objects and for tasks that may fail.
+   */
   #read(opened: OpenReplica<State, C>): Reading {
     const { state } = opened;
     const { memory } = this.#context;
@@ -149,7 +195,10 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
     return isStandIn() ? memory.roomForStandIn(ownBytes) : memory.roomFor(ownBytes);
   }
 
-  /** Returns false for a stand-in beside members, or under a room that another has set. */
+  /**
+   * Returns true if the memory of this process may limit the machine. That of a stand-in may not if
+   * there are members, or if another replica has set the room.
+   */
   #isLimiting({ isStandIn, state, names }: OpenReplica<State, C>): boolean {
     if (!isStandIn()) return true;
     const stored: Reading['stored'] = this.#spec.memory.storedRoomOf(state);
@@ -172,11 +221,13 @@ export class RoomKeeper<State extends StateWithMembers, C extends RoomCommands> 
 }
 
 interface Reading {
-  /** The share of the room that the state claims. */
+  /** The bytes of the room that the state claims: its footprint, and a reserve for failures. */
   readonly bytes: number;
-  /** The room that this process has for it. */
+  /** The room that this process can offer to the state. */
   readonly own: number;
-  /** Undefined if the version in force cannot store a room. */
+  /**
+   * The stored room: null if none is set, and undefined if the version in force cannot store one.
+   */
   readonly stored: KeptRoom | null | undefined;
 }
 
@@ -196,12 +247,14 @@ function mustMemberSet(reading: Reading, { replica, replicas }: Names): boolean 
 function mustStandInSet(reading: Reading, { replica, replicas }: Names, { joins }: StateWithMembers): boolean {
   const { own, stored } = reading;
   if (!stored) return true;
-  // A stand-in of release 0.5 has not marked its room.
+  // An unmarked room is a member's, unless no member has ever joined. Then it may come from a
+  // stand-in of release 0.5, which sets no mark.
   if (stored.standIn === undefined) return joins === 0 && !replicas.includes(stored.replica);
   if (!differs(reading, stored)) return false;
   return own > stored.bytes || stored.standIn === replica || !replicas.includes(stored.standIn);
 }
 
+/** Returns true if the stored room is far enough from this process's offer to be worth a write. */
 function differs({ bytes, own }: Reading, stored: Room): boolean {
   return Math.abs(own - stored.bytes) > Math.max(ROOM_TOLERANCE * own, FREE_TOLERANCE * (own - bytes));
 }

@@ -1,6 +1,30 @@
 /**
- * Decides whether an instance without a worker may stand in for the workers. A load reserves its
- * memory in the account of the process before it begins, so no two queues count on the same bytes.
+ * Admission control for the *stand-in* of one queue. An instance without a worker holds no replica,
+ * and its calls are answered by the workers. If those are away or busy, it may stand in: it loads
+ * the queue, and answers itself. This class decides whether the process has the memory for that.
+ *
+ * A wrong yes can kill a process that only wanted to add a task. A wrong no makes calls wait, and
+ * for ever if nobody else can load the queue. So the rules are strict if the calls *can wait*:
+ * another replica exists, or a larger process has built the queue. Otherwise they are lenient. They
+ * use both the *estimates* in the memory account, which omit the application's data, and
+ * *measurements* of the process, which include garbage.
+ *
+ * `ZnodeCaller` first calls `weigh`, which reads the queue's size from its *summary*, a znode that
+ * may be stale. `reserve` and `release` enclose the load, during which the replica asks `mayTake`.
+ * After a successful load, `watch` decides when the stand-in must step down.
+ *
+ * Invariants, checked after each step in packages/service/test/invariants/stand-in.test.ts:
+ *
+ * 1. From `reserve` to `release`, the account's `loads` holds the part of the reservation that the
+ *    state has not taken yet. At other times it holds nothing for this queue.
+ * 2. Unless its size is negligible, a load begins only if it fits into the measured free heap
+ *    beside all other reservations. `reserve` decides and reserves without an `await`, because a
+ *    busy worker makes all its queues load at once.
+ * 3. No load is admitted with `standIn: false`, or during a backoff.
+ * 4. If the calls cannot wait, `mayTake` never stops the load.
+ * 5. Two warnings are at least `REPEAT_MS` apart.
+ *
+ * The values of all constants are judgements. They are local to a process, and may be tuned.
  */
 import { onAbort } from '@quorate/client/internal';
 import { mibOf, STRETCH, type StandInFacts, type StandInPolicy } from '@quorate/machine/internal';
@@ -9,20 +33,55 @@ import type { MachineSpec, OpenReplica } from '../reopening-replica.js';
 import { BYTES_OF } from './heap-budget.js';
 import { type ReportedSize, reportedSize } from './shortage.js';
 
-/** The share of its memory up to which a process loads a state that may outgrow it. */
+/**
+ * The share of the free memory that a state may need at its load, if it may outgrow the process.
+ * The stand-in steps down only at 100%, so the rest is hysteresis. Nearer to 1, a growing queue is
+ * loaded and dropped again at once. With a smaller share, calls wait although the queue would fit.
+ */
 const LOADING_SHARE = 0.8;
-/** The share of the memory that the other states of a process may take, and still count as none. */
+
+/**
+ * The share of the budget below which the permanent replicas of this process are ignored, so that
+ * it may try a load against the estimates. With a smaller share, one small limiter could keep a
+ * lone process from its queue. With a larger one, the attempt endangers those replicas.
+ */
 const NEGLIGIBLE_SHARE = 1 / 8;
-/** Up to this total size, stand-ins are admitted without measuring the free memory. */
+
+/**
+ * The total size up to which stand-ins are admitted without a measurement. With a smaller value,
+ * garbage in the heap makes calls of nearly empty queues wait. With a larger one, unmeasured loads
+ * can kill a process that is really full.
+ */
 const NEGLIGIBLE_BYTES = 2 * 1024 * 1024;
-/** The memory of a container for a byte of state, with its garbage and its snapshot. */
+
+/**
+ * The resident bytes for each byte of a state, with its garbage and its encoded snapshot. The
+ * memory budget has the same factor for opening a state without a server. A smaller value risks an
+ * OOM kill, and a larger one declines queues that fit.
+ */
 const RESIDENT_COST = 2;
-/** The least time between two measurements while the state does not grow. */
+
+/**
+ * The least time between two measurements while the footprints do not change. A shorter time makes
+ * more commands pay for a measurement. A longer one notices later that the application has grown.
+ */
 const MEASURE_MS = 250;
-/** The pause after the memory has run out, whatever the summary says. It doubles each time. */
+
+/**
+ * The first backoff after the memory has run out. It holds whatever the summary says, and doubles
+ * with each failure of this queue; a success does not reset it. With a shorter backoff, futile
+ * loads keep the process near its limit. With a longer one, calls wait long after memory is free.
+ */
 const BACKOFF_MS = 30_000;
+
+/** The cap on the backoff, with the same trade-off for a process that has failed many times. */
 const BACKOFF_MS_MAX = 600_000;
-/** The least time between two warnings. */
+
+/**
+ * The least time between two warnings; docs/service/reference.md promises one a minute. A refused
+ * instance tries again every few seconds, so a shorter time floods the log. A longer one leaves
+ * waiting calls unexplained.
+ */
 const REPEAT_MS = 60_000;
 
 interface StandInHost<State, C> {
@@ -36,14 +95,18 @@ export class StandInMemory<State, C> implements StandInPolicy {
   readonly #context: Context;
   readonly #spec: MachineSpec<State, C>;
   readonly #host: StandInHost<State, C>;
+  /** The summary that `weigh` has read last. Its `bytesMax` is the queue's stored memory limit. */
   #reported: ReportedSize = { footprintBytes: 0, bytesMax: 0, mzxid: 0 };
   /** The load that is under way: the size that it has reserved, and its footprint so far. */
   #load: { readonly bytes: number; readonly hasOthers: boolean; takenBytes: number } | undefined;
-  /** The summary by which the state has last seemed to fit. */
+  /** The mzxid of the summary by which the last load was admitted. */
   #trustedZxid: number | undefined;
   /** The size at which the state has last outgrown this process; 0 if it never has. */
   #outgrownBytes = 0;
-  /** True if it has done so although the trusted summary says otherwise. */
+  /**
+   * True if the state has outgrown this process although that summary said it would fit. Until the
+   * summary is written again, the state is taken to need at least `#outgrownBytes`.
+   */
   #wasMisled = false;
   #failures = 0;
   #backsOffUntilMs = -Infinity;
@@ -76,7 +139,13 @@ export class StandInMemory<State, C> implements StandInPolicy {
     this.#context.memory.use.loads.set(this, undefined);
   }
 
-  /** Draws on the reservation of a load. Returns false if that is used up, and no more is free. */
+  /**
+   * Charges the growing state to the reservation of its load. Returns false if the load must stop:
+   * it has exceeded its reservation, no more memory is free, and the calls can wait.
+   *
+   * @param bytes the new footprint of the state.
+   * @param unbuiltBytes the heap that restores have yet to allocate.
+   */
   mayTake(bytes: number, unbuiltBytes: number): boolean {
     const load = this.#load;
     if (load === undefined) return true;
@@ -88,7 +157,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
   }
 
   watch(onOutgrown: () => void): void {
-    // Such an instance has opened the queue only to create or convert it.
+    // With `standIn: false`, the instance has opened the queue only to create or convert it.
     if (!this.#context.standsIn) return onOutgrown();
     const opened = this.#host.current();
     if (opened === undefined) return;
@@ -105,7 +174,8 @@ export class StandInMemory<State, C> implements StandInPolicy {
         this.#canWait(bytesMax, !isLast) && !this.#isNegligible(stateBytes, 0) ? this.#measuredBytes(!isLast) : Infinity;
       const freeBytes = Math.min(this.#freeBytes(bytesMax), measuredBytes);
       if (freeBytes >= 0) return;
-      // The measurement may be garbage, which must not lead to one load after the other.
+      // A measurement may consist of garbage, so it says nothing about the size of the queue. It
+      // only delays the next load.
       if (measuredBytes < 0) this.#backOff();
       else this.#noteOutgrown(stateBytes);
       isWatching = false;
@@ -115,7 +185,7 @@ export class StandInMemory<State, C> implements StandInPolicy {
     };
     const stopListening = memory.use.footprints.onChange(() => atEndOfTurn(look));
     onAbort(opened.ended, stopListening);
-    // The application may grow too.
+    // The application's data may grow while no footprint does, so commands trigger a check too.
     opened.onChange(() => {
       if (sessions.clock.now() >= lookedAtMs + MEASURE_MS) atEndOfTurn(look);
     });
@@ -149,8 +219,8 @@ export class StandInMemory<State, C> implements StandInPolicy {
     const bytes = Math.max(footprintBytes, knownBytes, this.#wasMisled ? this.#outgrownBytes : 0);
     const mayOutgrow = this.#outgrownBytes > 0 || this.#isForLarger(bytesMax);
     const estimatedBytes = (mayOutgrow ? LOADING_SHARE : 1) * (this.#freeBytes(bytesMax) - loads.bytes);
-    // RSS includes memory that Node has freed. If nobody else can load the state, check only the
-    // heap.
+    // The resident size includes memory that Node has freed but keeps. So if nobody else can load
+    // the state, only the heap is checked.
     const unusedBytes = this.#canWait(bytesMax, hasReplicas)
       ? LOADING_SHARE * this.#measuredBytes(hasReplicas)
       : (memory.measureFree()?.heapBytes ?? Infinity);
@@ -160,7 +230,11 @@ export class StandInMemory<State, C> implements StandInPolicy {
     return undefined;
   }
 
-  /** @param uncountedBytes the part of the state that the account does not have yet. */
+  /**
+   * Returns true if this state, or all stand-ins together, are too small to be worth a measurement.
+   *
+   * @param uncountedBytes the part of the state that the account does not have yet.
+   */
   #isNegligible(stateBytes: number, uncountedBytes: number): boolean {
     const { footprints, loads } = this.#context.memory.use;
     return stateBytes <= BYTES_OF.replica || footprints.standInBytes + loads.bytes + uncountedBytes <= NEGLIGIBLE_BYTES;
@@ -171,22 +245,29 @@ export class StandInMemory<State, C> implements StandInPolicy {
   }
 
   #noteOutgrown(bytes: number): void {
+    // The size is at least 1, because 0 means that the state has never outgrown the process.
     this.#outgrownBytes = Math.max(1, bytes);
     this.#wasMisled = true;
   }
 
-  /** Returns true if only a larger process can have set a memory limit. */
+  /** Returns true if the queue's memory limit is so high that a larger process must have set it. */
   #isForLarger(bytesMax: number): boolean {
     return bytesMax > this.#context.memory.bytesMax;
   }
 
   /**
-   * Returns the memory that the states of this process leave. For larger workers, a stand-in takes
-   * no risk. But no estimate keeps it from the data of a process of its own size: it tries once.
+   * Returns the memory that is free by the estimates. For a queue from a process of this size or
+   * less, it is unlimited until a load has failed, so that no estimate locks stored data away.
+   * That holds only while the permanent replicas stay below `NEGLIGIBLE_SHARE`.
+   *
+   * @param bytesMax the queue's stored memory limit.
    */
   #freeBytes(bytesMax: number): number {
     const { memory } = this.#context;
     const { bytes, standInBytes } = memory.use.footprints;
+    // For larger workers, a stand-in holds only what its own queues could grow to, or half of its
+    // budget if that is more. A larger share leaves the application less, and a smaller one makes
+    // calls wait sooner.
     if (this.#isForLarger(bytesMax)) return Math.max(STRETCH * memory.roomBytes, memory.bytesMax / 2) - bytes;
     const mayTry = this.#outgrownBytes === 0 && bytes - standInBytes < NEGLIGIBLE_SHARE * memory.bytesMax;
     return mayTry ? Infinity : memory.bytesMax - bytes;

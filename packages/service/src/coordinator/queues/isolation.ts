@@ -1,11 +1,26 @@
 /**
- * Lets the tasks that may kill or block the process run one at a time, so that each is blamed only
- * for what it does itself. The queues of a coordinator share one `Isolation`.
+ * A mutex for *isolated* tasks: suspected poison tasks, during whose runs workers have repeatedly
+ * died or stalled. They run one at a time, so that each is blamed only for what it does itself. The
+ * queues of a coordinator share one `Isolation`. A *turn* is one task's hold on the mutex.
  *
- * There is one exception. A task that has added to a queue, or has looked a task up there, may be
- * waiting for that task, and the same stalls may have isolated both. Each would then wait for the
- * other for ever. So if it still runs a minute later, the isolated tasks of that queue may run
- * beside it, again one at a time. Most tasks that only pass work on have ended by then.
+ * One exception prevents a deadlock. A task that has *used* a queue, by adding a task or looking
+ * one up, may be waiting for that task, and the same stalls may have isolated both. So if it still
+ * runs `LATE_MS_MAX` later, the isolated tasks of that queue may run beside it, again one at a
+ * time.
+ *
+ * Invariants, checked after each step in packages/service/test/invariants/isolation.test.ts:
+ *
+ * 1. A turn begins only if none runs, or if the newest running turn first used its queue at least
+ *    `LATE_MS_MAX` ago.
+ * 2. No turn waits that rule 1 would admit. Among such turns, the oldest begins first.
+ * 3. Every turn that runs beside another has been told by `onShared`. A stall may then be the other
+ *    task's fault, so a late return must not count as a success (../runs/late-return.ts).
+ * 4. A turn ends when its work settles, also by an error, and leaves no timer behind.
+ *
+ * `LATE_MS_MAX` is one minute, and is borrowed from the delay that jobs tolerate. Here it is a
+ * judgement: most tasks that only pass work on have ended by then. With a shorter time, two tasks
+ * of an ordinary pipeline run together, and both fail for the stall of one. With a longer time, a
+ * task that really waits holds up all isolated tasks for longer.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import { LATE_MS_MAX } from '@quorate/recipes/internal';
@@ -14,29 +29,34 @@ interface Candidate {
   readonly queue: string;
   /** The runs of its worker. `calling` is defined if the present call comes from one of them. */
   readonly runs: { readonly calling: object | undefined };
-  /** Called if it has to wait for a task of that queue. */
+  /** Called if the task has to wait, with the queue of the task that holds the newest turn. */
   onWait?(queue: string): void;
-  /** Called if it comes to run beside another isolated task. */
+  /** Called whenever the task begins to share the process with another isolated task. */
   onShared?(): void;
 }
 
 interface Turn extends Candidate {
-  /** The queues that its task has used, each with the timer that makes it an awaited one. */
+  /** The queues that the task has used, each with the timer that adds it to `awaited`. */
   readonly used: Map<string, Timer>;
+  /** The queues whose isolated tasks may run beside this task. */
   readonly awaited: Set<string>;
 }
 
 export class Isolation {
   readonly #clock: Clock;
-  /** The oldest comes first. Only the newest admits another. */
+  /** The running turns, oldest first. Only the newest can admit another. */
   readonly #running: Turn[] = [];
-  /** Each with the function that begins it, in order. A worker has at most a few. */
+  /**
+   * The waiting turns in order of arrival, each with the function that begins it. A worker has at
+   * most a few, so a linear search is enough.
+   */
   readonly #waiting = new Map<Turn, () => void>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
+  /** Waits for a turn, and holds it until `work` settles. */
   async run(candidate: Candidate, work: () => Promise<void>): Promise<void> {
     const turn: Turn = { ...candidate, used: new Map(), awaited: new Set() };
     await new Promise<void>((begin) => {
@@ -66,6 +86,7 @@ export class Isolation {
     turn.used.set(queue, timer);
   }
 
+  /** Begins at most one turn. That turn is then the newest, and awaits no queue yet. */
   #admit(): void {
     const newest = this.#running.at(-1);
     for (const [turn, begin] of this.#waiting) {

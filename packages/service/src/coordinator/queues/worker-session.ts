@@ -1,4 +1,33 @@
-/** The work of a worker as one member of its queue: it runs what the state gives that member. */
+/**
+ * Runs the tasks that a queue's replicated state assigns to one *member*: a worker, for the time
+ * from one join until it leaves or loses its session. The state decides who runs what. This class
+ * follows the state, calls the user's handler, and reports each outcome by a command.
+ *
+ * A *run* is one assignment of a task, and is identified by its fencing token. Its stages are:
+ *
+ *     assigned ──> running ───────────────────> ended
+ *        │            └──> rejected (schema) ──> ended
+ *        └──> ended (given back, or the member has ended)
+ *
+ * Before it starts, a run may wait for the check of its token, for isolation, for its announcement,
+ * for the event loop and for the lease. It can be withdrawn during each wait, so the code after a
+ * wait must check the stage again.
+ *
+ * Invariants:
+ *
+ * 1. Stages only advance. So a run starts at most once, and at most one end is reported for it. It
+ *    stays in `#runs` until the state drops it, or the next change would start it again.
+ * 2. No run starts after `retire` or `abort`.
+ * 3. A run starts only while the session's lease is valid. Otherwise another worker may have its
+ *    task.
+ * 4. An *isolated* run (`isAlone`), whose task is suspected of killing workers, overlaps no other
+ *    run of this member. It waits for the earlier runs, and the state assigns no later ones.
+ * 5. A task that has seen a worker die starts only after the log has its *announcement*. It may
+ *    kill the process at once, and the state charges it no death while it is unannounced.
+ *
+ * packages/service/test/invariants/worker-session.test.ts checks 1 to 4 at each start and end of a
+ * run, and packages/service/test/races/isolation.test.ts checks 5. This file has no tuned constant.
+ */
 import { isThenable, onAbort, type SchemaResult, validate } from '@quorate/client/internal';
 import { inRootContext } from '@quorate/ports/internal';
 import { outputOf, RecipeError } from '@quorate/recipes/internal';
@@ -30,28 +59,36 @@ export interface SessionParts {
   readonly live: LiveRuns;
 }
 
-/** A run, from its assignment until the state has its end. */
+/** A run, from its assignment until the replicated state has recorded its end. */
 export interface AssignedRun {
   readonly token: number;
   readonly id: string;
   readonly data: string;
   readonly key: string | undefined;
   readonly trace: string | undefined;
+  /** The number of this attempt at the task, counted from 1. */
   readonly attempt: number;
   readonly rules: RetryRules;
+  /** True if the run holds a permit of the queue's rate limit, so its start must be reported. */
   readonly hasPermit: boolean;
-  /** True for an isolated run, unless it runs beside another (../runs/late-return.ts). */
+  /**
+   * True if the task succeeds when it returns after a stall, even though abort listeners were
+   * called (../runs/late-return.ts). That holds only for an isolated run, and only until it shares
+   * its turn with another. Any other task may have been cut short by a neighbour's stall.
+   */
   ignoresListeners: boolean;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;
   withdrawn: TaskExtras['withdrawn'];
+  /** True if a caller of `queue.run` waits for the result. */
   isAwaited: boolean;
-  /** Called when it has ended, or will never start. */
+  /** Called when the run has ended, or will never start. */
   onEnd?(): void;
 }
 
 export class WorkerSession {
   readonly #parts: SessionParts;
+  /** The runs that the state assigns to this member, by their tokens. */
   readonly #runs = new Map<number, AssignedRun>();
   readonly #reports: RunReports;
   readonly #tokens: RunTokens;
@@ -77,7 +114,12 @@ export class WorkerSession {
     return this.#parts.live.calling !== undefined;
   }
 
-  /** Starts no further task, and tells those that run. */
+  /**
+   * Begins a graceful stop: gives back the runs that have not started, and aborts the `stopping`
+   * signal of the others.
+   *
+   * @param ownCause the cause for the task that has itself made this call, if one has.
+   */
   retire(reason: RecipeError, ownCause: StopCause): void {
     const { member, live } = this.#parts;
     if (!live.isStopped) void member.send('retire', member.znode.name);
@@ -88,12 +130,16 @@ export class WorkerSession {
     }
   }
 
+  /** Aborts the running tasks, and drops the unstarted runs. The member's end requeues those. */
   abort(reason: unknown): void {
     for (const run of this.#runs.values()) if (run.stage === 'assigned') this.#close(run);
     this.#parts.live.abort(reason);
   }
 
-  /** Aborts the tasks of a retired session, which keeps them meanwhile. */
+  /**
+   * Aborts the tasks of a retired session one by one, so that their listeners do not block the
+   * event loop. The tasks stay assigned to this member meanwhile.
+   */
   abortInTurns(reason: unknown): Promise<void> {
     return this.#parts.live.abortInTurns(reason);
   }
@@ -103,7 +149,10 @@ export class WorkerSession {
     return this.#parts.live.idle();
   }
 
-  /** Reports what has ended, and gives back the rest, which is left behind. Never rejects. */
+  /**
+   * Reports the runs that have ended, and leaves the queue, which takes back all other tasks.
+   * Handlers that still run are aborted, but not awaited. Never rejects.
+   */
   async leave(reason: RecipeError): Promise<void> {
     const { member, queue, live } = this.#parts;
     this.abort(reason);
@@ -113,6 +162,7 @@ export class WorkerSession {
     queue.log.poisonTask(await member.leave(reason));
   }
 
+  /** Reconciles `#runs` with the runs that the state assigns to this member. */
   #onStateChange(state: AnyQueue): void {
     const { members, running } = viewOf(state);
     const worker = existing(members, this.#parts.member.znode.name);
@@ -176,13 +226,17 @@ export class WorkerSession {
     startInTurn(context.sessions.clock, () => member.withLease(() => inRootContext(() => this.#start(run))));
   }
 
+  /** Records in the log that the run is about to start, and then starts it (invariant 5). */
   async #announce(run: AssignedRun): Promise<void> {
     const { member } = this.#parts;
     await member.send('isolate', { member: member.znode.name, token: run.token });
     this.#startSoon(run);
   }
 
-  /** Runs a task that may kill the process: after this worker's others, and beside no such task. */
+  /**
+   * Runs an isolated task: after the earlier runs of this member, and in turn with the isolated
+   * tasks of the coordinator's other workers (isolation.ts).
+   */
   async #startAlone(run: AssignedRun): Promise<void> {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
     await Promise.all(others.map(untilEnded));
@@ -207,6 +261,7 @@ export class WorkerSession {
     );
   }
 
+  /** Validates the task's data by the schema, and calls the handler if the data is valid. */
   #checkAndCall(run: AssignedRun, live: LiveRun): unknown {
     const { schema, work } = this.#parts.config;
     const { task, attempt } = live;
@@ -239,7 +294,11 @@ export class WorkerSession {
   }
 }
 
-/** Only the newest wait for a run resolves. An older one was for a task that has been withdrawn. */
+/**
+ * Resolves when a run has ended. A run has only one `onEnd`, so a second wait replaces the first,
+ * which never resolves. That is safe: a member has one isolated run at a time, so the first wait
+ * belonged to a run that has been withdrawn.
+ */
 function untilEnded(run: AssignedRun): Promise<void> {
   return new Promise((resolve) => (run.stage === 'ended' ? resolve() : (run.onEnd = resolve)));
 }

@@ -1,9 +1,38 @@
 /**
- * A server's storage on a disk: a segmented log, snapshots, and a manifest that lists the live
- * files.
+ * A server's storage on a disk: a write-ahead log in segments, snapshots, and a *manifest* that
+ * lists the live files and holds the epochs.
  *
- * Writes to the log run in the `Lane`. Snapshots and file removal run concurrently with it. They
- * share only the manifest with it, and each side updates the manifest within a single turn.
+ * An append only extends the last segment. Every other change of the history takes three steps:
+ * write and flush any new files, write a manifest that lists them, and remove the files that it no
+ * longer lists. The manifest is the commit point, so a crash leaves the old history or the new one.
+ * Even a truncation changes no segment: the manifest records an earlier end.
+ *
+ * Appends, truncations, epochs and a leader's snapshot are *orders*, which the `Lane` performs one
+ * at a time. The server's own snapshots and the removal of files run concurrently with the lane. So
+ * after the start, the lists of segments and snapshots may change only within the callback of
+ * `#restructure`, which derives the next manifest from them in the same turn.
+ *
+ * A disk error stops the store for good, because the contents of a file are unknown afterwards.
+ * Only a lack of space is handled: the store frees what it can spare, or skips a snapshot.
+ *
+ * Invariants, which packages/log/test/invariants.test.ts checks after each step of a working store:
+ *
+ * - A crash leaves the result of a prefix of the orders, which includes every completed one. Only a
+ *   *volatile* append completes before its flush; the next order of another kind flushes it.
+ * - Every file that the manifest lists exists.
+ * - Each segment begins where the one before it ends. The manifest has the end of all but the last.
+ * - At most `SNAPSHOTS_KEPT` snapshots are listed. The log reaches back to the oldest, and no
+ *   snapshot is ahead of the durable log.
+ *
+ * packages/log/test/power-loss.test.ts checks two more, which concern a start:
+ *
+ * - Whatever `recover` returns from an intact store is durable, so the next start finds it too.
+ * - A damaged history stays untouched until it is truncated, mended or replaced.
+ *
+ * `SNAPSHOTS_KEPT` is 2, the least number that leaves a *fallback*: an older snapshot, and the log
+ * since then. With 1, a single bad sector in the snapshot would lose this server's history. Each
+ * further snapshot would keep its file and another stretch of log, for which the plan of the disk's
+ * space (`INTERVALS_PER_ROOM` in `limits.ts`) does not allow. `space.ts` chooses all sizes.
  */
 import { type Clock, type Disk, DiskError, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, borrowing, type Zxid } from '@quorate/protocol/internal';
@@ -59,9 +88,12 @@ export interface LogStorageOptions {
 
 interface PendingSnapshot {
   readonly zxid: Zxid;
-  /** True if a snapshot from the leader was installed after this one was requested. */
+  /**
+   * True if this snapshot must be discarded: a snapshot from the leader was installed after this
+   * one was requested, or this one did not fit on the disk.
+   */
   superseded: boolean;
-  /** The number of orders that must complete before the snapshot counts. */
+  /** The number of orders that must complete before the manifest may list the snapshot. */
   readonly after: number;
 }
 
@@ -74,9 +106,13 @@ export class LogStorage implements Storage {
   readonly #onNotice: (notice: Notice) => void;
   readonly #manifest: ManifestStore;
   readonly #tasks: Tasks;
+  /** The preallocated file for the next segment, so that an append need not wait for one. */
   readonly #spare = new SpareSegment();
   #isOpen = false;
-  /** The contents at the start. They take much memory, and the first write outdates them. */
+  /**
+   * The contents of the store as recovery found them. The first write drops them, because they are
+   * then outdated and take much memory.
+   */
   #image: StoredImage | undefined;
   /** True if the history is damaged. Nothing may be added to it until it is cut or replaced. */
   #damaged = false;
@@ -90,7 +126,10 @@ export class LogStorage implements Storage {
   #tail = 0 as Zxid;
   readonly #lane: Lane;
   readonly #saving = new Set<PendingSnapshot>();
-  /** The last snapshot that did not fit. */
+  /**
+   * The zxid of the last snapshot that did not fit on the disk. The store asks for the next one
+   * only after the log has grown again.
+   */
   #skipped = 0 as Zxid;
   /** Resumes the lane, if it waits for a snapshot to begin or to end. */
   #resume: (() => void) | undefined;
@@ -174,7 +213,8 @@ export class LogStorage implements Storage {
     this.#nextId = recovered.nextId;
     this.#tail = this.#lastZxid;
     for (const damage of recovered.spared) this.#notice({ type: 'spared', damage });
-    // A damaged store stays as it is, as evidence, and because more of it may be readable one day.
+    // The files of a damaged history stay as they are. They are evidence for the operator, and a
+    // read that has failed may succeed later.
     if (!this.#damaged) yield* this.#settle(recovered);
     else if (recovered.manifest.generation > 0) yield* this.#manifest.settle();
     return recovered.image;
@@ -252,7 +292,8 @@ export class LogStorage implements Storage {
 
   *#appendToNextSegment(batch: Batch, durability: Durability): Steps<void> {
     const writer = this.#writer;
-    // The next manifest names the end of this segment.
+    // The next manifest records the end of this segment, and recovery takes everything before a
+    // recorded end to be durable. So volatile appends must be flushed first.
     yield* writer?.flush() ?? [];
     const next = yield* this.#newWriter(this.#lastZxid, batch);
     yield* this.#restructure(() => {
@@ -298,8 +339,8 @@ export class LogStorage implements Storage {
   }
 
   /**
-   * Writes a new segment with these runs, and flushes it. It counts once a manifest names it. Its
-   * note then proves that all of it is safe.
+   * Writes a new segment with these runs, and flushes it. Recovery ignores the segment until a
+   * manifest lists it. Its note then proves that all of its records were durable.
    */
   *#writeSegment(base: Zxid, runs: readonly Run[]): Steps<SegmentWriter> {
     const all = batchOf(runs);
@@ -316,7 +357,8 @@ export class LogStorage implements Storage {
    */
   *#newWriter(base: Zxid, batch: Batch): Steps<SegmentWriter> {
     const room = SegmentWriter.roomFor(batch);
-    // The spare segment may be the only room that is left for a snapshot.
+    // The spare segment may hold the only space that is left for a snapshot. If the log filled it,
+    // no snapshot could be written, and so the log could never be compacted.
     if (!this.#hasFallback && (yield* this.#space.needsRoomOf(this.#spare.reserved))) yield* this.#makeRoom();
     let file: SegmentFile | undefined;
     for (;;) {
@@ -383,7 +425,8 @@ export class LogStorage implements Storage {
 
   saveSnapshot(zxid: Zxid, pieces: Iterable<Uint8Array>, done: Completion): void {
     if (this.#tasks.refuses(done)) return;
-    // Appends above the snapshot do not count, because they may wait for the room that it frees.
+    // The snapshot does not wait for appends above its zxid. On a full disk these may themselves
+    // wait for the space that the snapshot frees, which would be a deadlock.
     const after = this.#lane.countThrough(zxid);
     const pending: PendingSnapshot = { zxid, after, superseded: false };
     this.#saving.add(pending);
@@ -412,7 +455,8 @@ export class LogStorage implements Storage {
       this.#skipped = zxid;
       this.#notice({ type: 'snapshotSkipped', zxid });
     }
-    // The snapshot fits only the history that the earlier orders produce.
+    // The manifest may list the snapshot only once the log is durable up to its zxid. An earlier
+    // order may still have to truncate or extend the log.
     yield* this.#lane.untilCompleted(pending.after);
     yield* this.#writer?.flushThrough(zxid) ?? [];
     if (!pending.superseded) yield* this.#restructure(() => this.#keepSnapshot(entry, pending));
@@ -469,7 +513,10 @@ export class LogStorage implements Storage {
     this.#makeSpare();
   }
 
-  /** Starts to preallocate the next segment. As a background task it would wait for a snapshot. */
+  /**
+   * Starts to preallocate the next segment. This bypasses the queue of background tasks, in which
+   * it could wait behind a long snapshot.
+   */
   #makeSpare(): void {
     if (this.#spare.isThere || this.#damaged) return;
     this.#tasks.run(this.#spare.make(this.#space.makeSegment(this.#nextId++)), (isMade) => {

@@ -1,9 +1,37 @@
 /**
- * Reads a store without changing it, and checks that nothing is missing.
+ * Crash recovery: reads a store without changing it, and checks that nothing is missing. It reads
+ * the newer copy of the manifest, then the newest readable snapshot, and then the log after that
+ * snapshot. A file that the manifest does not list is garbage.
  *
- * Everything but the tail of the last segment was flushed before the manifest listed it, so
- * unreadable data there is damage. In the tail, a crash may have torn unflushed records. They are
- * dropped, unless a later record or a note proves that they were once durable.
+ * The hard part is to tell a *torn write* from *damage*, because both look like an unreadable
+ * record. A torn write was never flushed, so no other server counts on it, and it is dropped.
+ * Damage has destroyed txns that this server may have acknowledged. If it were taken for a torn
+ * write, the server would vote with a short history, and committed txns could be lost. The opposite
+ * mistake would cost a server its vote after an ordinary power loss.
+ *
+ * So an unreadable record is damage if the device reports an error, or if one of these proves that
+ * the record was flushed:
+ *
+ * - The manifest has the end of its segment. Only the last segment can lack one, and is then
+ *   *open*.
+ * - A *note* in the head of the segment says that the file was flushed beyond the record.
+ * - A later record says so in its field `durableTo`.
+ *
+ * A readable record without such a proof is *doubtful*: it may exist only in the page cache. The
+ * caller must write it again before the server relies on it.
+ *
+ * Invariants, which packages/log/test/invariants.test.ts checks after each step of a working store:
+ *
+ * - Recovery only reads. So it can be interrupted, and it destroys no evidence.
+ * - A crash alone never results in damage.
+ * - The image is a snapshot and the txns that follow it, without a gap.
+ * - Every recovered record that is not in `doubtful` has been flushed.
+ * - `garbage` has no file of the manifest, and `nextId` exceeds the number of every file. A
+ *   record's checksum covers its file's number, so old records cannot pass for those of a new
+ *   segment.
+ *
+ * packages/log/test/mending.test.ts covers damaged stores. This file has no tunable constant: each
+ * decision rests on a proof in the store, and none on a threshold.
  */
 import type { Disk, DiskFile } from '@quorate/ports';
 import { formatZxid, type Zxid } from '@quorate/protocol';
@@ -41,17 +69,20 @@ export interface Recovered {
   readonly snapshots: readonly SnapshotEntry[];
   /** The trailing records of the last segment that may never have been flushed. */
   readonly doubtful: readonly Read[];
-  /** The obsolete files. */
+  /** The names of the segments and snapshots that the manifest does not list. */
   readonly garbage: readonly string[];
+  /** The number for the next new file. Segments and snapshots share one sequence, from 1. */
   readonly nextId: number;
 }
 
+/** Reads a store. Unreadable data is reported in the result; any other disk error is thrown. */
 export function* recover(disk: Disk, store: ManifestStore): Steps<Recovered> {
   const names = yield* wait<readonly string[]>((done) => disk.list(done));
   const { newest, files } = yield* store.read();
   const numbered = names.flatMap((name) => parseFileName(name) ?? []);
-  // If a new store crashes at once, it may have one incomplete copy of the manifest and nothing
-  // else.
+  // A store that crashed during its first start may have one torn copy of the manifest, and no
+  // other file. The second copy is created only after the first is flushed. So two unreadable
+  // copies, or any other file, mean that a manifest has been lost.
   const isNew = newest === undefined && files < MANIFEST_NAMES.length && numbered.length === 0;
   const manifest = newest ?? { ...EMPTY_MANIFEST, historyLost: !isNew };
   store.assume(manifest);
@@ -84,11 +115,16 @@ export function describeDamage({ file, offset, reason }: Damage): string {
 interface History extends Pick<Recovered, 'damage' | 'spared' | 'segments' | 'snapshots' | 'doubtful'> {
   readonly snapshot: StoredImage['snapshot'];
   readonly runs: readonly Run[];
+  /** The txns that are still readable beyond the damage, and the gaps between them. */
   readonly salvaged?: Salvage | undefined;
 }
 
 const NO_HISTORY = { snapshot: undefined, runs: [], segments: [], snapshots: [], spared: [], doubtful: [] };
 
+/**
+ * Reads the newest readable snapshot and the log after it. An unreadable snapshot is no damage as
+ * long as the log reaches back to an older snapshot, or to the first txn.
+ */
 function* readHistory(disk: Disk, manifest: Manifest): Steps<History> {
   if (manifest.historyLost)
     return { ...NO_HISTORY, damage: { file: MANIFEST_NAMES[0], offset: 0, reason: 'neither copy of the manifest can be read' } };
@@ -167,6 +203,8 @@ class LogScan {
       const header = yield* reader.header();
       if (header === undefined || header.base !== entry.base) return damaged('the segment does not begin as it was written');
       const size = yield* wait<number>((done) => (file as DiskFile).size(done));
+      // A segment gets its full length before the manifest lists it. A shorter file has been cut
+      // off, and the proofs that its lost records were flushed may be gone with them.
       if (entry.end === undefined && size < header.reserved) return damaged(`the file has ${size} bytes, and had ${header.reserved}`);
       return yield* this.#readRecords(reader, entry, segment, damaged);
     } catch (error) {
@@ -177,6 +215,11 @@ class LogScan {
     }
   }
 
+  /**
+   * Reads a closed segment up to the end that the manifest gives, and an open one up to its first
+   * unreadable record. A `chain` is the running checksum of the segment's txns. Comparing it with
+   * that of the note or the manifest shows that these are the very txns that were flushed.
+   */
   *#readRecords(
     reader: SegmentReader,
     entry: SegmentEntry,
@@ -207,8 +250,9 @@ class LogScan {
   }
 
   /**
-   * Remembers a record that may never have been flushed. Forgets earlier ones if this record says
-   * that they were.
+   * Adds a record to the doubtful ones, unless the note covers it. If the record reports a flush
+   * beyond the first doubtful record, none of the earlier ones is doubtful any more:
+   * `SegmentWriter` reports only flushes that covered everything written so far.
    */
   #noteDoubtful(read: Read, note: SegmentEnd | undefined): void {
     const [first] = this.doubtful;

@@ -1,4 +1,31 @@
-/** Writes the last segment of the log, which grows. */
+/**
+ * Appends records to the last segment of the write-ahead log, and leaves proofs of how far that
+ * segment is flushed. Recovery needs them to tell a torn write from damage (`recovery.ts`).
+ *
+ * There are two proofs, and neither costs a flush of its own. Each record carries the offset that
+ * was flushed when the record was written (`durableTo`). For the last records before a pause, a
+ * *note* in the head of the segment gives that offset. Notes alternate between two slots, so a
+ * crash that tears one leaves the previous one.
+ *
+ * Three offsets advance through the file, and none overtakes the next: `#notedTo`, `#flushed` and
+ * `segment.end`. The caller runs one operation at a time; only `flushThrough` may overlap others.
+ *
+ * Invariants, which packages/log/test/invariants.test.ts checks after each step of a working store:
+ *
+ * - No record and no note claims more than is flushed. Otherwise recovery would take a torn write
+ *   for damage, or trust a record that is only in the page cache.
+ * - An append that asks for a flush returns only when it and all earlier records are durable.
+ * - Records end within the reserved length of the file, so an append needs no new space on the
+ *   disk. The caller ensures that by `hasRoomFor`.
+ *
+ * Two sizes of `limits.ts` apply here. Both are judgements, and neither is part of the file format:
+ *
+ * - `RECORD_BYTES_MAX`, 64 KiB. A record is read and verified whole. With larger records, a read
+ *   for a learner overshoots further, and one bad sector destroys more txns. With smaller ones,
+ *   more of the log goes to their headers of 40 bytes.
+ * - `BATCH_BYTES_MAX`, 1 MiB. A batch is encoded into one buffer without yielding. A larger batch
+ *   holds the event loop longer, and a smaller one needs more flushes for the same txns.
+ */
 import type { Disk, DiskFile, LogFile, PlacedBytes } from '@quorate/ports/internal';
 import { borrows, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import { cutRun, lastZxidOf, type Run } from '@quorate/zab/internal';
@@ -13,7 +40,10 @@ import type { Read } from './segment-reader.js';
 import type { SegmentFile } from './spare-segment.js';
 import { type Steps, wait } from './steps.js';
 
-/** Runs that are cut into records for a segment, so that a part of them can be read at a time. */
+/**
+ * The records of one write to the file, and their encoded size. Each record is a *run*: consecutive
+ * txns of one epoch.
+ */
 export interface Batch {
   readonly records: readonly Run[];
   readonly bytes: number;
@@ -28,6 +58,8 @@ export function batchOf(runs: readonly Run[]): Batch {
   const bytes = bytesOf(runs);
   if (bytes <= RECORD_BYTES_MAX) return { records: runs, bytes };
   const records: Run[] = [];
+  // The format of a record adds 4 bytes to each txn, for its length. If they were not counted, a
+  // record could hold any number of empty txns.
   for (const run of runs) cutRun(run, records, RECORD_BYTES_MAX, 4);
   return { records, bytes: bytesOf(records) };
 }
@@ -36,14 +68,25 @@ function bytesOf(records: readonly Run[]): number {
   return records.reduce((bytes, { payloads }) => bytes + recordBytes(payloads), 0);
 }
 
-/** How far an append goes. With 'noted', it adds the note if that needs no further call. */
+/**
+ * The state in which an append leaves its records.
+ *
+ * - 'written': they are in the page cache, and a power loss may remove them.
+ * - 'flushed': they are durable.
+ * - 'noted': they are durable, and a note says so if the file can write it within the same call.
+ */
 export type Durability = 'written' | 'flushed' | 'noted';
 
 export class SegmentWriter {
   readonly segment: Segment;
   readonly #file: LogFile;
-  /** False for a user's wrapper, which may inherit `writeDurably` but must see each call. */
+  /**
+   * True if one call of `writeDurably` replaces a write, a flush and a note. That holds only for
+   * Quorate's own files. A user's wrapper may inherit the method, but must see each write and
+   * flush.
+   */
   readonly #joinsCalls: boolean;
+  /** The preallocated length of the file, in bytes. */
   readonly #reserved: number;
   /** The place up to which the segment is known to be flushed. */
   #flushed: SegmentEnd;
@@ -60,7 +103,12 @@ export class SegmentWriter {
     this.#notedTo = this.segment.end.offset;
   }
 
-  /** Begins a segment in a file, and flushes it. The segment counts once a manifest names it. */
+  /**
+   * Writes and flushes the header of a new segment. Recovery ignores the segment until a manifest
+   * lists it.
+   *
+   * @param base the last txn before those of this segment.
+   */
   static *begin(made: SegmentFile, base: Zxid): Steps<SegmentWriter> {
     const { id, file, reserved } = made;
     yield* wait<void>((done) => file.write(0, encodeSegmentHeader({ id, base, reserved }), done));
@@ -109,21 +157,23 @@ export class SegmentWriter {
     return end;
   }
 
-  /** Flushes what is written. No append may begin meanwhile. */
+  /**
+   * Flushes all written records. No append may begin meanwhile, because it would count as flushed.
+   */
   *flush(): Steps<void> {
     yield* this.flushThrough(this.segment.end.zxid);
     this.#flushed = this.segment.end;
   }
 
   /**
-   * Flushes the written txns up to a zxid. Appends may go on meanwhile, so their records do not
-   * report this flush.
+   * Flushes the written txns up to a zxid, while appends may go on. It does not advance `#flushed`,
+   * because recovery takes a reported flush to cover all records before the one that reports it.
    */
   *flushThrough(zxid: Zxid): Steps<void> {
     if (this.#flushed.zxid < zxid) yield* wait<void>((done) => this.#file.flush(done));
   }
 
-  /** True if the last note says how much is flushed. */
+  /** True if the last note is up to date: nothing has been flushed beyond its offset. */
   get isNoted(): boolean {
     return this.#notedTo === this.#flushed.offset;
   }

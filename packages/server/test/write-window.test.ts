@@ -1,4 +1,4 @@
-import { VirtualClock } from '@quorate/ports';
+import { randomBelow, SeededRandom, VirtualClock } from '@quorate/ports';
 import { MemoryStorage } from '@quorate/zab';
 import { expect, test, vi } from 'vitest';
 import { WriteWindow } from '../src/connections/write-window.js';
@@ -23,6 +23,41 @@ function start(left: Record<string, number>) {
   for (const port of Object.keys(left)) wake(port);
   return { clock, scene, window };
 }
+
+test.each([1, 2, 3, 4, 5])('the invariants hold after each step of random traffic, and every write goes (seed %i)', (seed) => {
+  const random = new SeededRandom(seed);
+  const clock = new VirtualClock();
+  const ports = Array.from({ length: 4 }, () => ({ sizes: [] as number[], writes: [] as PendingRequest[] }));
+  type Port = (typeof ports)[number];
+  const forwarded: PendingRequest[] = [];
+  const wake = (port: Port): void => {
+    while (port.sizes[0] !== undefined && (window.isOpen || window.takeTurn(port, port.sizes[0]))) {
+      const write = { bytes: port.sizes.shift() } as PendingRequest;
+      window.onForwarded(write);
+      port.writes.push(write);
+      forwarded.push(write);
+    }
+  };
+  const window = new WriteWindow({ clock, isDisabled: () => false, wake });
+  for (let step = 0; step < 500; step++) {
+    const port = ports[randomBelow(random, ports.length)] as Port;
+    const choice = randomBelow(random, 10);
+    if (choice < 4) {
+      port.sizes.push(2 ** randomBelow(random, 24));
+      wake(port);
+    } else if (choice === 4) {
+      port.sizes = [];
+      window.remove(port, port.writes.splice(0));
+    } else if (choice < 8) clock.advance(2 ** randomBelow(random, 13));
+    else for (const write of port.writes.splice(0, 1)) window.onPassed(write);
+    window.invariants(forwarded);
+  }
+  for (const write of forwarded) {
+    window.onPassed(write);
+    clock.advance(0);
+  }
+  expect(ports.flatMap(({ sizes }) => sizes)).toEqual([]);
+});
 
 test('ports that wait take turns', () => {
   const { clock, scene, window } = start({ a: 4, b: 2, c: 2 });

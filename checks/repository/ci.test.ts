@@ -20,9 +20,9 @@ test('--full runs every check', () => {
   expect(checks.filter((name) => !run.includes(name))).toEqual(['changed', 'explore', 'rules', 'playground']);
 });
 
-test('the workflow and CONTRIBUTING.md have every stage', () => {
+test('the workflow and checks/README.md have every stage', () => {
   expect(parse(read('.github/workflows/ci.yml')).jobs.stage.strategy.matrix.stage).toEqual(stages);
-  expect(namesIn(read('CONTRIBUTING.md'), /^\| `(\w+)` \|/gm)).toEqual(stages);
+  expect(namesIn(/^## CI$.*?^## /ms.exec(read('checks/README.md'))?.[0] ?? '', /^\| `(\w+)` \|/gm)).toEqual(stages);
 });
 
 test('the workflow explores new seeds each night', () => {

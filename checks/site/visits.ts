@@ -85,7 +85,7 @@ export async function checkDiagrams(reader: Reader): Promise<void> {
 }
 
 export async function checkSources(reader: Reader): Promise<void> {
-  await reader.open(routeOf('CONTRIBUTING.md'));
+  await reader.open(routeOf('checks/README.md'));
   await reader.page.getByRole('link', { name: '.ci/run', exact: true }).first().click();
   await reader.page.getByRole('heading', { name: '.ci/run' }).waitFor();
   assert.equal(await reader.page.locator('pre').textContent(), read('.ci/run'));

@@ -24,39 +24,38 @@ const WORD_LENGTH_MAX = 1024 * 1024;
 
 type Answer = (view: ServerView) => string;
 
-/** Words that are answered even while the server is not serving. */
-const always: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
-  ['ruok', () => 'imok'],
-  ['envi', () => enviText(environmentOf())],
-  ['isro', (view) => isroText(modeOf(view))],
+const ANSWERS: Readonly<Record<WordName, Answer>> = {
+  ruok: () => 'imok',
+  envi: () => enviText(environmentOf()),
+  isro: (view) => isroText(modeOf(view)),
   // Quorate has no trace mask.
-  ['gtmk', () => '0'],
-  ['stmk', () => '0'],
-]);
-
-const whileRunning: ReadonlyMap<WordName, Answer> = new Map<WordName, Answer>([
-  ['conf', confText],
-  ['cons', ({ server }) => `${server.connections.slice(0, WORD_LINES_MAX).map(fullConnectionLine).join('')}\n`],
-  ['crst', crst],
-  ['dirs', dirs],
-  ['dump', dump],
-  ['hash', hash],
-  ['mntr', (view) => mntrText(monitorValues(view))],
-  ['srst', srst],
-  ['srvr', (view) => srvrText(view.server, modeOf(view))],
-  ['stat', (view) => srvrText(view.server, modeOf(view), clientsText(view))],
-  ['wchc', ({ server }) => watchText(server, watchesBySession(server))],
-  ['wchp', ({ server }) => watchText(server, watchesByPath(server))],
-  ['wchs', wchs],
-]);
+  gtmk: () => '0',
+  stmk: () => '0',
+  conf: whileRunning(confText),
+  cons: whileRunning(({ server }) => `${server.connections.slice(0, WORD_LINES_MAX).map(fullConnectionLine).join('')}\n`),
+  crst: whileRunning(crst),
+  dirs: whileRunning(dirs),
+  dump: whileRunning(dump),
+  hash: whileRunning(hash),
+  mntr: whileRunning((view) => mntrText(monitorValues(view))),
+  srst: whileRunning(srst),
+  srvr: whileRunning((view) => srvrText(view.server, modeOf(view))),
+  stat: whileRunning((view) => srvrText(view.server, modeOf(view), clientsText(view))),
+  wchc: whileRunning(({ server }) => watchText(server, watchesBySession(server))),
+  wchp: whileRunning(({ server }) => watchText(server, watchesByPath(server))),
+  wchs: whileRunning(wchs),
+};
 
 /** Returns the reply to a word, or undefined for an unknown word. */
 export function answerWord(word: string, view: ServerView): string | undefined {
   if (!isWordName(word)) return undefined;
   if (!isAllowed(word, view)) return notAllowedText(word);
-  const answer = always.get(word);
-  if (answer !== undefined) return answer(view);
-  return isRunning(view) ? (whileRunning.get(word) as Answer)(view) : NOT_RUNNING;
+  return ANSWERS[word](view);
+}
+
+/** Returns an answer that is given only while the server is serving. */
+function whileRunning(answer: Answer): Answer {
+  return (view) => (isRunning(view) ? answer(view) : NOT_RUNNING);
 }
 
 function isAllowed(word: WordName, { config: { words = [], readOnlyMode = false } }: ServerView): boolean {

@@ -1,0 +1,40 @@
+/** The scripts of the root's package.json. */
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { writeFile } from '../../scripts/package-folder.mjs';
+import { run, runToEnd } from '../../scripts/run.ts';
+import { manifestIn, ROOT } from '../../scripts/workspace.mjs';
+import { test } from '../harness/fixtures.ts';
+
+test('typecheck prints an error once, however many projects have its file', async ({ folder }) => {
+  const settings = { compilerOptions: { noEmit: true, types: [], lib: ['ES5'] }, files: ['../shared.ts', 'own.ts'] };
+  const projects = ['a', 'b'].map((name) => join(folder, name));
+  writeFile(join(folder, 'shared.ts'), "const texts = ['']; export const numbers: number[] = texts;");
+  for (const project of projects) {
+    writeFile(join(project, 'tsconfig.json'), JSON.stringify(settings));
+    writeFile(join(project, 'own.ts'), 'export const text: string = 1;');
+  }
+  const { status, text } = await runToEnd(ROOT, ['node', 'scripts/typecheck.mjs', ...projects]);
+  expect(text.match(/\w+\.ts(?=\()/g)?.sort()).toEqual(['own.ts', 'own.ts', 'shared.ts']);
+  expect(text.match(/^ +Type 'string'/gm)).toHaveLength(1);
+  expect(status).toBeGreaterThan(0);
+});
+
+test('Git ignores the lock file of npm install', () => {
+  expect(readFileSync(join(ROOT, '.gitignore'), 'utf8')).toMatch(/^\/package-lock\.json$/m);
+});
+
+test('an installation from git has a script that builds', () => {
+  expect(manifestIn(ROOT).scripts.prepare, 'after a failed npm pack, run: npm run postpack').toBe('node scripts/prepare.mjs');
+});
+
+test('npm pack builds, packs no script of which npm warns, and leaves the manifest as it was', async ({ folder }) => {
+  for (const file of ['package.json', 'scripts/prepare-entry.mjs', 'scripts/workspace.mjs']) cpSync(join(ROOT, file), join(folder, file));
+  mkdirSync(join(folder, 'packages'));
+  writeFileSync(join(folder, 'scripts/prepare.mjs'), "console.log('it builds');");
+  expect(await run(folder, 'npm', 'pack', '--foreground-scripts', '--no-update-notifier')).toContain('it builds');
+  const { scripts } = JSON.parse(await run(folder, 'tar', '-xzOf', `quorate-${manifestIn(ROOT).version}.tgz`, 'package/package.json'));
+  for (const name of ['prepare', 'preinstall', 'install', 'postinstall']) expect(scripts).not.toHaveProperty(name);
+  expect(readFileSync(join(folder, 'package.json'), 'utf8')).toBe(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+});

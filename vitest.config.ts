@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { ShortReporter } from './.config/short-reporter.ts';
 import { ISOLATED, LONG, PROSE, QUICK } from './.config/test-kinds.js';
 
 const conditions = ['@quorate/source'];
@@ -22,26 +23,30 @@ const HOOK_MS = 60_000;
  */
 export const sharedModules = {
   isolate: false,
-  setupFiles: [
-    fileURLToPath(new URL('checks/harness/stack-traces.ts', import.meta.url)),
-    fileURLToPath(new URL('checks/harness/storage-sweep.ts', import.meta.url)),
-    fileURLToPath(new URL('checks/harness/subscribers.ts', import.meta.url)),
-  ],
+  setupFiles: ['property-seed', 'stack-traces', 'storage-sweep', 'subscribers'].map(setupFile),
   // A larger young generation needs fewer garbage collections.
   execArgv: ['--import', new URL('scripts/from-source.mjs', import.meta.url).href, '--min-semi-space-size=32', '--max-semi-space-size=32'],
   server: { deps: { external: [HAS_COVERAGE ? /\.cjs$/ : /(?<!\.test|\.spec)\.ts$/] } },
 };
+
+function setupFile(name: string): string {
+  return fileURLToPath(new URL(`checks/harness/${name}.ts`, import.meta.url));
+}
 
 function project(name: string, testTimeout: number, include: string[], exclude: string[] = []) {
   const files = { include, exclude: [...configDefaults.exclude, ...exclude] };
   const hookTimeout = Math.min(testTimeout, HOOK_MS);
   // With extra authorities, each child process of Node 20 parses all root certificates first.
   const env = { NODE_EXTRA_CA_CERTS: '' };
-  return { ...fromSource, test: { ...(include !== ISOLATED && sharedModules), ...files, name, testTimeout, hookTimeout, env } };
+  const modules = include === ISOLATED ? { setupFiles: [setupFile('property-seed')] } : sharedModules;
+  // The hook of the first file runs last, so a failure of the guard skips no other cleanup.
+  const setupFiles = [setupFile('silence'), ...modules.setupFiles];
+  return { ...fromSource, test: { ...modules, setupFiles, ...files, name, testTimeout, hookTimeout, env } };
 }
 
 export default defineConfig(({ mode }) => ({
   test: {
+    reporters: [new ShortReporter(), ...(process.env['GITHUB_ACTIONS'] === 'true' ? ['github-actions'] : [])],
     // Tests with sockets and files often wait, so there are more workers than cores.
     maxWorkers: availableParallelism() + 1,
     // In watch mode, Vitest does not see the imports of native modules.

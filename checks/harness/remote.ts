@@ -35,9 +35,17 @@ export class Remote<Served extends Functions> {
   #lastId = 0;
   #hasExited = false;
 
-  /** @param env variables beside those of this process. */
-  constructor(program: string, env: Readonly<Record<string, string>> = {}) {
-    this.#child = fork(program, { execArgv: [], serialization: 'advanced', env: { ...process.env, ...env } });
+  /**
+   * @param env variables beside those of this process.
+   * @param stderr the file descriptor for the child's error output.
+   */
+  constructor(program: string, env: Readonly<Record<string, string>> = {}, stderr: number | 'inherit' = 'inherit') {
+    this.#child = fork(program, {
+      execArgv: [],
+      serialization: 'advanced',
+      env: { ...process.env, ...env },
+      stdio: ['inherit', 'inherit', stderr, 'ipc'],
+    });
     process.prependListener('exit', this.#kill);
     this.#child.on('message', (reply: Reply) => this.#waiting.get(reply[0])?.(reply));
     this.#child.once('exit', () => {

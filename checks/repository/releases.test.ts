@@ -10,6 +10,7 @@ import type { Client } from 'quorate';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type DataKind, RELEASES } from '../harness/release-table.ts';
 import { IS_LINUX } from '../harness/system.ts';
+import { expectWarnings } from '../harness/warnings.ts';
 import { contentOf } from './releases/content.ts';
 import { helpOf, outputOf } from './releases/help.ts';
 import { anything, ENTRIES, ledger, quiet, SETTINGS, startLedger, ZNODES } from './releases/kept-coordination.ts';
@@ -57,6 +58,7 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
   );
 
   test.each(kept('instances'))('%s: a service opens whole at new addresses, with the same voters', async (kind) => {
+    expectWarnings('the server was closed directly');
     const instances = await new KeptService(restored(kind)).start([2, 3, 4]);
     onTestFinished(() => crash(instances));
     for (const { client, member } of instances) {

@@ -6,6 +6,7 @@ import { type Disk, realClock } from '@quorate/ports';
 import { counterOf, makeZxid } from '@quorate/protocol/internal';
 import type { Completion, StoredImage } from '@quorate/server/internal';
 import { expect, vi } from 'vitest';
+import { catchWarnings } from '../warnings.ts';
 import { allowThreads, type Call } from './file-calls.ts';
 import { notesIn, objectToEarlyNote, type StoredState, storeIn, summaryOf } from './stored-state.ts';
 import type { Scenario, Trial } from './trial.ts';
@@ -24,7 +25,7 @@ interface Mode {
 async function load({ caller, ownsLoop }: Mode) {
   vi.resetModules();
   allowThreads(caller !== 'pool');
-  vi.spyOn(process, 'emitWarning').mockReturnValue();
+  if (caller === 'pool') catchWarnings('Quorate has no thread for its disk');
   const { LogStorage } = await import('@quorate/log');
   const { FileDisk } = await import('../../../packages/node/src/store/file-disk.ts');
   const { meteredDisk } = await import('../../../packages/node/src/store/metered-disk.ts');

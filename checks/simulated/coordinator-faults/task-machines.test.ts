@@ -8,6 +8,7 @@ import { bytesOfHistory, bytesOfLine, bytesOfRequest } from '../../../packages/s
 import { limiterMachine } from '../../../packages/service/src/coordinator/limits/machine/limiter-machine.js';
 import { type LimiterState, scopeOf } from '../../../packages/service/src/coordinator/limits/machine/state.js';
 import { queueMachine } from '../../../packages/service/src/coordinator/queues/machine/queue-machine.js';
+import { recordWarnings } from '../../harness/warnings.ts';
 import { QUEUE_COMMANDS } from './queue-commands.ts';
 import { checkQueue, walk } from './queue-invariant.ts';
 
@@ -17,9 +18,12 @@ const member = fc.constantFrom('x', 'y', 'z');
 const instance = { host: fc.constant('host'), pid: fc.constant(1) };
 
 test('the state of a queue stays consistent', async () => {
+  const warnings = recordWarnings();
   const search = { ...SEARCH, machine: queueMachine, invariant: checkQueue, commands: QUEUE_COMMANDS };
   const { commands } = await underFaults(faultSchedules({ faultsMax: 2 }), search);
   for (const name of ['succeed', 'fail', 'reject', 'due'] as const) expect(commands[name]?.succeeded, name).toBeGreaterThan(0);
+  // These timers last longer than a run.
+  expect(warnings).toEqual(['stopWaiting', 'forget'].map((name) => expect.stringContaining(`no timer of command ${name} of queue`)));
 });
 
 test('the state of a limiter stays consistent', async () => {

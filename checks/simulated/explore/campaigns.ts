@@ -36,6 +36,7 @@ import { MATRIX_SEEDS } from '../storage/matrix.ts';
 import type { PartName } from '../storage/parts.ts';
 import { runOrder } from '../storage/run-order.ts';
 import type { Campaign, Verdict } from './campaign.ts';
+import { faultOfTests, propertyFiles } from './properties.ts';
 
 /** The interval between the seeds of `sim` that run twice, as a check of determinism. */
 const TWICE_EVERY = 25;
@@ -107,6 +108,7 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { ...storage('matrix'), seedsMax: MATRIX_SEEDS },
   { name: 'sizes', check: 'sizes', play: (seed) => void new SizesRun(seed).play(), details: (seed) => `--seed ${seed}` },
   { name: 'fuzz', check: 'fuzz', play: (seed) => faultOfMutations(MUTATIONS, seed) },
+  { name: 'properties', check: 'properties', play: (seed) => faultOfTests(inTurn(propertyFiles(), seed), seed) },
   { name: 'contracts', check: 'contracts', play: trySuite },
   {
     name: 'differential',

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished } from 'vitest';
 import { test as base } from '../../harness/fixtures.ts';
@@ -11,6 +11,7 @@ import type { Listed } from './campaign.ts';
 import { CAMPAIGNS } from './campaigns.ts';
 import { Exploration, FAILURES_MAX } from './exploration.ts';
 import { Player } from './player.ts';
+import { propertyFiles } from './properties.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -18,9 +19,11 @@ const test = base
   .extend('program', { scope: 'file' }, ({ sharedFolder }) =>
     bundleWorker(new URL('./faulty-worker.ts', import.meta.url), { folder: sharedFolder }),
   )
-  .extend('player', ({ program }, { onCleanup }) => {
-    const player = new Player(program);
-    onCleanup(() => player.stop());
+  .extend('errorFile', ({ sharedFolder }) => join(sharedFolder, 'stderr'))
+  .extend('player', ({ program, errorFile }, { onCleanup }) => {
+    const stderr = openSync(errorFile, 'w');
+    const player = new Player(program, stderr);
+    onCleanup(() => player.stop().finally(() => closeSync(stderr)));
     return player;
   });
 
@@ -55,6 +58,12 @@ describe('no campaign is forgotten', () => {
     const missing = lines.filter((parts) => !variants.some((variant) => parts.every((part) => variant.includes(part))));
     expect(lines).not.toEqual([]);
     expect(missing.filter(([check = '']) => !(check in LEFT_OUT))).toEqual([]);
+  });
+
+  test('among the tests with properties', () => {
+    const files = ['packages/zab/test/wire/frame.test.ts', 'checks/simulated/coordinator-faults/queue-walks.test.ts'];
+    expect(propertyFiles().flat()).toEqual(expect.arrayContaining(files.map((file) => join(file))));
+    expect(CAMPAIGNS.map(({ name }) => name)).toContain('properties');
   });
 
   test('behind another of the same name', () => {
@@ -112,16 +121,17 @@ describe('an exploration of a minute', () => {
 });
 
 test.for([
-  ['violates', 'Safety: two leaders'],
-  ['throws', 'RangeError: too far'],
-  ['sticks', 'nothing can settle'],
-  ['exits', 'crashed or hung'],
-  ['rejects', 'crashed or hung'],
-  ['waits', 'crashed or hung'],
-  ['loops', 'crashed or hung'],
-] as const)('a seed that %s fails, and the next one passes', async ([name, message], { player }) => {
+  ['violates', 'Safety: two leaders', /^$/],
+  ['throws', 'RangeError: too far', /^$/],
+  ['sticks', 'nothing can settle', /^$/],
+  ['exits', 'crashed or hung', /^$/],
+  ['rejects', 'crashed or hung', /nobody handles this/],
+  ['waits', 'crashed or hung', /^waits, seed 1 hangs/],
+  ['loops', 'crashed or hung', /^loops, seed 1 hangs/],
+] as const)('a seed that %s fails, and the next one passes', async ([name, message, printed], { player, errorFile }) => {
   expect((await player.play(name, 1))?.message).toContain(message);
   expect(await player.play(name, 2)).toBeUndefined();
+  expect(readFileSync(errorFile, 'utf8')).toMatch(printed);
 });
 
 test('a seed that gets little processor time passes', async ({ player }) => {

@@ -11,11 +11,16 @@ const NODE_OPTIONS = '--enable-source-maps --no-warnings --max-semi-space-size=3
 
 export class Player {
   readonly #program: string;
+  readonly #stderr: number | undefined;
   #child: Remote<Served> | undefined;
 
-  /** @param program a bundle that calls `serveCampaigns`. */
-  constructor(program: string) {
+  /**
+   * @param program a bundle that calls `serveCampaigns`.
+   * @param stderr the file descriptor for its error output; that of this process if absent.
+   */
+  constructor(program: string, stderr?: number) {
     this.#program = program;
+    this.#stderr = stderr;
   }
 
   list(): Promise<Listed[]> {
@@ -37,7 +42,7 @@ export class Player {
   }
 
   #started(): Remote<Served> {
-    this.#child ??= new Remote(this.#program, { NODE_OPTIONS });
+    this.#child ??= new Remote(this.#program, { NODE_OPTIONS }, this.#stderr);
     return this.#child;
   }
 }

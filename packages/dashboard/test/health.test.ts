@@ -24,7 +24,7 @@ test('mayFail is one less than the fewest failures that break the quorum', () =>
     const fatal = failures.filter((failed) => !hasQuorum(config, (sid) => up.includes(sid) && !failed.includes(sid)));
     expect(mayFail({ voters, groups }, up)).toBe(Math.min(...fatal.map(({ length }) => length)) - 1);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  fc.assert(property, { numRuns: 500 });
 });
 
 test('the number follows each crash and return within two seconds, and the last state outlives the quorum', () =>

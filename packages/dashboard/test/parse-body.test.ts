@@ -15,10 +15,7 @@ const bodies = fc
   .map(([znodes, other, indent]) => JSON.stringify({ other, subtree: { znodes, '"[\\': ['],\\', 'ж'] } }, null, indent));
 
 test('any JSON has the value that JSON.parse gives', () =>
-  fc.assert(
-    fc.asyncProperty(bodies, async (text) => void expect(await rewritten(text)).toBe(JSON.stringify(JSON.parse(text)))),
-    { seed: 1 },
-  ));
+  fc.assert(fc.asyncProperty(bodies, async (text) => void expect(await rewritten(text)).toBe(JSON.stringify(JSON.parse(text))))));
 
 test('a damaged text is refused if JSON.parse refuses it', () => {
   const property = fc.asyncProperty(bodies, fc.nat(), fc.constantFrom('', ...'[]{},"\\'), async (whole, position, put) => {
@@ -28,7 +25,7 @@ test('a damaged text is refused if JSON.parse refuses it', () => {
       .then(JSON.stringify, () => 'BAD_REQUEST');
     expect(await rewritten(text).catch(({ code }) => code)).toBe(expected);
   });
-  return fc.assert(property, { seed: 1, numRuns: 500 });
+  return fc.assert(property, { numRuns: 500 });
 });
 
 test.each([

@@ -30,7 +30,7 @@ test('any subtree comes back byte for byte', () =>
       for (const [path, bytes] of wanted) expect([...(await client.getData(`/to/copy${path}`)).data]).toEqual([...bytes]);
       await Promise.all([client.deleteSubtree('/from'), client.deleteSubtree('/to')]);
     });
-    await fc.assert(property, { seed: 1, numRuns: 10 });
+    await fc.assert(property, { numRuns: 10 });
   }));
 
 test('an export says what it leaves out, and protected znodes stay protected', () =>

@@ -31,7 +31,7 @@ function forValues(kinds: Recipe['kinds'], shape: Recipe['shape'], check: (value
     objects,
     (seed, objects) => void check(valueOf({ seed, objects, kinds, shape }), { seed, objects, kinds, shape }),
   );
-  fc.assert(property, { seed: 1, numRuns: RUNS });
+  fc.assert(property, { numRuns: RUNS });
 }
 
 function chain(length: number, end: unknown = null): unknown {
@@ -81,7 +81,7 @@ group('the state', () => {
     const anything = fc.anything({ ...kinds, withBoxedValues: true, withSparseArray: true, withTypedArray: true });
     fc.assert(
       fc.property(anything, (value) => void expect(describe(decoded(value))).toEqual(describe(value))),
-      { seed: 1, numRuns: 5 * RUNS },
+      { numRuns: 5 * RUNS },
     );
   });
 
@@ -285,7 +285,7 @@ group('a digest', () => {
         expect(digest(build(nodes, 3, choices))).toBe(expected);
         expect(digest(build(nodes, 1, [0], changed % nodes.length))).not.toBe(expected);
       }),
-      { seed: 1, numRuns: RUNS },
+      { numRuns: RUNS },
     );
   });
 

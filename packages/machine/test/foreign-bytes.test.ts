@@ -52,7 +52,7 @@ test('a restored buffer has the bytes of all its Buffers, and no others', () => 
     for (const view of views) expected.set(view, view.byteOffset);
     for (const { buffer } of restored(views)) expect(expected.equals(new Uint8Array(buffer))).toBe(true);
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  fc.assert(property, { numRuns: 500 });
 });
 
 test('Buffers that overlap store their common bytes once', () => {

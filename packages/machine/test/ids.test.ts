@@ -93,5 +93,5 @@ test('the tables know an id for its lifetime, whenever they are cleaned', () => 
     finish(forgetIds(ids, { nowMs: nowMs + 2 * lifetimeMs, lifetimeMs }, Number.POSITIVE_INFINITY));
     expect(sizeOfIds(ids)).toBe(0);
   });
-  fc.assert(property, { seed: 1, numRuns: 100 });
+  fc.assert(property, { numRuns: 100 });
 });

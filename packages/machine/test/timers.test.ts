@@ -235,5 +235,5 @@ test('the heap yields the timers as a sorted list would', () => {
     }
     expect([timers.count, timers.bytes, timers.digest]).toEqual([model.length, model.length, model.length]);
   });
-  fc.assert(property, { seed: 1, numRuns: 100 });
+  fc.assert(property, { numRuns: 100 });
 });

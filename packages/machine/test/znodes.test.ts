@@ -2,6 +2,7 @@
 import { Client, CREATOR_ALL_ACL, Ensemble, Permission, SeededRandom, VirtualClock } from 'quorate';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { RestorableStores } from '../../../checks/harness/restorable-stores.ts';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { defineMachine, type MachineReplica, openMachine } from '../src/index.js';
 import { bank, ONE } from './support/bank.js';
 import { settled } from './support/virtual-time.js';
@@ -162,6 +163,7 @@ describe('the log', () => {
 
   it.each(['snapshots', 'head'])('loses nothing to a snapshot that cannot be written to %s', (refusing) =>
     virtually(async () => {
+      expectWarnings(/has stopped: .*NO_AUTH/);
       const open = () => openMachine(client, '/bank', bank, { segmentBytes: 4_000 });
       const entries = async (): Promise<string[]> => {
         const lists = (await childrenOf('/bank/log')).map(async (name) => (await childrenOf(`/bank/log/${name}`)).map((at) => name + at));
@@ -221,6 +223,7 @@ describe('the log', () => {
 
 it.each([0, 1, 2])('stops replica %i of three if it diverges, and no later one because of its vote', (odd) =>
   virtually(async () => {
+    expectWarnings('has diverged from');
     const faulty = defineMachine({ ...bank, commands: { ...bank.commands, deposit: () => -1 } });
     const replicas = await Promise.all([0, 1, 2].map((at) => openMachine(client, '/bank', at === odd ? faulty : bank)));
     await replicas[(odd + 1) % 3]?.submit('deposit', ONE);
@@ -236,6 +239,7 @@ describe('sessions', () => {
   it(
     'end a replica that was given a client',
     virtually(async () => {
+      expectWarnings('has stopped: its client is EXPIRED');
       const replica = await openMachine(client, '/bank', bank);
       ensemble.expireSession(client);
       expect(await replica.ended).toMatchObject({ code: 'FAILED', cause: { code: 'SESSION_EXPIRED' } });
@@ -309,6 +313,7 @@ describe('znodes that others have touched', () => {
   it(
     'stop a replica whose machine was created again',
     virtually(async () => {
+      expectWarnings('has stopped: the machine was deleted and created again');
       const source = gate();
       const away = await openMachine(source.current, '/bank', bank);
       source.expire();
@@ -322,6 +327,7 @@ describe('znodes that others have touched', () => {
   it(
     'stop a replica whose last entry is now another',
     virtually(async () => {
+      expectWarnings('has stopped: the log has another history');
       const source = gate();
       const away = await openMachine(source.current, '/bank', bank);
       await sleep(100);
@@ -337,6 +343,7 @@ describe('znodes that others have touched', () => {
   it(
     'stop a replica whose last entry is lost, although its name is used again while the replica looks',
     virtually(async () => {
+      expectWarnings('has stopped: the log is shorter');
       const source = gate();
       const away = await openMachine(source.current, '/bank', bank);
       await sleep(100);
@@ -383,6 +390,7 @@ describe('znodes that others have touched', () => {
     ['in another segment', 1, { segmentBytes: 1 }],
   ])('stop a replica whose session survives a restore, if the log is then %s', (_, deposits, options) =>
     virtually(async () => {
+      expectWarnings(/has stopped: the log (has another history|is shorter)/);
       const connector = ensemble.connector();
       let isAway = false;
       const own = await Client.connect({

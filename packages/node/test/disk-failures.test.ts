@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { BlockingBudget } from '../src/store/blocking-budget.js';
 import { DiskCalls } from '../src/store/disk-calls.js';
 import { DiskThreads, diskThreads } from '../src/store/disk-threads.js';
@@ -64,7 +65,7 @@ describe.each<[string, (call: FileCall, done: Callback<unknown>) => void]>([
 });
 
 test('the call of a thread that dies fails', async () => {
-  vi.spyOn(process, 'emitWarning').mockReturnValue();
+  expectWarnings('no thread for its disk (out of memory)');
   const [own, call] = [new DiskThreads(), { name: 'fsync', args: [open()] } as const];
   const [worker] = await Promise.all([new Promise<Worker>((done) => process.once('worker', done)), answer((done) => own.run(call, done))]);
   const [onError] = worker.listeners('error');

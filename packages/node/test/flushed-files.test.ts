@@ -10,6 +10,7 @@ import type { Image } from '../../../checks/harness/power/page-cache.ts';
 import { storeIn } from '../../../checks/harness/power/stored-state.ts';
 import { type Scenario, type Trial, tryEveryFault } from '../../../checks/harness/power/trial.ts';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
+import { catchWarnings } from '../../../checks/harness/warnings.ts';
 import { exportApache } from '../src/apache/export.js';
 import { importApache } from '../src/apache/import.js';
 import { LOG_FILE_HEADER } from '../src/apache/log-file.js';
@@ -45,7 +46,7 @@ const LONG = { timeout: 180_000 };
 // The pool is the quickest here. flushed-log.test.ts tries the threads.
 beforeAll(() => {
   allowThreads(false);
-  vi.spyOn(process, 'emitWarning').mockReturnValue();
+  return catchWarnings('Quorate has no thread for its disk').stop;
 });
 
 /** Describes a store. Without its mark, it belongs to no ensemble. */

@@ -105,7 +105,7 @@ describe.runIf(IS_POSIX).each(MODES.map((mode) => [mode.mode, mode] as const))('
       fc.asyncProperty(name, fc.array(FILE_STEP, many), fc.array(fault, many), async (file, steps, faults) => {
         await Trial.run(fileScenario(file, steps), (index) => faults[index]);
       }),
-      { numRuns: runs(150), seed: 1, endOnFailure: true },
+      { numRuns: runs(150), endOnFailure: true },
     );
   });
 

@@ -11,6 +11,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { inTemporaryFolder } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { connect, joinEnsemble, type Listener, type Logger, listen, type ServerConfig, startMachine, startServer } from '../src/index.js';
 import { ownNameKnown } from '../src/net/peers/own-name.js';
 
@@ -185,7 +186,7 @@ describe.each(['a server', 'an instance', 'a machine'])('%s whose own name leads
 });
 
 test('a server waits for its own name, but not for ever', async () => {
-  vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  expectWarnings('the name of this server, to resolve');
   const clock = new VirtualClock();
   const waited = async (host: string, known: () => void): Promise<number> => {
     const begun = clock.now();

@@ -52,7 +52,7 @@ test('bytes of any size keep their order, and every wait for room ends', async (
       expect(Buffer.concat(written).equals(Buffer.concat(sent))).toBe(true);
       expect(ready).toHaveBeenCalledTimes(steps.filter((one) => one === 'wait').length);
     }),
-    { seed: 1, numRuns: 200 },
+    { numRuns: 200 },
   );
 });
 

@@ -24,7 +24,9 @@ beforeAll(async () => {
   for (const sid of VOTERS) certificates.set(sid, await authority.issue('127.0.0.1'));
 });
 
-describe('over TLS', () => transportSuite({ test: unconditional(test), runs: 1, world: () => PeerWorld.make(certificates) }));
+// On a busy computer, the handshakes of many channels take longer than the default timeout.
+describe('over TLS', () =>
+  transportSuite({ test: unconditional(test), runs: 1, timeoutMs: 20_000, world: () => PeerWorld.make(certificates) }));
 
 /** Starts the transports of servers 1 and 2, and records what they receive. */
 async function meeting(tls: ReadonlyMap<Sid, PeerTls>) {

@@ -257,7 +257,7 @@ test('random and mutated bodies get a reply, and no rejection changes the tree',
       if (err !== ErrorCode.OK) expect(world.tree).toBe(tree);
       await expectOthersServed();
     }),
-    { seed: 4, numRuns: runs(600) },
+    { numRuns: runs(600) },
   );
 });
 

@@ -6,6 +6,7 @@ import { realClock } from '@quorate/ports';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
 import { until } from '../../../checks/harness/until.ts';
+import { catchWarnings } from '../../../checks/harness/warnings.ts';
 import { listenLocal } from '../src/net/local/local-socket.js';
 import { DirectoryGuard } from '../src/store/directory-guard.js';
 import { type DirectoryLock, lockDirectory } from '../src/store/directory-lock.js';
@@ -41,8 +42,8 @@ beforeEach(() => {
     nowMs += ms;
     return setTimer(0, callback);
   });
-  vi.spyOn(process, 'emitWarning').mockReturnValue();
   vi.mocked(viewOf).mockReturnValue(HERE);
+  return catchWarnings('Quorate takes over').stop;
 });
 
 afterEach(() => {

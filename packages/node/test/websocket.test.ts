@@ -44,6 +44,8 @@ describe('peers keep the contract of Transport', () => {
   describe('under TLS', () =>
     transportSuite({
       runs: 1,
+      // On a busy computer, the handshakes of many channels take longer than the default.
+      timeoutMs: 20_000,
       test: unconditional(test),
       world: async () => {
         const authority = await Authority.found('the ensemble');

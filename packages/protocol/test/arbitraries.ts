@@ -20,8 +20,8 @@ import {
 
 export { bytes, int32, int64, nullableBytes, ordinaryZxid, text, zxid };
 
-/** Settings for repeatable property runs. QUORATE_SEED changes the seed. */
-export const run = { seed: Number(process.env.QUORATE_SEED ?? 1), numRuns: 400 };
+/** The settings of property tests. */
+export const run = { numRuns: 400 };
 
 export const time = fc.oneof(fc.constant(0), fc.maxSafeInteger());
 

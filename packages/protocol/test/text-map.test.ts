@@ -22,7 +22,7 @@ test('a TextMap behaves as a Map, and finds the ancestors of a path', () => {
     }
     expect([...map]).toEqual([...model]);
   });
-  fc.assert(property, { numRuns: 300, seed: 1 });
+  fc.assert(property, { numRuns: 300 });
 });
 
 test('a text that V8 hashes by its length is not its own key', () => {

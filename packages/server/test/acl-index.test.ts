@@ -20,5 +20,5 @@ test('the index of an ACL grants what a comparison of each entry with each id do
       expect(grantedBy(acl, own) & 31).toBe([1, 2, 4, 8, 16].reduce((all, bit) => (isGranted(bit) ? all | bit : all), 0));
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 2_000 });
+  fc.assert(property, { numRuns: 2_000 });
 });

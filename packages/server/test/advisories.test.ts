@@ -110,7 +110,7 @@ test('any znodes below /zookeeper/quota leave the servers alive and equal (CVE-2
     restart(ensemble);
     expect(new Set([...ensemble.servers.values()].map(({ tree }) => tree.serialize().join())).size).toBe(1);
   });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  fc.assert(property, { numRuns: 30 });
 });
 
 test.each(['limits', 'stats'])('the %s of a quota have at most 256 bytes', (name) => {

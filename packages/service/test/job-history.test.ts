@@ -168,7 +168,7 @@ test('whatever is thrown becomes a few kilobytes of text', () => {
   const errors = fc.tuple(long, long, long).map(([message, cause, stack]) => Object.assign(new Error(message, { cause }), { stack }));
   const isSmall = (thrown: unknown): boolean => jsonBytes(failureOf(thrown)) < 4_100;
   expect([proxy, cycle, Symbol('s'), 1n, endless()].every(isSmall)).toBe(true);
-  fc.assert(fc.property(fc.oneof(fc.anything(), errors), isSmall), { seed: 1 });
+  fc.assert(fc.property(fc.oneof(fc.anything(), errors), isSmall));
   expect([failureOf(cycle).cause, failureOf({ status: 503 }).error]).toEqual(['Error: b', '{"status":503}']);
 });
 
@@ -187,7 +187,7 @@ test('the skipped ranges cover each missed time once, and a long outage takes bo
     for (const { firstMs, lastMs, count, reason } of skips)
       expect([lastMs - firstMs, reason === 'overlap']).toEqual([10_000 * (count - 1), lastMs < endedAtMs]);
   });
-  fc.assert(property, { seed: 1, numRuns: 50 });
+  fc.assert(property, { numRuns: 50 });
   schedule.mockClear();
   expect(nextStep({ throughMs: 0, skipped: 0 }, { schedule, catchUp: true }, 1e12, { sinceMs: 1e12 })).toMatchObject({
     skips: [{ firstMs: 10_000, lastMs: 1e12 - 10_000, count: 10_000, reason: 'down' }],

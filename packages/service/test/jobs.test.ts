@@ -188,7 +188,6 @@ test('finds the last due time and counts the others, for gaps of any length', ()
         skipped: due.length - 1,
       });
     }),
-    { seed: 1 },
   );
 });
 

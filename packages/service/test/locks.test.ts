@@ -6,6 +6,7 @@ import { listen } from '@quorate/node';
 import fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { type HeldLock, type LockRequestOptions, openCoordinator } from '../src/index.js';
 import { type Member, World } from './support/world.js';
 
@@ -96,6 +97,7 @@ test('takes one round trip to acquire, and none to release', async () => {
 });
 
 test('has sent the release when the caller goes on, because the caller may block', async () => {
+  expectWarnings('fencing tokens begin anew');
   await using ensemble = await Ensemble.start({ servers: 1 });
   await using port = await listen(ensemble, { port: 0 });
   await using coordinator = await openCoordinator(`127.0.0.1:${port.port}`);
@@ -322,7 +324,7 @@ test('any string is a name of its own, which query returns', async () => {
   const names = [
     ...new Set([
       ...odd,
-      ...fc.sample(fc.string({ unit: fc.nat(0xffff).map((code) => String.fromCharCode(code)), size: 'medium' }), { seed: 1, numRuns: 100 }),
+      ...fc.sample(fc.string({ unit: fc.nat(0xffff).map((code) => String.fromCharCode(code)), size: 'medium' }), { numRuns: 100 }),
     ]),
   ];
   const held = names.map((name) => hold(member, name));

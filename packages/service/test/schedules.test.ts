@@ -42,7 +42,7 @@ test('around each change of the clocks, a schedule has the times of cron, from w
     const throughMs = afterMs + (spec.isInterval ? DAY_MS : 15 * DAY_MS);
     expect(timesBetween(spec.expression, timeZone, afterMs, throughMs), spec.expression).toEqual(timesOf(spec, afterMs, throughMs));
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  fc.assert(property, { numRuns: 400 });
 });
 
 test('in a zone without changes, every expression of release 0.3.0 keeps its times', () => {
@@ -65,7 +65,7 @@ test('in a zone without changes, every expression of release 0.3.0 keeps its tim
     fc.pre(cron.nextRun(new Date(0)) !== null);
     expect(schedules.of(text, timezone)(ms)).toBe(cron.nextRun(new Date(ms))?.getTime());
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  fc.assert(property, { numRuns: 400 });
 });
 
 test.each([

@@ -3,6 +3,7 @@ import { startServer } from '@quorate/node';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { type CoordinatorOptions, openCoordinator, sharedCoordinator } from '../src/index.js';
 import { World } from './support/world.js';
 
@@ -40,6 +41,7 @@ test('there is one coordinator for each place and root, until it is closed', asy
 });
 
 test('renewed credentials make no second coordinator', async () => {
+  expectWarnings('fencing tokens begin anew');
   await using server = await startServer({ memory: true, client: { host: '127.0.0.1', port: 0 } });
   await server.ready();
   const connect = String(server.clientAddress);

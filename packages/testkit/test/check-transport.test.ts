@@ -1,18 +1,19 @@
 import type { ContractError } from '@quorate/testkit';
 import { expect, test } from 'vitest';
 import { override } from '../../../checks/harness/run-suite.ts';
+import { expectWarnings, recordWarnings } from '../../../checks/harness/warnings.ts';
 import { checkTransport, type TransportStep } from '../src/fast-check/index.js';
 import { overBroker } from './support/broker-transport.js';
 import { BROKEN_TRANSPORTS, CORRECT_TRANSPORTS, sending } from './support/sample-transports.js';
-import { recordWarnings } from './support/warnings.js';
 
 const SEND: TransportStep = { type: 'send', from: 1, to: 2, bytes: 10 };
 const unchanged = sending((message) => [message]).world;
 
 test.each(Object.entries(CORRECT_TRANSPORTS))('passes %s', async (_, { world }) => {
-  recordWarnings();
+  const warnings = recordWarnings();
   const { unreached } = await checkTransport({ world, seed: 1, runs: 8 });
   expect(unreached).not.toContain('the rule "a message arrives once"');
+  for (const warning of warnings) expect(warning).toMatch(/has passed without trying|took longer than timeoutMs/);
 });
 
 test.each([
@@ -23,6 +24,7 @@ test.each([
   ['drops its queue at a close', 'no message is lost', 2],
   ['goes on after its broker has lost messages', 'no message is lost', 3],
 ])('shrinks and replays the failure of a transport that %s', async (name, rule, stepsMax) => {
+  expectWarnings('has failed, and is being shrunk');
   const options = { world: BROKEN_TRANSPORTS[name]?.[0].world ?? unchanged };
   const offered: ContractError[] = [];
   await expect(checkTransport({ ...options, seed: 1, onFailure: (error) => void offered.push(error) })).rejects.toMatchObject({ rule });
@@ -33,6 +35,7 @@ test.each([
 });
 
 test('names the size at which messages are lost, unless the transport declares its limit', async () => {
+  expectWarnings(/is being shrunk.* It broke "no message is lost"/);
   const { world } = sending((message) => (message.type === 'REQUEST' && message.payload.length > 5_000 ? [] : [message]));
   await expect(checkTransport({ world, seed: 1 })).rejects.toThrow('(REQUEST, 8192 bytes)');
   const declaring = () => {

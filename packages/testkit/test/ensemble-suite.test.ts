@@ -4,6 +4,7 @@ import { storageSuite } from '@quorate/testkit';
 import { MemoryStorage, type Storage } from '@quorate/zab';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { firstFailure, only, override, type Suite } from '../../../checks/harness/run-suite.ts';
+import { recordWarnings } from '../../../checks/harness/warnings.ts';
 import { checkTransport } from '../src/fast-check/index.js';
 import { Agreement } from '../src/suites/ensemble/agreement.js';
 import { at, runOf } from '../src/suites/storage/tested-store.js';
@@ -13,7 +14,6 @@ import { CONNECTION_BUGS } from './support/planted/connections.js';
 import { STORE_BUGS } from './support/planted/stores.js';
 import { LATE_BUGS } from './support/planted/transports.js';
 import { sending } from './support/sample-transports.js';
-import { recordWarnings } from './support/warnings.js';
 
 const lastTests = (suite: Suite): Suite => only(/^an ensemble|^clients keep|the last message/, suite);
 

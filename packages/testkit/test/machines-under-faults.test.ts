@@ -1,6 +1,7 @@
 import { defineMachine } from '@quorate/machine';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { type FaultSchedule, faultSchedules, type MachineRun, replay, underFaults, ViolationError } from '../src/fast-check/index.js';
 import { story } from '../src/index.js';
 import { counter, counterWith, FAULTY, withPrivateField } from './support/faulty-machines.js';
@@ -16,6 +17,7 @@ async function violationOf(run: Promise<unknown>): Promise<ViolationError & { re
 
 describe.each(['zab', 'client'] as const)('through %s', (through) => {
   test.each(Object.entries(FAULTY))('%s is caught, and shrunk to one call', async (_, [machine, message]) => {
+    expectWarnings('has failed, and is being shrunk');
     const error = await violationOf(underFaults(schedules, { machine, commands, through, runMs: 1_000, seed: 1 }));
     expect(error.message).toMatch(message);
     expect(error.run.schedule).toEqual([]);
@@ -40,6 +42,7 @@ describe.each(['zab', 'client'] as const)('through %s', (through) => {
 });
 
 test('the error has code that repeats the run', async () => {
+  expectWarnings(/is being shrunk.* It broke "Invariant"/);
   const options = { machine: counter, commands, invariant: ({ count }: { readonly count: number }) => count < 10, runMs: 1_000, seed: 1 };
   const { message, run } = await violationOf(underFaults(schedules, options));
   expect(message).toContain('"Invariant" was violated');
@@ -50,6 +53,7 @@ test('the error has code that repeats the run', async () => {
 });
 
 test('a private field that the codec forgets shows in the next command', async () => {
+  expectWarnings(/is being shrunk.* It broke "Snapshot"/);
   const error = await violationOf(underFaults([], { machine: withPrivateField, commands: { issue: fc.constant(undefined) } }));
   expect(error.message).toMatch(/"Snapshot".*result is 2, but 1 from a restored snapshot/);
   expect(error.run.calls).toHaveLength(2);
@@ -63,6 +67,7 @@ test('the time is caught in initial and in migrate', async () => {
 });
 
 test('outside state that only the first run changes is reported without shrinking', async () => {
+  expectWarnings(/is being shrunk.* It broke "Determinism"/);
   const seen = new Set<number>();
   const machine = counterWith(() => seen.size < seen.add(1).size);
   await expect(underFaults([], { machine, commands })).rejects.toThrow(/"Determinism"[^]*nothing was shrunk/);

@@ -6,12 +6,12 @@ import { StorageFaults, simulate, virtualEnsemble } from '@quorate/testkit';
 import { framed, MemoryNetwork, MemoryStorage, type Message, type Storage, type StoredImage } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { override } from '../../../checks/harness/run-suite.ts';
+import { recordWarnings } from '../../../checks/harness/warnings.ts';
 import { replay, type TransportFactory } from '../src/fast-check/index.js';
 import { End } from '../src/monitors/channel-end.js';
 import { payloadBytesOf } from '../src/monitors/diagnosis.js';
 import { StorageMonitor } from '../src/monitors/storage-monitor.js';
 import { type Changes, replacing, reusesItsBuffer, withChanges } from './support/sample-transports.js';
-import { recordWarnings } from './support/warnings.js';
 
 const repeats = replacing((message) => (message.type === 'PING' ? [message, message] : [message]));
 const closesAt = (isFatal: (message: Message) => boolean): Changes => ({

@@ -2,6 +2,7 @@
 import { defineMachine } from '@quorate/machine';
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { type MachineFaultOptions, type MachineRun, replay, underFaults, ViolationError } from '../src/fast-check/index.js';
 
 const SHORT = { runMs: 600, seed: 1 };
@@ -98,6 +99,7 @@ async function violationOf(run: Promise<unknown>): Promise<ViolationError & { re
 }
 
 test.each(Object.entries(PLANTED))('%s is found and shrunk, and the printed code repeats it', async (_, [options, pattern, steps]) => {
+  expectWarnings('has failed, and is being shrunk');
   const { message, run } = await violationOf(underFaults([], options));
   expect(message).toMatch(pattern);
   expect(run.calls.map(({ command }) => command)).toEqual(steps);
@@ -166,6 +168,7 @@ describe('the count of outcomes', () => {
 });
 
 test('a function that returns no arbitrary is refused', async () => {
+  expectWarnings(/is being shrunk.* It broke "UnexpectedException"/);
   const run = underFaults([], { ...SHORT, machine: leases, commands: { release: () => 'token' as never } });
   await expect(run).rejects.toThrow('the result of commands.release must be an arbitrary');
 });

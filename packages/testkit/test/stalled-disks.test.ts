@@ -30,7 +30,7 @@ test('a client of a sick server keeps its lock, sees changes, and works at full 
     await ensemble.advance(2_000);
     expect(ensemble.servers.map(({ serving }) => serving)).toEqual([true, true, true]);
   });
-  await fc.assert(property, { seed: 1, numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test('a crash loses the writes that wait, and the disk is still stalled after a restart', async () => {

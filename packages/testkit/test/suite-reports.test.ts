@@ -4,13 +4,13 @@ import { storageSuite } from '@quorate/testkit';
 import { MemoryNetwork, MemoryStorage, type Storage } from '@quorate/zab';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { firstFailure, only, override, sampleTransport } from '../../../checks/harness/run-suite.ts';
+import { recordWarnings } from '../../../checks/harness/warnings.ts';
 import { checkTransport, replay, type Stage, underFaults } from '../src/fast-check/index.js';
 import { slowed } from './support/awkward-worlds.js';
 import { STORE_BUGS } from './support/planted/stores.js';
 import { overBytes, sending } from './support/sample-transports.js';
 import { compactsFirst, recoveringPieces } from './support/table-bugs.js';
 import { tableStore } from './support/table-store.js';
-import { recordWarnings } from './support/warnings.js';
 
 const duplicating = sending((message) => [message, message]);
 const failing = async ({ fail }: Stage): Promise<void> => fail('my rule', 'it broke');

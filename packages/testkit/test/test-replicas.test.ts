@@ -1,6 +1,7 @@
 import { defineMachine, type MachineReplica } from '@quorate/machine';
 import { testReplicas, virtualReplicas } from '@quorate/testkit';
 import { expect, test, vi } from 'vitest';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { counter, counterWith, FAULTY } from './support/faulty-machines.js';
 
 test('three replicas serve in real time, and survive the crash of their leader', async () => {
@@ -99,7 +100,7 @@ test('a command may read the clock if that changes nothing, and the globals stay
 });
 
 test('the copies of a dry run keep what a snapshot keeps', async () => {
-  using _quiet = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  expectWarnings(/command add of counter has a bug.*read only property 'ring'/);
   const machine = counterWith((state) => {
     const ring = Object.assign([], { 3: new Error('kept'), 4: /x/g, 5: Float32Array.of(1), self: {} });
     Object.assign(state, { ring: Object.assign(ring, { self: ring }) });

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { CreateMode, Lock } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { runs as defaultRuns } from '../../../checks/harness/runs.ts';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import {
   type Actor,
   type Fault,
@@ -61,6 +62,7 @@ describe('a lock', () => {
   });
 
   test('without a lease is held twice, and the printed code reproduces that', async () => {
+    expectWarnings(/is being shrunk.* It broke "one holder"/);
     const { run, message } = await failureOf(underFaults(schedules, { play: naive, seed }));
     expect(run.violation?.property).toBe('one holder');
     expect(run.schedule.length).toBeOneOf([1, 2]);
@@ -95,6 +97,7 @@ describe('a lock', () => {
       { atMs: 900, type: 'loseReply', program: 1 },
       { atMs: 1234, type: 'isolateProgram', program: 2, forMs: 4321 },
     ];
+    expectWarnings(/is being shrunk.* It broke "Exclusion"/);
     const { run } = await failureOf(underFaults(schedule, { play }));
     expect(run.violation?.property).toBe('Exclusion');
     expect(run.schedule).toEqual([
@@ -134,6 +137,7 @@ describe('a configuration', () => {
     };
 
   test('goes back to an older version if it is read without sync', async () => {
+    expectWarnings(/is being shrunk.* It broke "never older"/);
     const { run } = await failureOf(underFaults(faultSchedules(), { play: readers(false), seed }));
     expect(run.violation?.property).toBe('never older');
     expect(run.schedule.length).toBeOneOf([1, 2]);
@@ -151,6 +155,7 @@ test('drawn stalls find a program that needs quick disks, and are shrunk to one'
         if (now() - fromMs > 200) fail('quick', 'a write has waited');
       }
     });
+  expectWarnings(/is being shrunk.* It broke "quick"/);
   const { run } = await failureOf(underFaults(faultSchedules({ only: ['stallDisk'], faultsMax: 2 }), { play, seed }));
   expect(run.schedule).toMatchObject([{ type: 'stallDisk' }]);
   expect(run.html).toContain('stalled flush');
@@ -288,11 +293,13 @@ describe('mistakes in a test', () => {
   });
 
   test('state that survives a run is reported', async () => {
+    expectWarnings(/is being shrunk.* It broke "rule"/);
     let count = 0;
     await expect(underFaults([], { play: async ({ always }) => always('rule', () => count++ > 0) })).rejects.toThrow('not deterministic');
   });
 
   test('an exception is not mistaken for such state', async () => {
+    expectWarnings(/is being shrunk.* It broke "UnexpectedException"/);
     await expect(underFaults([], { play: () => Promise.reject(new Error('mine')) })).rejects.toThrow(/mine.*Found in run 1/s);
   });
 });

@@ -4,10 +4,10 @@ import { framed } from '@quorate/zab';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Suite } from '../../../checks/harness/run-suite.ts';
+import { recordWarnings } from '../../../checks/harness/warnings.ts';
 import { type Fault, replay, underFaults } from '../src/fast-check/index.js';
 import { CORRECT_STORES } from './support/sample-stores.js';
 import { CORRECT_TRANSPORTS } from './support/sample-transports.js';
-import { recordWarnings } from './support/warnings.js';
 
 const play = ({ spawn }: Stage) =>
   spawn('a', async ({ client, pause }) => {

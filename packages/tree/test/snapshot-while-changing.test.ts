@@ -54,7 +54,7 @@ test('a snapshot shows the tree as of its start, although txns are applied betwe
         expect(Uint8Array.from(one.got)).toEqual(one.expected);
       }
     }),
-    { numRuns: runs(100), seed: 1 },
+    { numRuns: runs(100) },
   );
 }, 30_000);
 
@@ -73,7 +73,7 @@ test('pages show the tree as of their start, although txns are applied between t
       }
       expect(finish(DataTree.readPages(new PieceReader([...got, ...pages]))).serialize()).toEqual(expected);
     }),
-    { numRuns: runs(100), seed: 1 },
+    { numRuns: runs(100) },
   );
 });
 

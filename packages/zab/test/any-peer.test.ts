@@ -161,6 +161,6 @@ test.each([
       }
       expect(ensemble.isUp(1)).toBe(true);
     }),
-    { numRuns: runs(500), seed: 1 },
+    { numRuns: runs(500) },
   );
 });

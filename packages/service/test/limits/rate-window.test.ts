@@ -41,7 +41,7 @@ test('a window answers every rate that it is kept for as the list of all starts 
       expect(window.startsMs.length).toBeLessThan(2 * KEPT.count);
     }
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });
 
 test('a steady clock leaves out the steps back', () => {

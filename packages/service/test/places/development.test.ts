@@ -6,6 +6,7 @@ import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { expectWarnings } from '../../../../checks/harness/warnings.ts';
 import { openCoordinator, sharedCoordinator, type Where } from '../../src/index.js';
 
 // From its sources, each thread would load for more than a second.
@@ -42,6 +43,7 @@ async function use(where: Where): Promise<void> {
 
 describe.each(['file', 'join'])('%s', (kind) => {
   test('Git sees nothing of the directory, also of one that an earlier release has made', async () => {
+    if (kind === 'join') expectWarnings('the only instance has the only copy');
     const { directory, untracked } = newProject();
     const where = await placeOf(kind, directory);
     await use(where);

@@ -5,11 +5,13 @@ import { acceptDigestMd5, startServer } from '@quorate/node';
 import { findLeader } from '@quorate/node/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
+import { expectWarnings } from '../../../../checks/harness/warnings.ts';
 import { openCoordinator } from '../../src/index.js';
 
 const logger = { info() {}, warn() {}, error() {} };
 
 test('a coordinator logs in, also to create its chroot', async () => {
+  expectWarnings('the ZooKeeper client is AUTH_FAILED', 'fencing tokens begin anew');
   const secured = { sasl: { mechanism: acceptDigestMd5({ shop: 'secret' }) }, enforceAuth: ['sasl'] } as const;
   const server = await startServer({ memory: true, client: { host: '127.0.0.1', port: 0 }, ...secured });
   onTestFinished(() => server.close());

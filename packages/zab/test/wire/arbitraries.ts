@@ -1,8 +1,8 @@
 /** Generators of messages for property tests. */
 export { message, messages, notification, notifications } from '../../../../checks/harness/arbitraries.ts';
 
-/** The settings of property tests. The seed is fixed; QUORATE_SEED overrides it. */
-export const run = { seed: Number(process.env.QUORATE_SEED ?? 1), numRuns: 400 };
+/** The settings of property tests. */
+export const run = { numRuns: 400 };
 
 /** Splits a stream at the given offsets. */
 export function cutAt(stream: Uint8Array, places: readonly number[]): Uint8Array[] {

@@ -47,7 +47,7 @@ test('all bytes before a close arrive, in packets of the given size, also if eac
       expect(errors).toEqual([]);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  fc.assert(property, { numRuns: 40 });
 });
 
 test('the loss of any packet, also the last, closes both ends after a prefix', () => {
@@ -62,7 +62,7 @@ test('the loss of any packet, also the last, closes both ends after a prefix', (
     expect(whole.equals(Buffer.concat(sent).subarray(0, whole.length))).toBe(true);
     expect(closes.sort()).toEqual(['client', 'server']);
   });
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  fc.assert(property, { numRuns: 60 });
 });
 
 describe('a silence', () => {
@@ -240,7 +240,7 @@ describe('a medium', () => {
       bus.send('n.1', new Uint8Array(1));
       expect(errors.at(-1)).toContain('a packet to n.1 was dropped');
     });
-    await fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   test('whose listen returns no function is refused', () => {
@@ -255,7 +255,7 @@ describe('a medium', () => {
       expect(errors).toHaveLength(1);
       expect(closes).toEqual([]);
     });
-    fc.assert(property, { seed: 1 });
+    fc.assert(property);
   });
 });
 

@@ -60,9 +60,10 @@ export const SEARCH: DefaultTheme.LocalSearchOptions = {
         const isName = /[a-z][A-Z]/.test(title) && new RegExp(`^${term}(e|ed|ing|ion|t)?s?$`, 'i').test(title);
         if (id.includes('/api/')) return isName ? 2 : 0.3;
         const isForMaintainers = /\/(bench|checks|decisions|internals)\/|\/(ARCHITECTURE|CHANGELOG|CONTRIBUTING)\./.test(id);
+        const isInHeading = title.toLowerCase().includes(term);
+        if (isForMaintainers) return isInHeading ? 0.8 : 0.3;
         // The top of a page whose heading has the word introduces that subject.
-        const isIntroduction = titles.length === 0 && title.toLowerCase().includes(term);
-        if (isForMaintainers) return isIntroduction ? 0.8 : 0.3;
+        const isIntroduction = titles.length === 0 && isInHeading;
         return (isIntroduction ? 1.5 : 1) * (id.includes('/packages/') ? 0.8 : 1);
       },
     },

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SHORT_TEXT_MAX, TextKeys } from '../src/text-keys.js';
@@ -13,12 +14,13 @@ test('a TextMap behaves as a Map, and finds the ancestors of a path', () => {
   const property = fc.property(steps, (all) => {
     const map = new TextMap<string>();
     const model = new Map<string, string>();
+    // In a loop of 30,000 steps, Vitest's `expect` would cost as much as the map.
     for (const [kind, path, probe] of all) {
-      if (kind === 0) expect(map.delete(path)).toBe(model.delete(path));
+      if (kind === 0) assert.equal(map.delete(path), model.delete(path));
       else for (const each of [map, model]) each.set(path, path);
-      expect(map.get(probe)).toBe(model.get(probe));
-      const above = [...model.keys()].filter((key) => `${probe}/`.startsWith(`${key}/`));
-      expect(map.upFrom(probe)).toEqual(above.sort().reverse());
+      assert.equal(map.get(probe), model.get(probe));
+      const above = [...model.keys()].filter((key) => key === probe || (probe[key.length] === '/' && probe.slice(0, key.length) === key));
+      assert.deepEqual(map.upFrom(probe), above.sort().reverse());
     }
     expect([...map]).toEqual([...model]);
   });

@@ -1,4 +1,5 @@
 /** A burst of proposals or requests waits in its server, and floods no channel. */
+import { borrowing } from '@quorate/protocol/internal';
 import type { Channel, Effect, Message, Run } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { LeaderOutbox } from '../src/driver/leader-outbox.js';
@@ -24,7 +25,13 @@ function start() {
         seen.syncedAfter.push(seen.delivered[this.replica.sid - 1]);
       },
     },
-    change: ({ sid }) => ({ reconfiguration: undefined, copyBytes: false, onEffect: sid === 3 ? onEffect : undefined }),
+    change: ({ sid, storage }) => ({
+      // Otherwise the stores would get copies of several gigabytes.
+      storage: borrowing(storage),
+      reconfiguration: undefined,
+      copyBytes: false,
+      onEffect: sid === 3 ? onEffect : undefined,
+    }),
   });
   const burst = (count: number, payload = LARGE): void => {
     const { leader } = ensemble;

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { ShortReporter } from './.config/short-reporter.ts';
-import { ISOLATED, LONG, PROSE, QUICK } from './.config/test-kinds.js';
+import { ISOLATED, LONG, PROSE } from './.config/test-kinds.js';
 
 const conditions = ['@quorate/source'];
 
@@ -44,7 +44,7 @@ function project(name: string, testTimeout: number, include: string[], exclude: 
   return { ...fromSource, test: { ...modules, setupFiles, ...files, name, testTimeout, hookTimeout, env } };
 }
 
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   test: {
     reporters: [new ShortReporter(), ...(process.env['GITHUB_ACTIONS'] === 'true' ? ['github-actions'] : [])],
     // Tests with sockets and files often wait, so there are more workers than cores.
@@ -56,9 +56,9 @@ export default defineConfig(({ mode }) => ({
     projects: [
       project('isolated', SHORT_MS, ISOLATED),
       project('long', LONG_MS, LONG, [...ISOLATED, ...PROSE]),
-      project('short', SHORT_MS, mode === 'quick' ? QUICK : ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...PROSE]),
+      project('short', SHORT_MS, ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...PROSE]),
       // CI runs these at the lowest priority, so they have no limit.
       project('prose', 0, PROSE),
     ],
   },
-}));
+});

@@ -68,3 +68,4 @@ jobs:
         with:
           node-version: 24
       - run: npm test
+      - run: npm run test:long

@@ -1,4 +1,4 @@
-/** `npm test` tries a fifth of the cases of a slow test. `QUORATE_THOROUGH=1` tries all of them. */
+/** A slow test tries a fifth of its cases. With `QUORATE_THOROUGH=1`, it tries all of them. */
 const DIVISOR = process.env['QUORATE_THOROUGH'] === '1' ? 1 : 5;
 
 /** Returns how many cases a generated test tries. */

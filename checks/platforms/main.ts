@@ -1,5 +1,5 @@
 /**
- * Runs the tests of `npm test` on another Node, or as if on macOS.
+ * Runs the tests of `npm test` and `npm run test:long` on another Node, or as if on macOS.
  *
  *     npm run check platforms -- --node newest                   the newest Node that npm serves
  *     npm run check platforms -- --node oldest packages/machine  some tests, on that of `engines`

@@ -1,6 +1,6 @@
 // Installs the workspace with only Node and npm. Prints nothing if it is already installed.
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runTool } from './run-tool.mjs';
 
@@ -19,6 +19,9 @@ if (major < 20 || (major === 20 && minor < 19)) {
 const hash = createHash('sha256').update(packageManager + process.platform + process.arch);
 for (const file of ['pnpm-lock.yaml', 'pnpm-workspace.yaml']) hash.update(readFileSync(root + file));
 const stamp = hash.digest('hex');
+
+// `npm install` leaves this file. It removes the tools that pnpm has linked, but keeps the stamp.
+if (existsSync(`${root}node_modules/.package-lock.json`)) rmSync(`${root}node_modules`, { recursive: true });
 
 if (installedStamp() !== stamp) {
   console.log(`Installing the workspace with ${packageManager} …`);

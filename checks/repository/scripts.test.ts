@@ -25,6 +25,21 @@ test('Git ignores the lock file of npm install', () => {
   expect(readFileSync(join(ROOT, '.gitignore'), 'utf8')).toMatch(/^\/package-lock\.json$/m);
 });
 
+test('the workspace is installed once, and once more after npm install', async ({ folder }) => {
+  for (const file of ['scripts/install.mjs', 'scripts/package.json', 'pnpm-lock.yaml', 'pnpm-workspace.yaml'])
+    cpSync(join(ROOT, file), join(folder, file));
+  const pnpm = "import { mkdirSync } from 'node:fs'; export const runTool = () => mkdirSync('node_modules');";
+  writeFile(join(folder, 'scripts/run-tool.mjs'), pnpm);
+  writeFile(join(folder, 'package.json'), '{ "dependencies": { "local": "file:local" } }');
+  writeFile(join(folder, 'local/package.json'), '{}');
+  const install = () => run(folder, 'node', 'scripts/install.mjs');
+  expect(await install()).toContain('Installing');
+  expect(await install()).toBe('');
+  await run(folder, 'npm', 'install', '--offline', '--no-audit', '--no-update-notifier');
+  expect(await install()).toContain('Installing');
+  expect(await install()).toBe('');
+});
+
 test('an installation from git has a script that builds', () => {
   expect(manifestIn(ROOT).scripts.prepare, 'after a failed npm pack, run: npm run postpack').toBe('node scripts/prepare.mjs');
 });

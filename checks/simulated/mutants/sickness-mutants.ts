@@ -121,7 +121,7 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     title: 'requests that have left long ago keep a stale learner serving',
     origin: 'this code',
     rule: 55,
-    edits: [{ file: 'packages/zab/src/learner/link-watch.ts', find: 'state.requestBytes === 0', replace: 'true' }],
+    edits: [{ file: 'packages/zab/src/learner/link-watch.ts', find: 'state.requestBytes === 0', replace: 'state.requestBytes >= 0' }],
   },
   {
     id: 'rejoining-clears-link',

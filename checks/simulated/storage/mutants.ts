@@ -102,7 +102,11 @@ export const MUTANTS: readonly StoreMutant[] = [
     'after a failure later calls go on',
     edit('tasks', `    this.#failure = error;\n`, ''),
     edit('tasks', `    this.#concerned.clear();\n    this.#end();`, '    this.#concerned.clear();'),
-    edit('lane', '  fail(error: Error): void {', '  fail(error: Error): void {\n    this.#working = false;'),
+    edit(
+      'lane',
+      '  fail(error: Error): void {',
+      '  fail(error: Error): void {\n    this.#wake = () => this.#host.tasks.run(this.#performOrders(), () => {});',
+    ),
   ),
   mutant(
     'locks',

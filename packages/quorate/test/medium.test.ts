@@ -163,3 +163,17 @@ test('wrong options are named', async () => {
   expect(() => mediumConnector({ medium: Promise.resolve(medium) as never, servers: [1] })).toThrow('await it first');
   expect(() => mediumConnector({ medium, servers: 3 as never })).toThrow('a list of sids');
 });
+
+test('a connection without a handshake is closed after 10 s, and one with a handshake stays', async () => {
+  const { clock, random, bus, run, sleep, start, connect } = network();
+  await start(bus);
+  const onState = vi.fn();
+  (await connect(bus)).onState(onState);
+  const onClose = vi.fn();
+  mediumConnector({ medium: bus, servers: [1], clock, random }).connect(0, { onOpen() {}, onMessage() {}, onClose });
+  await run(sleep(9_900));
+  expect(onClose).not.toHaveBeenCalled();
+  await run(sleep(200));
+  expect(onClose).toHaveBeenCalledOnce();
+  expect(onState).not.toHaveBeenCalled();
+});

@@ -17,8 +17,8 @@
  *
  * Invariants, which packages/log/test/invariants.test.ts checks after each step of a working store:
  *
- * - A crash leaves the result of a prefix of the orders, which includes every completed one. Only a
- *   *volatile* append completes before its flush; the next order of another kind flushes it.
+ * - A crash leaves the result of a prefix of the orders, which includes every completed one, except
+ *   for *volatile* appends. Those complete before the next order of another kind flushes them.
  * - Every file that the manifest lists exists.
  * - Each segment begins where the one before it ends. The manifest has the end of all but the last.
  * - At most `SNAPSHOTS_KEPT` snapshots are listed. The log reaches back to the oldest, and no

@@ -18,7 +18,8 @@
  * - A later record says so in its field `durableTo`.
  *
  * A readable record without such a proof is *doubtful*: it may exist only in the page cache. The
- * caller must write it again before the server relies on it.
+ * caller must write it again before the server relies on it. If the power fails before any proof
+ * is durable, damage to the last batch passes for a torn write.
  *
  * Invariants, which packages/log/test/invariants.test.ts checks after each step of a working store:
  *

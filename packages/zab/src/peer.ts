@@ -5,7 +5,7 @@
  * The peer owns what outlives a role: the epochs, the log, the pending writes and the record of
  * failed elections. It passes inputs to its current role (`Looking`, `Following` or `Leading`),
  * which changes that state through the methods here. A change of role takes effect within the call,
- * so the former role must do nothing more afterwards.
+ * so any code after such a call runs for a role that has ended.
  *
  * The stored state exists twice. `state` changes as soon as a write is ordered, and `state.durable`
  * when the storage reports it as completed. Between them lies the *log lane* (`state.lane`): the
@@ -588,7 +588,7 @@ export class Peer implements RoleHost {
   }
 
   /**
-   * Suspects a leader or a candidate that has been silent for too long. For some election timeouts,
+   * Suspects a leader or a candidate that has been silent for too long. For some resend timeouts,
    * this server adopts no vote for it (see `setbacks.ts`).
    */
   suspect(sid: Sid): void {

@@ -15,12 +15,15 @@
  * Both penalties change only whom a server votes for and tries to follow. A mistake here can keep
  * an ensemble without a leader, but cannot lose data: Zab's discovery phase decides who may lead.
  *
- * A penalty is counted in *election timeouts*, the firings of the timer at which a LOOKING server
+ * A penalty is counted in *resend timeouts*, the firings of the timer at which a LOOKING server
  * resends its vote. Their distance doubles from a tenth of a tick to one tick. A penalty lasts
  * `suspicionLength` timeouts: four, plus at most syncLimit. The first four take a tick and a half,
  * so even a voter that backs off for a whole tick votes meanwhile. A shorter penalty could end
  * before another server is elected. A longer one prolongs the outage if the penalized server is the
  * only one that can lead.
+ *
+ * A known gap: after a failed election, this server's own back-off counts as the first timeout.
+ * Four timeouts can then take only 0.8 ticks, and a penalty may end before every voter has voted.
  *
  * Invariants, which packages/zab/test/invariants.ts checks after each step of a test ensemble:
  *
@@ -39,7 +42,7 @@ export interface Setbacks {
    * this server into service.
    */
   readonly failures: Map<Sid, number>;
-  /** The number of election timeouts for which this server still stands back. */
+  /** The number of resend timeouts for which this server still stands back. */
   standsBackFor: number;
   /**
    * For each server: the number of this server's elections (`failedTries`) when that server's last
@@ -49,7 +52,7 @@ export interface Setbacks {
 }
 
 /**
- * The part of a `Peer` that the penalties need. `suspects` has the number of election timeouts that
+ * The part of a `Peer` that the penalties need. `suspects` has the number of resend timeouts that
  * are left of each suspicion.
  */
 interface Host {
@@ -100,7 +103,7 @@ export function standBackBriefly({ state, timing }: Host): void {
   state.setbacks.standsBackFor = suspicionLength(timing, 0);
 }
 
-/** Shortens every penalty by one election timeout, and removes the suspicions that have run out. */
+/** Shortens every penalty by one resend timeout, and removes the suspicions that have run out. */
 export function ageSetbacks({ state: { suspects, setbacks } }: Host): void {
   if (setbacks.standsBackFor > 0) setbacks.standsBackFor--;
   for (const [sid, left] of suspects) {

@@ -35,7 +35,7 @@ export interface NoLeaderReasons {
 }
 
 export interface AttendanceState {
-  /** The number of election timeouts, at most a tick apart. It includes an initial back-off. */
+  /** The number of resend timeouts, at most a tick apart. It includes an initial back-off. */
   timeouts: number;
   /**
    * For each voter: the value of `timeouts` when it was last heard, whether it can vote, and

@@ -18,12 +18,13 @@
  * - A server with a slow disk *abstains*. Like a non-voter, it sends the *empty vote*, whose
  *   peerEpoch is negative and which loses to every other vote.
  *
- * These exceptions are timed in *election timeouts*: the firings of the timer `election`, whose
+ * These exceptions are timed in *resend timeouts*: the firings of the timer `election`, whose
  * delay doubles from a tenth of a tick to one tick. ../timing.ts derives all delays. A quota
  * (../quota.ts) bounds the votes and dials in a tick; a server that may not dial keeps looking.
  *
- * Safety depends on no rule of this file, because discovery decides whether the elected server may
- * lead. A mistake here shows as an election that is slow or never ends.
+ * Safety does not depend on who wins, because discovery decides whether the elected server may
+ * lead. A mistake in the voting shows as an election that is slow or never ends. But the leader
+ * relies on this file's checks of early learners: their ensemble, and one channel for each.
  *
  * Invariants, which packages/zab/test/invariants.ts checks after each step of a test ensemble:
  *
@@ -76,9 +77,10 @@ import {
 import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } from './vote.js';
 
 /**
- * The number of election timeouts for which a server with a slow disk abstains, before it concludes
+ * The number of resend timeouts for which a server with a slow disk abstains, before it concludes
  * that the others need its vote. The first four take 0.1 + 0.2 + 0.4 + 0.8 ticks. That is the least
- * number that outlasts the longest back-off of another voter, which is one tick.
+ * number that outlasts the longest back-off of another voter, which is one tick. If this
+ * server begins with a back-off itself, that counts as a timeout, and the four can be shorter.
  *
  * With fewer, the slow server could stand and win before a healthy one has voted. Each further
  * timeout adds a tick to every election that has no quorum without the slow server.

@@ -623,7 +623,7 @@ export class Following implements Role {
 
   /**
    * Tells the other voters that the leader is silent, and keeps following it. A follower sends no
-   * other notification unasked (docs/decisions/election-timeouts.md).
+   * other FOLLOWING notification unasked (docs/decisions/election-timeouts.md).
    */
   #doubt(): void {
     const { sid, config } = this.#peer;

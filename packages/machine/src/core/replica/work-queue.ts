@@ -28,7 +28,7 @@ import type { Steps } from '@quorate/protocol/internal';
  * The slice of the live lane, long enough to apply a usual batch of commands in one turn. A shorter
  * slice answers only a part of the batch, whose callers then send small batches of their own: 1 ms
  * halves the throughput through a client. A longer slice delays all other work of the process. Four
- * steps cover 128 KiB of entries, and fewer or more have the same effects.
+ * steps cover 128 KiB of entries. Fewer steps split batches too, and more delay other work.
  */
 const LIVE_SLICE: Slice = { ms: 8, steps: 4 };
 

@@ -11,7 +11,8 @@
  * Invariants:
  *
  * 1. A candidate holds the lock from before its server starts until that server has closed, also
- *    after a failure. So two processes never run the server at once.
+ *    after a failure. So two processes never run the server at once, unless the lock is deleted,
+ *    or is taken across a mount.
  * 2. A host that closes or fails releases the lock and disconnects its guests, so one of the
  *    remaining candidates takes over.
  * 3. After `retire`, every server of this candidate is retired, also one that starts later.

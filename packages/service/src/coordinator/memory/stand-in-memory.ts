@@ -34,7 +34,9 @@ import { BYTES_OF } from './heap-budget.js';
 import { type ReportedSize, reportedSize } from './shortage.js';
 
 /**
- * The share of the free memory that a state may need at its load, if it may outgrow the process.
+ * The share of the free memory that a state may need at its load, if it may outgrow the process or
+ * if the calls can wait.
+ *
  * The stand-in steps down only at 100%, so the rest is hysteresis. Nearer to 1, a growing queue is
  * loaded and dropped again at once. With a smaller share, calls wait although the queue would fit.
  */

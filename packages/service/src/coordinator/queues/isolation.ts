@@ -10,8 +10,8 @@
  *
  * Invariants, checked after each step in packages/service/test/invariants/isolation.test.ts:
  *
- * 1. A turn begins only if none runs, or if the newest running turn first used its queue at least
- *    `LATE_MS_MAX` ago.
+ * 1. A turn begins only if none runs, or if the newest running turn first used the waiting
+ *    task's queue at least `LATE_MS_MAX` ago.
  * 2. No turn waits that rule 1 would admit. Among such turns, the oldest begins first.
  * 3. Every turn that runs beside another has been told by `onShared`. A stall may then be the other
  *    task's fault, so a late return must not count as a success (../runs/late-return.ts).

@@ -1,6 +1,6 @@
 import { defineMachine, type MachineReplica } from '@quorate/machine';
 import { testReplicas, virtualReplicas } from '@quorate/testkit';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { counter, counterWith, FAULTY } from './support/faulty-machines.js';
 

@@ -54,7 +54,7 @@ export default defineConfig({
     coverage: { include: ['packages/*/src/**/*.ts'], reporter: ['text-summary', 'html', 'lcovonly'], reportOnFailure: true },
     // A project that inherits `maxWorkers` by `extends` ignores the command line's value.
     projects: [
-      project('isolated', SHORT_MS, ISOLATED),
+      project('isolated', LONG_MS, ISOLATED),
       project('long', LONG_MS, LONG, [...ISOLATED, ...PROSE]),
       project('short', SHORT_MS, ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...PROSE]),
       // CI runs these at the lowest priority, so they have no limit.

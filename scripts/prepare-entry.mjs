@@ -13,3 +13,4 @@ const manifest = manifestIn(ROOT);
 const { prepare = 'node scripts/prepare.mjs', ...others } = manifest.scripts;
 const scripts = process.argv[2] === 'remove' ? others : { prepare, ...others };
 writeFileSync(join(ROOT, 'package.json'), `${JSON.stringify({ ...manifest, scripts }, null, 2)}\n`);
+if (scripts === others) console.error('package.json lacks its script "prepare" while npm packs. If packing fails, run: npm run postpack');

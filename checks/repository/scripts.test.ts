@@ -44,12 +44,24 @@ test('an installation from git has a script that builds', () => {
   expect(manifestIn(ROOT).scripts.prepare, 'after a failed npm pack, run: npm run postpack').toBe('node scripts/prepare.mjs');
 });
 
-test('npm pack builds, packs no script of which npm warns, and leaves the manifest as it was', async ({ folder }) => {
+function copyPackingScripts(folder: string): void {
   for (const file of ['package.json', 'scripts/prepare-entry.mjs', 'scripts/workspace.mjs']) cpSync(join(ROOT, file), join(folder, file));
   mkdirSync(join(folder, 'packages'));
   writeFileSync(join(folder, 'scripts/prepare.mjs'), "console.log('it builds');");
+}
+
+test('npm pack builds, packs no script of which npm warns, and leaves the manifest as it was', async ({ folder }) => {
+  copyPackingScripts(folder);
   expect(await run(folder, 'npm', 'pack', '--foreground-scripts', '--no-update-notifier')).toContain('it builds');
   const { scripts } = JSON.parse(await run(folder, 'tar', '-xzOf', `quorate-${manifestIn(ROOT).version}.tgz`, 'package/package.json'));
   for (const name of ['prepare', 'preinstall', 'install', 'postinstall']) expect(scripts).not.toHaveProperty(name);
   expect(readFileSync(join(folder, 'package.json'), 'utf8')).toBe(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+});
+
+test('a failed npm pack names the command that restores the manifest', async ({ folder }) => {
+  copyPackingScripts(folder);
+  const packing = run(folder, 'npm', 'pack', '--foreground-scripts', '--no-update-notifier', '--pack-destination', 'package.json');
+  await expect(packing).rejects.toThrow('run: npm run postpack');
+  await run(folder, 'npm', 'run', '--no-update-notifier', 'postpack');
+  expect(manifestIn(folder)).toEqual(manifestIn(ROOT));
 });

@@ -8,8 +8,7 @@ const QUEUES = ['a', 'b', 'c'];
 
 interface Task {
   readonly queue: string;
-  readonly runs: { calling: object | undefined };
-  readonly firstUsesMs: Map<string, number>;
+  firstUseMs?: number;
   isShared: boolean;
   end?: () => void;
 }
@@ -19,26 +18,25 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
   const isolation = new Isolation(clock);
   const [waiting, running, begun]: [Task[], Task[], Task[]] = [[], [], []];
   let hasShared = false;
-  const mayBegin = ({ queue }: Task): boolean =>
-    running.length === 0 || (running.at(-1)?.firstUsesMs.get(queue) ?? Infinity) + LATE_MS_MAX <= clock.now();
+  let calling: Task | undefined;
+  const mayBegin = (): boolean => running.length === 0 || (running.at(-1)?.firstUseMs ?? Infinity) + LATE_MS_MAX <= clock.now();
 
   function arrive(): void {
-    const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, firstUsesMs: new Map(), isShared: false };
+    const task: Task = { queue: pick(random, QUEUES), isShared: false };
     const work = () =>
       new Promise<void>((resolve, reject) => {
         task.end = oneIn(random, 2) ? resolve : () => reject(new Error('failed'));
         begun.push(task);
       });
     waiting.push(task);
-    isolation.run({ ...task, onShared: () => (task.isShared = true) }, work).catch(() => {});
+    isolation.run({ ...task, isCalling: () => calling === task, onShared: () => (task.isShared = true) }, work).catch(() => {});
   }
 
   function use(): void {
-    const [{ runs, firstUsesMs }, queue] = [pick(random, running), pick(random, QUEUES)];
-    runs.calling = {};
-    isolation.onUse(queue);
-    runs.calling = undefined;
-    if (!firstUsesMs.has(queue)) firstUsesMs.set(queue, clock.now());
+    calling = pick(random, running);
+    isolation.onUse();
+    calling.firstUseMs ??= clock.now();
+    calling = undefined;
   }
 
   const end = (): void => running.splice(running.indexOf(pick(random, running)), 1)[0]?.end?.();
@@ -52,7 +50,7 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
     }
     await new Promise(setImmediate);
     for (const task of begun.splice(0)) {
-      expect(mayBegin(task), 'invariant 1').toBe(true);
+      expect(mayBegin(), 'invariant 1').toBe(true);
       expect(waiting.find(mayBegin), 'invariant 2').toBe(task);
       running.push(...waiting.splice(waiting.indexOf(task), 1));
     }

@@ -134,6 +134,87 @@ test.each(['run', 'find'])('an isolated task can wait by %s for another that the
   expect(await world.settled(parents.counts())).toEqual(NOTHING);
 });
 
+/** Returns an instance whose tasks get isolated by `isolate`, if their handler is `suspected`. */
+async function setUpSuspects() {
+  const scene = await setUp();
+  const { world, block } = scene;
+  let stalls = 0;
+  const suspected =
+    (work: (data: unknown) => unknown) =>
+    ({ data, signal }: Signalled & { data: unknown }) =>
+      stalls < 2 ? world.sleep(Infinity, signal).then(() => world.sleep(data === 'parent' ? 0 : 500)) : work(data);
+  const isolate = async (): Promise<void> => {
+    for (; stalls < 2; stalls++) await world.pass(5_000).then(block);
+  };
+  return { ...scene, suspected, isolate };
+}
+
+test('an isolated task can wait for another through a task of a third queue', async () => {
+  const { world, queue, coordinator, suspected, isolate } = await setUpSuspects();
+  const [middle, last] = await world.settled(Promise.all([coordinator.queue('middle'), coordinator.queue('last')]));
+  queue.work(suspected(() => middle.run('')));
+  middle.work(() => last.run('', { id: 'child' }));
+  last.work(suspected(() => 'done'));
+  await world.settled(last.add('', { id: 'child' }).then(() => queue.add('parent')));
+  await isolate();
+  await world.pass(50_000);
+  expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, running: 1 });
+  await world.pass(20_000);
+  expect(await world.settled(queue.counts())).toEqual(NOTHING);
+});
+
+describe('an isolated task that uses its own queue', () => {
+  async function setUpParent(call: 'run' | 'add', attempts: number) {
+    const { world, queue, member, suspected, isolate } = await setUpSuspects();
+    const parent = () => (call === 'run' ? queue.run('child') : queue.add('child').then(() => world.sleep(70_000)));
+    queue.work(
+      suspected((data) => data === 'parent' && parent()),
+      { concurrency: 10, attempts },
+    );
+    await world.settled(queue.add('parent', { id: 'parent' }));
+    await isolate();
+    await world.pass(5_000);
+    const warnings = () => member.log.filter((line) => line.includes('no worker is free'));
+    const countsAfter = (ms: number) => world.pass(ms).then(() => world.settled(queue.counts()));
+    return { world, queue, warnings, countsAfter };
+  }
+
+  test('loses its attempt if it waits for a task that no worker can take', async () => {
+    const { world, queue, countsAfter } = await setUpParent('run', 1);
+    expect(await countsAfter(50_000)).toEqual({ ...NOTHING, running: 1, waiting: 1 });
+    expect(await countsAfter(15_000)).toEqual({ ...NOTHING, failed: 1 });
+    expect((await world.settled(queue.find('parent')))?.error).toContain('give it a queue of its own');
+  });
+
+  test('succeeds in its next attempt, if the stalls are over', async () => {
+    const { countsAfter } = await setUpParent('run', 2);
+    expect(await countsAfter(80_000)).toEqual(NOTHING);
+  });
+
+  test('waits for minutes if another worker is there', async () => {
+    const { world, warnings, countsAfter } = await setUpParent('run', 1);
+    (await openQueue(world)).queue.work(() => world.sleep(130_000));
+    expect(await countsAfter(140_000)).toEqual(NOTHING);
+    expect(warnings()).toEqual([]);
+  });
+
+  test('stops waiting if that other worker leaves', async () => {
+    const { world, countsAfter } = await setUpParent('run', 1);
+    const worker = (await openQueue(world)).queue.work(({ signal }) => world.sleep(Infinity, signal));
+    await world.pass(70_000);
+    await world.settled(worker.stop({ timeoutMs: 1 }));
+    expect(await countsAfter(60_000)).toEqual({ ...NOTHING, failed: 1 });
+  });
+
+  test('goes on with a warning if it has only added a task, and so does a call from elsewhere', async () => {
+    const { queue, warnings, countsAfter } = await setUpParent('add', 1);
+    const result = queue.run('other');
+    expect(await countsAfter(80_000)).toEqual(NOTHING);
+    expect(await result).toBe(false);
+    expect(warnings()).toHaveLength(1);
+  });
+});
+
 test.each([
   { delayMs: 0, attempts: 1 },
   { delayMs: 60_000, attempts: 2 },

@@ -4,14 +4,14 @@
  * queues of a coordinator share one `Isolation`. A *turn* is one task's hold on the mutex.
  *
  * One exception prevents a deadlock. A task that has *used* a queue, by adding a task or looking
- * one up, may be waiting for that task, and the same stalls may have isolated both. So if it still
- * runs `LATE_MS_MAX` later, the isolated tasks of that queue may run beside it, again one at a
- * time.
+ * one up, may be waiting for that task, which may wait for a task of any further queue. The same
+ * stalls may have isolated them all. So if the task still runs `LATE_MS_MAX` later, other isolated
+ * tasks may run beside it, again one at a time.
  *
  * Invariants, checked after each step in packages/service/test/invariants/isolation.test.ts:
  *
- * 1. A turn begins only if none runs, or if the newest running turn first used the waiting
- *    task's queue at least `LATE_MS_MAX` ago.
+ * 1. A turn begins only if none runs, or if the newest running turn first used a queue at least
+ *    `LATE_MS_MAX` ago.
  * 2. No turn waits that rule 1 would admit. Among such turns, the oldest begins first.
  * 3. Every turn that runs beside another has been told by `onShared`. A stall may then be the other
  *    task's fault, so a late return must not count as a success (../runs/late-return.ts).
@@ -27,8 +27,12 @@ import { LATE_MS_MAX } from '@quorate/recipes/internal';
 
 interface Candidate {
   readonly queue: string;
-  /** The runs of its worker. `calling` is defined if the present call comes from one of them. */
-  readonly runs: { readonly calling: object | undefined };
+  /** Returns true if the present call comes from the task. */
+  isCalling(): boolean;
+  /** Returns true if no worker can start the task `id` of the same queue, because of isolation. */
+  readonly keepsWaiting?: (id: string) => boolean;
+  /** Called if the task still runs `LATE_MS_MAX` after its first use of a queue. */
+  onLate?(): void;
   /** Called if the task has to wait, with the queue of the task that holds the newest turn. */
   onWait?(queue: string): void;
   /** Called whenever the task begins to share the process with another isolated task. */
@@ -36,20 +40,17 @@ interface Candidate {
 }
 
 interface Turn extends Candidate {
-  /** The queues that the task has used, each with the timer that adds it to `awaited`. */
-  readonly used: Map<string, Timer>;
-  /** The queues whose isolated tasks may run beside this task. */
-  readonly awaited: Set<string>;
+  /** The timer that sets `isLate`. It starts at the task's first use of a queue. */
+  timer?: Timer;
+  /** True if another isolated task may run beside this one. */
+  isLate: boolean;
 }
 
 export class Isolation {
   readonly #clock: Clock;
   /** The running turns, oldest first. Only the newest can admit another. */
   readonly #running: Turn[] = [];
-  /**
-   * The waiting turns in order of arrival, each with the function that begins it. A worker has at
-   * most a few, so a linear search is enough.
-   */
+  /** The waiting turns in order of arrival, each with the function that begins it. */
   readonly #waiting = new Map<Turn, () => void>();
 
   constructor(clock: Clock) {
@@ -58,7 +59,7 @@ export class Isolation {
 
   /** Waits for a turn, and holds it until `work` settles. */
   async run(candidate: Candidate, work: () => Promise<void>): Promise<void> {
-    const turn: Turn = { ...candidate, used: new Map(), awaited: new Set() };
+    const turn: Turn = { ...candidate, isLate: false };
     await new Promise<void>((begin) => {
       this.#waiting.set(turn, begin);
       this.#admit();
@@ -67,34 +68,44 @@ export class Isolation {
     try {
       await work();
     } finally {
-      for (const timer of turn.used.values()) timer.cancel();
+      turn.timer?.cancel();
       this.#running.splice(this.#running.indexOf(turn), 1);
       this.#admit();
     }
   }
 
   /** Notes that the present call adds a task to a queue, or looks one up. */
-  onUse(queue: string): void {
-    const turn = this.#running.find(({ runs }) => runs.calling !== undefined);
-    if (turn === undefined || turn.used.has(queue)) return;
-    const timer = this.#clock.setTimer(LATE_MS_MAX, () => {
-      turn.awaited.add(queue);
+  onUse(): void {
+    const turn = this.#calling;
+    if (turn === undefined || turn.timer !== undefined) return;
+    turn.timer = this.#clock.setTimer(LATE_MS_MAX, () => {
+      turn.isLate = true;
       this.#admit();
+      turn.onLate?.();
     });
     // A task that hangs must not keep the process alive after `close`.
-    timer.unref?.();
-    turn.used.set(queue, timer);
+    turn.timer.unref?.();
   }
 
-  /** Begins at most one turn. That turn is then the newest, and awaits no queue yet. */
+  /** Returns the caller's `keepsWaiting`, if the caller is an isolated task of this queue. */
+  obstacleIn(queue: string): Candidate['keepsWaiting'] {
+    const turn = this.#calling;
+    return turn?.queue === queue ? turn.keepsWaiting : undefined;
+  }
+
+  get #calling(): Turn | undefined {
+    return this.#running.find((turn) => turn.isCalling());
+  }
+
+  /** Begins at most one turn. That turn is then the newest, and is not late yet. */
   #admit(): void {
     const newest = this.#running.at(-1);
-    for (const [turn, begin] of this.#waiting) {
-      if (newest !== undefined && !newest.awaited.has(turn.queue)) continue;
-      if (newest !== undefined) for (const each of [newest, turn]) each.onShared?.();
-      this.#waiting.delete(turn);
-      this.#running.push(turn);
-      return begin();
-    }
+    const [oldest] = this.#waiting;
+    if (oldest === undefined || newest?.isLate === false) return;
+    const [turn, begin] = oldest;
+    if (newest !== undefined) for (const each of [newest, turn]) each.onShared?.();
+    this.#waiting.delete(turn);
+    this.#running.push(turn);
+    begin();
   }
 }

@@ -72,6 +72,11 @@ export class QueueLog {
     this.#ofTask('warn', run, `is isolated, and waits for the end of an isolated task of the queue ${quoted(other)}. ${step}`, {});
   }
 
+  holdsUpQueue(run: LoggedRun): void {
+    const step = 'If it waits for one, start another worker, or cancel it';
+    this.#ofTask('warn', run, `is isolated, and no worker is free for the other tasks of its queue. ${step}`, {});
+  }
+
   succeededLate(run: LoggedRun): void {
     this.#ofTask('warn', run, LATE_SUCCESS, {});
   }

@@ -166,7 +166,8 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
       replica().requireVersion(2, 'run()');
       const add = (waiter: string): Promise<AddedTask> =>
         telemetry.observe('queue.add', first.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
-      const answer = await sessions.paced(queue().results.wait(add, options?.signal).catch(sessions.explain));
+      const isKeptWaiting = first.isolation.obstacleIn(first.name);
+      const answer = await sessions.paced(queue().results.wait(add, options?.signal, isKeptWaiting).catch(sessions.explain));
       return resultOf(answer, queue().group.spec.subject, settings.result);
     },
     work(work, options = {}) {
@@ -198,7 +199,7 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
     async find(id, options) {
       checkString('the id of a task', id);
       const query = queryWith(signalOf('find', options));
-      first.isolation.onUse(first.name);
+      first.isolation.onUse();
       const found = id.length > KEY_LENGTH_MAX ? undefined : await query('find', id);
       return found && infoOf(found);
     },

@@ -240,10 +240,18 @@ export class WorkerSession {
   async #startAlone(run: AssignedRun): Promise<void> {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
     await Promise.all(others.map(untilEnded));
-    const { queue, live } = this.#parts;
-    const onWait = (other: string): void => queue.log.awaitsIsolation(run, other);
-    const onShared = (): void => void (run.ignoresListeners = false);
-    await queue.isolation.run({ queue: queue.name, runs: live, onWait, onShared }, async () => {
+    const { queue, live, member } = this.#parts;
+    const holdsUpQueue = (): boolean =>
+      run.stage === 'running' && !member.ended.aborted && [...viewOf(member.state).members.values()].every(({ isReserved }) => isReserved);
+    const candidate = {
+      queue: queue.name,
+      isCalling: () => run.live !== undefined && live.calling === run.live,
+      keepsWaiting: (id: string) => holdsUpQueue() && ![...viewOf(member.state).running.values()].some((task) => idOf(task) === id),
+      onWait: (other: string) => queue.log.awaitsIsolation(run, other),
+      onShared: () => void (run.ignoresListeners = false),
+      onLate: () => void (holdsUpQueue() && queue.log.holdsUpQueue(run)),
+    };
+    await queue.isolation.run(candidate, async () => {
       if (run.stage !== 'assigned') return;
       await this.#announce(run);
       await untilEnded(run);

@@ -166,7 +166,12 @@ test('an isolated task can wait for another through a task of a third queue', as
 describe('an isolated task that uses its own queue', () => {
   async function setUpParent(call: 'run' | 'add', attempts: number) {
     const { world, queue, member, suspected, isolate } = await setUpSuspects();
-    const parent = () => (call === 'run' ? queue.run('child') : queue.add('child').then(() => world.sleep(70_000)));
+    const results: Promise<unknown>[] = [];
+    const runChild = () => {
+      results.push(queue.run('child'));
+      return results.at(-1);
+    };
+    const parent = () => (call === 'run' ? runChild() : queue.add('child').then(() => world.sleep(130_000)));
     queue.work(
       suspected((data) => data === 'parent' && parent()),
       { concurrency: 10, attempts },
@@ -176,19 +181,20 @@ describe('an isolated task that uses its own queue', () => {
     await world.pass(5_000);
     const warnings = () => member.log.filter((line) => line.includes('no worker is free'));
     const countsAfter = (ms: number) => world.pass(ms).then(() => world.settled(queue.counts()));
-    return { world, queue, warnings, countsAfter };
+    return { world, queue, results, warnings, countsAfter };
   }
 
   test('loses its attempt if it waits for a task that no worker can take', async () => {
-    const { world, queue, countsAfter } = await setUpParent('run', 1);
-    expect(await countsAfter(50_000)).toEqual({ ...NOTHING, running: 1, waiting: 1 });
-    expect(await countsAfter(15_000)).toEqual({ ...NOTHING, failed: 1 });
-    expect((await world.settled(queue.find('parent')))?.error).toContain('give it a queue of its own');
+    const { world, queue, results, countsAfter } = await setUpParent('run', 1);
+    expect(await countsAfter(110_000)).toEqual({ ...NOTHING, running: 1, waiting: 1 });
+    expect(await countsAfter(20_000)).toEqual({ ...NOTHING, failed: 1 });
+    expect((await world.settled(queue.find('parent')))?.error).toContain('give that task a queue of its own');
+    expect(await Promise.all(results), 'no call of run rejects').toEqual([false]);
   });
 
   test('succeeds in its next attempt, if the stalls are over', async () => {
     const { countsAfter } = await setUpParent('run', 2);
-    expect(await countsAfter(80_000)).toEqual(NOTHING);
+    expect(await countsAfter(150_000)).toEqual(NOTHING);
   });
 
   test('waits for minutes if another worker is there', async () => {
@@ -199,17 +205,18 @@ describe('an isolated task that uses its own queue', () => {
   });
 
   test('stops waiting if that other worker leaves', async () => {
-    const { world, countsAfter } = await setUpParent('run', 1);
+    const { world, warnings, countsAfter } = await setUpParent('run', 1);
     const worker = (await openQueue(world)).queue.work(({ signal }) => world.sleep(Infinity, signal));
     await world.pass(70_000);
     await world.settled(worker.stop({ timeoutMs: 1 }));
-    expect(await countsAfter(60_000)).toEqual({ ...NOTHING, failed: 1 });
+    expect(await countsAfter(120_000)).toEqual({ ...NOTHING, failed: 1 });
+    expect(warnings()).toHaveLength(1);
   });
 
   test('goes on with a warning if it has only added a task, and so does a call from elsewhere', async () => {
     const { queue, warnings, countsAfter } = await setUpParent('add', 1);
     const result = queue.run('other');
-    expect(await countsAfter(80_000)).toEqual(NOTHING);
+    expect(await countsAfter(140_000)).toEqual(NOTHING);
     expect(await result).toBe(false);
     expect(warnings()).toHaveLength(1);
   });

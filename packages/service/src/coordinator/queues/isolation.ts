@@ -29,10 +29,8 @@ interface Candidate {
   readonly queue: string;
   /** Returns true if the present call comes from the task. */
   isCalling(): boolean;
-  /** Returns true if no worker can start the task `id` of the same queue, because of isolation. */
-  readonly keepsWaiting?: (id: string) => boolean;
-  /** Called if the task still runs `LATE_MS_MAX` after its first use of a queue. */
-  onLate?(): void;
+  /** The tasks of its own queue that the task waits for, one entry for each call of `run`. */
+  readonly awaited?: Set<{ readonly id: string }>;
   /** Called if the task has to wait, with the queue of the task that holds the newest turn. */
   onWait?(queue: string): void;
   /** Called whenever the task begins to share the process with another isolated task. */
@@ -81,16 +79,15 @@ export class Isolation {
     turn.timer = this.#clock.setTimer(LATE_MS_MAX, () => {
       turn.isLate = true;
       this.#admit();
-      turn.onLate?.();
     });
     // A task that hangs must not keep the process alive after `close`.
     turn.timer.unref?.();
   }
 
-  /** Returns the caller's `keepsWaiting`, if the caller is an isolated task of this queue. */
-  obstacleIn(queue: string): Candidate['keepsWaiting'] {
+  /** Returns the caller's `awaited`, if the caller is an isolated task of this queue. */
+  awaitedIn(queue: string): Candidate['awaited'] {
     const turn = this.#calling;
-    return turn?.queue === queue ? turn.keepsWaiting : undefined;
+    return turn?.queue === queue ? turn.awaited : undefined;
   }
 
   get #calling(): Turn | undefined {

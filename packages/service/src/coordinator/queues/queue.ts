@@ -166,8 +166,8 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
       replica().requireVersion(2, 'run()');
       const add = (waiter: string): Promise<AddedTask> =>
         telemetry.observe('queue.add', first.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
-      const isKeptWaiting = first.isolation.obstacleIn(first.name);
-      const answer = await sessions.paced(queue().results.wait(add, options?.signal, isKeptWaiting).catch(sessions.explain));
+      const awaited = first.isolation.awaitedIn(first.name);
+      const answer = await sessions.paced(queue().results.wait(add, options?.signal, awaited).catch(sessions.explain));
       return resultOf(answer, queue().group.spec.subject, settings.result);
     },
     work(work, options = {}) {

@@ -1,8 +1,8 @@
 /** The way of a task's result from its worker to the calls of `run` that wait for it. */
 import { type StandardSchema, unlessAborted, validate, withSignals } from '@quorate/client/internal';
-import { allowManyListeners, type Timer } from '@quorate/ports/internal';
+import { allowManyListeners } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol/internal';
-import { jsonOf, LATE_MS_MAX, outputOf, RecipeError } from '@quorate/recipes/internal';
+import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
 import { errorOf, failureOf } from '../runs/failure.js';
@@ -38,12 +38,12 @@ export class Results {
 
   /**
    * @param add adds a task for which a call of this name waits.
-   * @param isKeptWaiting is given if the caller is an isolated task of this queue.
+   * @param awaited has that task for as long as the call waits.
    */
   async wait(
     add: (waiter: string) => Promise<AddedTask>,
     signal: AbortSignal | undefined,
-    isKeptWaiting?: (id: string) => boolean,
+    awaited?: Set<{ readonly id: string }>,
   ): Promise<Answer> {
     this.#closing.signal.throwIfAborted();
     const waiter = `${formatSessionId(this.#context.sessions.client.sessionId)}-${++this.#calls}`;
@@ -52,10 +52,12 @@ export class Results {
     try {
       return await withSignals([signal, this.#closing.signal], async (either) => {
         const added = await unlessAborted(adding, { signal: either });
-        const until = (ending: AbortSignal): Promise<StoredResult> => this.#group.replica.until('result', waiter, ending);
-        if (isKeptWaiting === undefined) return { ...added, result: await until(either) };
-        const deadlock = this.#watchForDeadlock(added.id, isKeptWaiting);
-        return { ...added, result: await withSignals([either, deadlock.signal], until).finally(deadlock.stop) };
+        awaited?.add(added);
+        try {
+          return { ...added, result: await this.#group.replica.until('result', waiter, either) };
+        } finally {
+          awaited?.delete(added);
+        }
       });
     } finally {
       adding.then(
@@ -63,23 +65,6 @@ export class Results {
         () => this.#waiters.delete(waiter),
       );
     }
-  }
-
-  /**
-   * An isolated task reserves its worker, so the task that it waits for needs another worker.
-   * Returns a signal that aborts if there is none. The minute between two looks leaves time for a
-   * worker that restarts.
-   */
-  #watchForDeadlock(id: string, isKeptWaiting: (id: string) => boolean): { signal: AbortSignal; stop: () => void } {
-    const controller = new AbortController();
-    const fact = `the task ${quoted(id)} of ${this.#group.spec.subject} cannot start while an isolated task of that queue waits for it`;
-    const abort = (): void => controller.abort(new RecipeError('TIMEOUT', `${fact}: give it a queue of its own, or start another worker`));
-    let timer: Timer;
-    const lookLater = (): void => {
-      timer = this.#context.sessions.clock.setTimer(LATE_MS_MAX, () => (isKeptWaiting(id) ? abort() : lookLater()));
-    };
-    lookLater();
-    return { signal: controller.signal, stop: () => timer.cancel() };
   }
 
   /** Ends the calls. Their tasks stay in the queue. */

@@ -45,6 +45,7 @@ import type { StoredRun, StoredTask, TaskExtras } from './machine/state.js';
 import { isAwaited } from './machine/waiters.js';
 import type { OpenQueue, QueueMember } from './open-queue.js';
 import { RejectedSearch } from './rejected-search.js';
+import { watchReservation } from './reservation-watch.js';
 import { RunReports } from './run-reports.js';
 import { RunTokens } from './run-tokens.js';
 import { type AnyQueue, isVersion2, viewOf } from './view.js';
@@ -240,21 +241,18 @@ export class WorkerSession {
   async #startAlone(run: AssignedRun): Promise<void> {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
     await Promise.all(others.map(untilEnded));
-    const { queue, live, member } = this.#parts;
-    const holdsUpQueue = (): boolean =>
-      run.stage === 'running' && !member.ended.aborted && [...viewOf(member.state).members.values()].every(({ isReserved }) => isReserved);
+    const { queue, live } = this.#parts;
     const candidate = {
       queue: queue.name,
       isCalling: () => run.live !== undefined && live.calling === run.live,
-      keepsWaiting: (id: string) => holdsUpQueue() && ![...viewOf(member.state).running.values()].some((task) => idOf(task) === id),
+      awaited: new Set<{ readonly id: string }>(),
       onWait: (other: string) => queue.log.awaitsIsolation(run, other),
       onShared: () => void (run.ignoresListeners = false),
-      onLate: () => void (holdsUpQueue() && queue.log.holdsUpQueue(run)),
     };
     await queue.isolation.run(candidate, async () => {
       if (run.stage !== 'assigned') return;
       await this.#announce(run);
-      await untilEnded(run);
+      await untilEnded(run).finally(watchReservation(this.#parts, run, candidate.awaited));
     });
   }
 

@@ -8,6 +8,7 @@ const QUEUES = ['a', 'b', 'c'];
 
 interface Task {
   readonly queue: string;
+  readonly runs: { calling: object | undefined };
   firstUseMs?: number;
   isShared: boolean;
   end?: () => void;
@@ -18,25 +19,25 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
   const isolation = new Isolation(clock);
   const [waiting, running, begun]: [Task[], Task[], Task[]] = [[], [], []];
   let hasShared = false;
-  let calling: Task | undefined;
   const mayBegin = (): boolean => running.length === 0 || (running.at(-1)?.firstUseMs ?? Infinity) + LATE_MS_MAX <= clock.now();
 
   function arrive(): void {
-    const task: Task = { queue: pick(random, QUEUES), isShared: false };
+    const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, isShared: false };
     const work = () =>
       new Promise<void>((resolve, reject) => {
         task.end = oneIn(random, 2) ? resolve : () => reject(new Error('failed'));
         begun.push(task);
       });
     waiting.push(task);
-    isolation.run({ ...task, isCalling: () => calling === task, onShared: () => (task.isShared = true) }, work).catch(() => {});
+    isolation.run({ ...task, onShared: () => (task.isShared = true) }, work).catch(() => {});
   }
 
   function use(): void {
-    calling = pick(random, running);
+    const task = pick(random, running);
+    task.runs.calling = {};
     isolation.onUse();
-    calling.firstUseMs ??= clock.now();
-    calling = undefined;
+    task.runs.calling = undefined;
+    task.firstUseMs ??= clock.now();
   }
 
   const end = (): void => running.splice(running.indexOf(pick(random, running)), 1)[0]?.end?.();

@@ -163,61 +163,43 @@ test('an isolated task can wait for another through a task of a third queue', as
   expect(await world.settled(queue.counts())).toEqual(NOTHING);
 });
 
-describe('an isolated task that uses its own queue', () => {
-  async function setUpParent(call: 'run' | 'add', attempts: number) {
+describe('an isolated task that waits for a task of its own queue', () => {
+  async function setUpParent(options: { timeoutMs?: number } = {}) {
     const { world, queue, member, suspected, isolate } = await setUpSuspects();
-    const results: Promise<unknown>[] = [];
-    const runChild = () => {
-      results.push(queue.run('child'));
-      return results.at(-1);
-    };
-    const parent = () => (call === 'run' ? runChild() : queue.add('child').then(() => world.sleep(130_000)));
     queue.work(
-      suspected((data) => data === 'parent' && parent()),
-      { concurrency: 10, attempts },
+      suspected((data) => data === 'parent' && queue.run('child')),
+      { concurrency: 10, ...options },
     );
     await world.settled(queue.add('parent', { id: 'parent' }));
     await isolate();
     await world.pass(5_000);
     const warnings = () => member.log.filter((line) => line.includes('no worker is free'));
     const countsAfter = (ms: number) => world.pass(ms).then(() => world.settled(queue.counts()));
-    return { world, queue, results, warnings, countsAfter };
+    return { world, queue, warnings, countsAfter };
   }
 
-  test('loses its attempt if it waits for a task that no worker can take', async () => {
-    const { world, queue, results, countsAfter } = await setUpParent('run', 1);
-    expect(await countsAfter(110_000)).toEqual({ ...NOTHING, running: 1, waiting: 1 });
-    expect(await countsAfter(20_000)).toEqual({ ...NOTHING, failed: 1 });
-    expect((await world.settled(queue.find('parent')))?.error).toContain('give that task a queue of its own');
-    expect(await Promise.all(results), 'no call of run rejects').toEqual([false]);
+  test.each(['a cancel', 'another worker'])('holds up the queue with one warning, until %s', async (cure) => {
+    const { world, queue, warnings, countsAfter } = await setUpParent();
+    expect(await countsAfter(130_000)).toEqual({ ...NOTHING, running: 1, waiting: 1 });
+    expect(warnings()).toHaveLength(1);
+    if (cure === 'a cancel') await world.settled(queue.cancel('parent'));
+    else (await openQueue(world)).queue.work(() => {});
+    expect(await countsAfter(10_000)).toEqual(NOTHING);
   });
 
-  test('succeeds in its next attempt, if the stalls are over', async () => {
-    const { countsAfter } = await setUpParent('run', 2);
-    expect(await countsAfter(150_000)).toEqual(NOTHING);
-  });
-
-  test('waits for minutes if another worker is there', async () => {
-    const { world, warnings, countsAfter } = await setUpParent('run', 1);
-    (await openQueue(world)).queue.work(() => world.sleep(130_000));
-    expect(await countsAfter(140_000)).toEqual(NOTHING);
+  test('frees the queue at its timeoutMs', async () => {
+    const { warnings, countsAfter } = await setUpParent({ timeoutMs: 30_000 });
+    expect(await countsAfter(70_000)).toEqual(NOTHING);
     expect(warnings()).toEqual([]);
   });
 
-  test('stops waiting if that other worker leaves', async () => {
-    const { world, warnings, countsAfter } = await setUpParent('run', 1);
+  test('causes no warning for as long as another worker is there', async () => {
+    const { world, warnings } = await setUpParent();
     const worker = (await openQueue(world)).queue.work(({ signal }) => world.sleep(Infinity, signal));
     await world.pass(70_000);
+    expect(warnings()).toEqual([]);
     await world.settled(worker.stop({ timeoutMs: 1 }));
-    expect(await countsAfter(120_000)).toEqual({ ...NOTHING, failed: 1 });
-    expect(warnings()).toHaveLength(1);
-  });
-
-  test('goes on with a warning if it has only added a task, and so does a call from elsewhere', async () => {
-    const { queue, warnings, countsAfter } = await setUpParent('add', 1);
-    const result = queue.run('other');
-    expect(await countsAfter(140_000)).toEqual(NOTHING);
-    expect(await result).toBe(false);
+    await world.pass(60_000);
     expect(warnings()).toHaveLength(1);
   });
 });

@@ -80,9 +80,8 @@ export class FailureNotifier {
       isDone = true;
     };
     const call = (): Promise<void> => this.#callWithLease(notice, ignoresListeners, report);
-    const isCalling = (): boolean => live.calling !== undefined;
     // A handler that may kill the process must not get a task blamed that runs alone.
-    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolation.run({ queue: queue.name, isCalling }, call));
+    while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolation.run({ queue: queue.name, runs: live }, call));
   }
 
   /** Resolves after `report`, or if the worker ends first. */

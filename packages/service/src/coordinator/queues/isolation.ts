@@ -27,10 +27,8 @@ import { LATE_MS_MAX } from '@quorate/recipes/internal';
 
 interface Candidate {
   readonly queue: string;
-  /** Returns true if the present call comes from the task. */
-  isCalling(): boolean;
-  /** The tasks of its own queue that the task waits for, one entry for each call of `run`. */
-  readonly awaited?: Set<{ readonly id: string }>;
+  /** The runs of its worker. `calling` is defined if the present call comes from one of them. */
+  readonly runs: { readonly calling: object | undefined };
   /** Called if the task has to wait, with the queue of the task that holds the newest turn. */
   onWait?(queue: string): void;
   /** Called whenever the task begins to share the process with another isolated task. */
@@ -74,7 +72,7 @@ export class Isolation {
 
   /** Notes that the present call adds a task to a queue, or looks one up. */
   onUse(): void {
-    const turn = this.#calling;
+    const turn = this.#running.find(({ runs }) => runs.calling !== undefined);
     if (turn === undefined || turn.timer !== undefined) return;
     turn.timer = this.#clock.setTimer(LATE_MS_MAX, () => {
       turn.isLate = true;
@@ -82,16 +80,6 @@ export class Isolation {
     });
     // A task that hangs must not keep the process alive after `close`.
     turn.timer.unref?.();
-  }
-
-  /** Returns the caller's `awaited`, if the caller is an isolated task of this queue. */
-  awaitedIn(queue: string): Candidate['awaited'] {
-    const turn = this.#calling;
-    return turn?.queue === queue ? turn.awaited : undefined;
-  }
-
-  get #calling(): Turn | undefined {
-    return this.#running.find((turn) => turn.isCalling());
   }
 
   /** Begins at most one turn. That turn is then the newest, and is not late yet. */

@@ -166,8 +166,7 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
       replica().requireVersion(2, 'run()');
       const add = (waiter: string): Promise<AddedTask> =>
         telemetry.observe('queue.add', first.name, () => producer.add(data, options, { trace: telemetry.traceContext(), waiter }));
-      const awaited = first.isolation.awaitedIn(first.name);
-      const answer = await sessions.paced(queue().results.wait(add, options?.signal, awaited).catch(sessions.explain));
+      const answer = await sessions.paced(queue().results.wait(add, options?.signal).catch(sessions.explain));
       return resultOf(answer, queue().group.spec.subject, settings.result);
     },
     work(work, options = {}) {

@@ -36,15 +36,8 @@ export class Results {
     });
   }
 
-  /**
-   * @param add adds a task for which a call of this name waits.
-   * @param awaited has that task for as long as the call waits.
-   */
-  async wait(
-    add: (waiter: string) => Promise<AddedTask>,
-    signal: AbortSignal | undefined,
-    awaited?: Set<{ readonly id: string }>,
-  ): Promise<Answer> {
+  /** @param add adds a task for which a call of this name waits. */
+  async wait(add: (waiter: string) => Promise<AddedTask>, signal: AbortSignal | undefined): Promise<Answer> {
     this.#closing.signal.throwIfAborted();
     const waiter = `${formatSessionId(this.#context.sessions.client.sessionId)}-${++this.#calls}`;
     const adding = add(waiter);
@@ -52,12 +45,7 @@ export class Results {
     try {
       return await withSignals([signal, this.#closing.signal], async (either) => {
         const added = await unlessAborted(adding, { signal: either });
-        awaited?.add(added);
-        try {
-          return { ...added, result: await this.#group.replica.until('result', waiter, either) };
-        } finally {
-          awaited?.delete(added);
-        }
+        return { ...added, result: await this.#group.replica.until('result', waiter, either) };
       });
     } finally {
       adding.then(

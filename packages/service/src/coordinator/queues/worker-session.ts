@@ -242,17 +242,12 @@ export class WorkerSession {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
     await Promise.all(others.map(untilEnded));
     const { queue, live } = this.#parts;
-    const candidate = {
-      queue: queue.name,
-      isCalling: () => run.live !== undefined && live.calling === run.live,
-      awaited: new Set<{ readonly id: string }>(),
-      onWait: (other: string) => queue.log.awaitsIsolation(run, other),
-      onShared: () => void (run.ignoresListeners = false),
-    };
-    await queue.isolation.run(candidate, async () => {
+    const onWait = (other: string): void => queue.log.awaitsIsolation(run, other);
+    const onShared = (): void => void (run.ignoresListeners = false);
+    await queue.isolation.run({ queue: queue.name, runs: live, onWait, onShared }, async () => {
       if (run.stage !== 'assigned') return;
       await this.#announce(run);
-      await untilEnded(run).finally(watchReservation(this.#parts, run, candidate.awaited));
+      await untilEnded(run).finally(watchReservation(this.#parts, run));
     });
   }
 

@@ -95,12 +95,6 @@ export class Attempt {
     pace(this.#options.clock, () => this.#options.task.abort(reason));
   }
 
-  /** Aborts the run, which then fails with this error, unless it was aborted before. */
-  timeOut(error: RecipeError): void {
-    if (!this.#options.task.wasAborted) this.#timeout = error;
-    this.abort(error);
-  }
-
   /**
    * Runs the work, and judges how it has ended. Never rejects.
    *
@@ -119,9 +113,11 @@ export class Attempt {
   #limited(work: () => unknown): Promise<unknown> {
     const { task, timeoutMs } = this.#options;
     if (timeoutMs !== undefined)
-      this.#setTimer(timeoutMs, () =>
-        this.timeOut(new RecipeError('TIMEOUT', `the run has taken more than ${timeoutMs} ms, which is its timeoutMs`)),
-      );
+      this.#setTimer(timeoutMs, () => {
+        const timeout = new RecipeError('TIMEOUT', `the run has taken more than ${timeoutMs} ms, which is its timeoutMs`);
+        if (!task.wasAborted) this.#timeout = timeout;
+        this.abort(timeout);
+      });
     return new Promise((resolve, reject) => {
       this.#abandon = reject;
       Promise.resolve(work()).then(

@@ -9,7 +9,8 @@ const QUEUES = ['a', 'b', 'c'];
 interface Task {
   readonly queue: string;
   readonly runs: { calling: object | undefined };
-  firstUseMs?: number;
+  /** The time of its first use of a queue, or at which it began beside another task. */
+  sinceMs?: number;
   isShared: boolean;
   end?: () => void;
 }
@@ -19,7 +20,7 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
   const isolation = new Isolation(clock);
   const [waiting, running, begun]: [Task[], Task[], Task[]] = [[], [], []];
   let hasShared = false;
-  const mayBegin = (): boolean => running.length === 0 || (running.at(-1)?.firstUseMs ?? Infinity) + LATE_MS_MAX <= clock.now();
+  const mayBegin = (): boolean => running.length === 0 || (running.at(-1)?.sinceMs ?? Infinity) + LATE_MS_MAX <= clock.now();
 
   function arrive(): void {
     const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, isShared: false };
@@ -37,7 +38,7 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
     task.runs.calling = {};
     isolation.onUse();
     task.runs.calling = undefined;
-    task.firstUseMs ??= clock.now();
+    task.sinceMs ??= clock.now();
   }
 
   const end = (): void => running.splice(running.indexOf(pick(random, running)), 1)[0]?.end?.();
@@ -53,6 +54,7 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
     for (const task of begun.splice(0)) {
       expect(mayBegin(), 'invariant 1').toBe(true);
       expect(waiting.find(mayBegin), 'invariant 2').toBe(task);
+      if (running.length > 0) task.sinceMs = clock.now();
       running.push(...waiting.splice(waiting.indexOf(task), 1));
     }
     expect(waiting.filter(mayBegin), 'invariant 2').toEqual([]);

@@ -6,12 +6,13 @@
  * One exception prevents a deadlock. A task that has *used* a queue, by adding a task or looking
  * one up, may be waiting for that task, which may wait for a task of any further queue. The same
  * stalls may have isolated them all. So if the task still runs `LATE_MS_MAX` later, other isolated
- * tasks may run beside it, again one at a time.
+ * tasks may run beside it, one more in each such period. An admitted task may itself wait for the
+ * first one, for example for its lock, so it must not keep the next one out for ever.
  *
  * Invariants, checked after each step in packages/service/test/invariants/isolation.test.ts:
  *
- * 1. A turn begins only if none runs, or if the newest running turn first used a queue at least
- *    `LATE_MS_MAX` ago.
+ * 1. A turn begins only if none runs, or if the newest running turn first used a queue, or began
+ *    beside another, at least `LATE_MS_MAX` ago.
  * 2. No turn waits that rule 1 would admit. Among such turns, the oldest begins first.
  * 3. Every turn that runs beside another has been told by `onShared`. A stall may then be the other
  *    task's fault, so a late return must not count as a success (../runs/late-return.ts).
@@ -36,7 +37,7 @@ interface Candidate {
 }
 
 interface Turn extends Candidate {
-  /** The timer that sets `isLate`. It starts at the task's first use of a queue. */
+  /** The timer that sets `isLate`. */
   timer?: Timer;
   /** True if another isolated task may run beside this one. */
   isLate: boolean;
@@ -73,8 +74,11 @@ export class Isolation {
   /** Notes that the present call adds a task to a queue, or looks one up. */
   onUse(): void {
     const turn = this.#running.find(({ runs }) => runs.calling !== undefined);
-    if (turn === undefined || turn.timer !== undefined) return;
-    turn.timer = this.#clock.setTimer(LATE_MS_MAX, () => {
+    if (turn !== undefined) this.#startTimer(turn);
+  }
+
+  #startTimer(turn: Turn): void {
+    turn.timer ??= this.#clock.setTimer(LATE_MS_MAX, () => {
       turn.isLate = true;
       this.#admit();
     });
@@ -88,7 +92,10 @@ export class Isolation {
     const [oldest] = this.#waiting;
     if (oldest === undefined || newest?.isLate === false) return;
     const [turn, begin] = oldest;
-    if (newest !== undefined) for (const each of [newest, turn]) each.onShared?.();
+    if (newest !== undefined) {
+      for (const each of [newest, turn]) each.onShared?.();
+      this.#startTimer(turn);
+    }
     this.#waiting.delete(turn);
     this.#running.push(turn);
     begin();

@@ -9,8 +9,7 @@ const QUEUES = ['a', 'b', 'c'];
 interface Task {
   readonly queue: string;
   readonly runs: { calling: object | undefined };
-  /** The time of its first use of a queue, or at which it began beside another task. */
-  sinceMs?: number;
+  readonly firstUsesMs: Map<string, number>;
   isShared: boolean;
   end?: () => void;
 }
@@ -20,10 +19,11 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
   const isolation = new Isolation(clock);
   const [waiting, running, begun]: [Task[], Task[], Task[]] = [[], [], []];
   let hasShared = false;
-  const mayBegin = (): boolean => running.length === 0 || (running.at(-1)?.sinceMs ?? Infinity) + LATE_MS_MAX <= clock.now();
+  const mayBegin = ({ queue }: Task): boolean =>
+    running.length === 0 || (running.at(-1)?.firstUsesMs.get(queue) ?? Infinity) + LATE_MS_MAX <= clock.now();
 
   function arrive(): void {
-    const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, isShared: false };
+    const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, firstUsesMs: new Map(), isShared: false };
     const work = () =>
       new Promise<void>((resolve, reject) => {
         task.end = oneIn(random, 2) ? resolve : () => reject(new Error('failed'));
@@ -34,11 +34,11 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
   }
 
   function use(): void {
-    const task = pick(random, running);
-    task.runs.calling = {};
-    isolation.onUse();
-    task.runs.calling = undefined;
-    task.sinceMs ??= clock.now();
+    const [{ runs, firstUsesMs }, queue] = [pick(random, running), pick(random, QUEUES)];
+    runs.calling = {};
+    isolation.onUse(queue);
+    runs.calling = undefined;
+    if (!firstUsesMs.has(queue)) firstUsesMs.set(queue, clock.now());
   }
 
   const end = (): void => running.splice(running.indexOf(pick(random, running)), 1)[0]?.end?.();
@@ -52,9 +52,8 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
     }
     await new Promise(setImmediate);
     for (const task of begun.splice(0)) {
-      expect(mayBegin(), 'invariant 1').toBe(true);
+      expect(mayBegin(task), 'invariant 1').toBe(true);
       expect(waiting.find(mayBegin), 'invariant 2').toBe(task);
-      if (running.length > 0) task.sinceMs = clock.now();
       running.push(...waiting.splice(waiting.indexOf(task), 1));
     }
     expect(waiting.filter(mayBegin), 'invariant 2').toEqual([]);

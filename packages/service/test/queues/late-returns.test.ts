@@ -149,18 +149,20 @@ async function setUpSuspects() {
   return { ...scene, suspected, isolate };
 }
 
-test('an isolated task can wait for another through a task of a third queue', async () => {
-  const { world, queue, coordinator, suspected, isolate } = await setUpSuspects();
+test('an isolated task that waits for another through a third queue is reported, and a cancel frees all', async () => {
+  const { world, queue, member, coordinator, suspected, isolate } = await setUpSuspects();
   const [middle, last] = await world.settled(Promise.all([coordinator.queue('middle'), coordinator.queue('last')]));
   queue.work(suspected(() => middle.run('')));
   middle.work(() => last.run('', { id: 'child' }));
   last.work(suspected(() => 'done'));
-  await world.settled(last.add('', { id: 'child' }).then(() => queue.add('parent')));
+  await world.settled(last.add('', { id: 'child' }).then(() => queue.add('parent', { id: 'parent' })));
   await isolate();
-  await world.pass(50_000);
+  await world.pass(130_000);
   expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, running: 1 });
-  await world.pass(20_000);
-  expect(await world.settled(queue.counts())).toEqual(NOTHING);
+  expect(member.log).toContainEqual(expect.stringContaining('waits for the end of an isolated task'));
+  await world.settled(queue.cancel('parent'));
+  await world.pass(10_000);
+  for (const each of [queue, middle, last]) expect(await world.settled(each.counts())).toEqual(NOTHING);
 });
 
 describe('an isolated task that waits for a task of its own queue', () => {

@@ -4,15 +4,14 @@
  * queues of a coordinator share one `Isolation`. A *turn* is one task's hold on the mutex.
  *
  * One exception prevents a deadlock. A task that has *used* a queue, by adding a task or looking
- * one up, may be waiting for that task, which may wait for a task of any further queue. The same
- * stalls may have isolated them all. So if the task still runs `LATE_MS_MAX` later, other isolated
- * tasks may run beside it, one more in each such period. An admitted task may itself wait for the
- * first one, for example for its lock, so it must not keep the next one out for ever.
+ * one up, may be waiting for that task, and the same stalls may have isolated both. So if it still
+ * runs `LATE_MS_MAX` later, the isolated tasks of that queue may run beside it, again one at a
+ * time.
  *
  * Invariants, checked after each step in packages/service/test/invariants/isolation.test.ts:
  *
- * 1. A turn begins only if none runs, or if the newest running turn first used a queue, or began
- *    beside another, at least `LATE_MS_MAX` ago.
+ * 1. A turn begins only if none runs, or if the newest running turn first used the waiting
+ *    task's queue at least `LATE_MS_MAX` ago.
  * 2. No turn waits that rule 1 would admit. Among such turns, the oldest begins first.
  * 3. Every turn that runs beside another has been told by `onShared`. A stall may then be the other
  *    task's fault, so a late return must not count as a success (../runs/late-return.ts).
@@ -37,17 +36,20 @@ interface Candidate {
 }
 
 interface Turn extends Candidate {
-  /** The timer that sets `isLate`. */
-  timer?: Timer;
-  /** True if another isolated task may run beside this one. */
-  isLate: boolean;
+  /** The queues that the task has used, each with the timer that adds it to `awaited`. */
+  readonly used: Map<string, Timer>;
+  /** The queues whose isolated tasks may run beside this task. */
+  readonly awaited: Set<string>;
 }
 
 export class Isolation {
   readonly #clock: Clock;
   /** The running turns, oldest first. Only the newest can admit another. */
   readonly #running: Turn[] = [];
-  /** The waiting turns in order of arrival, each with the function that begins it. */
+  /**
+   * The waiting turns in order of arrival, each with the function that begins it. A worker has at
+   * most a few, so a linear search is enough.
+   */
   readonly #waiting = new Map<Turn, () => void>();
 
   constructor(clock: Clock) {
@@ -56,7 +58,7 @@ export class Isolation {
 
   /** Waits for a turn, and holds it until `work` settles. */
   async run(candidate: Candidate, work: () => Promise<void>): Promise<void> {
-    const turn: Turn = { ...candidate, isLate: false };
+    const turn: Turn = { ...candidate, used: new Map(), awaited: new Set() };
     await new Promise<void>((begin) => {
       this.#waiting.set(turn, begin);
       this.#admit();
@@ -65,39 +67,34 @@ export class Isolation {
     try {
       await work();
     } finally {
-      turn.timer?.cancel();
+      for (const timer of turn.used.values()) timer.cancel();
       this.#running.splice(this.#running.indexOf(turn), 1);
       this.#admit();
     }
   }
 
   /** Notes that the present call adds a task to a queue, or looks one up. */
-  onUse(): void {
+  onUse(queue: string): void {
     const turn = this.#running.find(({ runs }) => runs.calling !== undefined);
-    if (turn !== undefined) this.#startTimer(turn);
-  }
-
-  #startTimer(turn: Turn): void {
-    turn.timer ??= this.#clock.setTimer(LATE_MS_MAX, () => {
-      turn.isLate = true;
+    if (turn === undefined || turn.used.has(queue)) return;
+    const timer = this.#clock.setTimer(LATE_MS_MAX, () => {
+      turn.awaited.add(queue);
       this.#admit();
     });
     // A task that hangs must not keep the process alive after `close`.
-    turn.timer.unref?.();
+    timer.unref?.();
+    turn.used.set(queue, timer);
   }
 
-  /** Begins at most one turn. That turn is then the newest, and is not late yet. */
+  /** Begins at most one turn. That turn is then the newest, and awaits no queue yet. */
   #admit(): void {
     const newest = this.#running.at(-1);
-    const [oldest] = this.#waiting;
-    if (oldest === undefined || newest?.isLate === false) return;
-    const [turn, begin] = oldest;
-    if (newest !== undefined) {
-      for (const each of [newest, turn]) each.onShared?.();
-      this.#startTimer(turn);
+    for (const [turn, begin] of this.#waiting) {
+      if (newest !== undefined && !newest.awaited.has(turn.queue)) continue;
+      if (newest !== undefined) for (const each of [newest, turn]) each.onShared?.();
+      this.#waiting.delete(turn);
+      this.#running.push(turn);
+      return begin();
     }
-    this.#waiting.delete(turn);
-    this.#running.push(turn);
-    begin();
   }
 }

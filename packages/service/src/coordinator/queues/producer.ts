@@ -69,8 +69,8 @@ export class Producer {
 
   add(input: unknown, options: AddOptions | undefined, origin: Origin): Promise<AddedTask> {
     return new Promise((resolve, reject) => {
-      const { group, isolation } = this.#queue();
-      isolation.onUse();
+      const { name, group, isolation } = this.#queue();
+      isolation.onUse(name);
       const subject = `a task of ${group.spec.subject}`;
       const data = jsonOf(subject, input);
       if (data.length > DATA_LENGTH_MAX) {

@@ -198,7 +198,7 @@ export function queueOf<T, Input>({ context, queues, checkOpen }: QueueOwner, fi
     async find(id, options) {
       checkString('the id of a task', id);
       const query = queryWith(signalOf('find', options));
-      first.isolation.onUse();
+      first.isolation.onUse(first.name);
       const found = id.length > KEY_LENGTH_MAX ? undefined : await query('find', id);
       return found && infoOf(found);
     },

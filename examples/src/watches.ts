@@ -2,8 +2,12 @@
 import { type Client, Ensemble } from 'quorate';
 
 const ensemble = await Ensemble.start({ servers: 3 });
-const writer = await ensemble.connect({ server: 1 });
-const reader = await ensemble.connect({ server: 2 });
+const leader = await ensemble.ready();
+const follower = leader === 1 ? 2 : 1;
+// The followers may still be starting. A client that meets such a server goes on to the next.
+for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
+const writer = await ensemble.connect({ server: leader });
+const reader = await ensemble.connect({ server: follower });
 
 /** Reads a znode now and after every change. A watch fires once, so each read sets a new one. */
 async function follow(client: Client, path: string, onValue: (value: string) => void): Promise<void> {
@@ -32,7 +36,7 @@ await writer.setData('/colour', 'green');
 await until('green');
 
 // Crash the reader's server. The client moves to another server and restores its watches.
-ensemble.crash(2);
+ensemble.crash(follower);
 await writer.setData('/colour', 'blue');
 await until('blue');
 console.log(`the reader saw ${values.join(', ')}`);

@@ -95,6 +95,7 @@ describe.concurrent('a backup', () => {
     await using ensemble = await Ensemble.start({ servers: 3 });
     const leader = await ensemble.ready();
     const [late, other] = [1, 2, 3].filter((sid) => sid !== leader) as [number, number];
+    for (const server of [late, other]) await ensemble.ready({ server });
     await using writer = await openMachine(await ensemble.connect({ server: leader }), '/shop', shop);
     await using reader = await openMachine(await ensemble.connect({ server: late }), '/shop', shop);
     ensemble.partition([late], [leader, other]);

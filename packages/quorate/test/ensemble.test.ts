@@ -29,6 +29,12 @@ async function start(options?: EnsembleOptions): Promise<Ensemble> {
   return ensemble;
 }
 
+/** Waits for the server first. If it were still starting, the client would go to another one. */
+async function connectAt(ensemble: Ensemble, server: Sid): Promise<Client> {
+  await ensemble.ready({ server });
+  return ensemble.connect({ server });
+}
+
 /** Retries an idempotent write until its outcome is known. */
 async function insist<T>(client: Client, write: () => Promise<T>): Promise<T> {
   for (;;) {
@@ -75,7 +81,7 @@ describe('an ensemble', () => {
 
   test('what one client writes another one reads at another server, after a sync', async () => {
     const ensemble = await start();
-    const [one, two] = await Promise.all([1, 2].map((server) => ensemble.connect({ server })));
+    const [one, two] = await Promise.all([1, 2].map((server) => connectAt(ensemble, server)));
     const { path, stat } = await (one as Client).create('/a', 'x');
     await (two as Client).sync();
     expect(await (two as Client).getData(path)).toEqual({ data: new Uint8Array([120]), stat });
@@ -110,7 +116,7 @@ describe('an ensemble', () => {
 
   test('a watch fires before the change can be read', async () => {
     const ensemble = await start();
-    const [writer, reader] = await Promise.all([ensemble.connect({ server: 1 }), ensemble.connect({ server: 2 })]);
+    const [writer, reader] = await Promise.all([connectAt(ensemble, 1), connectAt(ensemble, 2)]);
     await writer.create('/a', '0');
     await reader.sync();
     let fired = 0;
@@ -312,7 +318,7 @@ describe('faults', () => {
   test('a client goes on elsewhere when its server crashes, with its session, its ephemerals and its watches', async () => {
     const ensemble = await start();
     const follower = ensemble.leader === 1 ? 2 : 1;
-    const client = await ensemble.connect({ server: follower });
+    const client = await connectAt(ensemble, follower);
     const other = await ensemble.connect({ server: ensemble.leader });
     await client.create('/e', '', { mode: CreateMode.EPHEMERAL });
     await other.create('/w', '0');
@@ -332,7 +338,7 @@ describe('faults', () => {
     const old = ensemble.leader as Sid;
     const others = [1, 2, 3].filter((sid) => sid !== old);
     const cut = await ensemble.connect({ server: old });
-    const well = await ensemble.connect({ server: others[0] });
+    const well = await connectAt(ensemble, others[0] as Sid);
     await cut.create('/a', 'before');
     ensemble.partition([old], others);
     const doomed = cut.setData('/a', 'by the minority').then(
@@ -373,7 +379,7 @@ describe('a leader that leaves, a disk that is lost', () => {
     const ensemble = await start();
     const old = ensemble.leader as Sid;
     const to = old === 1 ? 2 : 1;
-    const clients = await Promise.all([1, 2, 3].map((server) => ensemble.connect({ server })));
+    const clients = await Promise.all([1, 2, 3].map((server) => connectAt(ensemble, server)));
     const states: string[] = [];
     for (const client of clients) client.onState((state) => states.push(state));
     await (clients[0] as Client).create('/log');
@@ -571,7 +577,7 @@ describe('own parts', () => {
       storage: (sid) => new (sid === 1 ? FailingStorage : MemoryStorage)({ clock: realClock }).format({ ensembleId: 'test' }),
       onFailure: (sid, error) => failures.push([sid, error.message]),
     });
-    const client = await ensemble.connect({ server: 2 });
+    const client = await connectAt(ensemble, 2);
     failing = true;
     await insist(client, () => client.create('/a').catch((error) => isZooKeeperError(error, 'NODE_EXISTS') || Promise.reject(error)));
     await insist(client, () => client.setData('/a', 'x'));

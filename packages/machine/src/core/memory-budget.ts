@@ -111,8 +111,10 @@ const FULL_CONTAINER_SHARE = 0.95;
 
 /**
  * The share of the room that is divided equally among the states, so that one full queue does not
- * make all others reject. The value is a judgement. The states together can exceed the room by this
- * share, so a larger one uses up the margin of invariant 1. A smaller one starves the other queues.
+ * make all others reject. The value is a judgement. A smaller share starves the other queues, and a
+ * larger one uses up more of the margin of invariant 1. A state keeps the part that it took when
+ * there were fewer states. So states that open and fill in turn exceed the room by more than this
+ * share: twenty of them by a third.
  */
 const RESERVED_SHARE = 1 / 8;
 

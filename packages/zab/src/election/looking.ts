@@ -528,6 +528,9 @@ export class Looking implements Role {
   /**
    * Starts a new round if this server votes for a candidate that it has never heard. The
    * candidate may be mute, while others pass on its vote. Returns true if it has sent a new vote.
+   *
+   * It first waits for `TIMEOUTS_TO_HEAR` timeouts, about a tick and a half. With fewer, it would
+   * suspect a healthy candidate that backs off. With more, a mute one delays the election longer.
    */
   #dropUnheardCandidate(): boolean {
     const { sid, state } = this.#peer;

@@ -170,7 +170,8 @@ export class Leading implements Role {
 
   /**
    * Steps down at once if the quorum is lost. If this leader waited, it could serve data that a new
-   * leader has overwritten. Until it is established, every voter that has introduced itself counts.
+   * leader has overwritten. Until it is established, every voter that has introduced itself counts,
+   * unless its history is newer than this leader's.
    */
   #checkQuorum(): void {
     const { established, stage } = this.state;

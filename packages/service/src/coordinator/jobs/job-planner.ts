@@ -4,12 +4,15 @@
  * to it was run or skipped. The planner does no I/O and reads no clock. job.ts performs each
  * decision by a conditional write, which may lose a race, and calls `wrote` if it has succeeded.
  *
- * A new instance replaces the stored schedule with its own at once, as a deployment needs. Later it
- * may disagree with the record: its schedule was replaced in turn, or the watermark lies more than
+ * A new instance replaces the stored schedule with its own, as a deployment needs. Later it may
+ * disagree with the record: its schedule was replaced in turn, or the watermark lies more than
  * `FAR_MS` in its future. Then it writes a *doubt* into the record, and any instance that agrees
  * with the record removes that doubt. A doubt that stands shows that no such instance is left, and
  * the doubter prevails. So instances neither overwrite each other in turns, nor wait for one that
  * is gone.
+ *
+ * `FAR_MS` is three hours, as in Debian's cron. With less, smaller jumps of the clock lower the
+ * watermark, and may repeat runs. With more, a wrong clock suspends the job for longer.
  *
  * Invariants, checked after each step in packages/service/test/invariants/job-planner.test.ts:
  *

@@ -119,8 +119,40 @@ describe('watches', () => {
       client.send(restoring(times(count, (n) => `/${1_000 + n}`)));
       return !client.isClosed;
     };
-    const quarter = Math.ceil(HEAP_BYTES / 2 / 170);
+    const quarter = Math.floor(HEAP_BYTES / 2 / 170);
     expect([quarter, quarter, quarter, quarter, 1].map(restores)).toEqual([true, true, true, false, true]);
+  });
+
+  it('of connections whose peaks came at different times end at three quarters of the heap', () => {
+    const { ensemble, connect, fill, answer } = small();
+    const clients = times(4, () => connect());
+    const names = times(140, (n) => `/${1_000 + n}`);
+    for (const client of clients) {
+      for (const name of names) client.exists(name, true);
+      for (const name of names) for (const xid of [client.create(name), client.delete(name)]) answer(client, xid);
+    }
+    expect(ensemble.leader.watchCount).toBe(0);
+    for (const client of clients) client.exists('/9999', true);
+    for (const client of clients) fill(client, (name) => client.exists(name, true));
+    expect(ensemble.leader.watchCount).toBe(Math.ceil((HEAP_BYTES * 3) / 4 / 170));
+  });
+
+  it('can be set again after their event, although the server has had to refuse restored ones', () => {
+    const { honest, connect, answer } = fullServer();
+    const movers = times(3, () => connect());
+    for (const mover of movers) mover.send(restoring(times(40, (n) => `/${5_000 + n}`)));
+    expect(movers.at(-1)?.isClosed).toBe(true);
+    answer(honest, honest.create('/1000'));
+    expect(answer(honest, honest.exists('/1000', true))).toBe('OK');
+  });
+
+  it('of a connection with few can be set again beyond every total', () => {
+    const { connect, answer } = small();
+    for (const client of times(300, () => connect())) client.exists('/9999', true);
+    const modest = connect();
+    modest.exists('/1000', true);
+    answer(modest, modest.create('/1000'));
+    expect(answer(modest, modest.exists('/1000', true))).toBe('OK');
   });
 
   it('that were restored beyond the limit of a connection can be set again after their event', () => {

@@ -23,8 +23,9 @@ export interface HeapLimits {
      */
     readonly growing: number;
     /**
-     * The total from which a large connection restores no more. Below it, two full servers can take
-     * all clients of a third. Without it, restarts gather the leaks of all servers at one.
+     * The total up to which a large connection may restore watches, or return to its peak count. It
+     * lets two full servers share the clients of a third. Without it, restarts gather the leaks of
+     * all servers at one, and peaks that came at different times can meet.
      */
     readonly restoring: number;
   };

@@ -105,10 +105,10 @@ export class WatchEvents {
     const count = this.#watches.watchCountOf(port);
     const isGrowing = count >= (this.#countsMax.get(port) ?? 0);
     const bytes = watchesBytes(count, this.#watches.pathLengthOf(port));
-    const { connection, few, growing } = this.#heap.watchBytesMax;
+    const { connection, few, growing, restoring } = this.#heap.watchBytesMax;
     // A connection may set again as much as it may restore.
-    const hasRoom = isGrowing ? bytes < few || (bytes < connection && this.#bytes < growing) : bytes < growing;
-    if (hasRoom && this.#fitsTable(port)) {
+    const hasRoom = isGrowing ? bytes < connection && this.#bytes < growing : bytes < growing && this.#bytes < restoring;
+    if ((bytes < few || hasRoom) && this.#fitsTable(port)) {
       if (isGrowing) this.#countsMax.set(port, count + 1);
       return true;
     }
@@ -124,7 +124,7 @@ export class WatchEvents {
     this.#countsMax.set(port, (this.#countsMax.get(port) ?? 0) + paths.length);
     const { few, growing, restoring } = this.#heap.watchBytesMax;
     const ownBytes = this.#bytesOf(port) + bytes;
-    return (ownBytes <= few || (ownBytes <= growing && this.#bytes < restoring)) && this.#fitsTable(port);
+    return (ownBytes <= few || (ownBytes <= growing && this.#bytes + bytes <= restoring)) && this.#fitsTable(port);
   }
 
   #bytesOf(port: Connection): number {

@@ -29,9 +29,9 @@ async function start(options?: EnsembleOptions): Promise<Ensemble> {
   return ensemble;
 }
 
-/** Waits for the server first. If it were still starting, the client would go to another one. */
+/** Waits for all servers first. One that still starts takes no client, and keeps no quorum. */
 async function connectAt(ensemble: Ensemble, server: Sid): Promise<Client> {
-  await ensemble.ready({ server });
+  for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
   return ensemble.connect({ server });
 }
 

@@ -385,6 +385,23 @@ describe('the checkers of Zab', () => {
       script.follows(1, 1);
       expect(script.verdict.violation?.message).toContain('only 1 of 3 voting servers (server 1); a quorum needs 2 (rule 1 ');
     });
+    it('only a notification of the same ensemble takes a vote back', () => {
+      const [own, other] = ['shop#000000000001', 'shop#000000000003'];
+      for (const ensembleId of [other, own]) {
+        expect(script.property).toBeUndefined();
+        script.looks(1);
+        script.says(1, 'LOOKING', 1, 2, own);
+        script.hears(1, 3, 'LOOKING', 1, 2, 'shop');
+        script.hears(1, 3, 'LEADING', 3, 2, ensembleId);
+        script.follows(1, 1);
+      }
+    });
+    it('a vote of another ensemble elects nobody', () => {
+      script.looks(1);
+      script.says(1, 'LOOKING', 1, 2, 'shop');
+      script.hears(1, 3, 'LOOKING', 1, 2, 'bank');
+      script.follows(1, 1);
+    });
     it('a server joins only a leader that says it leads', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 2);

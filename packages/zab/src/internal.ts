@@ -8,7 +8,7 @@ export { StallableStorage } from './driver/stallable-storage.js';
 export { describeUnlisted } from './driver/unlisted-watch.js';
 export { describeFailedElections } from './election/attendance.js';
 export { compareVotes } from './election/vote.js';
-export { nameOf } from './founding/ensemble-id.js';
+export { isForeign, nameOf } from './founding/ensemble-id.js';
 export { FOUNDING_NAMES } from './founding/founding-plan.js';
 export * from './index.js';
 export { isProbe } from './learner/link-watch.js';

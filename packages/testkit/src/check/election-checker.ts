@@ -10,6 +10,7 @@ import {
   type Config,
   compareVotes,
   hasQuorum,
+  isForeign,
   isSlowNotice,
   type Notification,
   type Sid,
@@ -63,6 +64,8 @@ export class ElectionChecker {
     const election = this.#elections.get(sid);
     const { leader, peerEpoch } = notification.vote;
     if (election === undefined || peerEpoch < 0 || notification.state === 'OBSERVING') return;
+    // A server ignores other ensembles, and so also a founder that has begun a second founding.
+    if (isForeign(election.said?.configs?.ensembleId ?? '', notification.configs?.ensembleId ?? '')) return;
     const { configs } = this.#reference.server(sid);
     if (!configs.some(({ voters }) => voters.includes(from))) return;
     // A vote for this server does not count if this server has lost its store.

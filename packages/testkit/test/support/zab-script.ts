@@ -15,8 +15,9 @@ export function snapshot(epoch: number, counter: number, difference = 0): Snapsh
   return { zxid: makeZxid(epoch, counter), pieces: [Uint8Array.of(epoch, counter), Uint8Array.of(difference)] };
 }
 
-function notification(state: ServerState, leader: Sid, electionEpoch: number): Notification {
-  return { state, electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch: 0 } };
+function notification(state: ServerState, leader: Sid, electionEpoch: number, ensembleId?: string): Notification {
+  const plain = { state, electionEpoch, vote: { leader, zxid: makeZxid(0, 0), peerEpoch: 0 } };
+  return ensembleId === undefined ? plain : { ...plain, configs: { ensembleId, committed: '', pending: '' } };
 }
 
 /** Feeds the scripted actions of three voters and two spares to the checker. */
@@ -45,12 +46,12 @@ export class ZabScript {
     this.effect(sid, { type: 'status', status: { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: true } });
   }
 
-  says(sid: Sid, state: ServerState, leader: Sid, electionEpoch: number): void {
-    this.effect(sid, { type: 'notify', to: 9, notification: notification(state, leader, electionEpoch) });
+  says(sid: Sid, state: ServerState, leader: Sid, electionEpoch: number, ensembleId?: string): void {
+    this.effect(sid, { type: 'notify', to: 9, notification: notification(state, leader, electionEpoch, ensembleId) });
   }
 
-  hears(sid: Sid, from: Sid, state: ServerState, leader: Sid, electionEpoch: number): void {
-    this.checker.onInput(sid, { type: 'notification', from, notification: notification(state, leader, electionEpoch) });
+  hears(sid: Sid, from: Sid, state: ServerState, leader: Sid, electionEpoch: number, ensembleId?: string): void {
+    this.checker.onInput(sid, { type: 'notification', from, notification: notification(state, leader, electionEpoch, ensembleId) });
   }
 
   follows(sid: Sid, leader: Sid): void {

@@ -57,6 +57,9 @@ importers:
 
   bench:
     dependencies:
+      '@nats-io/transport-node':
+        specifier: ^3.4.0
+        version: 3.4.0
       '@quorate/log':
         specifier: workspace:*
         version: link:../packages/log

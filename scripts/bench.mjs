@@ -1,5 +1,5 @@
-// Runs a bundled benchmark. `compare`, `cost` and `timeline` are programs of their own.
+// Runs a bundled benchmark. `compare`, `cost`, `page` and `timeline` are programs of their own.
 const [, , first = ''] = process.argv;
-const program = ['compare', 'cost', 'timeline'].includes(first) ? first : 'main';
+const program = ['compare', 'cost', 'page', 'timeline'].includes(first) ? first : 'main';
 if (program === first) process.argv.splice(2, 1);
 await import(`../bench/dist/${program}.js`);

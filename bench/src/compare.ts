@@ -8,6 +8,7 @@
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
+ *     medium            servers and a client on NATS, beside TCP; needs nats-server
  *     weight            what a coordinator costs its process, beside an empty script
  *     --peer NAME       zookeeper, etcd, a release or commit of Quorate, the path of another build
  *                       of our command, or twin: a second copy of this build, which shows the
@@ -50,6 +51,7 @@ import { compareFreeze, compareKill, compareStart } from './compare/lifetimes.js
 import { compareLocks } from './compare/locks/compare-locks.js';
 import { LOCKS } from './compare/locks/entrants.js';
 import { compareSessions } from './compare/many-sessions.js';
+import { compareMedium } from './compare/medium/compare-medium.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
 import { isOtherNode, runOnNode } from './compare/other-node.js';
 import { compareOnSlowDisks, compareRates, type RateRow } from './compare/rates.js';
@@ -95,7 +97,7 @@ const RATES: Parts = {
 const MAIN_RATES = ['locks', 'core', 'creates', 'embedded'];
 
 /** The parts that do not need ZooKeeper. */
-const WITH_OWN_PEERS = ['locks', 'tasks', 'weight'];
+const WITH_OWN_PEERS = ['locks', 'tasks', 'medium', 'weight'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
@@ -160,6 +162,7 @@ async function compare(): Promise<boolean> {
   for (const name of names) await EVENTS[name]?.(contest, partOptions);
   if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options, locks)));
   if (names.includes('tasks')) contest.rows.push(...(await compareTasks(contest.options, taskOptions)));
+  if (names.includes('medium')) contest.rows.push(...(await compareMedium(contest.options)));
   if (names.includes('weight')) contest.rows.push(...(await compareWeight(contest.options)));
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);
   return true;

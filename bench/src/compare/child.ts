@@ -8,7 +8,9 @@ export class Child {
 
   constructor(name: string, [program, ...args]: readonly [string, ...string[]], nodeOptions: readonly string[] = []) {
     this.#name = name;
-    this.#process = fork(program, args, { execArgv: [...process.execArgv, ...nodeOptions] });
+    // Node may read these certificates at its start, which takes longer than the start itself.
+    const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+    this.#process = fork(program, args, { env, execArgv: [...process.execArgv, ...nodeOptions] });
   }
 
   get pid(): number {

@@ -5,8 +5,7 @@
 import { startServer } from '@quorate/node';
 import { Client, inProcessConnector } from 'quorate';
 import { WAIT_MS } from '../../../checks/harness/until.ts';
-import { Latencies } from '../compare/latencies.js';
-import type { Rate } from './ensemble.js';
+import { rateOfCallers } from '../compare/rate-of-callers.js';
 
 const DATA = new Uint8Array(100);
 
@@ -18,20 +17,8 @@ const clients = await Promise.all(
   }),
 );
 
-async function write(timeMs: number): Promise<Rate> {
-  const latencies = new Latencies();
-  const start = performance.now();
-  await Promise.all(
-    clients.map(async (client) => {
-      for (let before = start; before - start < timeMs; before = performance.now()) {
-        await client.setData('/', DATA);
-        latencies.add(performance.now() - before);
-      }
-    }),
-  );
-  return { perSecond: (latencies.count * 1_000) / (performance.now() - start), p99Ms: latencies.quantileMs(0.99) };
-}
+const writers = clients.map((client) => () => client.setData('/', DATA));
 
-process.on('message', (timeMs: number) => void write(timeMs).then((rate) => process.send?.(rate)));
+process.on('message', (timeMs: number) => void rateOfCallers(writers, timeMs).then((rate) => process.send?.(rate)));
 process.on('disconnect', () => process.exit());
 process.send?.('ready');

@@ -19,6 +19,12 @@ const IDLE_ROUND_FACTOR = 5;
 /** The wait before the idle rounds, in warm-ups. V8 returns the memory of a start only by then. */
 const IDLE_WARMUP_FACTOR = 3;
 
+/** The work of each busy member. A cycle is a lock, a permit and a task. */
+const WORK = { cycles: 15_000, callers: 50 };
+
+/** The flag that gives the young generation of each thread the size that it has in Node 20. */
+const SMALL_YOUNG_GENERATION = '--max-semi-space-size=16';
+
 const MB = 1e6;
 
 interface Program extends Entrant, Pick<Installation, 'program'>, Partial<Omit<Installation, 'program'>> {}
@@ -44,6 +50,7 @@ export async function compareWeight(options: ContestOptions): Promise<Contest['r
   contest.printHead('what a coordinator costs its process');
   await compareTimes(contest, empty);
   await compareIdleness(contest, empty, services);
+  for (const flags of [[], [SMALL_YOUNG_GENERATION]]) await compareBusyMembers(contest, services, flags);
   for (const [title, key] of [
     ['the installed package', 'sizes'],
     ['the same with its dependencies', 'allSizes'],
@@ -64,6 +71,11 @@ async function compareTimes(contest: Contest<Program>, empty: Program): Promise<
       const { ms } = await group.start();
       return { hostMs: ms, guestMs: ms, standstillMs: ms };
     });
+  const tests = await contest.rounds(contest.options.contestants, async (entrant) => {
+    await using group = new Group({ ...entrant, program: entrant.test ?? entrant.program });
+    return await group.start();
+  });
+  contest.printRow('start to the first write: a test with an `Ensemble`', ' ms', tests, ({ ms }) => ms);
   const times = await roundsWith(1);
   contest.printRow('start to the first lock: host', ' ms', times, ({ hostMs }) => hostMs);
   contest.printRow('start to the first lock: guest', ' ms', times, ({ guestMs }) => guestMs);
@@ -112,10 +124,14 @@ async function compareIdleness(contest: Contest<Program>, empty: Program, servic
 async function startRoles(group: Group): Promise<Record<string, Child[]>> {
   const where = `file:${temporaryFolder()}`;
   const [host, guest] = [await group.start(where), await group.start(where)];
+  return { host: [host.child], guest: [guest.child], 'member of `join`': await startMembers(group) };
+}
+
+async function startMembers(group: Group): Promise<Child[]> {
   const members = (await freePorts(MEMBERS)).map((port) => `127.0.0.1:${port}`);
   const common = { name: 'bench', members, secret: randomBytes(32).toString('hex') };
   const joined = await Promise.all(members.map((listen) => group.start({ join: { ...common, listen, dataDir: temporaryFolder() } })));
-  return { host: [host.child], guest: [guest.child], 'member of `join`': joined.map(({ child }) => child) };
+  return joined.map(({ child }) => child);
 }
 
 async function idleRounds(children: readonly Child[], { rounds, timeMs }: Omit<ContestOptions, 'contestants'>): Promise<Idle[]> {
@@ -135,19 +151,32 @@ async function idleRounds(children: readonly Child[], { rounds, timeMs }: Omit<C
   return results;
 }
 
+/** Prints the memory of each member at the end of its work, without a forced garbage collection. */
+async function compareBusyMembers(contest: Contest<Program>, services: readonly Program[], flags: readonly string[]): Promise<void> {
+  const results = new Map<Program, Usage[]>();
+  for (const service of services.filter(({ isOurs }) => isOurs)) {
+    await using group = new Group(service, flags);
+    const usages = (await startMembers(group)).map((child) => child.ask(WORK).then(() => child.ask<Usage>('usage')));
+    results.set(service, await Promise.all(usages));
+  }
+  contest.printRow(`${['busy member of `join`', ...flags].join(' with ')}: resident memory`, ' MB', results, ({ bytes }) => bytes / MB);
+}
+
 /** The processes of one program, which end together. */
 class Group implements AsyncDisposable {
   readonly entrant: Program;
+  readonly #flags: readonly string[];
   readonly #children: Child[] = [];
 
-  constructor(entrant: Program) {
+  constructor(entrant: Program, flags: readonly string[] = []) {
+    this.#flags = flags;
     this.entrant = entrant;
   }
 
   /** Resolves when a new process is ready, with the time that this has taken. */
   async start(where: unknown = null): Promise<{ readonly child: Child; readonly ms: number }> {
     const beganMs = performance.now();
-    const child = new Child(this.entrant.name, [this.entrant.program, JSON.stringify(where)]);
+    const child = new Child(this.entrant.name, [this.entrant.program, JSON.stringify(where)], this.#flags);
     this.#children.push(child);
     await child.ask('start');
     return { child, ms: performance.now() - beganMs };

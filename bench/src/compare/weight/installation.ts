@@ -18,15 +18,38 @@ process.on('message', (question) => {
 });
 process.send('ready');`;
 
-/** A service that takes one lock. Asked to hold, it answers once it has a lock that it keeps. */
+/**
+ * A service that takes one lock. Asked to hold, it answers once it has a lock that it keeps. Given
+ * a number of cycles, its callers take that many locks and permits, and run that many tasks.
+ */
 const SERVICE = `
 import { openCoordinator } from 'quorate/service';
 const logger = { info() {}, warn() {}, error: (_, message) => console.error(message) };
-const { locks } = await openCoordinator(JSON.parse(process.argv[2]), { logger });
+const coordinator = await openCoordinator(JSON.parse(process.argv[2]), { logger });
+const { locks } = coordinator;
 await locks.request('first', () => {});
+async function work({ cycles, callers }) {
+  const limiter = coordinator.limiter('permits', { atOnce: callers });
+  const queue = await coordinator.queue('tasks');
+  queue.work(() => {}, { concurrency: callers });
+  await Promise.all(Array.from({ length: callers }, async (_, caller) => {
+    while (cycles-- > 0) {
+      await locks.request('lock-' + caller, () => {});
+      await limiter.run(() => {});
+      await queue.run({ caller });
+    }
+  }));
+}
 process.on('message', (question) => {
   if (question === 'hold') locks.request('kept', () => new Promise(() => process.send('held')));
+  if (question.cycles) work(question).then(() => process.send('done'));
 });`;
+
+/** The beginning of a test: three servers in its process, and one write. */
+const TEST = `
+import { Ensemble } from 'quorate';
+const ensemble = await Ensemble.start({ servers: 3 });
+await (await ensemble.connect()).create('/first');`;
 
 export interface Usage {
   readonly atMs: number;
@@ -40,6 +63,8 @@ export interface Installation {
   readonly folder: string;
   /** The path of the service's program. */
   readonly program: string;
+  /** The path of the test's program. */
+  readonly test: string;
   /** The sizes of the files of the package `quorate`, without its dependencies. */
   readonly sizes: readonly number[];
   /** The same with its dependencies. */
@@ -64,8 +89,10 @@ export function install({ build, name }: Contestant): Installation {
   run('npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', source);
   const program = join(folder, 'service.mjs');
   writeFileSync(program, SERVICE + USAGE);
+  const test = join(folder, 'test.mjs');
+  writeFileSync(test, TEST + USAGE);
   writeFileSync(join(folder, 'library.mjs'), "export * from 'quorate/service';");
-  return { folder, program, sizes: sizesIn(join(folder, 'node_modules/quorate')), allSizes: sizesIn(join(folder, 'node_modules')) };
+  return { folder, program, test, sizes: sizesIn(join(folder, 'node_modules/quorate')), allSizes: sizesIn(join(folder, 'node_modules')) };
 }
 
 function sizesIn(folder: string): number[] {

@@ -7,7 +7,7 @@
  */
 
 import { isError, platformWarning, type Timer } from '@quorate/ports/internal';
-import { checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
+import { checkBoolean, checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
 import { endedError } from './connection/failure-reasons.js';
@@ -25,8 +25,8 @@ const PAUSE_MS = 500;
  * may run several times, so it must be safe to repeat. The client is closed when `live` has ended.
  *
  * The next session begins only after `live` has ended. Every call and every loop of the client ends
- * with the session. Pass `signal` to any other wait: it aborts when the client ends. A second
- * parameter that has a default keeps that default, and gets no signal.
+ * with the session. For any other wait, set `sessionSignal: true`. Then `live` also gets a `signal`
+ * that aborts when the client ends.
  *
  * @param connect makes a client: `() => connect('zk1:2181,zk2:2181')`. If the first call rejects
  * with CONNECTION_LOSS, because no server can be reached, that error is thrown. Later calls that
@@ -44,22 +44,26 @@ const PAUSE_MS = 500;
 export function forEachSession<T>(
   connect: () => Promise<Client>,
   live: (client: Client, session: { readonly signal: AbortSignal }) => Promise<T>,
-  options?: Pick<CallOptions, 'signal'>,
+  options: Pick<CallOptions, 'signal'> & { readonly sessionSignal: true },
 ): Promise<T>;
-/** Runs a function whose further parameters have defaults of their own. */
+/**
+ * Runs `live` with a client, and runs it again with a new client each time the session has
+ * expired. Without `sessionSignal`, the client is its only argument.
+ */
 export function forEachSession<T>(
   connect: () => Promise<Client>,
   live: (client: Client) => Promise<T>,
-  options?: Pick<CallOptions, 'signal'>,
+  options?: Pick<CallOptions, 'signal'> & { readonly sessionSignal?: false | undefined },
 ): Promise<T>;
 export async function forEachSession<T>(
   connect: () => Promise<Client>,
   live: (client: Client, session: { readonly signal: AbortSignal }) => Promise<T>,
-  options?: Pick<CallOptions, 'signal'>,
+  options?: Pick<CallOptions, 'signal'> & { readonly sessionSignal?: boolean | undefined },
 ): Promise<T> {
   checkFunction('connect', connect);
   checkFunction('live', live);
-  const signal = signalOf(options, takes('forEachSession'));
+  const signal = signalOf(options, takes('forEachSession', 'sessionSignal'));
+  const passesSignal = checkBoolean('sessionSignal', options?.sessionSignal ?? false);
   let last: Client | undefined;
   for (;;) {
     throwIfAborted(signal);
@@ -77,17 +81,10 @@ export async function forEachSession<T>(
     });
     try {
       throwIfAborted(signal);
-      let hasTakenSignal = false;
-      const given = {
-        get signal() {
-          hasTakenSignal = true;
-          return session.signal;
-        },
-      };
-      // A function like `(client, path = '/here') => …` must keep its default.
-      const result = await (live.length === 1 ? (live as (client: Client) => Promise<T>)(client) : live(client, given));
+      // Unasked, a second argument would fill an optional parameter of the callback.
+      const result = await (passesSignal ? live(client, { signal: session.signal }) : (live as (client: Client) => Promise<T>)(client));
       // The callback may have returned early because of the abort.
-      if (hasTakenSignal) throwIfAborted(signal);
+      if (passesSignal) throwIfAborted(signal);
       if (client.state !== 'EXPIRED') return result;
     } catch (error) {
       throwIfAborted(signal);
@@ -105,7 +102,7 @@ export async function forEachSession<T>(
 
 function warnOfHoldUp({ logger }: Client): void {
   const message =
-    'the session has expired, and forEachSession opens no new one until its callback ends. Let the callback take (client, { signal }) without a default, and pass that signal to what it waits for';
+    'the session has expired, and forEachSession opens no new one until its callback ends. Set the option sessionSignal: true, let the callback take (client, { signal }), and pass that signal to what it waits for';
   if (logger === undefined) platformWarning(message);
   else logger.warn({}, message);
 }

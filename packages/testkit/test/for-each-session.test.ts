@@ -17,7 +17,7 @@ async function provider(serve: (signal: AbortSignal) => Promise<unknown>) {
       clients.push(client);
       return serve(signal);
     },
-    { signal: shutdown.signal },
+    { signal: shutdown.signal, sessionSignal: true },
   ).catch((error: unknown) => error);
   await ensemble.advance(1_000);
   const expire = async (): Promise<void> => {
@@ -72,12 +72,12 @@ test('has not succeeded if it returns at the signal of the loop', async () => {
   expect(await outcome).toBe('enough');
 });
 
-test('keeps the default of its second parameter, and its result after an abort that it cannot see', async () => {
+test('without sessionSignal, gets no second argument, and keeps its result after an abort that it cannot see', async () => {
   await using ensemble = await virtualEnsemble();
   const shutdown = new AbortController();
-  const live = async (_: Client, path = '/here'): Promise<string> => {
+  const live = async (_: Client, path?: string): Promise<string> => {
     shutdown.abort();
-    return path;
+    return path ?? '/here';
   };
   expect(await forEachSession(() => ensemble.connect(), live, { signal: shutdown.signal })).toBe('/here');
 });

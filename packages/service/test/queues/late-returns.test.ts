@@ -165,6 +165,43 @@ test('an isolated task that waits for another through a third queue is reported,
   for (const each of [queue, middle, last]) expect(await world.settled(each.counts())).toEqual(NOTHING);
 });
 
+describe('an isolated task that waits for an earlier run of its worker', () => {
+  /** The earlier task ignores its signal. It takes `earlierMs`, or else awaits the isolated one. */
+  async function setUpWait(earlierMs?: number) {
+    const { world, queue, member, compute } = await setUp();
+    const earlier = () =>
+      earlierMs === undefined ? queue.run('child') : queue.add('child', { id: 'child' }).then(() => world.sleep(earlierMs));
+    queue.work((given) => (given.data === 'child' ? compute(given) : earlier()), { concurrency: 10 });
+    await world.settled(queue.add('earlier', { id: 'earlier' }));
+    const warnings = () => member.log.filter((line) => line.includes('its worker starts nothing'));
+    const countsAfter = (ms: number) => world.pass(ms).then(() => world.settled(queue.counts()));
+    return { world, queue, warnings, countsAfter };
+  }
+
+  test('names that run once, also beside a free worker, and a cancel of it frees all', async () => {
+    const { world, queue, warnings, countsAfter } = await setUpWait();
+    await world.pass(30_000);
+    (await openQueue(world)).queue.work(() => {});
+    expect(await countsAfter(130_000)).toEqual({ ...NOTHING, running: 2 });
+    expect(warnings()).toEqual([expect.stringContaining('until the task "earlier" has ended')]);
+    await world.settled(queue.cancel('earlier'));
+    expect(await countsAfter(20_000)).toEqual(NOTHING);
+  });
+
+  test('causes no warning if that run ends within a minute', async () => {
+    const { warnings, countsAfter } = await setUpWait(50_000);
+    expect(await countsAfter(30_000)).toEqual({ ...NOTHING, running: 2 });
+    expect([await countsAfter(70_000), warnings()]).toEqual([NOTHING, []]);
+  });
+
+  test('causes no warning after its own cancel', async () => {
+    const { world, queue, warnings, countsAfter } = await setUpWait(200_000);
+    await world.pass(30_000);
+    await world.settled(queue.cancel('child'));
+    expect([await countsAfter(70_000), warnings()]).toEqual([{ ...NOTHING, running: 1 }, []]);
+  });
+});
+
 describe('an isolated task that waits for a task of its own queue', () => {
   async function setUpParent(options: { timeoutMs?: number } = {}) {
     const { world, queue, member, suspected, isolate } = await setUpSuspects();

@@ -12,6 +12,20 @@ import { viewOf } from './view.js';
 import type { AssignedRun, SessionParts } from './worker-session.js';
 
 /**
+ * Warns once if an isolated run still waits for the earlier runs of its worker after a minute. A
+ * free worker does not help then, because the run stays assigned. Returns the function that ends
+ * the watch.
+ */
+export function watchEarlierRuns({ context, queue }: SessionParts, run: AssignedRun, earlier: readonly AssignedRun[]): () => void {
+  const timer = context.sessions.clock.setTimer(LATE_MS_MAX, () => {
+    const unfinished = earlier.find(({ stage }) => stage !== 'ended');
+    if (run.stage === 'assigned' && unfinished !== undefined) queue.log.awaitsEarlierRun(run, unfinished);
+  });
+  timer.unref?.();
+  return () => timer.cancel();
+}
+
+/**
  * Looks at an isolated run each minute, and warns once if its queue has no free worker. Returns the
  * function that ends the watch.
  */

@@ -45,7 +45,7 @@ import type { StoredRun, StoredTask, TaskExtras } from './machine/state.js';
 import { isAwaited } from './machine/waiters.js';
 import type { OpenQueue, QueueMember } from './open-queue.js';
 import { RejectedSearch } from './rejected-search.js';
-import { watchReservation } from './reservation-watch.js';
+import { watchEarlierRuns, watchReservation } from './reservation-watch.js';
 import { RunReports } from './run-reports.js';
 import { RunTokens } from './run-tokens.js';
 import { type AnyQueue, isVersion2, viewOf } from './view.js';
@@ -240,7 +240,7 @@ export class WorkerSession {
    */
   async #startAlone(run: AssignedRun): Promise<void> {
     const others = [...this.#runs.values()].filter((other) => other.token < run.token);
-    await Promise.all(others.map(untilEnded));
+    await Promise.all(others.map(untilEnded)).finally(watchEarlierRuns(this.#parts, run, others));
     const { queue, live } = this.#parts;
     const onWait = (other: string): void => queue.log.awaitsIsolation(run, other);
     const onShared = (): void => void (run.ignoresListeners = false);

@@ -1,8 +1,8 @@
 /** An ensemble of processes on files: one of Quorate, and the others of Apache. */
-import { apacheCommand, JVM } from '../../harness/apache.ts';
+import { apacheCommand, JVM, LOGGING_CLASS_PATH } from '../../harness/apache.ts';
 import { ask } from '../../harness/ask.ts';
 import { inTemporaryFolder } from '../../harness/bundle.ts';
-import { choosePlaces, clientLines, ServerProcess, serverLine, writeZooCfg } from '../../harness/server-process.ts';
+import { choosePlaces, clientLines, ServerProcess, serverLine, srvr, writeZooCfg } from '../../harness/server-process.ts';
 
 export interface Ensemble {
   readonly ours: ServerProcess;
@@ -27,6 +27,9 @@ const JAVA = [
   // Such small logs make a small tree behave like a large one, which needs the next setting.
   '-Dzookeeper.preAllocSize=16',
   '-Dzookeeper.snapshotSizeFactor=-1',
+  // The report of a failure shows warnings, and each change of a server's role.
+  '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn',
+  '-Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.quorum.QuorumPeer=info',
 ];
 
 /** Runs a trial on a new ensemble, and returns Apache's version. */
@@ -37,7 +40,8 @@ export function withEnsemble(program: string, shape: Shape, play: (ensemble: Ens
     const lines = places.map((place, index) => serverLine(place) + (index === 0 && shape.ours === 'observer' ? ':observer' : ''));
     const all = places.map((place) => {
       const file = writeZooCfg(place, [...SETTINGS, ...clientLines(place), ...lines]);
-      return new ServerProcess(place, place === places[0] ? [process.execPath, program, 'serve', file] : apacheCommand(file, JAVA));
+      if (place === places[0]) return new ServerProcess(place, [process.execPath, program, 'serve', file]);
+      return new ServerProcess(place, apacheCommand(file, JAVA, { classPath: LOGGING_CLASS_PATH }));
     });
     const [ours, ...theirs] = all as [ServerProcess, ...ServerProcess[]];
     try {
@@ -48,12 +52,18 @@ export function withEnsemble(program: string, shape: Shape, play: (ensemble: Ens
       await play({ ours, leader, followers, all, program });
       return version;
     } catch (error) {
-      console.error(ours.logTail);
+      for (const server of all) console.error(await describe(server));
       throw error;
     } finally {
       await kill(all);
     }
   });
+}
+
+/** Describes a server after a failure. Its zxid shows the epoch that it has reached. */
+async function describe({ sid, address, port, isAlive, logTail }: ServerProcess): Promise<string> {
+  const state = isAlive ? (await srvr(port)).trim() || 'It does not answer srvr.' : 'It does not run.';
+  return `--- server ${sid} at ${address}\n${state}\n${logTail}`;
 }
 
 /** Starts the servers that do not run, and returns the modes of all once they serve. */

@@ -85,7 +85,10 @@ async function loseOrders({ ours, leader, followers: [follower] }: Ensemble): Pr
   await start(theirs);
   await writeMark(leader);
   ours.signal('SIGCONT');
-  await until('our server refuses, and has a backup', () => /SNAP would drop/.test(ours.log) && /has saved its tree/.test(ours.log));
+  // Only the leader's vote reveals the loss. If Apache's servers have elected twice since their
+  // restart, that vote has a zxid of a later epoch, and our server follows.
+  await until("our server refuses the snapshot of Apache's leader", () => /SNAP would drop/.test(ours.log));
+  await until('our server has saved a backup', () => /has saved its tree/.test(ours.log));
   assert.equal(await ours.mode(), undefined);
 
   await kill(theirs);
@@ -145,7 +148,10 @@ function saveFiles(server: ServerProcess): () => void {
 }
 
 function clientOf(address: string): Promise<Client> {
-  return connect(address, { followEnsemble: false, sessionTimeoutMs: 20_000, signal: AbortSignal.timeout(WAIT_MS) });
+  const signal = AbortSignal.timeout(WAIT_MS);
+  return connect(address, { followEnsemble: false, sessionTimeoutMs: 20_000, signal }).catch((cause: unknown) => {
+    throw new Error(`the server at ${address} has granted no session`, { cause });
+  });
 }
 
 /** Gives the current epoch a txn. */

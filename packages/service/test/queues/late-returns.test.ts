@@ -188,6 +188,14 @@ describe('an isolated task that waits for an earlier run of its worker', () => {
     expect(await countsAfter(20_000)).toEqual(NOTHING);
   });
 
+  test('names the next run when the oldest has ended', async () => {
+    const { world, queue, member, compute } = await setUp();
+    queue.work((given) => (given.data === 'child' ? compute(given) : world.sleep(Number(given.data))), { concurrency: 10 });
+    for (const data of ['100000', '200000', 'child']) await world.settled(queue.add(data, { id: data }));
+    await world.pass(150_000);
+    expect(member.log.flatMap((line) => /until the task "(\d+)"/.exec(line)?.[1] ?? [])).toEqual(['100000', '200000']);
+  });
+
   test('causes no warning if that run ends within a minute', async () => {
     const { warnings, countsAfter } = await setUpWait(50_000);
     expect(await countsAfter(30_000)).toEqual({ ...NOTHING, running: 2 });
@@ -232,9 +240,16 @@ describe('an isolated task that waits for a task of its own queue', () => {
     expect(warnings()).toEqual([]);
   });
 
-  test('causes no warning for as long as another worker is there', async () => {
+  test('causes a warning if the other worker is full', async () => {
     const { world, warnings } = await setUpParent();
-    const worker = (await openQueue(world)).queue.work(({ signal }) => world.sleep(Infinity, signal));
+    (await openQueue(world)).queue.work(({ signal }) => world.sleep(Infinity, signal), { concurrency: 1 });
+    await world.pass(70_000);
+    expect(warnings()).toHaveLength(1);
+  });
+
+  test('causes no warning for as long as another worker has room', async () => {
+    const { world, warnings } = await setUpParent();
+    const worker = (await openQueue(world)).queue.work(({ signal }) => world.sleep(Infinity, signal), { concurrency: 2 });
     await world.pass(70_000);
     expect(warnings()).toEqual([]);
     await world.settled(worker.stop({ timeoutMs: 1 }));

@@ -1,7 +1,7 @@
 /**
  * `npm run bench page` measures every figure of docs/reference/benchmarks.md, on Node 24. Names
  * after `--` choose some of its sections. Needs Linux, the git history, the npm registry, and the
- * Debian packages that bench/peers/README.md lists.
+ * Debian packages of `PEERS`.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, fdatasyncSync, openSync, writeSync } from 'node:fs';
@@ -17,9 +17,26 @@ import { measure } from './measure.js';
 
 const NODE = '24';
 
+/** Without one of these, a benchmark would leave out its peer, and the page would lack rows. */
+const PEERS = [
+  'zookeeper',
+  'default-jre-headless',
+  'redis-server',
+  'nats-server',
+  'golang-go',
+  'golang-etcd-server-dev',
+  'golang-github-hashicorp-raft-boltdb-dev',
+  'python3-pysyncobj',
+  'gcc',
+  'strace',
+];
+
 /** The main rates also stand beside those of the newest release, which shows a regression. */
 const RELEASE = `--peer ${NEWEST_RELEASE}`;
-const USUAL = '--rounds 7 --warmup-ms 3000';
+const USUAL = '--rounds 7 --warmup-ms 4000';
+
+/** The first seconds of new processes. Only a first round has them, so the command is repeated. */
+const YOUNG_LOCKS = 'compare locks --locks redlock,coordinator --rounds 1 --ms 2000 --warmup-ms 0';
 
 /** The arguments of `npm run bench` for each section. */
 const SECTIONS: Readonly<Record<string, readonly string[]>> = {
@@ -31,14 +48,15 @@ const SECTIONS: Readonly<Record<string, readonly string[]>> = {
     `compare cloud lists --peer zookeeper ${USUAL}`,
     'compare start killed --peer zookeeper --rounds 3 --warmup-ms 3000',
     'compare sick --peer zookeeper --rounds 1 --warmup-ms 1000',
+    'cost',
   ],
   locks: [
     `compare locks --locks redlock,coordinator,lockfile,file ${RELEASE} --rounds 7 --ms 600 --warmup-ms 2000`,
-    'compare locks --locks redlock,coordinator --rounds 3 --ms 600 --warmup-ms 0',
+    ...Array.from({ length: 3 }, () => YOUNG_LOCKS),
   ],
   queues: [
     `compare tasks --rows rate,start --queues bullmq,file,three ${RELEASE} --rounds 5 --warmup-ms 3000`,
-    'compare tasks --rows two,twenty,script,busy --rounds 5 --warmup-ms 3000',
+    'compare tasks --rows backlog,two,twenty,script,busy --rounds 5 --warmup-ms 3000',
   ],
   machines: ['machines:rates machines:waits:3 --peers --mb 10,100'],
   coordinator: ['compare weight --rounds 5'],
@@ -50,6 +68,8 @@ async function page(): Promise<boolean> {
   const known = Object.keys(SECTIONS);
   const unknown = positionals.find((name) => !known.includes(name));
   if (unknown !== undefined) throw new RangeError(`unknown section '${unknown}'; choose from ${known.join(', ')}`);
+  const missing = PEERS.filter((name) => spawnSync('dpkg', ['--status', name]).status !== 0);
+  if (missing.length > 0) throw new RangeError(`the page needs further packages of Debian: apt-get install ${missing.join(' ')}`);
   if (isOtherNode(NODE)) return runOnNode(NODE);
   console.log(await conditions());
   const failed: string[] = [];

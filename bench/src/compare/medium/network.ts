@@ -1,4 +1,4 @@
-/** What the processes of the part `medium` have in common. */
+/** The messages and the medium that the processes of the part `medium` share. */
 import { connect } from '@nats-io/transport-node';
 import type { EnsembleMedium } from 'quorate';
 import type { Place } from '../../../../checks/harness/server-process.ts';

@@ -17,7 +17,8 @@
  *
  * 1. Stages only advance. So a run starts at most once, and at most one end is reported for it. It
  *    stays in `#runs` until the state drops it, or the next change would start it again.
- * 2. No run starts after `retire` or `abort`.
+ * 2. No run starts after `retire` or `abort`. A run starts with its validation, so an asynchronous
+ *    schema can delay its handler until after `retire`.
  * 3. A run starts only while the session's lease is valid. Otherwise another worker may have its
  *    task.
  * 4. An *isolated* run (`isAlone`), whose task is suspected of killing workers, overlaps no other

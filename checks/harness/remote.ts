@@ -59,6 +59,11 @@ export class Remote<Served extends Functions> {
     return this.#child.pid;
   }
 
+  /** The signal that has ended the process, if one has. */
+  get signalCode(): NodeJS.Signals | null {
+    return this.#child.signalCode;
+  }
+
   /** @throws an error that is a `Failure`. */
   async call<Name extends keyof Served & string>(
     name: Name,

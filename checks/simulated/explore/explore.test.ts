@@ -2,8 +2,9 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished } from 'vitest';
+import { describe, expect, onTestFinished, vi } from 'vitest';
 import { test as base } from '../../harness/fixtures.ts';
+import { Remote } from '../../harness/remote.ts';
 import { IS_LINUX } from '../../harness/system.ts';
 import { runOrder } from '../storage/run-order.ts';
 import { bundleWorker } from './bundle-worker.ts';
@@ -132,6 +133,14 @@ test.for([
   expect((await player.play(name, 1))?.message).toContain(message);
   expect(await player.play(name, 2)).toBeUndefined();
   expect(readFileSync(errorFile, 'utf8')).toMatch(printed);
+});
+
+test.runIf(IS_LINUX)('Ctrl-C during the start of its process fails no seed', async ({ player }) => {
+  await player.stop();
+  using call = vi.spyOn(Remote.prototype, 'call');
+  const played = player.play('exits', 2);
+  process.kill((call.mock.contexts[0] as { pid: number }).pid, 'SIGINT');
+  expect(await played).toBeUndefined();
 });
 
 test('a seed that gets little processor time passes', async ({ player }) => {

@@ -1,4 +1,5 @@
 /** Plays seeds in a child process, because a seed may crash or never end. */
+import { SIGNALS } from '../../harness/command-line.ts';
 import { Remote } from '../../harness/remote.ts';
 import type { Failure, Listed } from './campaign.ts';
 import type { Served } from './serve-campaigns.ts';
@@ -28,12 +29,14 @@ export class Player {
   }
 
   async play(name: string, seed: number): Promise<Failure | undefined> {
-    const { failure, rssBytes } = await this.#started()
+    const child = this.#started();
+    const { failure, rssBytes } = await child
       .call('play', name, seed)
       .catch(() => ({ failure: { message: 'its process has crashed or hung; see its error output' }, rssBytes: 0 }));
     // A failed run may have left tasks and patched globals behind.
     if (failure !== undefined || rssBytes > RSS_BYTES_MAX) await this.stop();
-    return failure;
+    // A process ignores Ctrl-C only once it has loaded. If it dies of that, its seed has not run.
+    return child.signalCode !== null && child.signalCode in SIGNALS ? this.play(name, seed) : failure;
   }
 
   async stop(): Promise<void> {

@@ -87,8 +87,7 @@ async function loseOrders({ ours, leader, followers: [follower] }: Ensemble): Pr
   ours.signal('SIGCONT');
   // Only the leader's vote reveals the loss. If Apache's servers have elected twice since their
   // restart, that vote has a zxid of a later epoch, and our server follows.
-  await until("our server refuses the snapshot of Apache's leader", () => /SNAP would drop/.test(ours.log));
-  await until('our server has saved a backup', () => /has saved its tree/.test(ours.log));
+  await until('our server refuses, and has a backup', () => /SNAP would drop/.test(ours.log) && /has saved its tree/.test(ours.log));
   assert.equal(await ours.mode(), undefined);
 
   await kill(theirs);

@@ -7,8 +7,8 @@
  *     --only TEXT    only the trials with this text in their names; may be repeated
  *
  * Exits with 1 if an answer is not the documented one, the server ends, or it computes for a second
- * while another client waits for a read. That time is the processor time of its event loop, which
- * other load on the computer does not lengthen.
+ * while another client waits for a read. That time is the processor time of its event loop. Other
+ * load lengthens it too where cores share their hardware, so leave the computer idle.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';

@@ -17,6 +17,8 @@ import {
 const ROUNDS_MAX = 200;
 const PING_EVERY_MS = 500;
 const HEADER_BYTES = 16;
+/** A single request up to this size, such as the bystander's read, is sent at once. */
+const SMALL_BYTES_MAX = 1_000;
 
 export const times = <T>(length: number, make: (index: number) => T): T[] => Array.from({ length }, (_, index) => make(index));
 export const repeated = <const T>(length: number, item: T): T[] => new Array<T>(length).fill(item);
@@ -60,7 +62,8 @@ export class Pipeline {
     for (const request of requests)
       if (!frames.has(request)) frames.set(request, encodeClientMessage({ kind: 'request', xid: 1, request }));
     // Clients that work together encode first, so that this process is idle while the server works.
-    if (requests.length > 1) await nextTurn();
+    // Otherwise the bystander would see its reply late, and count that work as its own wait.
+    if (requests.length > 1 || [...frames.values()].some(({ length }) => length > SMALL_BYTES_MAX)) await nextTurn();
     [this.#answers, this.#unanswered] = [new Set(), requests.length];
     this.#socket.write(Buffer.concat(requests.map((request) => frames.get(request) as Uint8Array)));
     if (!this.#socket.destroyed) await new Promise<void>((resolve) => (this.#onDone = resolve));

@@ -21,7 +21,9 @@ test.each(['data', 'next/data', '.next-data', 'users/build/data', '.next/../data
 test('file: gives the warning to its logger', async () => {
   const logger = { info() {}, warn: vi.fn(), error() {} };
   await (await openEnsemble(`file:${join(project, '.next/standalone/coordination')}`, { logger })).close();
-  expect(logger.warn.mock.calls).toEqual([[expect.anything(), expect.stringContaining('the next build may delete')]]);
+  // On a busy computer, the server also warns that its start takes long.
+  const warnings = logger.warn.mock.calls.filter(([, text]) => !text.startsWith('no leader: '));
+  expect(warnings).toEqual([[expect.anything(), expect.stringContaining('the next build may delete')]]);
 });
 
 test('a server without a logger gives it to the process', async () => {

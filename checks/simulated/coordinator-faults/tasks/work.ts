@@ -2,7 +2,7 @@
 import { oneIn } from '@quorate/ports/internal';
 import { isRecipeError } from '@quorate/recipes';
 import { NonRetriableError, PostponeError, RetryAfterError, type TaskRun } from '@quorate/service';
-import { type Book, type Hold, type Host, isPoison, type Outcome, type Run, type Task } from './book.ts';
+import { type Book, type Hold, type Host, isPoison, type Nature, type Outcome, type Run, type Task } from './book.ts';
 import type { Data, Release } from './releases.ts';
 
 /** The times of tasks, in units. A long one may outlast a session. */
@@ -103,12 +103,25 @@ export class Work {
   }
 
   #throwByNature({ task: { nature, runs }, attempt }: Run): void {
-    const { rules, random, areOthersDone } = this.#book;
+    const { rules, areOthersDone } = this.#book;
     if (nature === 'broken' || (nature === 'flaky' && attempt < rules.attempts)) throw MINE;
     if (nature === 'later' && attempt === 1) throw new RetryAfterError(MINE.message, rules.retryAfterMs);
     if (nature === 'hopeless') throw new NonRetriableError(MINE.message);
     if ((nature === 'postpones' && runs.length <= rules.attempts) || (nature === 'stubborn' && !areOthersDone))
-      throw new PostponeError(MINE.message, rules.retryAfterMs, { wholeQueue: oneIn(random, 6) });
+      throw this.#postponement(nature);
+  }
+
+  /**
+   * A postponed task keeps its priority, and each of its runs counts towards the queue's rate. So
+   * three stubborn tasks can rightly use up the lowest rate. While the queue drains, they therefore
+   * wait longer, so that together they run about as often as one does.
+   */
+  #postponement(nature: Nature): PostponeError {
+    const { rules, random, tasks, isEnding } = this.#book;
+    const wholeQueue = oneIn(random, 6);
+    const sharesRate = nature === 'stubborn' && isEnding && !wholeQueue;
+    const sharers = sharesRate ? tasks.filter((task) => task.nature === 'stubborn').length : 1;
+    return new PostponeError(MINE.message, sharers * rules.retryAfterMs, { wholeQueue });
   }
 }
 

@@ -6,10 +6,11 @@
  *                     tasksMax, bytesMax, deferred, errors, failedMax, concurrency, ids, caller,
  *                     too-small, too-many, join. A full queue in a container, and its rollback:
  *                     small-256, small-512, small-1024, busy-usual, busy-failed, busy-many,
- *                     busy-large, busy-separate. Data of a release, which is built: upgrade,
- *                     reminders, reminders-0.6, room-of-0.6, overfilled. Other states: keys, rate,
- *                     value, own-machine. Numbers of things: jobs, values, sessions, queues,
- *                     limiters, machines, locks, permits
+ *                     busy-large, busy-malloc, busy-separate. The same without a rollback:
+ *                     busy-kills. Data of a release, which is built: upgrade, reminders,
+ *                     reminders-0.6, room-of-0.6, overfilled. Other states: keys, rate, value,
+ *                     own-machine. Numbers of things: jobs, values, sessions, queues, limiters,
+ *                     machines, locks, permits
  *     --heap N        another heap in MB. A smaller one is full sooner
  *     --container N   the container of the busy parts in MiB; 512 by default
  */

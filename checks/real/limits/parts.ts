@@ -8,7 +8,7 @@ import { chosenReleases } from '../../harness/release-table.ts';
 import { COUNTS, type CountName } from './counts.ts';
 import type { Filled } from './instance.ts';
 import type { ShapeName } from './shapes.ts';
-import { checkCost, type Instance, inContainer, type Site } from './site.ts';
+import { checkCost, type Instance, inContainer, type Site, type Start } from './site.ts';
 
 const ONE = ['q'];
 const MANY = [...ONE, ...Array.from({ length: 49 }, (_, at) => `q${at}`)];
@@ -40,6 +40,8 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   'busy-failed': (site) => tryBusy(site, 'tiny', { fails: true }),
   'busy-many': (site) => tryBusy(site, 'large', { names: MANY, batchMib: site.containerMib / 10 }),
   'busy-large': (site) => tryBusy(site, 'large'),
+  'busy-malloc': (site) => tryBusy(site, 'large', { env: { MALLOC_MMAP_THRESHOLD_: '131072' } }),
+  'busy-kills': tryKillsInARow,
   'busy-separate': tryBusyAtSeparateServer,
   upgrade: tryUpgrade,
   reminders: (site) => tryReminders(site, '0.4.0'),
@@ -213,7 +215,7 @@ async function tryOverfilled(site: Site): Promise<void> {
   await checkCost('drained', next);
 }
 
-interface Busy extends Pick<Backlog, 'names' | 'batchMib'> {
+interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'env'> {
   readonly where?: string | undefined;
   readonly containerMib?: number;
   /** True if each task fails, which makes a full queue grow most. */
@@ -225,8 +227,8 @@ interface Busy extends Pick<Backlog, 'names' | 'batchMib'> {
  * earlier releases open it in the same container.
  */
 async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<void> {
-  const { where, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
-  const start = { ...inContainer(containerMib), where };
+  const { where, env, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
+  const start = { ...inContainer(containerMib), where, env };
   let instance = await site.start(start);
   const { count } = refused(await instance.call('fill', names, shape, { batchMib, bytesMax: 2 ** 32 }));
   if (fails) await instance.call('drain', names, { fails });
@@ -240,6 +242,24 @@ async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<v
     assert.ok(counts.reduce((sum, { waiting, deferred }) => sum + waiting + deferred, 0) >= count, 'tasks were lost');
     await checkCost(release ?? 'restarted', instance);
   }
+}
+
+/**
+ * Kills a busy process again and again, mostly before it has finished the snapshot of its queue. So
+ * the queue's log grows far beyond its usual size. The container has the margin that
+ * docs/service/memory.md advises for that.
+ */
+async function tryKillsInARow(site: Site): Promise<void> {
+  const start = { ...inContainer(2 * site.containerMib), memoryBytes: site.containerMib * 2 ** 20 };
+  let instance = await site.start(start);
+  const { count } = refused(await instance.call('fill', ONE, 'large', { bytesMax: 2 ** 32 }));
+  for (let kills = 1; kills <= 20; kills++) {
+    await instance.call('press', site.containerMib / 32);
+    await checkCost(`before kill ${kills}`, instance);
+    instance = await site.restart(instance, start);
+    assert.ok((await instance.call('counts', 'q')).waiting >= count, 'tasks were lost');
+  }
+  await checkCost('restarted', instance);
 }
 
 async function tryBusyAtSeparateServer(site: Site): Promise<void> {

@@ -16,6 +16,7 @@ export interface Start {
   readonly heapMib?: number;
   readonly containerMib?: number;
   readonly semiSpaceMib?: number;
+  readonly env?: Readonly<Record<string, string>> | undefined;
   /** The option of that name. */
   readonly memoryBytes?: number;
   /** Default: the code of the working tree. */
@@ -54,7 +55,7 @@ export class Site {
     const { where = `file:${join(this.folder, 'data')}`, heapMib = this.heapMib, containerMib = CONTAINER_MIB } = start;
     const young = start.semiSpaceMib === undefined ? '' : ` --max-semi-space-size=${start.semiSpaceMib}`;
     const program = await this.#programOf(start.release);
-    const instance = new Remote<Orders>(program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
+    const instance = new Remote<Orders>(program, { ...start.env, NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
     this.#instances.push(instance);
     await instance.call('open', where, containerMib, { memoryBytes: start.memoryBytes });
     return instance;

@@ -21,8 +21,8 @@
  *
  * Invariants, checked after each step in packages/machine/test/invariants/memory.test.ts:
  *
- * 1. `GROWTH_MAX` times the room is at most `bytesMax`, with any share of overhead. So a process
- *    with the same memory can reopen all that was accepted.
+ * 1. `GROWTH_MAX` times the room is at most `bytesMax`, with any share of overhead. So the budget
+ *    of a process with the same memory never refuses to reopen what was accepted.
  * 2. That product is also at most what release 0.5 opens, so a rollback is possible.
  * 3. Each state is offered its part of `RESERVED_SHARE`, however much the others hold. Only this
  *    minimum can exceed what the others leave of the room.
@@ -87,8 +87,9 @@ const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 /**
  * The model of a container whose process also runs a server. A server holds up to two snapshots and
  * two log segments, and holds all of them twice while it starts. The factor 12 is measured by `npm
- * run check limits`: the peak comes when a busy server with a full queue restarts after a kill. The
- * base and the factor 1.7 are judgements. The latter is low, so that stored data opens.
+ * run check limits`: the peak comes when a busy server with a full queue restarts after a kill. That
+ * peak can exceed the container (docs/service/memory.md). The base and the factor 1.7 are
+ * judgements. The latter is low, so that stored data opens.
  */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
 

@@ -250,7 +250,7 @@ async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<v
  * docs/service/memory.md advises for that.
  */
 async function tryKillsInARow(site: Site): Promise<void> {
-  const start = { ...inContainer(2 * site.containerMib), memoryBytes: site.containerMib * 2 ** 20 };
+  const start = { ...inContainer(3 * site.containerMib), memoryBytes: site.containerMib * 2 ** 20 };
   let instance = await site.start(start);
   const { count } = refused(await instance.call('fill', ONE, 'large', { bytesMax: 2 ** 32 }));
   for (let kills = 1; kills <= 20; kills++) {

@@ -423,6 +423,20 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader || ', replace: '' }],
   },
   {
+    id: 'depose-in-turn',
+    title: 'two voters depose each other for ever, because the last leader is always passed over',
+    origin: 'docs/decisions/election-timeouts.md',
+    rule: 5,
+    edits: [{ file: 'packages/zab/src/setbacks.ts', find: 'failures.size > 1 &&', replace: 'failures.size < 0 &&' }],
+  },
+  {
+    id: 'suspects-for-ever',
+    title: 'a server that leads in vain again and again never ends its suspicion of the better candidate',
+    origin: 'docs/decisions/election-timeouts.md',
+    rule: 5,
+    edits: [{ file: LEADING, find: 'ageSetbacks(this.#peer);', replace: 'void ageSetbacks;' }],
+  },
+  {
     id: 'minority-deposes',
     title: 'two followers that miss the leader leave it, even if they are no quorum',
     origin: 'docs/decisions/election-timeouts.md',

@@ -20,7 +20,7 @@
  * `suspicionLength` timeouts: four, plus at most syncLimit. The first four take a tick and a half,
  * so even a voter that backs off for a whole tick votes meanwhile. A shorter penalty could end
  * before another server is elected. A longer one prolongs the outage if the penalized server is the
- * only one that can lead.
+ * only one that can lead. A leader's vain wait for its followers counts as a timeout too.
  *
  * A known gap: after a failed election, this server's own back-off counts as the first timeout.
  * Four timeouts can then take only 0.8 ticks, and a penalty may end before every voter has voted.
@@ -79,6 +79,18 @@ export function noSetbacks(): Setbacks {
 /** Counts an election whose winner never brought this server into service. */
 export function noteFailure({ failures }: Setbacks, leader: Sid): void {
   failures.set(leader, (failures.get(leader) ?? 0) + 1);
+}
+
+/**
+ * Returns true if `leader` has failed twice, and another server has failed too. It is then no use
+ * to pass `leader` over once more because its channel has closed.
+ *
+ * It can even be the cause of the failures. A leader that begins to send its history takes a new
+ * currentEpoch. If it is passed over, it joins the next leader with a newer history, and so deposes
+ * it. While a third voter needs long to catch up, the two would do that to each other for ever.
+ */
+export function failsInTurn({ failures }: Setbacks, leader: Sid): boolean {
+  return failures.size > 1 && (failures.get(leader) ?? 0) > 1;
 }
 
 /**

@@ -63,6 +63,37 @@ test('Rule 5: a voter returns to a leader whose history did not arrive only afte
   expect(ask()).toBe(5);
 });
 
+test('Rule 5: a suspicion lapses, but not at once, in a voter that wins each election without a timeout and leads in vain', () => {
+  const { ensemble, peer, hear } = lone([1, 2, 3]);
+  peer.suspect(3);
+  for (let failures = 0; failures < 5; failures++) {
+    hear(3, 3);
+    hear(2, 1, 'LOOKING', peer.role.vote.peerEpoch);
+    expect(peer.status.state).toBe('LEADING');
+    ensemble.fire(1, 'init');
+  }
+  hear(3, 3);
+  expect(peer.role.vote.leader).toBe(3);
+});
+
+test.each([
+  { failed: [5, 5, 5], vote: 1 },
+  { failed: [4, 5], vote: 1 },
+  { failed: [5, 4, 5], vote: 5 },
+])('Rule 5: after the leaders $failed have closed their channels in vain, a voter votes for $vote', ({ failed, vote }) => {
+  const { ensemble, peer, hear } = lone();
+  for (const leader of failed) {
+    for (const from of [2, 3]) hear(from, leader, 'FOLLOWING', 3);
+    hear(leader, leader, 'LEADING', 3);
+    const channel = peer.state.channelsOpened;
+    ensemble.step(1, { type: 'leaderMessage', channel, message: { type: 'LEADERINFO', epoch: 3, ensembleId: '' } });
+    ensemble.step(1, { type: 'leaderMessage', channel, message: { type: 'PING', round: 1, payload: new Uint8Array() } });
+    ensemble.step(1, { type: 'leaderClosed', channel });
+  }
+  hear(5, 5, 'LOOKING', 3);
+  expect(peer.role.vote.leader).toBe(vote);
+});
+
 test('Rule 56: after a voter has failed as the leader, it refuses an older history, and later stands again', () => {
   const { peer, hear, wait, failAsLeader } = lone();
   failAsLeader();
@@ -130,6 +161,25 @@ function restart(ensemble: TimedEnsemble, sids: readonly Sid[]): void {
   for (const sid of sids) ensemble.replica(sid).stop();
   for (const sid of sids) ensemble.start(sid);
 }
+
+test.each([1, 3, 10])('Rule 5: two voters do not depose each other for ever while a third needs %d ms for each txn', (txnMs) => {
+  const ensemble = new TimedEnsemble();
+  ensemble.replica(1).stop();
+  ensemble.write(1_000, { everyMs: 2 });
+  // The leader dies with a txn that only it has, and returns while server 1 is catching up.
+  ensemble.isSilent = () => true;
+  ensemble.deliveredWithin(10);
+  ensemble.isSilent = () => false;
+  ensemble.replica(3).stop();
+  // With a flush that takes time, the first heartbeat arrives before the history.
+  ensemble.start(1, 5);
+  Object.assign(ensemble.server(1), { txnMs, resets: true });
+  ensemble.clock.advance(300);
+  ensemble.start(3);
+  ensemble.clock.advance(5 * TICK_MS);
+  expect(ensemble.elected).toEqual([2, 3, 2, 2]);
+  expect(ensemble.serving).toEqual([1, 2, 3]);
+});
 
 test('Rule 56: the last two voters serve although the better one takes no connections', () => {
   const ensemble = new TimedEnsemble();

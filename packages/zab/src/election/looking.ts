@@ -52,7 +52,7 @@ import { emptyVote, type Message, type Notification, type Vote } from '../messag
 import { clonePlain } from '../plain.js';
 import { mayDial } from '../quota.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
-import { ageSetbacks, standBack } from '../setbacks.js';
+import { ageSetbacks, failsInTurn, standBack } from '../setbacks.js';
 import { backOffMs, finalizeWaitMs, foundersWaitMs } from '../timing.js';
 import {
   type AttendanceState,
@@ -106,7 +106,10 @@ interface LookingState {
   resends: number;
   /** False during the back-off after a failed election, until the vote is first sent. */
   announced: boolean;
-  /** The leader whose closed channel caused this election. It has probably crashed. */
+  /**
+   * The leader whose closed channel caused this election. It has probably crashed. Undefined also
+   * for a leader that `failsInTurn` with others.
+   */
   readonly lostLeader: Sid | undefined;
   /** The number of timeouts in this election, and when each other server was last heard. */
   readonly attendance: AttendanceState;
@@ -142,7 +145,7 @@ export class Looking implements Role {
       finalizing: false,
       resends: 0,
       announced: false,
-      lostLeader,
+      lostLeader: lostLeader !== undefined && failsInTurn(peer.state.setbacks, lostLeader) ? undefined : lostLeader,
       attendance,
     });
   }

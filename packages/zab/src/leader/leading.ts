@@ -48,7 +48,7 @@ import type { Sid } from '../membership/config.js';
 import type { Message, Notification, Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
-import { standBack } from '../setbacks.js';
+import { ageSetbacks, standBack } from '../setbacks.js';
 import { followersWaitMs } from '../timing.js';
 import { Broadcast } from './broadcast.js';
 import { Establishment } from './establishment.js';
@@ -414,8 +414,11 @@ export class Leading implements Role {
   }
 
   #onDeadline(): void {
-    if (this.#supervision.waitsForDisk) this.#succession.awaitStage();
-    else this.#giveUp();
+    if (this.#supervision.waitsForDisk) return this.#succession.awaitStage();
+    // This server may win each election before its first resend timeout. Its suspicion of the
+    // candidate that the others prefer would then never lapse.
+    ageSetbacks(this.#peer);
+    this.#giveUp();
   }
 
   #onDiskCheck(): void {

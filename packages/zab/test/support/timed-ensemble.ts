@@ -12,11 +12,11 @@ import {
   type Sid,
   StallableStorage,
 } from '@quorate/zab/internal';
-import { behindNarrowLink } from './narrow-link.js';
+import { behindNarrowLink, type NarrowLink } from './narrow-link.js';
 
 export const HANGS = Number.POSITIVE_INFINITY;
 
-export interface TimedServer {
+export interface TimedServer extends NarrowLink {
   readonly replica: Replica;
   readonly disk: StallableStorage;
   readonly synced: number[];
@@ -24,8 +24,6 @@ export interface TimedServer {
   restores: number;
   /** The length of a turn of its event loop. No timer of its replica fires sooner. */
   turnMs: number;
-  /** The time for which each txn from its leader occupies its link. Later messages wait. */
-  txnMs: number;
 }
 
 export class TimedEnsemble {

@@ -427,7 +427,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'two voters depose each other for ever, because the last leader is always passed over',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 5,
-    edits: [{ file: 'packages/zab/src/setbacks.ts', find: 'failures.size > 1 &&', replace: 'failures.size < 0 &&' }],
+    edits: [{ file: 'packages/zab/src/setbacks.ts', find: '(failures.get(leader) ?? 0) > 1', replace: '(failures.get(leader) ?? 0) < 0' }],
   },
   {
     id: 'suspects-for-ever',

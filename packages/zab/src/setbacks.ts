@@ -20,7 +20,8 @@
  * `suspicionLength` timeouts: four, plus at most syncLimit. The first four take a tick and a half,
  * so even a voter that backs off for a whole tick votes meanwhile. A shorter penalty could end
  * before another server is elected. A longer one prolongs the outage if the penalized server is the
- * only one that can lead. A leader's vain wait for its followers counts as a timeout too.
+ * only one that can lead. For a suspicion, a leader's vain wait for its followers counts as a
+ * timeout too.
  *
  * A known gap: after a failed election, this server's own back-off counts as the first timeout.
  * Four timeouts can then take only 0.8 ticks, and a penalty may end before every voter has voted.
@@ -42,6 +43,10 @@ export interface Setbacks {
    * this server into service.
    */
   readonly failures: Map<Sid, number>;
+  /** The winner of the last of those elections. */
+  lastFailed: Sid | undefined;
+  /** True if that server had won the one before too. */
+  hasFailedInARow: boolean;
   /** The number of resend timeouts for which this server still stands back. */
   standsBackFor: number;
   /**
@@ -73,24 +78,28 @@ interface Host {
 const VOTERS_FOR_TWO_FAULTS = 5;
 
 export function noSetbacks(): Setbacks {
-  return { failures: new Map(), standsBackFor: 0, heardAt: new Map() };
+  return { failures: new Map(), lastFailed: undefined, hasFailedInARow: false, standsBackFor: 0, heardAt: new Map() };
 }
 
 /** Counts an election whose winner never brought this server into service. */
-export function noteFailure({ failures }: Setbacks, leader: Sid): void {
-  failures.set(leader, (failures.get(leader) ?? 0) + 1);
+export function noteFailure(setbacks: Setbacks, leader: Sid): void {
+  setbacks.failures.set(leader, (setbacks.failures.get(leader) ?? 0) + 1);
+  setbacks.hasFailedInARow = setbacks.lastFailed === leader;
+  setbacks.lastFailed = leader;
 }
 
 /**
- * Returns true if `leader` has failed twice, and another server has failed too. It is then no use
- * to pass `leader` over once more because its channel has closed.
+ * Returns true if `leader` has just failed again, and another server has failed in between. It is
+ * then not passed over for its closed channel, because that can be the cause of the failures.
  *
- * It can even be the cause of the failures. A leader that begins to send its history takes a new
- * currentEpoch. If it is passed over, it joins the next leader with a newer history, and so deposes
- * it. While a third voter needs long to catch up, the two would do that to each other for ever.
+ * A leader that begins to send its history takes a new currentEpoch. If it is passed over, it joins
+ * the next leader with a newer history, and so deposes it. While a third voter needs long to catch
+ * up, the two would do that to each other for ever.
+ *
+ * A leader that fails twice in a row may be in a crash loop, and is passed over again.
  */
-export function failsInTurn({ failures }: Setbacks, leader: Sid): boolean {
-  return failures.size > 1 && (failures.get(leader) ?? 0) > 1;
+export function failsInTurn({ failures, hasFailedInARow }: Setbacks, leader: Sid): boolean {
+  return !hasFailedInARow && (failures.get(leader) ?? 0) > 1;
 }
 
 /**

@@ -79,7 +79,9 @@ test('Rule 5: a suspicion lapses, but not at once, in a voter that wins each ele
 test.each([
   { failed: [5, 5, 5], vote: 1 },
   { failed: [4, 5], vote: 1 },
+  { failed: [4, 5, 5], vote: 1 },
   { failed: [5, 4, 5], vote: 5 },
+  { failed: [5, 4, 5, 5], vote: 1 },
 ])('Rule 5: after the leaders $failed have closed their channels in vain, a voter votes for $vote', ({ failed, vote }) => {
   const { ensemble, peer, hear } = lone();
   for (const leader of failed) {

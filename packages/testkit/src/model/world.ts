@@ -99,7 +99,8 @@ export function fingerprintOfServer(fingerprinter: Fingerprinter, server: ModelS
   const turn = 2 * Math.max(1, peer.config.voters.length - 1);
   const canonicalMending = mending && { ...mending, asked: mending.asked % turn, channel: mending.channel === undefined ? undefined : 0 };
   // Of the setbacks, only these parts decide anything but the length of a wait.
-  const setbacks = { failed: new Set(state.setbacks.failures.keys()), standsBackFor: state.setbacks.standsBackFor };
+  const { failures, lastFailed, standsBackFor } = state.setbacks;
+  const setbacks = { failed: new Set(failures.keys()), lastFailed, standsBackFor };
   const canonicalState = { ...state, disk: 0, channelsOpened: 0, failedTries: state.failedTries > 0, mending: canonicalMending, setbacks };
   const canonicalRole = { ...role.state, channel: 0, resends: 0, announced: false };
   return fingerprinter.fingerprint(store, promised, lost, lane, timers, answers, applied, status, role.name, canonicalState, canonicalRole);

@@ -437,6 +437,13 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [{ file: LEADING, find: 'ageSetbacks(this.#peer);', replace: 'void ageSetbacks;' }],
   },
   {
+    id: 'outpaced-by-rounds',
+    title: 'the only server that can lead stands back for ever, because new rounds keep restarting its timer',
+    origin: 'docs/decisions/election-timeouts.md',
+    rule: 56,
+    edits: [{ file: LOOKING, find: '++this.state.ticksSinceTimeout', replace: 'this.state.ticksSinceTimeout' }],
+  },
+  {
     id: 'minority-deposes',
     title: 'two followers that miss the leader leave it, even if they are no quorum',
     origin: 'docs/decisions/election-timeouts.md',

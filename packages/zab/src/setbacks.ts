@@ -20,8 +20,10 @@
  * `suspicionLength` timeouts: four, plus at most syncLimit. The first four take a tick and a half,
  * so even a voter that backs off for a whole tick votes meanwhile. A shorter penalty could end
  * before another server is elected. A longer one prolongs the outage if the penalized server is the
- * only one that can lead. For a suspicion, a leader's vain wait for its followers counts as a
- * timeout too.
+ * only one that can lead.
+ *
+ * Quick elections can keep that timer from firing. So after two ticks without a timeout, each tick
+ * of an election counts as one. For a suspicion, so does a leader's vain wait for its followers.
  *
  * A known gap: after a failed election, this server's own back-off counts as the first timeout.
  * Four timeouts can then take only 0.8 ticks, and a penalty may end before every voter has voted.

@@ -106,6 +106,26 @@ test('Rule 56: after a voter has failed as the leader, it refuses an older histo
   expect(peer.role.vote).toMatchObject({ leader: 1, peerEpoch: 2 });
 });
 
+test.each([
+  { timer: 'never fires', ticksPerTimeout: Number.POSITIVE_INFINITY, ticks: 2 + 9 },
+  { timer: 'fires every other tick', ticksPerTimeout: 2, ticks: 2 * 9 },
+])('Rule 56: a voter whose resend timer $timer among new rounds stands again after $ticks ticks', ({ ticksPerTimeout, ticks }) => {
+  const { ensemble, peer, failAsLeader } = lone();
+  failAsLeader();
+  for (let tick = 1; tick <= ticks; tick++) {
+    expect(peer.role.vote.peerEpoch).toBe(0);
+    for (const from of [2, 3]) {
+      const vote = { leader: from, zxid: makeZxid(0, 0), peerEpoch: 1 };
+      const notification = { state: 'LOOKING', electionEpoch: peer.state.electionEpoch + 1, vote } as const;
+      ensemble.step(1, { type: 'notification', from, notification });
+    }
+    // `fire` ends the quota's tick too.
+    if (tick % ticksPerTimeout === 0) ensemble.fire(1, 'election');
+    else ensemble.step(1, { type: 'timer', name: 'quota' });
+  }
+  expect(peer.role.vote.peerEpoch).toBe(2);
+});
+
 test('Rule 56: a voter stands back if a voter has followed it in vain', () => {
   const { ensemble, peer } = lone();
   ensemble.step(1, { type: 'learnerOpened', from: 2, channel: 7 });

@@ -87,6 +87,13 @@ import { compareVotes, hasOlderHistory, sameLeadership, sameVote, weakestVote } 
  */
 const TIMEOUTS_TO_ABSTAIN = 4;
 
+/**
+ * The number of the quota's ticks that may end between two resend timeouts. These are at most a
+ * tick apart, or two if a changed vote restarts the timer once. With fewer, an ordinary election
+ * would shorten the penalties. Each further one adds a tick to an election that a penalty blocks.
+ */
+const TICKS_BETWEEN_TIMEOUTS_MAX = 2;
+
 interface LookingState {
   /** The vote for the candidate that this server supports at present. */
   vote: Vote;
@@ -104,6 +111,8 @@ interface LookingState {
   finalizing: boolean;
   /** The number of times the vote was sent again after its first time. It sets the back-off. */
   resends: number;
+  /** The number of the quota's ticks that have ended since the last resend timeout. */
+  ticksSinceTimeout: number;
   /** False during the back-off after a failed election, until the vote is first sent. */
   announced: boolean;
   /**
@@ -144,6 +153,7 @@ export class Looking implements Role {
       early: new Map(),
       finalizing: false,
       resends: 0,
+      ticksSinceTimeout: 0,
       announced: false,
       lostLeader: lostLeader !== undefined && failsInTurn(peer.state.setbacks, lostLeader) ? undefined : lostLeader,
       attendance,
@@ -478,7 +488,9 @@ export class Looking implements Role {
       return;
     }
     if (name === 'disk') return this.#reviewAbstention();
+    if (name === 'quota') return this.#ageWithoutTimeouts();
     if (name !== 'election') return;
+    this.state.ticksSinceTimeout = 0;
     if (this.#yieldToElected()) return;
     ageSetbacks(this.#peer);
     this.state.attendance.timeouts++;
@@ -490,6 +502,16 @@ export class Looking implements Role {
     this.#offerHistory();
     if (this.state.announced) this.state.resends++;
     this.#announce();
+  }
+
+  /**
+   * Shortens the penalties once a tick while the resend timer never fires. Each new round restarts
+   * that timer, and the others may fail in quick rounds just because this server stands back.
+   */
+  #ageWithoutTimeouts(): void {
+    if (++this.state.ticksSinceTimeout <= TICKS_BETWEEN_TIMEOUTS_MAX) return;
+    ageSetbacks(this.#peer);
+    if (this.#reviewCandidacy()) this.#decide();
   }
 
   /**

@@ -81,8 +81,10 @@ test.each([
   { failed: [4, 5], vote: 1 },
   { failed: [4, 5, 5], vote: 1 },
   { failed: [5, 4, 5], vote: 5 },
+  { failed: [5, 4, 5], restarted: 4, vote: 5 },
+  { failed: [5, 4, 5], restarted: 5, vote: 1 },
   { failed: [5, 4, 5, 5], vote: 1 },
-])('Rule 5: after the leaders $failed have closed their channels in vain, a voter votes for $vote', ({ failed, vote }) => {
+])('Rule 5: after the leaders $failed have closed their channels, a voter votes for $vote (case %#)', ({ failed, restarted, vote }) => {
   const { ensemble, peer, hear } = lone();
   for (const leader of failed) {
     for (const from of [2, 3]) hear(from, leader, 'FOLLOWING', 3);
@@ -91,6 +93,10 @@ test.each([
     ensemble.step(1, { type: 'leaderMessage', channel, message: { type: 'LEADERINFO', epoch: 3, ensembleId: '' } });
     ensemble.step(1, { type: 'leaderMessage', channel, message: { type: 'PING', round: 1, payload: new Uint8Array() } });
     ensemble.step(1, { type: 'leaderClosed', channel });
+  }
+  if (restarted !== undefined) {
+    const notification = { state: 'LOOKING', electionEpoch: 1, vote: { leader: restarted, zxid: makeZxid(0, 0), peerEpoch: 3 } } as const;
+    ensemble.step(1, { type: 'notification', from: restarted, notification });
   }
   hear(5, 5, 'LOOKING', 3);
   expect(peer.role.vote.leader).toBe(vote);

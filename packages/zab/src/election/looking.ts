@@ -115,11 +115,13 @@ interface LookingState {
   ticksSinceTimeout: number;
   /** False during the back-off after a failed election, until the vote is first sent. */
   announced: boolean;
-  /**
-   * The leader whose closed channel caused this election. It has probably crashed. Undefined also
-   * for a leader that `failsInTurn` with others.
-   */
+  /** The leader whose closed channel caused this election. It has probably crashed. */
   readonly lostLeader: Sid | undefined;
+  /**
+   * The server for which this one does not vote before its first resend. It is the lost leader,
+   * unless that `failsInTurn` and is not known to have restarted.
+   */
+  passedOver: Sid | undefined;
   /** The number of timeouts in this election, and when each other server was last heard. */
   readonly attendance: AttendanceState;
 }
@@ -155,7 +157,8 @@ export class Looking implements Role {
       resends: 0,
       ticksSinceTimeout: 0,
       announced: false,
-      lostLeader: lostLeader !== undefined && failsInTurn(peer.state.setbacks, lostLeader) ? undefined : lostLeader,
+      lostLeader,
+      passedOver: lostLeader !== undefined && failsInTurn(peer.state.setbacks, lostLeader) ? undefined : lostLeader,
       attendance,
     });
   }
@@ -270,6 +273,8 @@ export class Looking implements Role {
   /** Handles the vote of another LOOKING server. */
   #onLooking(from: Sid, notification: Notification, hadDecided: boolean): void {
     const { state } = this.#peer;
+    // A leader that is back in the first round has restarted. It may be in a crash loop.
+    if (from === this.state.lostLeader && notification.electionEpoch === 1) this.state.passedOver = from;
     if (notification.electionEpoch < state.electionEpoch && this.#hasRound) {
       this.#peer.notify(from, 'LOOKING', this.state.vote);
       return;
@@ -300,7 +305,7 @@ export class Looking implements Role {
   #isBetter(vote: Vote, than: Vote): boolean {
     if (apache.isStaleCandidate(this.#peer, vote)) return false;
     // A leader that has just given up may have a stalled disk or a bad link. Try the others first.
-    if (vote.leader === this.state.lostLeader && this.state.resends === 0 && apache.mayRefuseBestVote(this.#peer)) return false;
+    if (vote.leader === this.state.passedOver && this.state.resends === 0 && apache.mayRefuseBestVote(this.#peer)) return false;
     if (this.state.standsBack && (vote.leader === this.#peer.sid || hasOlderHistory(vote, ownVote(this.#peer)))) return false;
     return compareVotes(vote, than) > 0 && !this.#peer.state.suspects.has(vote.leader);
   }

@@ -430,7 +430,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [{ file: 'packages/zab/src/setbacks.ts', find: '(failures.get(leader) ?? 0) > 1', replace: '(failures.get(leader) ?? 0) < 0' }],
   },
   {
-    id: 'suspects-for-ever',
+    id: 'suspects-while-leading',
     title: 'a server that leads in vain again and again never ends its suspicion of the better candidate',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 5,

@@ -27,6 +27,7 @@
  *
  * A known gap: after a failed election, this server's own back-off counts as the first timeout.
  * Four timeouts can then take only 0.8 ticks, and a penalty may end before every voter has voted.
+ * A penalty that begins during an election can also lose its first timeout at once.
  *
  * Invariants, which packages/zab/test/invariants.ts checks after each step of a test ensemble:
  *

@@ -274,6 +274,7 @@ export class Looking implements Role {
   #onLooking(from: Sid, notification: Notification, hadDecided: boolean): void {
     const { state } = this.#peer;
     // A leader that is back in the first round has restarted. It may be in a crash loop.
+    // This is only a hint: a transport may replace that vote with a newer one.
     if (from === this.state.lostLeader && notification.electionEpoch === 1) this.state.passedOver = from;
     if (notification.electionEpoch < state.electionEpoch && this.#hasRound) {
       this.#peer.notify(from, 'LOOKING', this.state.vote);

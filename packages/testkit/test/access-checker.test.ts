@@ -304,6 +304,17 @@ describe('the checkers of access', () => {
     expect(script.property).toBe('Timeliness');
   });
 
+  it.each([
+    { sid: 1, property: undefined },
+    { sid: 2, property: 'Timeliness' },
+  ])('Timeliness: only a server that was sick when the calm began may lag (server $sid)', ({ sid, property }) => {
+    const before = script.last;
+    script.create(client, '/a');
+    script.checker.calm.begin([], [1]);
+    script.checker.checkAnswered([{ sid, connections: [], watchCount: 0, lastZxid: before }]);
+    expect(script.property).toBe(property);
+  });
+
   it('Sweep: an empty container is deleted', () => {
     script.commit({ type: OpCode.createContainer, path: '/c', data: null, acl: OPEN_ACL_UNSAFE, parentCVersion: 1 });
     script.commit(createTxn('/c/x', 1));

@@ -54,13 +54,19 @@ export class CalmChecker {
   #expired: readonly (readonly [path: string, znode: Znode])[] = [];
   /** The last index of the committed log when the calm began. */
   #committed = 0;
+  /**
+   * The servers that did not serve when the calm began, because they were degraded. Such a
+   * server can resume without a word from its leader, so it may be cut off and not know that yet.
+   */
+  #sick: readonly Sid[] = [];
 
   constructor(history: ClientHistory) {
     this.#history = history;
   }
 
   /** Begins a calm. `servers` are all servers that serve. */
-  begin(servers: Iterable<ServerAccount>): void {
+  begin(servers: Iterable<ServerAccount>, sick: readonly Sid[] = []): void {
+    this.#sick = sick;
     this.#due.clear();
     this.#silent.clear();
     this.#open.clear();
@@ -89,7 +95,7 @@ export class CalmChecker {
         this.#history.fail('Undisturbed', `server ${server} closed the connection of ${nameOf(session)} although there was no fault`);
     const { committed } = this.#history.reference;
     for (const { sid, lastZxid } of servers)
-      if (lastZxid < (committed[this.#committed] as ProposedTxn).zxid)
+      if (lastZxid < (committed[this.#committed] as ProposedTxn).zxid && !this.#sick.includes(sid))
         this.#history.fail(
           'Timeliness',
           `server ${sid} lacks a transaction that was committed ${TICKS_TO_ANSWER} ticks ago, although there was no fault`,

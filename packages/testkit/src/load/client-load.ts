@@ -117,7 +117,7 @@ export class ClientLoad implements Load {
    * be answered, and silent sessions must expire.
    */
   #beginCalm(disturbances: number): void {
-    const { clock, knobs } = this.#world;
+    const { clock, ensemble, knobs } = this.#world;
     const { checker } = this.#wire;
     const afterTicks = (ticks: number, check: () => void): void => {
       clock.setTimer(ticks * knobs.tickTimeMs, () => {
@@ -125,7 +125,8 @@ export class ClientLoad implements Load {
       });
     };
     for (const client of this.#clients) client.askFor(REQUESTS_IN_CALM);
-    checker.calm.begin(accountsOf(this.#world));
+    const sick = ensemble.sids.filter((sid) => ensemble.server(sid)?.status.sick === true);
+    checker.calm.begin(accountsOf(this.#world), sick);
     this.#sendForeignClient(pick(this.#faultRandom, this.#clients), false);
     afterTicks(TICKS_TO_ANSWER, () => {
       checker.checkAnswered(accountsOf(this.#world));

@@ -55,7 +55,7 @@ export class CalmChecker {
   /** The last index of the committed log when the calm began. */
   #committed = 0;
   /**
-   * The servers that did not serve when the calm began, because they were degraded. Such a
+   * The broken servers that did not serve when the calm began, because they were degraded. Such a
    * server can resume without a word from its leader, so it may be cut off and not know that yet.
    */
   #sick: readonly Sid[] = [];

@@ -31,6 +31,8 @@ export class ClientLoad implements Load {
   readonly #cutAtEvent = new Set<number>();
   readonly #foreignClient: ForeignClient;
   #settled = false;
+  /** The servers whose faults never end. */
+  #broken: readonly Sid[] = [];
 
   constructor(world: SimWorld, wire: ClientWire) {
     const { knobs, streams } = world;
@@ -85,7 +87,8 @@ export class ClientLoad implements Load {
     }
   }
 
-  probe(done: () => void): void {
+  probe(done: () => void, healthy: readonly Sid[]): void {
+    this.#broken = this.#world.ensemble.sids.filter((sid) => !healthy.includes(sid));
     const askLater = (): void => void this.#world.clock.setTimer(this.#world.knobs.tickTimeMs, ask);
     const ask = (): void => {
       const client = this.#clients.find((one) => one.isReady);
@@ -125,7 +128,7 @@ export class ClientLoad implements Load {
       });
     };
     for (const client of this.#clients) client.askFor(REQUESTS_IN_CALM);
-    const sick = ensemble.sids.filter((sid) => ensemble.server(sid)?.status.sick === true);
+    const sick = this.#broken.filter((sid) => ensemble.server(sid)?.status.sick === true);
     checker.calm.begin(accountsOf(this.#world), sick);
     this.#sendForeignClient(pick(this.#faultRandom, this.#clients), false);
     afterTicks(TICKS_TO_ANSWER, () => {

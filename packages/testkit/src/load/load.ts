@@ -9,8 +9,11 @@ export interface Load {
   start(): void;
   /** Stops issuing operations. Pending ones continue. */
   settle(): void;
-  /** Retries one write after the faults have ended, and calls `done` when it is acknowledged. */
-  probe(done: () => void): void;
+  /**
+   * Retries one write after the faults have ended for the `healthy` servers, and calls `done` when
+   * it is acknowledged.
+   */
+  probe(done: () => void, healthy: readonly Sid[]): void;
   /** Starts a witness at this server. */
   witnessAt(sid: Sid): Witness;
   /** Runs the checks that are possible only at the end of the run. */

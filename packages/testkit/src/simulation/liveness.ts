@@ -141,7 +141,7 @@ export class Liveness {
     let isAcknowledged = false;
     this.#parts.load.probe(() => {
       isAcknowledged = true;
-    });
+    }, this.#healthy);
     const probeMs = boundMs + (this.#parts.load.searchMsMax ?? 0);
     if (!this.#runUntil(() => isAcknowledged, probeMs))
       return this.#fail(`a write after the last fault was not acknowledged within ${probeMs} ms`);

@@ -87,8 +87,8 @@ const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 /**
  * The model of a container whose process also runs a server. A server holds up to two snapshots and
  * two log segments, and holds all of them twice while it starts. The factor 12 is measured by `npm
- * run check limits`: the peak comes when a busy server with a full queue restarts after a kill. That
- * peak can exceed the container (docs/service/memory.md). The base and the factor 1.7 are
+ * run check limits`: the peak comes when a busy server with a full queue restarts after a kill.
+ * That peak can exceed the container (docs/service/memory.md). The base and the factor 1.7 are
  * judgements. The latter is low, so that stored data opens.
  */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };

@@ -18,6 +18,10 @@ const PROGRAM_FAULTS = [
 ] as const;
 /** The warnings that the faults explain. A replica survives others, such as copies that differ. */
 const EXPECTED_WARNINGS = /counted as gone|the handler of effect \w+ has failed/;
+/** The time that a replica has to catch up after a fault. */
+const CATCH_UP_MS = 3_000;
+/** The least lag that a replica reports. A fault that began more recently cannot explain it. */
+const LAGGING_MS = 3_000;
 
 const settings = fc.record({
   upgrade: fc.constantFrom(false, false, true),
@@ -77,12 +81,25 @@ export async function runSeed(through: Place, seed: number): Promise<Outcome> {
       ({ ...limits, formatMax: start === 1 && holdingFormat.includes(replica) ? 1 : 3 }) as const,
   };
   const run = await replay(schedule, options).catch((error: unknown) => asViolation(error).run as MachineRun);
-  const warning = run.record.events.find(({ text }) => text.startsWith('warns: ') && !EXPECTED_WARNINGS.test(text));
+  const warning = run.record.events.find(
+    ({ text, atMs }) => text.startsWith('warns: ') && !EXPECTED_WARNINGS.test(text) && !isLagOfFault(text, atMs, schedule),
+  );
   return {
     run,
     violation: run.violation ?? (warning && { property: 'NoOtherWarning', message: warning.text }),
     shrink: () => underFaults(schedule, { ...options, calls: run.calls }).then(() => undefined, asViolation),
   };
+}
+
+/** Tells whether a replica on a client warns of a lag during or soon after its pause or cut. */
+function isLagOfFault(warning: string, atMs: number, schedule: readonly Fault[]): boolean {
+  const replica = /replica (r\d)-.* behind its log/.exec(warning)?.[1];
+  if (replica === undefined) return false;
+  return schedule.some((fault) => {
+    if (fault.type !== 'pauseProgram' && fault.type !== 'isolateProgram') return false;
+    const target = typeof fault.program === 'string' ? fault.program : `r${REPLICAS[fault.program % REPLICAS.length]}`;
+    return target === replica && fault.atMs + LAGGING_MS <= atMs && atMs < fault.atMs + fault.forMs + CATCH_UP_MS;
+  });
 }
 
 export function asViolation(error: unknown): ViolationError {

@@ -129,8 +129,11 @@ export class Worker implements QueueWorker {
     const member = await this.#queue.group.enter();
     const fencingToken = await tokenAtJoin(this.#context, this.#queue, member).catch((error) => {
       member.end(error);
+      // As after any expiry, the worker joins again in the next session.
+      if (member.znode.client.state === 'EXPIRED') return undefined;
       throw error;
     });
+    if (fencingToken === undefined) return;
     if (signal.aborted) return member.end(signal.reason);
     const { name } = member.znode;
     const settings = {

@@ -1,6 +1,7 @@
 /** The life of a queue between small web processes and large workers. */
 import { Client } from '@quorate/client';
 import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
+import { OpCode } from '@quorate/protocol';
 import { type Coordinator, openCoordinator, type Queue } from '@quorate/service';
 import type { Violation } from '@quorate/testkit';
 import { MINUTE_MS } from '../../harness/cron-oracle.ts';
@@ -71,6 +72,8 @@ class Life {
   /** The sizes of the tasks that were offered and have not run, by id. */
   readonly #unfinished = new Map<string, number>();
   readonly #acknowledged: string[] = [];
+  /** The small processes that have closed a replica since tasks last began to compute. */
+  readonly #steppedDown = new Set<string>();
   /** The memory that tasks may take. The workers hold that with ease, so no add may be refused. */
   #tasksBytesMax = 0;
   /** The time for which each task holds the event loop of its worker. */
@@ -119,9 +122,16 @@ class Life {
     // Dead replicas, and connections that are cut, may delay any call.
     const isJudged = able !== undefined && world.cutsOneIn > 50 && (await this.#replicas()).length <= this.#workers.length + 1;
     const gapMs = Math.min(500, this.#taskMs / 1.2 / this.#workers.length);
-    await this.#serve(SETTLING_MS, gapMs, able);
-    if (oneIn(world.random, 3) && !isJudged) await this.#pileUp();
-    const { times } = await this.#serve(8 * gapMs, gapMs, able);
+    let times: Promise<number>[];
+    let steppedDown: number;
+    this.#steppedDown.clear();
+    // The queue may outgrow a small stand-in. The search begins anew then, once for each process.
+    do {
+      steppedDown = this.#steppedDown.size;
+      await this.#serve(SETTLING_MS, gapMs, able);
+      if (oneIn(world.random, 3) && !isJudged) await this.#pileUp();
+      ({ times } = await this.#serve(8 * gapMs, gapMs, able));
+    } while (isJudged && this.#steppedDown.size > steppedDown);
     this.#taskMs = 0;
     if (!isJudged) return;
     const slow = (await world.settle(Promise.all(times))).filter((ms) => ms > PROMPT_MS);
@@ -235,7 +245,9 @@ class Life {
     const process = new Process(world, { heapBytes: heapMib * MIB, messageMs: pick(random, [0, 0, 0, 1]) });
     const [opened, loads] = [new Set<string>(), new Set<string>()];
     process.onRequest = (request) => {
-      if (!('path' in request) || !request.path?.startsWith(`${REPLICAS}/`) || opened.has(request.path)) return;
+      if (!('path' in request) || !request.path?.startsWith(`${REPLICAS}/`)) return;
+      if (request.type === OpCode.delete && heapMib < WORKER_MIB) this.#steppedDown.add(name);
+      if (opened.has(request.path)) return;
       for (const paths of [opened, loads]) paths.add(request.path);
       this.#note(`${name} loads the queue`);
     };

@@ -72,8 +72,8 @@ class Life {
   /** The sizes of the tasks that were offered and have not run, by id. */
   readonly #unfinished = new Map<string, number>();
   readonly #acknowledged: string[] = [];
-  /** The small processes that have closed a replica since tasks last began to compute. */
-  readonly #steppedDown = new Set<string>();
+  /** For each process that has lacked memory, the time of its first step down in this episode. */
+  readonly #outgrownAtMs = new Map<string, number>();
   /** The memory that tasks may take. The workers hold that with ease, so no add may be refused. */
   #tasksBytesMax = 0;
   /** The time for which each task holds the event loop of its worker. */
@@ -122,16 +122,18 @@ class Life {
     // Dead replicas, and connections that are cut, may delay any call.
     const isJudged = able !== undefined && world.cutsOneIn > 50 && (await this.#replicas()).length <= this.#workers.length + 1;
     const gapMs = Math.min(500, this.#taskMs / 1.2 / this.#workers.length);
+    const beganAtMs = world.nowMs;
+    this.#outgrownAtMs.clear();
+    // If the queue outgrows a small stand-in, the search for one begins anew.
+    const settledAtMs = (): number => Math.max(beganAtMs, ...this.#outgrownAtMs.values()) + SETTLING_MS;
     let times: Promise<number>[];
-    let steppedDown: number;
-    this.#steppedDown.clear();
-    // The queue may outgrow a small stand-in. The search begins anew then, once for each process.
+    let timedFromMs: number;
     do {
-      steppedDown = this.#steppedDown.size;
-      await this.#serve(SETTLING_MS, gapMs, able);
+      while (world.nowMs < settledAtMs()) await this.#serve(settledAtMs() - world.nowMs, gapMs, able);
       if (oneIn(world.random, 3) && !isJudged) await this.#pileUp();
+      timedFromMs = world.nowMs;
       ({ times } = await this.#serve(8 * gapMs, gapMs, able));
-    } while (isJudged && this.#steppedDown.size > steppedDown);
+    } while (isJudged && timedFromMs < settledAtMs());
     this.#taskMs = 0;
     if (!isJudged) return;
     const slow = (await world.settle(Promise.all(times))).filter((ms) => ms > PROMPT_MS);
@@ -244,16 +246,20 @@ class Life {
     const name = `${kind} ${++this.#started}`;
     const process = new Process(world, { heapBytes: heapMib * MIB, messageMs: pick(random, [0, 0, 0, 1]) });
     const [opened, loads] = [new Set<string>(), new Set<string>()];
+    let isTooSmall = false;
     process.onRequest = (request) => {
       if (!('path' in request) || !request.path?.startsWith(`${REPLICAS}/`)) return;
-      if (request.type === OpCode.delete && heapMib < WORKER_MIB) this.#steppedDown.add(name);
+      if (request.type === OpCode.delete && isTooSmall && !this.#outgrownAtMs.has(name)) this.#outgrownAtMs.set(name, world.nowMs);
       if (opened.has(request.path)) return;
       for (const paths of [opened, loads]) paths.add(request.path);
       this.#note(`${name} loads the queue`);
     };
     const log = (_: object, message: string): void => {
       this.#note(`${name} logs: ${message}`);
-      if (message.includes('wait for a worker')) this.counts.refusals++;
+      if (message.includes('wait for a worker')) {
+        this.counts.refusals++;
+        isTooSmall = heapMib < WORKER_MIB;
+      }
       if (!EXPECTED.test(message)) world.fail('NoErrors', `${name} logs: ${message}`);
     };
     const connect = () => Client.connect({ connector: process.connector(), clock: process, random, sessionTimeoutMs: SESSION_MS });

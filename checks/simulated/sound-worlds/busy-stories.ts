@@ -173,5 +173,7 @@ export async function pages(world: World): Promise<void> {
   world.measure('mean add of the quick worker, ms', quickMs, 5);
   world.measure('mean add, ms', addMs, 2 * turnMs);
   world.measure('mean lock, ms', lockMs, 2 * turnMs);
-  world.measure('mean start of a task, ms', mean(starts), 2 * turnMs);
+  // The busy worker gets a task only if the quick one happens to have one, which may never be so.
+  world.measure('tasks of the busy worker', starts.length, 3);
+  world.measure('mean start of a task, ms', starts.length > 0 ? mean(starts) : Number.NaN, 2 * turnMs);
 }

@@ -29,6 +29,11 @@ test('a release that has failed sets no standard', () => {
   expect(regressions('upload', outcome('wait', 200), '0.5.0', outcome('wait', 1, { NoFailedCall: 'FULL' }))).toEqual([]);
 });
 
+test('a release that had nothing to measure sets no standard, but a count that it lacks is 0', () => {
+  expect(regressions('pages', outcome('wait', 200), '0.5.0', outcome('wait', Number.NaN))).toEqual([]);
+  expect(regressions('pages', outcome('failed calls', 200), '0.5.0', outcome('wait', 1))).toHaveLength(1);
+});
+
 test('a seed plays alike twice', async () => {
   expect(await build.play('listener', 7, new Map())).toEqual(await build.play('listener', 7, new Map()));
 });

@@ -9,6 +9,7 @@ const STEPS = 256;
 
 /** A metric that users notice. Lower is better. */
 export interface Figure {
+  /** NaN if the run had nothing to measure. That is neither better nor worse than any value. */
   readonly value: number;
   /** The noise that the phase of a timer or of the event loop can cause. */
   readonly noise: number;

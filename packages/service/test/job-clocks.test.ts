@@ -124,6 +124,25 @@ test.each([
   expect(world.linesWith(/in the future here/)).toHaveLength(1);
 });
 
+test.each(['request', 'retry'])('a %s waits while a clock is far behind, but not for the next scheduled time', async (cause) => {
+  const world = await SlowWorld.open();
+  const { coordinator, process } = await world.join();
+  let runs = 0;
+  const task = (): void => {
+    if (++runs === 1 && cause === 'retry') throw new Error('the first attempt fails');
+  };
+  const job = coordinator.job('mail', '1 0 1 6 *', task, { attempts: 2, backoff: { firstMs: 3 * MINUTE_MS, maxMs: HOUR_MS } });
+  await world.settle(job.runNow());
+  await world.pass(MINUTE_MS);
+  process.skewMs = -2 * DAY_MS;
+  if (cause === 'request') await world.settle(job.runNow());
+  await world.pass(10 * MINUTE_MS);
+  expect(runs).toBe(1);
+  process.skewMs = 0;
+  await world.pass(MINUTE_MS);
+  expect(runs).toBe(2);
+});
+
 test('a machine that was far behind catches up no time from before the job', async () => {
   const world = await SlowWorld.open();
   const { times, task } = recorder();

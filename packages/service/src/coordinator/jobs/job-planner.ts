@@ -293,7 +293,9 @@ export class JobPlanner {
     // The doubt comes two `DOUBT_MS` early: one to stand, and one as a margin (a judgement). With
     // less than one, the run is late. With more, the answer is older when the time comes.
     const atMs = isFirst ? -Infinity : (this.#rules.schedule(this.#doubtedAtMs + 2 * DOUBT_MS) ?? Infinity) - 2 * DOUBT_MS;
-    return this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
+    const decision = this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
+    // This clock may be set right before that time, and then a request or a retry can be due.
+    return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, record.throughMs - FAR_MS) } : decision;
   }
 
   #doubtAt(atMs: number, record: JobRecord, { nowMs }: PlanningTime, notice: Notice | undefined): Decision {

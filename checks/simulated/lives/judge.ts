@@ -61,11 +61,17 @@ class JobJudge extends JobLife {
 
   /** A time runs again only if a clock was wrong by hours, and no right one could tell. */
   #judgeRepetition(run: Run, earlier: Run | undefined): void {
-    const isMachineBehind = this.chronicle.wrongClocks.some(
-      (wrong) => wrong.includesServer && wrong.skewMs < -3 * HOUR_MS && overlaps(wrong, run.fromMs, run.fromMs),
-    );
-    const mayRepeat = earlier === undefined || earlier.skewMs > 3 * HOUR_MS || earlier.skewMs < -3 * HOUR_MS || isMachineBehind;
+    if (earlier === undefined || Math.abs(earlier.skewMs) > 3 * HOUR_MS) return;
+    const mayRepeat = this.chronicle.wrongClocks
+      .filter(({ includesServer, skewMs, fromMs }) => includesServer && skewMs < -3 * HOUR_MS && fromMs <= run.fromMs)
+      .some((wrong) => overlaps(wrong, run.fromMs, run.fromMs) || this.#isHiddenByRequest(earlier, wrong.fromMs));
     this.check(mayRepeat, 'Once', `runs twice for ${iso(run.scheduledAtMs)}`);
+  }
+
+  /** Returns true if requested runs have followed a run up to a time, and no scheduled one has. */
+  #isHiddenByRequest(run: Run, ms: number): boolean {
+    const later = this.runs.slice(this.runs.indexOf(run) + 1).filter(({ attempt, claimedMs }) => attempt === 1 && claimedMs <= ms);
+    return later.length > 0 && later.every(({ isRequested }) => isRequested);
   }
 
   /** A process that has blocked or lost its server learns of its signal only later. */

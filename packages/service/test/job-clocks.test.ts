@@ -83,6 +83,24 @@ test('a time that a wrong clock has only skipped runs when it comes', async () =
   expect([times, world.linesWith(/skipped/).length]).toEqual([['01 04:00'], 1]);
 });
 
+test.each([
+  ['run', 4 * HOUR_MS, ['01 04:02', '01 04:02']],
+  ['skipped', 12 * HOUR_MS, ['01 04:02']],
+])('the last time that a wrong clock has %s runs when it comes, if a requested run has followed it', async (_, skewMs, expected) => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const { coordinator, process } = await world.join();
+  const job = coordinator.job('mail', '2 4 * * *', task);
+  await world.pass(MINUTE_MS);
+  process.skewMs = skewMs;
+  await world.pass(3 * MINUTE_MS);
+  await world.settle(job.runNow());
+  await world.pass(MINUTE_MS);
+  process.skewMs = 0;
+  await world.pass(4 * HOUR_MS);
+  expect(times.filter((time) => time === '01 04:02')).toEqual(expected);
+});
+
 test('a run of the far future that was interrupted is not repeated under a right clock', async () => {
   const world = await SlowWorld.open();
   const { times, task } = recorder();

@@ -68,10 +68,10 @@ class JobJudge extends JobLife {
     this.check(mayRepeat, 'Once', `runs twice for ${iso(run.scheduledAtMs)}`);
   }
 
-  /** Returns true if requested runs have followed a run up to a time, and no scheduled one has. */
+  /** Returns true if, up to a time, only requested runs have followed a scheduled one. */
   #isHiddenByRequest(run: Run, ms: number): boolean {
     const later = this.runs.slice(this.runs.indexOf(run) + 1).filter(({ attempt, claimedMs }) => attempt === 1 && claimedMs <= ms);
-    return later.length > 0 && later.every(({ isRequested }) => isRequested);
+    return !run.isRequested && later.length > 0 && later.every(({ isRequested }) => isRequested);
   }
 
   /** A process that has blocked or lost its server learns of its signal only later. */

@@ -161,6 +161,42 @@ test.each(['request', 'retry'])('a %s waits while a clock is far behind, but not
   expect(runs).toBe(2);
 });
 
+test('an instance that stays far behind does not shorten the pause before a retry', async () => {
+  const world = await SlowWorld.open();
+  let runs = 0;
+  const task = async (): Promise<void> => {
+    runs++;
+    await new Promise<void>((resolve) => world.clock.setTimer(1_000, resolve));
+    throw new Error('every attempt fails');
+  };
+  for (const skewMs of [0, -3.5 * HOUR_MS]) {
+    const { coordinator } = await world.join({ skewMs });
+    coordinator.job('mail', '1 0 * * *', task, { attempts: 3, backoff: { firstMs: 3 * HOUR_MS, maxMs: DAY_MS } });
+    await world.pass(1_000);
+  }
+  await world.pass(HOUR_MS);
+  expect(runs).toBe(1);
+});
+
+test('a restart ends the wait of a request after clocks were corrected one after the other', async () => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const instance = await world.join();
+  setClocks(world, instance, 2 * DAY_MS, true);
+  const job = instance.coordinator.job('mail', '@yearly', task);
+  for (const includesServer of [false, true]) {
+    await world.pass(5 * MINUTE_MS);
+    setClocks(world, instance, 0, includesServer);
+  }
+  await world.settle(job.runNow());
+  await world.pass(5 * MINUTE_MS);
+  expect(times).toEqual([]);
+  await world.settle(instance.coordinator.close());
+  (await world.join()).coordinator.job('mail', '@yearly', task);
+  await world.pass(MINUTE_MS);
+  expect(times).toHaveLength(1);
+});
+
 test('a machine that was far behind catches up no time from before the job', async () => {
   const world = await SlowWorld.open();
   const { times, task } = recorder();

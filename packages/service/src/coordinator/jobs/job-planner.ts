@@ -295,7 +295,8 @@ export class JobPlanner {
     const atMs = isFirst ? -Infinity : (this.#rules.schedule(this.#doubtedAtMs + 2 * DOUBT_MS) ?? Infinity) - 2 * DOUBT_MS;
     const decision = this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
     // This clock may be set right before that time, and then a request or a retry can be due.
-    return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, record.throughMs - FAR_MS) } : decision;
+    // A clock that stays wrong must not look before the watermark, or it would retry too early.
+    return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, record.throughMs) } : decision;
   }
 
   #doubtAt(atMs: number, record: JobRecord, { nowMs }: PlanningTime, notice: Notice | undefined): Decision {

@@ -178,6 +178,23 @@ test('an instance that stays far behind does not shorten the pause before a retr
   expect(runs).toBe(1);
 });
 
+test('an instance that stays far behind does not hurry the retry of a run that has failed hours after the watermark', async () => {
+  const world = await SlowWorld.open();
+  let runs = 0;
+  const task = (): void => {
+    runs++;
+    throw new Error('every attempt fails');
+  };
+  const options = { attempts: 3, backoff: { firstMs: 12 * HOUR_MS, maxMs: DAY_MS } };
+  const job = (await world.join()).coordinator.job('mail', '0 0 1 6 *', task, options);
+  await world.pass(1_000);
+  (await world.join({ skewMs: -8 * HOUR_MS })).coordinator.job('mail', '0 0 1 6 *', task, options);
+  await world.pass(4 * HOUR_MS);
+  await world.settle(job.runNow());
+  await world.pass(6 * HOUR_MS);
+  expect(runs).toBe(1);
+});
+
 test('a restart ends the wait of a request after clocks were corrected one after the other', async () => {
   const world = await SlowWorld.open();
   const { times, task } = recorder();

@@ -295,8 +295,9 @@ export class JobPlanner {
     const atMs = isFirst ? -Infinity : (this.#rules.schedule(this.#doubtedAtMs + 2 * DOUBT_MS) ?? Infinity) - 2 * DOUBT_MS;
     const decision = this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
     // This clock may be set right before that time, and then a request or a retry can be due.
-    // A clock that stays wrong must not look before the watermark, or it would retry too early.
-    return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, record.throughMs) } : decision;
+    // If it stays wrong, it must not look while the last run is far ahead: it would retry at once.
+    const caughtUpMs = Math.max(record.throughMs, (record.run?.endedAtMs ?? 0) - FAR_MS);
+    return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, caughtUpMs) } : decision;
   }
 
   #doubtAt(atMs: number, record: JobRecord, { nowMs }: PlanningTime, notice: Notice | undefined): Decision {

@@ -195,6 +195,21 @@ test('an instance that stays far behind does not hurry the retry of a run that h
   expect(runs).toBe(1);
 });
 
+test('a damaged end of the last run holds up no job while a clock is far behind', async () => {
+  const world = await SlowWorld.open();
+  const { times, task } = recorder();
+  const { coordinator, client, process } = await world.join();
+  await world.settle(coordinator.job('mail', '0 0 1 6 *', () => {}).runNow());
+  await world.pass(MINUTE_MS);
+  const { data } = await world.settle(client.getData('/quorate/jobs/mail'));
+  const record = JSON.parse(Buffer.from(data ?? []).toString());
+  await world.settle(client.setData('/quorate/jobs/mail', JSON.stringify({ ...record, run: { ...record.run, endedAtMs: 'x' } })));
+  process.skewMs = -DAY_MS;
+  coordinator.job('poll', EVERY_5_MINUTES, task);
+  await world.pass(5 * MINUTE_MS);
+  expect(times).toEqual(['31 00:05']);
+});
+
 test('a restart ends the wait of a request after clocks were corrected one after the other', async () => {
   const world = await SlowWorld.open();
   const { times, task } = recorder();

@@ -296,7 +296,8 @@ export class JobPlanner {
     const decision = this.#doubtAt(atMs, { ...record, doubt: 'time' }, time, notice);
     // This clock may be set right before that time, and then a request or a retry can be due.
     // If it stays wrong, it must not look while the last run is far ahead: it would retry at once.
-    const caughtUpMs = Math.max(record.throughMs, (record.run?.endedAtMs ?? 0) - FAR_MS);
+    const endedAtMs = record.run?.endedAtMs ?? 0;
+    const caughtUpMs = Math.max(record.throughMs, Number.isFinite(endedAtMs) ? endedAtMs - FAR_MS : 0);
     return decision.type === 'wait' ? { ...decision, untilMs: Math.min(decision.untilMs, caughtUpMs) } : decision;
   }
 

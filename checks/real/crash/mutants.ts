@@ -32,16 +32,27 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 
 /** Bugs that SIGKILL reveals. */
 export const MUTANTS: readonly Mutant[] = [
-  mutant('write-behind', 'a write of records completes before it reaches the kernel', {
-    file: DISK,
-    find: 'flushes: boolean, callback: Callback<boolean>): void {',
-    replace: `flushes: boolean, callback: Callback<boolean>): void {
+  mutant(
+    'write-behind',
+    'a write of records completes before it reaches the kernel',
+    {
+      file: DISK,
+      find: 'flushes: boolean, callback: Callback<boolean>): void {',
+      replace: `flushes: boolean, callback: Callback<boolean>): void {
     // A server reads a snapshot back, and would stop before it could lose anything.
     if (String.fromCharCode(...bytes.subarray(0, 4)) === 'QREC') {
-      setTimeout(() => this.#owner.calls.call({ name: 'write', args: [this.#descriptor, offset], bytes }, () => {}), 50);
+      const copy = Uint8Array.from(bytes);
+      setTimeout(() => this.#owner.calls.call({ name: 'write', args: [this.#descriptor, offset], bytes: copy }, () => {}), 50);
       return process.nextTick(callback, null);
     }`,
-  }),
+    },
+    // A server that misses its last write in a file takes the file for overwritten, and stops.
+    {
+      file: 'packages/node/src/store/file-disk.ts',
+      find: 'onWritten: (offset, bytes) => this.#written.noteWrite(opened, offset, bytes),',
+      replace: 'onWritten: () => {},',
+    },
+  ),
   // All servers start and agree, and no reader sees a counter decrease. Only the record of
   // acknowledged writes reveals this bug.
   mutant(

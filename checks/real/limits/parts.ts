@@ -38,6 +38,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   'small-1024': (site) => tryBusy(site, 'reminder', { containerMib: 1_024 }),
   'busy-usual': (site) => tryBusy(site, 'usual'),
   'busy-failed': (site) => tryBusy(site, 'tiny', { fails: true }),
+  'busy-margin': (site) => tryBusy(site, 'tiny', { fails: true, memoryBytes: 0.75 * site.containerMib * 2 ** 20 }),
   'busy-many': (site) => tryBusy(site, 'large', { names: MANY, batchMib: site.containerMib / 10 }),
   'busy-large': (site) => tryBusy(site, 'large'),
   'busy-malloc': (site) => tryBusy(site, 'large', { env: { MALLOC_MMAP_THRESHOLD_: '131072' } }),
@@ -215,7 +216,7 @@ async function tryOverfilled(site: Site): Promise<void> {
   await checkCost('drained', next);
 }
 
-interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'env'> {
+interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'env' | 'memoryBytes'> {
   readonly where?: string | undefined;
   readonly containerMib?: number;
   /** True if each task fails, which makes a full queue grow most. */
@@ -227,8 +228,8 @@ interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'env'> {
  * earlier releases open it in the same container.
  */
 async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<void> {
-  const { where, env, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
-  const start = { ...inContainer(containerMib), where, env };
+  const { where, env, memoryBytes, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
+  const start = { ...inContainer(containerMib), where, env, memoryBytes };
   let instance = await site.start(start);
   const { count } = refused(await instance.call('fill', names, shape, { batchMib, bytesMax: 2 ** 32 }));
   if (fails) await instance.call('drain', names, { fails });

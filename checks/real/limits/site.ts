@@ -18,7 +18,7 @@ export interface Start {
   readonly semiSpaceMib?: number;
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** The option of that name. */
-  readonly memoryBytes?: number;
+  readonly memoryBytes?: number | undefined;
   /** Default: the code of the working tree. */
   readonly release?: string | undefined;
 }

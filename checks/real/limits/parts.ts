@@ -238,7 +238,8 @@ async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<v
   await checkCost('busy', instance);
   assert.ok((await instance.call('cost')).peakMib > containerMib / 2, 'the queue refuses tasks although half of the memory is never used');
   for (const release of [undefined, ...WAY_BACK]) {
-    instance = await site.restart(instance, { ...start, release });
+    // Release 0.5.0 has no such option.
+    instance = await site.restart(instance, { ...start, release, memoryBytes: release === '0.5.0' ? undefined : memoryBytes });
     const counts = await Promise.all(names.map((name) => instance.call('counts', name)));
     assert.ok(counts.reduce((sum, { waiting, deferred }) => sum + waiting + deferred, 0) >= count, 'tasks were lost');
     await checkCost(release ?? 'restarted', instance);

@@ -34,13 +34,14 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
 export const MUTANTS: readonly Mutant[] = [
   mutant(
     'write-behind',
-    'a write of records completes before it reaches the kernel',
+    'a write to the log completes before it reaches the kernel',
     {
       file: DISK,
       find: 'flushes: boolean, callback: Callback<boolean>): void {',
       replace: `flushes: boolean, callback: Callback<boolean>): void {
     // A server reads a snapshot back, and would stop before it could lose anything.
-    if (String.fromCharCode(...bytes.subarray(0, 4)) === 'QREC') {
+    // Notes are late too, or recovery would notice the loss.
+    if (['QREC', 'QNOT'].includes(String.fromCharCode(...bytes.subarray(0, 4)))) {
       const copy = Uint8Array.from(bytes);
       setTimeout(() => this.#owner.calls.call({ name: 'write', args: [this.#descriptor, offset], bytes: copy }, () => {}), 50);
       return process.nextTick(callback, null);

@@ -96,8 +96,8 @@ const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytes
 /**
  * The resident bytes for each byte of overhead, garbage included. Beside a server it replaces the
  * factor 12, so a queue of small tasks gets up to 12 / 5 times the room. The value is tuned for a
- * full queue whose tasks all fail. With a smaller one, that queue can exceed its container. With a
- * larger one, fewer small tasks fit.
+ * full queue whose tasks all fail, on Node 20. On Node 24, or with a smaller value, that queue can
+ * exceed its container (docs/service/memory.md). With a larger value, fewer small tasks fit.
  */
 const OVERHEAD_COST = 5;
 

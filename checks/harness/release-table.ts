@@ -14,6 +14,11 @@ export interface Release {
 /** Every release, the newest first, as in the changelog. */
 export const RELEASES: readonly [Release, ...Release[]] = [
   {
+    version: '0.8.0',
+    commit: '6de0bc751288af5758919357d9bbc8c5b3039fb7',
+    data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],
+  },
+  {
     version: '0.7.0',
     commit: 'ec800bbf4bd286adb6291d5eea189ff1832236e6',
     data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],

@@ -105,11 +105,12 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
       return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
     });
     // One program pauses a job, which is logged. Another shows a failure that is shrunk. A third
-    // kills a server on a medium, which the others report.
+    // founds an ensemble on a medium, and kills a server, which the others report.
     const paused = /^Quorate: the job "cleanup" is paused.*\n/m;
     const killed = /^(server [12]: )?a channel to \w+\.3 was closed: nothing has arrived.*\n/gm;
     const shrinking = /^.* is being shrunk, .*"written once".*\n.*--trace-warnings.*\n/m;
-    expect(stderr.replace(paused, '').replace(shrinking, '').replace(killed, '')).toBe('');
+    const coordinator = /^Quorate: (these servers have no coordinator yet|the ZooKeeper client is CONNECTING).*\n/gm;
+    expect([paused, shrinking, killed, coordinator].reduce((rest, lines) => rest.replace(lines, ''), stderr)).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);
   });
 

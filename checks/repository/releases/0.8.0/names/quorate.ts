@@ -1,0 +1,2 @@
+export type { EnsembleMedium } from 'quorate';
+export { mediumConnector } from 'quorate';

@@ -1,0 +1,1 @@
+export { checkMedium } from '@quorate/testkit/fast-check';

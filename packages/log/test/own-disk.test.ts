@@ -96,3 +96,16 @@ test('a snapshot fails also if its pieces throw something that is no error', () 
   const pieces = runInNewContext('(function* () { throw "gone"; })()');
   expect(failureOfWork((_, answer) => answer, pieces)).toMatchObject({ message: 'gone', cause: 'gone' });
 });
+
+test.each<[string, (file: object, name: string) => unknown]>([
+  [
+    'has every method',
+    (file, name) =>
+      (...args: unknown[]) =>
+        Reflect.get(file, name)(...args),
+  ],
+  ['throws for an unknown name', (file, name) => Reflect.get(file, name).bind(file)],
+])('a file may be a proxy that %s', (_, get) => {
+  const rewrite: Rewrite = (_method, answer) => (Object(answer).flush ? new Proxy(answer as object, { get }) : answer);
+  expect(failureOfWork(rewrite)).toBeUndefined();
+});

@@ -1,10 +1,16 @@
 /** Returns true also for an error of another realm, such as Node's own in a test's sandbox. */
 export function isError(value: unknown): value is Error {
-  return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';
+  try {
+    return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';
+  } catch {
+    // A proxy may throw when `toString` asks for its tag.
+    return false;
+  }
 }
 
 /** The fields that remain of an error that was sent as JSON, or never had the class `Error`. */
-type ErrorFields = Partial<Record<'name' | 'message' | 'code' | 'errno' | 'error', unknown>>;
+const ERROR_FIELDS = ['name', 'message', 'code', 'errno', 'error'] as const;
+type ErrorFields = Partial<Record<(typeof ERROR_FIELDS)[number], unknown>>;
 
 /** The beginning of an error as text, such as `EIO: i/o error` or `TypeError: fetch failed`. */
 const ERROR_TEXT = /^(E[A-Z]{2,}|\w*Error)\b/;
@@ -19,8 +25,8 @@ const SUCCESS_CODE = /^(ok|success|0|200|201|204)$/i;
 export function reportsFailure(answer: unknown): boolean {
   if (typeof answer === 'string') return ERROR_TEXT.test(answer);
   if (typeof answer !== 'object' || answer === null) return false;
-  const { name, message, code, errno, error } = answer as ErrorFields;
-  if (isError(answer) || errno || (error && typeof error !== 'function')) return true;
+  const [name, message, code, errno, error] = ERROR_FIELDS.map((field) => dataAt(answer, field));
+  if (isError(answer) || errno || error) return true;
   if (typeof name === 'string' && name.endsWith('Error')) return true;
   return code ? !SUCCESS_CODE.test(String(code)) : isText(message) && !SUCCESS_CODE.test(String(message));
 }
@@ -32,6 +38,16 @@ export function asError(failure: unknown): Error {
   const inner = isText(error) ? error : Object(error).message || Object(error).code;
   const described = Object(failure) === failure ? message || code || (errno && `errno ${errno}`) || inner || name : failure;
   return new Error(String(described || 'a failure without a description'), { cause: failure });
+}
+
+/** Returns a field's data. For an unknown name, a proxy may give a function, or throw. */
+function dataAt(answer: ErrorFields, field: keyof ErrorFields): unknown {
+  try {
+    const value = answer[field];
+    return typeof value === 'function' ? undefined : value;
+  } catch {
+    return undefined;
+  }
 }
 
 function isText(value: unknown): boolean {

@@ -17,3 +17,13 @@ test.each([{ code: 'OK' }, { code: 200, message: 'stored' }, { code: 0, message:
   'the reply %j is a success',
   (answer) => expect(reportsFailure(answer)).toBe(false),
 );
+
+test.each([
+  ['gives a function', () => () => {}],
+  ['throws', () => expect.unreachable()],
+])('a proxy that %s for an unknown name is a failure only by its data', (_, unknown) => {
+  const proxyOf = (target: object) => new Proxy(target, { get: (_target, name) => Reflect.get(target, name) ?? unknown() });
+  expect(reportsFailure(proxyOf({}))).toBe(false);
+  for (const failure of [{ code: 'EIO' }, { errno: -5 }, { message: 'down' }, new Error('down')])
+    expect(reportsFailure(proxyOf(failure))).toBe(true);
+});

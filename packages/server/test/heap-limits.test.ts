@@ -112,7 +112,7 @@ describe('watches', () => {
     expect(answer(first, first.exists('/1000', true))).toBe('OK');
   });
 
-  it('of large connections are restored only up to three quarters of the heap, and those of small ones always', () => {
+  it('of large connections are restored only up to three quarters of the heap, and those of small ones beyond that', () => {
     const { connect } = small({ heapBytes: 2 * HEAP_BYTES });
     const restores = (count: number): boolean => {
       const client = connect();
@@ -146,13 +146,28 @@ describe('watches', () => {
     expect(answer(honest, honest.exists('/1000', true))).toBe('OK');
   });
 
-  it('of a connection with few can be set again beyond every total', () => {
+  it('of a connection with few can be set again beyond the totals of large ones', () => {
     const { connect, answer } = small();
     for (const client of times(300, () => connect())) client.exists('/9999', true);
     const modest = connect();
     modest.exists('/1000', true);
     answer(modest, modest.create('/1000'));
     expect(answer(modest, modest.exists('/1000', true))).toBe('OK');
+  });
+
+  it.each<[string, Request]>([
+    ['set', { type: OpCode.exists, path: '/1000', watch: true }],
+    ['added', { type: OpCode.addWatch, path: '/1000', mode: AddWatchMode.persistent }],
+    ['restored', restoring(['/1000'])],
+  ])('that are %s by many small connections end at seven eighths of the heap, until some leave', (_, request) => {
+    let refusals = 0;
+    const { ensemble, connect, answer } = small({ heapBytes: 170 * 520, onTooManyWatches: () => refusals++ });
+    const fleet = times(460, () => connect());
+    for (const client of fleet) client.send(request);
+    expect([ensemble.leader.watchCount, refusals]).toEqual([(520 * 7) / 8, 5]);
+    fleet[0]?.drop();
+    const late = connect();
+    expect(answer(late, late.exists('/', true))).toBe('OK');
   });
 
   it('that were restored beyond the limit of a connection can be set again after their event', () => {

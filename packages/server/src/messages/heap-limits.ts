@@ -9,13 +9,13 @@ export interface HeapLimits {
   /** The limit on large decoded requests, in flight or held (`BulkyRequests`). */
   readonly bulkBytesMax: number;
   /**
-   * The limits on watches. The totals refuse only large connections, so neither a leak nor the
-   * clients of a server that has stopped can take the room of connections with few watches.
+   * The limits on watches. The lower totals refuse only large connections, so these cannot take the
+   * room of connections with few watches.
    */
   readonly watchBytesMax: {
     /** The size up to which a connection may grow. */
     readonly connection: number;
-    /** The size up to which a connection may grow even beyond the total. */
+    /** The size up to which a connection may grow beyond `growing` and `restoring`. */
     readonly few: number;
     /**
      * The total from which no other connection may exceed its own peak count. It is also the most
@@ -28,6 +28,8 @@ export interface HeapLimits {
      * all servers at one, and peaks that came at different times can meet.
      */
     readonly restoring: number;
+    /** The total that refuses small connections too. A large fleet can leak a little on each. */
+    readonly all: number;
   };
   /** The limit on the heap that closing one session needs to delete its ephemerals. */
   readonly ephemeralsBytesMax: number;
@@ -44,6 +46,7 @@ export function heapLimits(heapBytes = Infinity): HeapLimits {
       few: heapBytes / 512,
       growing: heapBytes / 2,
       restoring: (heapBytes * 3) / 4,
+      all: (heapBytes * 7) / 8,
     },
     ephemeralsBytesMax: heapBytes / 2,
     aclsBytesMax: heapBytes / 2,

@@ -105,10 +105,10 @@ export class WatchEvents {
     const count = this.#watches.watchCountOf(port);
     const isGrowing = count >= (this.#countsMax.get(port) ?? 0);
     const bytes = watchesBytes(count, this.#watches.pathLengthOf(port));
-    const { connection, few, growing, restoring } = this.#heap.watchBytesMax;
+    const { connection, few, growing, restoring, all } = this.#heap.watchBytesMax;
     // A connection may set again as much as it may restore.
     const hasRoom = isGrowing ? bytes < connection && this.#bytes < growing : bytes < growing && this.#bytes < restoring;
-    if ((bytes < few || hasRoom) && this.#fitsTable(port)) {
+    if ((hasRoom || (bytes < few && this.#bytes < all)) && this.#fitsTable(port)) {
       if (isGrowing) this.#countsMax.set(port, count + 1);
       return true;
     }
@@ -122,9 +122,9 @@ export class WatchEvents {
     const paths = [request.dataWatches, request.existWatches, request.childWatches, ...persistent].flat();
     const bytes = paths.reduce((sum, path) => sum + watchesBytes(1, path.length), 0);
     this.#countsMax.set(port, (this.#countsMax.get(port) ?? 0) + paths.length);
-    const { few, growing, restoring } = this.#heap.watchBytesMax;
+    const { few, growing, restoring, all } = this.#heap.watchBytesMax;
     const ownBytes = this.#bytesOf(port) + bytes;
-    return (ownBytes <= few || (ownBytes <= growing && this.#bytes + bytes <= restoring)) && this.#fitsTable(port);
+    return ownBytes <= growing && this.#bytes + bytes <= (ownBytes <= few ? all : restoring) && this.#fitsTable(port);
   }
 
   #bytesOf(port: Connection): number {

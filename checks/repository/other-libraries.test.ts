@@ -6,7 +6,7 @@ import { ConsoleLogger, Logger as NestLogger } from '@nestjs/common';
 import { Registry as NewRegistry } from '@prometheus-io/client';
 import type { ClientLogger } from '@quorate/client';
 import { defineMachine, openMachine } from '@quorate/machine';
-import { startServer } from '@quorate/node';
+import { connect, startServer } from '@quorate/node';
 import { adaptLogger } from '@quorate/ports/internal';
 import { openCoordinator } from '@quorate/service';
 import { virtualEnsemble } from '@quorate/testkit';
@@ -21,11 +21,21 @@ import { Registry } from 'prom-client';
 import { Ensemble } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import winston from 'winston';
+import { expectWarnings } from '../harness/warnings.ts';
 
 const counter = defineMachine({ name: 'counter', initial: () => ({ count: 0 }), commands: { add: (state) => ++state.count } });
 
 const winstonWith = (format: winston.Logform.Format) => (stream: Writable) =>
   winston.createLogger({ format, transports: [new winston.transports.Stream({ stream })] });
+
+/** Wraps the levels in functions that throw unless their first argument is a text. */
+function masking(logger: ClientLogger): ClientLogger {
+  for (const level of ['info', 'warn', 'error'] as const) {
+    const original = logger[level];
+    logger[level] = (...args: unknown[]) => Reflect.apply(original, logger, [(args[0] as string).replace('secret', '*')]);
+  }
+  return logger;
+}
 
 const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
   pino: (stream) => pino(stream),
@@ -42,6 +52,7 @@ const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
     const joining = (...args: unknown[]) => logger.info(args.join(' '));
     return Object.assign(logger.child({}), { info: joining, warn: joining, error: joining });
   },
+  'winston with methods that expect a text': (stream) => masking(winstonWith(winston.format.json())(stream)),
   "winston's module"(stream) {
     winston.configure({ transports: [new winston.transports.Stream({ stream })] });
     return winston;
@@ -102,6 +113,20 @@ test.each(['winston', 'winston without fields', 'bunyan', 'Nest'])('%s gets the 
   err.errors.push(err, err);
   const text = await outputOf(LOGGERS[name] as never, (logger) => adaptLogger(logger).error({ err }, 'no connection'));
   expect(text).toMatch(/IPv6 has refused.*IPv4 has refused/);
+});
+
+test('the lines of a logger that throws become warnings of the process', async () => {
+  expectWarnings(
+    /^listening .*replace is not a function/,
+    /^the ZooKeeper client is CONNECTED .* threw/,
+    'logger.info(fields, message) threw',
+  );
+  const logger = masking(pino());
+  await using server = await startServer({ memory: true, client: { port: 0 }, logger });
+  await server.ready();
+  await using client = await connect(server.clientAddress as string, { logger });
+  expect(await client.exists('/')).toBeTruthy();
+  expect(client.logger).toBe(logger);
 });
 
 describe.each(Object.entries(LOGGERS))('the logger of %s', (_, create) => {

@@ -7,7 +7,7 @@
  * - `tracing:quorate:client.call:start`, `:asyncEnd`, `:error` and so on (a `TracingChannel`) have
  *   messages for each call, with its `operation`, `path` and `sessionId`.
  */
-import { diagnosticsChannel, tracingChannel } from '@quorate/ports/internal';
+import { diagnosticsChannel, logTo, tracingChannel } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol';
 import type { ClientState } from './connection/client-state.js';
 import { messageOf } from './connection/failure-reasons.js';
@@ -38,5 +38,5 @@ export function reportState(logger: ClientLogger | undefined, state: ClientState
   if (states.hasSubscribers) states.publish({ state, sessionId, reason });
   if (logger === undefined) return;
   const session = formatSessionId(sessionId);
-  logger[levels[state]]({ state, session, ...(reason && { reason: messageOf(reason) }) }, `the ZooKeeper client is ${state}`);
+  logTo(logger, levels[state], { state, session, ...(reason && { reason: messageOf(reason) }) }, `the ZooKeeper client is ${state}`);
 }

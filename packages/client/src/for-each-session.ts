@@ -6,7 +6,7 @@
  * of the old client fails.
  */
 
-import { isError, platformWarning, type Timer } from '@quorate/ports/internal';
+import { isError, logTo, platformWarning, type Timer } from '@quorate/ports/internal';
 import { checkBoolean, checkFunction, isZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import type { Client } from './client.js';
@@ -104,7 +104,7 @@ function warnOfHoldUp({ logger }: Client): void {
   const message =
     'the session has expired, and forEachSession opens no new one until its callback ends. Set the option sessionSignal: true, let the callback take (client, { signal }), and pass that signal to what it waits for';
   if (logger === undefined) platformWarning(message);
-  else logger.warn({}, message);
+  else logTo(logger, 'warn', {}, message);
 }
 
 /**

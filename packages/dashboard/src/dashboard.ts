@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { type Blueprint, type Client, type ClientLogger, onAbort, onEnd } from '@quorate/client/internal';
-import { isError } from '@quorate/ports/internal';
+import { isError, logTo } from '@quorate/ports/internal';
 import { checkFunction, checkOption, checkOptions } from '@quorate/protocol/internal';
 import { ApiError } from './api-error.js';
 import { HealthMonitor } from './health/health-monitor.js';
@@ -108,7 +108,7 @@ export function openDashboard(
     inspectorFor: () => inspector,
     onError(err) {
       if (inspection.logger === undefined) process.emitWarning(isError(err) ? err : String(err));
-      else inspection.logger.error({ err }, 'a request to the dashboard has failed');
+      else logTo(inspection.logger, 'error', { err }, 'a request to the dashboard has failed');
     },
     close,
   };

@@ -5,8 +5,8 @@
 import { isError } from './is-error.js';
 import { printable } from './printable.js';
 
-type Level = 'info' | 'warn' | 'error';
-type Logger = Record<Level, (fields: object, message: string) => void>;
+export type Level = 'info' | 'warn' | 'error';
+export type Logger = Record<Level, (fields: object, message: string) => void>;
 
 /** The properties by which the libraries differ. */
 interface Library extends Record<Level | 'log', (...args: unknown[]) => void> {
@@ -45,15 +45,9 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (typeof logger.log !== 'function') return undefined;
   // Other loggers have `transports` too, such as Egg's. winston's also has `add` for them.
   if (logger.transports !== undefined && typeof logger.add === 'function')
-    return (level, fields, message) => {
-      // winston's own methods name no parameter. If a user has replaced them, the order of the
-      // parameters is unknown, and only `log` is safe.
-      const method = logger[level]?.length === 0 ? level : 'log';
-      // With a second argument, winston would drop the fields of a message that has a `%`.
-      const entry = { ...plainFields(fields), level, message: withCause(message, fields) };
-      // A replacement without named parameters may join its arguments.
-      logger[method](Object.defineProperty(entry, 'toString', { value: () => entry.message }));
-    };
+    // A user may have replaced the methods of the levels, so only the parameters of `log` are known.
+    // With a second argument, winston would drop the fields of a message that has a `%`.
+    return (level, fields, message) => logger.log({ ...plainFields(fields), level, message: withCause(message, fields) });
   if (logger.info !== undefined) return undefined;
   // Nest takes a second argument for a context, a stack or a further line.
   return (level, fields, message) =>
@@ -61,7 +55,7 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
 }
 
 /** Adds the cause to a message, because many formats print no fields. */
-function withCause(message: string, { err, reason }: { readonly err?: unknown; readonly reason?: unknown }): string {
+export function withCause(message: string, { err, reason }: { readonly err?: unknown; readonly reason?: unknown }): string {
   const cause = isError(err) ? messageOf(err) : (err ?? reason);
   const text = typeof cause === 'string' ? printable(cause) : '';
   return message.includes(text) ? message : `${message}: ${text}`;

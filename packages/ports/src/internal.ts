@@ -8,6 +8,7 @@ export { bindContext, inOwnContext, inRootContext } from './platform/async-conte
 export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { type PlatformFile, type PlatformFiles, platformFiles } from './platform/files.js';
+export { logTo } from './platform/log-to.js';
 export { allowManyListeners } from './platform/many-listeners.js';
 export { nextTick } from './platform/next-tick.js';
 export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';

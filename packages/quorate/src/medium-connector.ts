@@ -1,6 +1,6 @@
 /** Connects clients to servers that have the option `medium`. */
 import type { ClientLogger, Connector } from '@quorate/client';
-import { realClock, realRandom } from '@quorate/ports';
+import { logTo, realClock, realRandom } from '@quorate/ports/internal';
 import { borrowing, checkRequiredOptions } from '@quorate/protocol/internal';
 import {
   addressNameOf,
@@ -40,7 +40,7 @@ export function mediumConnector(options: FramedConnectorOptions & { readonly med
   const onError = onceAMinute(clock, (error) => {
     const loggers = new Set([...users].flatMap(({ logger }) => logger ?? []));
     if (loggers.size === 0) warnOfMediumError(error);
-    for (const logger of loggers) logger.warn(error.cause === undefined ? {} : { err: error.cause }, error.message);
+    for (const logger of loggers) logTo(logger, 'warn', error.cause === undefined ? {} : { err: error.cause }, error.message);
   });
 
   function start(): Connector {

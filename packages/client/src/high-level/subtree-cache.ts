@@ -11,7 +11,7 @@
  * - The changes that a loop gets, applied in order to the copy at the beginning of the loop, give
  *   the current copy.
  */
-import { bindContext } from '@quorate/ports/internal';
+import { bindContext, logTo } from '@quorate/ports/internal';
 import { baseNameOf, checkWhole, isZooKeeperError, joinPath, parentOf, type Stat, TextMap, TextSet } from '@quorate/protocol/internal';
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { ZnodeData } from '../calls/readable.js';
@@ -335,7 +335,12 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
   #leaveOut(path: string): void {
     this.#remove(path);
     this.#readChildren(path, true);
-    this.#client.logger?.warn({ path, code: 'NO_AUTH' }, `the cache of ${this.path} leaves out ${path}, which its client may not read`);
+    logTo(
+      this.#client.logger,
+      'warn',
+      { path, code: 'NO_AUTH' },
+      `the cache of ${this.path} leaves out ${path}, which its client may not read`,
+    );
   }
 
   #tooMany(): CacheError {
@@ -352,7 +357,8 @@ export class SubtreeCache implements AsyncIterable<CacheChange>, AsyncDisposable
     this.#changes.fail(error);
     this.#finish(error);
     void this.#watch?.remove();
-    if (this.#isOpen) this.#client.logger?.error({ path: this.path, err: error }, `the cache of ${this.path} has stopped following`);
+    if (this.#isOpen)
+      logTo(this.#client.logger, 'error', { path: this.path, err: error }, `the cache of ${this.path} has stopped following`);
   }
 
   #finish(reason: unknown): void {

@@ -1,6 +1,6 @@
 /** An ordered log in znodes, for one replica, over one session after another. */
 import type { Client, ClientLogger } from '@quorate/client';
-import { adaptLogger, platformWarning, printable } from '@quorate/ports/internal';
+import { logTo, platformWarning, printable } from '@quorate/ports/internal';
 import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
 import type { MachineError } from '../core/machine-error.js';
@@ -134,7 +134,7 @@ export class ZnodeLog implements ClosableLog {
 
   #report(failure: MachineError): void {
     const { path, logger } = this.#options;
-    if (logger !== undefined) adaptLogger(logger).error({ err: failure, path }, printable(failure.message));
+    if (logger !== undefined) logTo(logger, 'error', { err: failure, path }, printable(failure.message));
     // A failure to open is thrown to the caller.
     else if (this.isOpen) platformWarning(printable(failure.message));
   }

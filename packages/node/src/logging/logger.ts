@@ -1,4 +1,4 @@
-import { adaptLogger, printable } from '@quorate/ports/internal';
+import { logTo, printable } from '@quorate/ports/internal';
 
 /** A pino-style logger: fields first, then the message. */
 export interface Logger {
@@ -15,10 +15,19 @@ export interface LoggerOptions {
   readonly log?: Logger | undefined;
 }
 
-/** Returns the logger of the options, with printable messages. The default logs nothing. */
+/**
+ * Returns the logger of the options, with printable messages. It never throws. The default logs
+ * nothing.
+ */
 export function loggerOf({ log, logger }: LoggerOptions): Logger {
-  const adapted = adaptLogger(log ?? logger ?? silent);
-  if (adapted === silent) return silent;
-  const at = (level: keyof Logger) => (fields: object, message: string) => adapted[level](fields, printable(message));
+  const given = log ?? logger ?? silent;
+  if (given === silent) return silent;
+  const at = (level: keyof Logger) => (fields: object, message: string) => logTo(given, level, fields, printable(message));
   return { info: at('info'), warn: at('warn'), error: at('error') };
+}
+
+/** Logs a warning that nobody may miss. Without a logger, it becomes a warning of the process. */
+export function warnAloud(log: Logger, fields: object, message: string): void {
+  if (log === silent) process.emitWarning(`Quorate: ${printable(message)}`);
+  else log.warn(fields, message);
 }

@@ -5,7 +5,7 @@
  * A core may call this file: a warning changes nothing that the core can observe.
  */
 
-import { adaptLogger } from '../adapt-logger.js';
+import { logTo } from './log-to.js';
 import { platformWarning } from './platform-warning.js';
 
 /** The most warnings to one logger. It bounds the memory for names that a program generates. */
@@ -74,7 +74,8 @@ function visit(what: string, options: unknown, names: object, { logger, isNested
     // An object such as `tls` is passed on to further functions. Only the first one reports it.
     if (isNested && !isFirst(options, name)) continue;
     const fact = `${name} is not an option of ${what}`;
-    if (isFirst(logger, fact)) warn(logger, name, `${fact}, so Quorate ignores it: the options are ${Object.keys(names).join(', ')}`);
+    if (isFirst(logger, fact))
+      logTo(logger, 'warn', { option: name }, `${fact}, so Quorate ignores it: the options are ${Object.keys(names).join(', ')}`);
   }
 }
 
@@ -83,14 +84,6 @@ function isFirst(owner: object, fact: string): boolean {
   if (facts.has(fact) || facts.size >= WARNINGS_MAX) return false;
   reported.set(owner, facts.add(fact));
   return true;
-}
-
-function warn(logger: Logger, option: string, message: string): void {
-  try {
-    adaptLogger(logger).warn({ option }, message);
-  } catch {
-    platformWarning(message);
-  }
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

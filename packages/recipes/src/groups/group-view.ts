@@ -1,4 +1,5 @@
 /** The members of a group, kept up to date. */
+
 import {
   type CallOptions,
   type Client,
@@ -9,6 +10,7 @@ import {
   unlessAborted,
   type WatchEvent,
 } from '@quorate/client/internal';
+import { logTo } from '@quorate/ports/internal';
 import { baseNameOf, isZooKeeperError, joinPath, parentOf, TextMap, TextSet, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
 import { quietly } from '../parts/clean-up.js';
 import { deriveSignal } from '../parts/derived-signal.js';
@@ -176,7 +178,12 @@ export class GroupView implements AsyncDisposable {
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) return undefined;
       if (!this.#isOpen || !isZooKeeperError(error, 'NO_AUTH')) throw error;
-      this.#client.logger?.warn({ path, code: error.code }, `the view of ${this.path} leaves out ${path}, which its client may not read`);
+      logTo(
+        this.#client.logger,
+        'warn',
+        { path, code: error.code },
+        `the view of ${this.path} leaves out ${path}, which its client may not read`,
+      );
       return undefined;
     }
   }
@@ -198,7 +205,7 @@ export class GroupView implements AsyncDisposable {
     this.#changes.fail(error);
     this.#endView(error);
     void this.#watch?.remove();
-    this.#client.logger?.error({ path: this.path, err: error }, `the view of ${this.path} has stopped following`);
+    logTo(this.#client.logger, 'error', { path: this.path, err: error }, `the view of ${this.path} has stopped following`);
   }
 
   #endView(reason: unknown): void {

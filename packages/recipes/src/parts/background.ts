@@ -1,5 +1,7 @@
 /** A task that runs by itself from `start` to `close`. */
+
 import { type CallOptions, type Client, waitFor } from '@quorate/client/internal';
+import { logTo } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { RecipeError } from './recipe-error.js';
 
@@ -50,7 +52,7 @@ export class Background<T> {
     this.#ended.catch((reason) => {
       for (const { fail } of [...this.#waiters]) fail(reason);
       if (!signal.aborted && !isZooKeeperError(reason, 'SESSION_EXPIRED'))
-        this.#clientOf()?.logger?.error({ err: reason }, `${this.#name} has stopped`);
+        logTo(this.#clientOf()?.logger, 'error', { err: reason }, `${this.#name} has stopped`);
     });
   }
 

@@ -1,5 +1,7 @@
 /** Work that removes what a caller no longer needs, such as its place in a line. */
+
 import { type Client, waitFor } from '@quorate/client/internal';
+import { logTo } from '@quorate/ports/internal';
 
 /** The longest time that a finished caller waits for its clean-up, in milliseconds. */
 const CLEAN_UP_MS_MAX = 1_000;
@@ -38,5 +40,5 @@ export function inBackground(client: Client, cleanUp: Promise<void>): void {
 }
 
 function report({ logger }: Client, err: unknown): void {
-  logger?.error({ err }, 'a recipe could not remove its znode, which stays until the session ends');
+  logTo(logger, 'error', { err }, 'a recipe could not remove its znode, which stays until the session ends');
 }

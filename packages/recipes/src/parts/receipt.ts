@@ -13,7 +13,9 @@
  * If the session ends before the answer comes, the receipt is gone too, and the outcome stays
  * unknown.
  */
+
 import { type Client, isMultiError, isTransient, type Operation, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
+import { logTo } from '@quorate/ports/internal';
 import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
 import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
@@ -126,7 +128,7 @@ export class Receipt {
   #discard(path: string): void {
     this.#path = undefined;
     const message = `the servers have gone back to an earlier state, and have lost changes that this client made at ${this.#directory}`;
-    this.#client.logger?.warn({ path: this.#directory }, message);
+    logTo(this.#client.logger, 'warn', { path: this.#directory }, message);
     inBackground(this.#client, deleteEphemeral(this.#client, path));
   }
 

@@ -9,7 +9,7 @@ export { describeUnlisted } from './driver/unlisted-watch.js';
 export { describeFailedElections } from './election/attendance.js';
 export { compareVotes } from './election/vote.js';
 export { isForeign, nameOf } from './founding/ensemble-id.js';
-export { FOUNDING_NAMES } from './founding/founding-plan.js';
+export { FOUNDING_NAMES, mayHaveDisjointQuorums } from './founding/founding-plan.js';
 export * from './index.js';
 export { isProbe } from './learner/link-watch.js';
 export { LIMIT_NAMES } from './limits.js';

@@ -117,7 +117,7 @@ function newMark(name: string, { id }: FoundingOptions, isAlone: boolean): Mark 
  * Returns true if a quorum of the known voters may be disjoint from a quorum of the new voters.
  * Adding voters is safe, because they cannot vote until they have the whole history.
  */
-function mayHaveDisjointQuorums(known: readonly Sid[], voters: readonly Sid[]): boolean {
+export function mayHaveDisjointQuorums(known: readonly Sid[], voters: readonly Sid[]): boolean {
   if (known.every((sid) => voters.includes(sid))) return false;
   return majority(known.length) + majority(voters.length) <= known.length;
 }

@@ -18,13 +18,14 @@ const JOIN_ADVICE = 'start the others with empty directories and with join, or -
  * Checks a server that is about to found an ensemble from restored or imported data. Of the servers
  * that name only themselves, just one may do that: the former voter with the lowest sid.
  *
+ * @returns true if this server founds an ensemble of one from the data of several voters.
  * @throws Error if this server is another one, and does not abandon the voters.
  */
-export function checkFounder({ mark }: StoredImage, config: ServerConfig, log: Logger): void {
+export function checkFounder({ mark }: StoredImage, config: ServerConfig, log: Logger): boolean {
   const { sid = 1, dataDir, servers, abandonVoters = false } = config;
-  if (dataDir === undefined || mark?.isPending !== true || !foundsAlone(config)) return;
+  if (dataDir === undefined || mark?.isPending !== true || !foundsAlone(config)) return false;
   const voters = readFormerVoters(dataDir);
-  if (voters.length < 2) return;
+  if (voters.length < 2) return false;
   const first = Math.min(...voters);
   const origin = `${dataDir} has the data of an ensemble with the voters ${voters.join(', ')}`;
   if (servers !== undefined && sid !== first && !abandonVoters)
@@ -34,6 +35,7 @@ export function checkFounder({ mark }: StoredImage, config: ServerConfig, log: L
         `Only if there is no server ${first}, start one single server with abandonVoters, or --abandon-voters`,
     );
   log.warn({ sid }, `${origin}, and now founds an ensemble of one: ${JOIN_ADVICE}`);
+  return true;
 }
 
 /**

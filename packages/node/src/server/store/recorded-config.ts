@@ -6,12 +6,13 @@ import { realClock } from '@quorate/ports';
 import { epochOf, handOutTo, membersOf } from '@quorate/protocol/internal';
 import { type Config, configReader, epochAfterLoss, type Snapshot, type Storage, type StoredImage } from '@quorate/server/internal';
 import { configsOf, nameOf } from '@quorate/zab/internal';
-import { silent } from '../../logging/logger.js';
+import { silent, warnAloud } from '../../logging/logger.js';
 import { refuseMachine } from '../../store/refuse-machine.js';
 import { completed, founderMark } from '../../store/store-calls.js';
 import { databaseOf, forgetMembers } from '../../store/stored-database.js';
 import { ensembleConfigOf } from '../config/ensemble-config.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
+import { abandonWarning, leavingWarning } from './abandon-warning.js';
 import { checkAbandoned, checkFounder } from './lone-founder.js';
 
 /** Returns the configuration in force and any pending one. A static ensemble has neither. */
@@ -27,23 +28,25 @@ export function recordedConfigs({ snapshot, runs }: StoredImage, { reconfigEnabl
  */
 export async function imageAtStart(storage: Storage, image: StoredImage, config: ServerConfig, log = silent): Promise<StoredImage> {
   refuseMachine(image, config.dataDir ?? 'the store');
-  checkFounder(image, config, log);
+  const leavesFormerVoters = checkFounder(image, config, log);
   const recorded = recordedConfigs(image, config);
   const obstacle = obstacleOf(recorded, config);
   const { voters } = ensembleConfigOf(config);
-  const omitsVoter = recorded.some((each) => each.voters.some((sid) => !voters.includes(sid)));
-  const { dataDir = 'the store', abandonVoters = false } = config;
+  const omitsVoter = recorded.some((each) => each.voters.some((voter) => !voters.includes(voter)));
+  const { sid = 1, dataDir = 'the store', abandonVoters = false } = config;
   if (abandonVoters && (omitsVoter || obstacle !== undefined)) {
     if (image.damage !== undefined) throw new Error(`${dataDir} is damaged, and cannot found a new ensemble: quorate doctor says more`);
     await checkAbandoned(recorded, config, log);
+    warnAloud(log, { sid }, leavingWarning(voters));
     return await leaveEnsemble(storage, image);
   }
+  if (abandonVoters) warnAloud(log, { sid }, leavesFormerVoters ? leavingWarning(voters) : abandonWarning(image, recorded, voters));
   // Zab itself abandons the voters of a static ensemble, which only the mark names.
   if (
     abandonVoters &&
     recorded.length === 0 &&
     image.damage === undefined &&
-    image.mark?.voters?.some((sid) => !voters.includes(sid)) === true
+    image.mark?.voters?.some((voter) => !voters.includes(voter)) === true
   )
     return await skipLostEpochs(storage, image);
   if (obstacle === undefined) return image;

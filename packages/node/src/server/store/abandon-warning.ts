@@ -1,0 +1,30 @@
+/** Says what `abandonVoters` does at this start, or why it does nothing. */
+import type { Config, Sid, StoredImage } from '@quorate/server';
+import { mayHaveDisjointQuorums } from '@quorate/zab/internal';
+
+const OPTION = 'abandonVoters (--abandon-voters)';
+const GUIDE = '"Permanent loss of quorum" in docs/operating/founding.md';
+
+/** Returns the warning of a server that leaves its ensemble for one of these voters. */
+export function leavingWarning(voters: readonly Sid[]): string {
+  return (
+    `${OPTION} founds a new ensemble with the voters ${voters.join(', ')}. Writes that only the abandoned voters have are lost. ` +
+    'This server cannot check that those are gone for ever. If they still run or come back, two ensembles take different writes: ' +
+    'then stop this server, and keep all directories. Remove the option before the next start'
+  );
+}
+
+/** Returns the warning of a server that has no recorded configuration, or keeps it. */
+export function abandonWarning({ mark, damage }: StoredImage, recorded: readonly Config[], voters: readonly Sid[]): string {
+  const idle = (reason: string): string => `${OPTION} has no effect, because ${reason}`;
+  const known = recorded[0]?.voters ?? mark?.voters;
+  if (damage !== undefined) return idle('the store is damaged. Remove the option, and run quorate doctor on the store of each server');
+  if (known === undefined) return idle('the store knows no voters. Remove the option, and check that dataDir is the right directory');
+  if (mayHaveDisjointQuorums(known, voters)) return leavingWarning(voters);
+  if (known.some((sid) => !voters.includes(sid)))
+    return `${OPTION} founds no new ensemble, because the voters ${voters.join(', ')} can continue the old one. Remove the option`;
+  return idle(
+    `zoo.cfg, or the option servers, lists all voters that the store knows: ${known.join(', ')}. ` +
+      `Remove the option. Only if a majority of them is lost for ever, follow ${GUIDE}`,
+  );
+}

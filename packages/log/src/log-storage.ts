@@ -213,6 +213,9 @@ export class LogStorage implements Storage {
     this.#nextId = recovered.nextId;
     this.#tail = this.#lastZxid;
     for (const damage of recovered.spared) this.#notice({ type: 'spared', damage });
+    const file = this.#manifest.spoiledCopy;
+    const reason = 'this copy cannot be read, which a power loss can also cause';
+    if (file !== undefined) this.#notice({ type: 'spared', damage: { file, offset: 0, reason } });
     // The files of a damaged history stay as they are. They are evidence for the operator, and a
     // read that has failed may succeed later.
     if (!this.#damaged) yield* this.#settle(recovered);

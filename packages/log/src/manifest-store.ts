@@ -22,6 +22,8 @@ export class ManifestStore {
   /** The changes that came while others were being written. */
   readonly #waiting: { readonly change: Change; readonly done: (error?: DiskError) => void }[] = [];
   #writing = false;
+  /** The name of a copy that was once complete, if `read` could read only the other one. */
+  spoiledCopy: string | undefined;
 
   constructor(disk: Disk) {
     this.#disk = disk;
@@ -45,6 +47,8 @@ export class ManifestStore {
     const newest = a === undefined || (b !== undefined && b.generation > a.generation) ? b : a;
     if (newest !== undefined) this.#manifest = newest;
     this.#last = newest === undefined || newest === b ? 1 : 0;
+    // A crash during the first generation may come before the second copy exists.
+    if (newest !== undefined && newest.generation > 1) this.spoiledCopy = MANIFEST_NAMES.find((_, copy) => copies[copy] === undefined);
     return { newest, files: this.#files.filter((file) => file !== undefined).length };
   }
 

@@ -1,6 +1,6 @@
 /** The promises around the core. Every way to run a machine returns this class, or a subclass. */
 import { endsWithin } from '@quorate/client/internal';
-import { adaptLogger, type Clock, paced, platformWarning, printable, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, logTo, paced, platformWarning, printable, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from './call-options.js';
 import type { EffectsOf } from './core/acting-context.js';
 import type { ArgumentsOf, Machine, ResultOf } from './core/definition.js';
@@ -98,13 +98,8 @@ export class MachineReplica<State = unknown, C = unknown> {
     this.#clock = clock;
     this.#logger = logger;
     this.#warn = (fields, message) => {
-      try {
-        if (logger === undefined) platformWarning(printable(message));
-        else adaptLogger(logger).warn({ machine: machine.name, replica: log.replica, ...fields }, printable(message));
-      } catch {
-        // A failing logger must not stop the replica.
-        platformWarning(printable(message));
-      }
+      if (logger === undefined) platformWarning(printable(message));
+      else logTo(logger, 'warn', { machine: machine.name, replica: log.replica, ...fields }, printable(message));
     };
     const status = (): MachineStatus => this.status;
     const onError = (err: unknown): void => this.#warn({ err }, `a listener of onStatus of ${machine.name} threw: ${messageOf(err)}`);
@@ -162,7 +157,8 @@ export class MachineReplica<State = unknown, C = unknown> {
       },
     });
     if (registry !== undefined) {
-      this.#metrics = new ReplicaMetrics({ labels: { machine: machine.name, ...log.labels }, snapshots: log.snapshots, status }, clock);
+      const { labels, snapshots, damageCount } = log;
+      this.#metrics = new ReplicaMetrics({ labels: { machine: machine.name, ...labels }, snapshots, damageCount, status }, clock);
       this.#metrics.showIn(registry);
     }
     log.start(this.#core);

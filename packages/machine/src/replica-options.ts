@@ -13,6 +13,8 @@ export interface ClosableLog extends OrderedLog {
   readonly labels?: Labels;
   /** @internal */
   readonly snapshots?: SnapshotMeter;
+  /** @internal */
+  readonly damageCount?: () => number | undefined;
   /**
    * Returns a wait for work that needs a running replica, such as a snapshot, or undefined if there
    * is none. `close` of the replica calls it first. The promise must not reject.

@@ -11,6 +11,7 @@ const BUCKETS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5
 export interface Metered {
   readonly labels: Labels;
   readonly snapshots: SnapshotMeter | undefined;
+  readonly damageCount: (() => number | undefined) | undefined;
   /** Returns the status. Only a member has `sid` and `leader`. */
   status(): MachineStatus & { readonly sid?: number; readonly leader?: number | undefined };
 }
@@ -55,6 +56,8 @@ export class ReplicaMetrics {
     add('read_seconds', { type: 'histogram', aggregator: 'sum', help: 'Time until a read was answered' }, this.reads);
     const stored = single(() => snapshots?.count);
     add('snapshots_total', { type: 'counter', aggregator: 'sum', help: 'Snapshots that the replica has stored' }, stored);
+    const damage = single(() => replica.damageCount?.());
+    add('store_damage_total', { type: 'counter', aggregator: 'sum', help: 'Findings of damage in the store, repaired or not' }, damage);
     for (const [name, help, aggregator, read] of GAUGES) {
       const source = single(() => read(replica));
       add(name, { type: 'gauge', aggregator, help }, source);

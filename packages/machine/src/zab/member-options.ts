@@ -53,6 +53,8 @@ export const MEMBER_OPTION_NAMES: OptionNames<MachineMemberOptions> = {
 
 /** The additions of a platform to a member. No method may throw. */
 export interface MemberHost {
+  /** @internal The log that reports and counts the damage of the store. */
+  readonly damageLog?: { readonly count: number; onDamaged(damage: string): void };
   /** Returns the address to record for a voter. `Transport.setConfigs` receives it. */
   addressOf?(sid: Sid): MemberAddress | undefined;
   /** Returns the reason why a replica cannot be reached, for messages. */

@@ -48,6 +48,7 @@ export class ZabLog implements ClosableLog {
   zab!: Replica;
   changes!: MemberChanges;
   readonly snapshots = new SnapshotMeter();
+  readonly damageCount = (): number | undefined => this.#options.host?.damageLog?.count;
   readonly #machine: Machine;
   readonly #options: MachineMemberOptions;
   readonly clock: Clock;
@@ -274,6 +275,7 @@ export class ZabLog implements ClosableLog {
 
   /** Stops the only voter if it has no vote, because no other replica could ever restore that. */
   #onRecovered({ mark, damage }: StoredImage): void {
+    if (damage !== undefined) this.#options.host?.damageLog?.onDamaged(damage);
     const { config, pendingConfig, sid } = this.zab;
     const isAlone = pendingConfig === undefined && String(config.voters) === String(sid);
     if (isAlone && (mark === undefined || damage !== undefined)) {

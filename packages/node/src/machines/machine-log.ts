@@ -1,6 +1,7 @@
 /** Tells the operator what a replica does. Without a logger, troubles become process warnings. */
 import type { MachineError, MachineMember } from '@quorate/machine';
 import { printable, realClock, type Timer } from '@quorate/ports/internal';
+import type { DamageLog } from '../logging/damage-log.js';
 import { DiskLog } from '../logging/disk-log.js';
 import { type Logger, silent } from '../logging/logger.js';
 import { WAITING_REPEAT_MS } from '../logging/waiting-text.js';
@@ -12,6 +13,7 @@ const WARNING_AFTER_MS = 10_000;
 export class MachineLog {
   readonly #name: string;
   readonly #log: Logger;
+  readonly #damageLog: DamageLog;
   readonly #diskLog = new DiskLog({
     warn: (message) => this.#warn(`reports that ${message}`),
     info: (message) => this.#log.info({ machine: this.#name, sid: this.#member?.status.sid }, message),
@@ -22,9 +24,10 @@ export class MachineLog {
   /** The time at which the present trouble is reported; undefined if there is none. */
   #warnsAtMs: number | undefined;
 
-  constructor(name: string, log: Logger) {
+  constructor(name: string, log: Logger, damageLog: DamageLog) {
     this.#name = name;
     this.#log = log;
+    this.#damageLog = damageLog;
   }
 
   watch(member: MachineMember): void {
@@ -41,6 +44,7 @@ export class MachineLog {
     const text = JSON.stringify(fields);
     if (text !== this.#lastStatus) this.#log.info(fields, 'status');
     this.#lastStatus = text;
+    if (votes || (connected && !voters.includes(sid))) this.#damageLog.onWhole();
     this.#diskLog.look(this.#member.disks, realClock.now());
   }
 

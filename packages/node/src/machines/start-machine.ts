@@ -4,6 +4,7 @@ import { TLS_NAMES } from '@quorate/connect/internal';
 import { LOG_BYTES, type Machine, MachineMember, MEMBER_OPTION_NAMES, type MemberHost } from '@quorate/machine/internal';
 import { knownOf, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
 import { framed, paced } from '@quorate/zab/internal';
+import { DamageLog } from '../logging/damage-log.js';
 import { loggerOf, silent } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { parseEndpoint } from '../net/peers/peer-address.js';
@@ -37,13 +38,15 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
   const name = String(Object(machine).name).slice(0, 64);
   const limited = withoutRepeats(log);
   const peers = new MachinePeers(options, addresses, limited);
-  const machineLog = new MachineLog(name, log);
-  const { storage, released } = openDirectoryStore(options, log, { intervalBytesMin: LOG_BYTES, roomWaitMs: ROOM_WAIT_MS });
+  const damageLog = new DamageLog(options, log);
+  const machineLog = new MachineLog(name, log, damageLog);
+  const { storage, released } = openDirectoryStore(options, log, { damageLog, intervalBytesMin: LOG_BYTES, roomWaitMs: ROOM_WAIT_MS });
   const host: MemberHost = {
     addressOf(voter) {
       const endpoint = parseEndpoint(peers.addresses.addressOf(voter) ?? '');
       return endpoint && { host: endpoint.host, quorumPort: endpoint.port, electionPort: endpoint.port };
     },
+    damageLog,
     whyUnreached: (voter) => peers.whyUnreached(voter),
     onStatus: () => machineLog.onStatus(),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),

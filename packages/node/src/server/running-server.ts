@@ -145,6 +145,7 @@ export class RunningServer {
       isReady: () => this.#joining === undefined && isReady(this.#server, sid) && diskObstacleOf(this.#server) === undefined,
       sizes: () => sizesOf(config),
       lastSnapshot: () => this.#store.lastSnapshot,
+      damageCount: () => this.#store.damageLog.count,
       leadingSinceMs: () => this.#leadingSinceMs,
       links: () => sumOf(this.#ports.listeners.map(({ counts }) => counts)),
     };
@@ -421,6 +422,7 @@ export class RunningServer {
     this.#statusLog.poll();
     this.#noteDisks();
     this.#noteConfig();
+    if (this.#server.status.votes || isReady(this.#server, this.sid)) this.#store.damageLog.onWhole();
     const { status } = this;
     this.#log.info(status, 'status');
     this.#leadingSinceMs = status.mode === 'leader' ? (this.#leadingSinceMs ?? performance.now()) : undefined;

@@ -3,7 +3,8 @@ import { describeDamage, LogStorage, type Notice } from '@quorate/log';
 import { type Disk, realClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
 import type { Storage } from '@quorate/server';
-import { type Logger, silent } from '../logging/logger.js';
+import type { DamageLog } from '../logging/damage-log.js';
+import { type Logger, warnAloud } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { buildFolderWarning } from './build-folder.js';
 import { FileDisk } from './file-disk.js';
@@ -12,6 +13,7 @@ import { FileDisk } from './file-disk.js';
 const ROOM_WAIT_MS = 5_000;
 
 interface DirectoryStoreOptions {
+  readonly damageLog: DamageLog;
   readonly meter?: { disk(disk: Disk): Disk } | undefined;
   readonly onSkipped?: (zxid: Zxid) => void;
   readonly intervalBytesMin?: number;
@@ -23,14 +25,14 @@ interface DirectoryStoreOptions {
 export function openDirectoryStore(
   { sid, dataDir }: { readonly sid: number; readonly dataDir: string },
   log: Logger,
-  { meter, onSkipped, intervalBytesMin, ownsLoop, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions = {},
+  { damageLog, meter, onSkipped, intervalBytesMin, ownsLoop, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions,
 ): { readonly storage: Storage; readonly released: Promise<void> } {
   const warning = buildFolderWarning(dataDir);
-  if (warning !== undefined && log === silent) process.emitWarning(`Quorate: ${warning}`);
-  else if (warning !== undefined) log.warn({ sid, dataDir }, warning);
+  if (warning !== undefined) warnAloud(log, { sid, dataDir }, warning);
   const disk = FileDisk.open(dataDir, { ownsLoop });
-  const limited = withoutRepeats(log, { keyOf: (fields, message) => ('damage' in fields ? String(fields.damage) : message) });
+  const limited = withoutRepeats(log, { keyOf: (_, message) => message });
   const onNotice = (notice: Notice): void => {
+    if (notice.type === 'spared') return damageLog.onSpared(describeDamage(notice.damage));
     if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);
     limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
   };
@@ -45,6 +47,5 @@ export function openDirectoryStore(
 }
 
 function noticeFields(notice: Notice): object {
-  if (notice.type === 'spared') return { damage: describeDamage(notice.damage) };
   return notice.type === 'snapshotSkipped' ? { zxid: notice.zxid } : {};
 }

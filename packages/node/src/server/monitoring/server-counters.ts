@@ -77,6 +77,7 @@ export const SERVER_COUNTERS: readonly ServerCounter[] = [
   ofServer('auth_failed_count', 'failed authentication attempts', (counts) => counts.authFailures),
   ofServer('ttl_node_created_count', 'znodes with a TTL that were created', (counts) => counts.ttlZnodesCreated),
   ofServer('ttl_node_deleted_count', 'znodes with a TTL that expired or were deleted', (counts) => counts.ttlZnodesDeleted),
+  { name: 'store_damage_count', help: 'findings of damage in the store, repaired or not', read: (view) => view.damageCount() },
   ofOperations('total', Object.values(OPERATIONS).flat()),
   ...Object.entries(OPERATIONS).map(([name, types]) => ofOperations(name, types)),
 ];

@@ -22,6 +22,8 @@ export interface ServerView {
   sizes(): { readonly snapshots: number; readonly log: number };
   /** Returns undefined if there is no snapshot yet. */
   lastSnapshot(): LastSnapshot | undefined;
+  /** Returns how often this server has found damage in its store. */
+  damageCount(): number;
   /** Returns the `performance.now` at which this server began to lead; undefined if it does not. */
   leadingSinceMs(): number | undefined;
   /** Returns the sums of the counters of all client ports. */

@@ -6,6 +6,7 @@ import { type Clock, type Disk, realClock } from '@quorate/ports';
 import { borrowing, borrowingLike, type Zxid } from '@quorate/protocol/internal';
 import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
 import { CheckedStorage } from '@quorate/zab/internal';
+import { DamageLog } from '../../logging/damage-log.js';
 import type { Logger } from '../../logging/logger.js';
 import { openDirectoryStore } from '../../store/directory-store.js';
 import { recovered } from '../../store/store-calls.js';
@@ -44,6 +45,7 @@ export class ServerStore {
   /** True if somebody has asked for `opened`. */
   #isAwaited = false;
   readonly storage: Storage;
+  readonly damageLog: DamageLog;
   /** Resolves when the store is closed, and another process may open its files. */
   readonly released: Promise<void>;
   /** A summary of the store at startup; undefined until it has been recovered. */
@@ -61,6 +63,7 @@ export class ServerStore {
 
   constructor(config: ServerConfig, parts: StoreParts) {
     const { log, clock, meter } = parts;
+    this.damageLog = new DamageLog(config, log);
     const { storage, released } = this.#open(config, parts);
     this.released = released;
     this.#config = config;
@@ -68,6 +71,7 @@ export class ServerStore {
     this.#metered = meteredStorage(storage, clock, {
       onRecovered: (image, tookMs) => {
         meter?.onRecovered(image, tookMs);
+        if (image.damage !== undefined) this.damageLog.onDamaged(image.damage);
         if (image.snapshot !== undefined)
           this.lastSnapshot = { zxid: image.snapshot.zxid, wallMs: snapshotTimeOf(config) ?? clock.wallNow() };
       },
@@ -130,6 +134,6 @@ export class ServerStore {
     const onSkipped = (zxid: Zxid): void => {
       this.#skipped = zxid;
     };
-    return openDirectoryStore({ sid, dataDir }, log, { meter, onSkipped, ownsLoop });
+    return openDirectoryStore({ sid, dataDir }, log, { damageLog: this.damageLog, meter, onSkipped, ownsLoop });
   }
 }

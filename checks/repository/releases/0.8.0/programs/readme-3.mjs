@@ -10,5 +10,3 @@ const { unreached } = await checkMedium(() => ({
   },
 }));
 console.log(`not tried: ${unreached}`); // → not tried: a broken medium
-
-export {};

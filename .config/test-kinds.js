@@ -48,7 +48,7 @@ export const LONG = [
   'packages/service/test/{sharing-the-process,stand-ins,telemetry}.test.ts',
   'packages/service/test/limits/{rates,stages}.test.ts',
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,log-memory,permissions,servers}.test.ts',
-  'packages/service/test/queues/{backlog,calls,ends,every-state,holds,late-returns}.test.ts',
+  'packages/service/test/queues/{backlog,calls,ends,every-state,holds,late-returns,whole-work}.test.ts',
   'packages/service/test/races/members.test.ts',
   'packages/session/test/{session-tracker,watch-table}.test.ts',
   'packages/testkit/test/{*-suite,*under-faults,check-medium,check-transport,model,monitors,own-bytes,silent-server}.test.ts',

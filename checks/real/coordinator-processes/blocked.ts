@@ -5,7 +5,8 @@ import { Fleet, type Setting } from './fleet.ts';
 import { countRuns } from './job-runs.ts';
 
 const BLOCK_MS = 30_000;
-/** Three session timeouts of `file:`. On a busy computer, a stall of the server restarts one. */
+const SHORT_SESSION = { SESSION_TIMEOUT_MS: '5000' };
+/** Three such sessions. On a busy computer, a stall of the server restarts one. */
 const SHORT_BLOCK_MS = 15_000;
 
 /** The number of equal parts of the block. Both other instances must get the lock in each. */
@@ -22,7 +23,9 @@ async function block(setting: Setting, kind: 'the host of file:' | 'a guest of f
   using fleet = new Fleet(setting);
   const { journal, file } = fleet;
   const durationMs = setting.isShort ? SHORT_BLOCK_MS : BLOCK_MS;
-  const instances = await fleet.start(kind === 'a member of join' ? await fleet.machines() : [file, file, file]);
+  const instances = await (kind === 'a member of join'
+    ? fleet.start(await fleet.machines())
+    : fleet.start([file, file, file], SHORT_SESSION));
   const blocked = instances.find(({ pid }) => (pid === journal.lastPid('hosts')) === (kind !== 'a guest of file:'));
   assert(blocked !== undefined);
   const others = instances.filter((instance) => instance !== blocked);

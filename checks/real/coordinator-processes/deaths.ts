@@ -29,6 +29,7 @@ export async function tryDeaths(setting: Setting): Promise<void> {
     console.log(`After kill -9 of a holder that ${isHost ? 'hosts' : 'does not host'} the server, another held in ${times.join(', ')} ms.`);
   }
   await freeze(setting);
+  await closeBoth(setting);
   await killContainer(setting);
 }
 
@@ -67,6 +68,7 @@ export async function tryMixedDeaths(setting: Setting, release: string): Promise
       console.log(
         `After kill -9, a lock passed on in ${hostMs} ms from a host of ${hostName}, and in ${guestMs} ms from its guest of ${guestName}.`,
       );
+      await closeBoth(setting, { host, guest });
     }
 }
 
@@ -75,6 +77,19 @@ async function kill(setting: Setting, isHost: boolean, launches: { host?: Launch
   const [host, guest] = [await start(fleet, LONG_SESSION, launches.host), await start(fleet, LONG_SESSION, launches.guest)];
   assert.equal(fleet.journal.lastPid('hosts'), host.pid);
   return await (isHost ? passOn(fleet, host, guest, 'SIGKILL') : passOn(fleet, guest, host, 'SIGKILL'));
+}
+
+/** A host or a guest closes while the other is frozen. That must not wait for a session's end. */
+async function closeBoth(setting: Setting, launches: { host?: Launch; guest?: Launch } = {}): Promise<void> {
+  const close = async (isHost: boolean): Promise<number> => {
+    using fleet = new Fleet(setting);
+    const [host, guest] = [await start(fleet, LONG_SESSION, launches.host), await start(fleet, LONG_SESSION, launches.guest)];
+    process.kill(Number((isHost ? guest : host).pid), 'SIGSTOP');
+    const beganMs = nowMs();
+    await (isHost ? host : guest).close();
+    return Math.round(nowMs() - beganMs);
+  };
+  console.log(`While the other was frozen, the host closed in ${await close(true)} ms, and the guest in ${await close(false)} ms.`);
 }
 
 async function freeze(setting: Setting): Promise<void> {

@@ -5,7 +5,10 @@ import { type Instance, type InstancePlan, startInstance } from './instance.ts';
 import { startLoneServer } from './servers.ts';
 import { mean, sleep, spread, times, type World } from './world.ts';
 
-/** A task calls a library, which may leave a listener on a signal. Then it computes and returns. */
+/**
+ * A task calls a library, which may leave a listener on a signal. Then it computes and returns. It
+ * may fail only if that listener can have seen an abort, and its error must then name the cure.
+ */
 export async function listener(world: World): Promise<void> {
   const { random } = world;
   const sessionTimeoutMs = pick(random, [0.5, 1, 3]) * SESSION_MS;
@@ -34,9 +37,13 @@ export async function listener(world: World): Promise<void> {
   const tasks = { nothing: () => work(), task: work, lock: () => coordinator.locks.request('l', work), permit: () => limiter.run(work) };
   const queue = await coordinator.queue('q');
   queue.work(tasks[plan.listensTo], { attempts: plan.attempts });
-  await queue.run('').catch((error) => world.fail('ReturnedWorkSucceeds', `after ${runs} whole runs: ${error.message}`));
+  const mayNotice = mayLapse && plan.listensTo !== 'nothing';
+  await queue.run('').catch(({ message }) => {
+    if (!mayNotice || !message.includes('raise sessionTimeoutMs'))
+      world.fail('ReturnedWorkSucceeds', `after ${runs} whole runs: ${message}`);
+  });
   world.measure('repeats', runs - 1, 0);
-  if (runs > (mayLapse && plan.listensTo !== 'nothing' ? 3 : 1)) world.fail('FewRepeats', `the task has run to its end ${runs} times`);
+  if (runs > (mayNotice ? 4 : 1)) world.fail('FewRepeats', `the task has run to its end ${runs} times`);
 }
 
 /** The ways in which a task notices an abort. Each returns a test of whether it should stop. */

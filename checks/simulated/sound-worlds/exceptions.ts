@@ -14,8 +14,8 @@ export const EXCEPTIONS: readonly Exception[] = [
   {
     kind: 'listener',
     figure: 'repeats',
-    since: '0.8.0',
-    sentence: 'Finished work may thus run three times',
+    since: '0.9.0',
+    sentence: 'It runs up to four times',
   },
   {
     kind: 'queues',

@@ -109,7 +109,7 @@ export abstract class SessionHolder {
       pathPrefixBytes: encodeUtf8(chroot ?? '').length,
       auditsEphemerals: true,
       onState: (state) => inRootContext(() => this.#onState(state)),
-      onLeaseOver: (code, hasStalled) => inRootContext(() => this.#lease.abort(code, hasStalled)),
+      onLeaseOver: (code, _, stallMs) => inRootContext(() => this.#lease.abort(code, stallMs)),
     });
     const rule = retryRule(options.retry);
     this.requestBytesMax = requestBytesMax;

@@ -324,7 +324,7 @@ describe.each([true, false])('if a renewal is under way (%s), the end of a lease
     [500, 'no leader has answered'],
     [1_900, 'this process was blocked'],
     [2_100, 'this process was blocked'],
-    [2_900, 'this process was blocked'],
+    [2_900, 'this process was blocked or frozen for up to 3 s. Raise sessionTimeoutMs to 9000,'],
   ])('after a stall of %d ms says: %s', (stallMs, cause) => {
     const clock = new VirtualClock();
     const loop = new VirtualLoop(clock);

@@ -11,7 +11,7 @@ import { Client, CreateMode } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { IS_POSIX } from '../../../checks/harness/system.ts';
+import { IS_LINUX, IS_POSIX } from '../../../checks/harness/system.ts';
 import { HostMonitor, SILENT_MS } from '../src/embedded/host/host-monitor.js';
 import { openLivenessSocket } from '../src/embedded/host/liveness-socket.js';
 import { localConnector } from '../src/embedded/host/local-connector.js';
@@ -80,6 +80,41 @@ test('openEnsemble shares the directory of file: with a coordinator, and finds i
   await (await place.connect(SESSION)).create('/colour/shade');
   await using client = await Client.connect({ ...SESSION, connector: second.connector });
   expect((await client.getChildren('/colour')).children).toEqual(['shade']);
+});
+
+test('a session of file: lasts 30 s, unless it asks for another time', async () => {
+  const { place } = await open(`file:${newDirectory()}`);
+  const clients = [await place.connect({}), await place.connect({ sessionTimeoutMs: 5_000 })];
+  expect(clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs)).toEqual([30_000, 5_000]);
+});
+
+test.each([
+  { sessionTimeoutMs: undefined, state: 'CLOSED' },
+  { sessionTimeoutMs: 30_000, state: 'CONNECTED' },
+])(
+  'with sessionTimeoutMs $sessionTimeoutMs, a client whose close gets no answer for 3.4 s is $state',
+  async ({ sessionTimeoutMs, state }) => {
+    const { place } = await open(`file:${newDirectory()}`);
+    const clock = new VirtualClock();
+    const running = setInterval(() => clock.advance(0), 1);
+    onTestFinished(() => clearInterval(running));
+    const client = await place.connect({ clock, sessionTimeoutMs, chroot: '/zookeeper' });
+    const closed = client.close();
+    clock.advance(3_400);
+    expect(client.state).toBe(state);
+    await closed;
+  },
+);
+
+test.runIf(IS_LINUX)('the next host ends the session of a client that has closed during a take-over', async () => {
+  const { place, thread } = await open(`file:${newDirectory()}`);
+  const [closing, staying] = [await place.connect(SESSION), await place.connect(SESSION)];
+  await closing.create('/closing', '', { mode: CreateMode.EPHEMERAL });
+  await staying.create('/staying', '', { mode: CreateMode.EPHEMERAL });
+  await thread?.terminate();
+  await closing.close();
+  const { children } = await (await place.connect(SESSION)).getChildren('/');
+  expect(children.filter((name) => name.endsWith('ing'))).toEqual(['staying']);
 });
 
 test.each(['logger', 'log'])('openEnsemble takes { join }, whose member writes to join.%s', async (name) => {
@@ -280,7 +315,8 @@ test('no name ends in .json, until a process of 0.5.0 has a session and may beco
   // This socket gets the old note before the host can see it.
   const elsewhere = newDirectory();
   await using old = await Client.connect({ ...SESSION, connector: localConnector(directory) });
-  onTestFinished(await openLivenessSocket(elsewhere, old.sessionId));
+  const socket = await openLivenessSocket(elsewhere, old.sessionId);
+  onTestFinished(() => socket.close());
   for (const name of readdirSync(join(elsewhere, 'local')).sort())
     renameSync(join(elsewhere, 'local', name), join(directory, 'local', name.replace('.new', '')));
   await expect.poll(() => jsonFilesIn(directory), PATIENCE).toHaveLength(3);

@@ -156,7 +156,8 @@ test.each([
   ['b', false],
 ])('the refusal of the socket of a session of side "a" is proof on side "%s": %s', async (side, isOriginal) => {
   moveTo('a');
-  onTestFinished(await openLivenessSocket(directory, 1n));
+  const socket = await openLivenessSocket(directory, 1n);
+  onTestFinished(() => socket.close());
   moveTo(side);
   const sockets = new SocketDirectory(directory);
   onTestFinished(() => sockets.close());

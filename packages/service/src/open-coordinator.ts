@@ -48,7 +48,10 @@ export interface CoordinatorOptions extends AbortOptions {
   readonly logger?: ClientLogger | undefined;
   /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: { registerMetric(metric: never): void; getSingleMetric(name: string): unknown } | undefined;
-  /** The time after which the holds of an instance that is silent pass to others. */
+  /**
+   * The time after which the holds of an instance that is silent pass to others. The default is
+   * 30,000 with `file:`.
+   */
   readonly sessionTimeoutMs?: number | undefined;
   /** The time that `close` gives running tasks to finish. The default is 5,000. */
   readonly closeTimeoutMs?: number | undefined;

@@ -79,7 +79,6 @@ async function endOf(work: (scene: Scene) => unknown): Promise<AttemptResult & {
     clock,
     task: new Tasks().begin({ leaseSignal: lease.signal }),
     timeoutMs: 1_000,
-    ignoresListeners: () => false,
   });
   const sleep: Scene['sleep'] = (ms, signal) =>
     new Promise((resolve) => {

@@ -53,6 +53,7 @@ export function chrootConnector(connector: Connector, chroot: string): Connector
     },
     sasl: connector.sasl,
     heartbeatClock: connector.heartbeatClock,
+    closingTimeoutMs: connector.closingTimeoutMs,
     outlook: connector.outlook,
     findLeader: connector.findLeader,
     indexOfMember: connector.indexOfMember?.bind(connector),

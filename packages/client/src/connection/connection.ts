@@ -87,6 +87,8 @@ export interface Connector {
   readonly retain?: ((logger: { warn(fields: object, message: string): void } | undefined) => () => void) | undefined;
   /** @internal The clock of heartbeats and leases, if the servers' time can stand still. */
   readonly heartbeatClock?: Clock | undefined;
+  /** @internal The timeout of the heartbeat after `close`, in place of that of the session. */
+  readonly closingTimeoutMs?: number | undefined;
   /** @internal Returns what this process knows of the server without a connection. */
   outlook?: (() => { readonly problem?: string | undefined }) | undefined;
 }

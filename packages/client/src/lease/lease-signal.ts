@@ -32,9 +32,9 @@ export class LeaseSignal {
     return this.#controller.signal;
   }
 
-  abort(code: 'CONNECTION_LOSS' | 'SESSION_EXPIRED', hasStalled = false): void {
-    const reason = new ZooKeeperError(code, reasons[hasStalled ? 'STALL' : code]);
-    if (hasStalled) Object.defineProperty(reason, STALL, { value: true });
+  abort(code: 'CONNECTION_LOSS' | 'SESSION_EXPIRED', stallMs?: number): void {
+    const reason = new ZooKeeperError(code, stallMs === undefined ? reasons[code] : stallReason(stallMs));
+    if (stallMs !== undefined) Object.defineProperty(reason, STALL, { value: true });
     this.#controller.abort(reason);
   }
 
@@ -54,8 +54,14 @@ export function isStall(reason: unknown): boolean {
   return isZooKeeperError(reason) && STALL in reason;
 }
 
+/** Names a timeout that is enough: a lease has a third of it left when its renewal is due. */
+function stallReason(stallMs: number): string {
+  const seconds = Math.ceil(stallMs / 1_000);
+  const cure = `Raise sessionTimeoutMs to ${3 * seconds * 1_000}, or compute in a worker thread`;
+  return `the lease of the session is over: this process was blocked or frozen for up to ${seconds} s. ${cure}`;
+}
+
 const reasons = {
   CONNECTION_LOSS: 'the lease of the session is over: no leader has answered for two thirds of its timeout, so its ephemerals may go',
-  STALL: 'the lease of the session is over: this process was blocked or frozen. Raise sessionTimeoutMs to three times the longest block',
   SESSION_EXPIRED: 'the session has ended, and its ephemerals with it',
 } as const;

@@ -53,9 +53,10 @@ export interface LeaseOptions {
   /**
    * Called when the lease is over, once after each time that `keep` has found it good.
    *
-   * @param hasStalled true if this process has stood still when it should have renewed the lease.
+   * @param stallMs set if this process has stood still when it should have renewed the lease. It is
+   *   the time since the last renewal, which includes that stall.
    */
-  readonly onOver: (hasStalled: boolean) => void;
+  readonly onOver: (stallMs?: number) => void;
 }
 
 export class Lease {
@@ -163,8 +164,9 @@ export class Lease {
     if (!this.#isReliedOn || this.#isOverTold || this.#holds) return;
     this.#isOverTold = true;
     this.#isGuarding = false;
-    const isStalled = this.#options.clock.now() - this.#timerDueAt > this.#timeoutMs / 10;
-    this.#options.onOver(this.#connected && (isStalled || this.#stalledUntil > this.#renewedAt));
+    const now = this.#options.clock.now();
+    const hasStalled = now - this.#timerDueAt > this.#timeoutMs / 10 || this.#stalledUntil > this.#renewedAt;
+    this.#options.onOver(this.#connected && hasStalled ? now - this.#renewedAt : undefined);
   }
 
   /**
@@ -213,7 +215,7 @@ export class Lease {
     this.#timer?.cancel();
     if (this.#isOverTold) return;
     this.#isOverTold = true;
-    this.#options.onOver(false);
+    this.#options.onOver();
   }
 
   get #holds(): boolean {

@@ -48,7 +48,10 @@ export interface ClientMachineOptions
    * it good, and when the session ends.
    *
    * The code is CONNECTION_LOSS if no leader has answered for too long, and SESSION_EXPIRED if the
-   * session ends. `hasStalled` is true if this process has stood still meanwhile.
+   * session ends. `hasStalled` is true if this process has stood still meanwhile, for up to
+   * `stallMs`.
    */
-  readonly onLeaseOver?: ((code: Extract<ErrorName, 'CONNECTION_LOSS' | 'SESSION_EXPIRED'>, hasStalled: boolean) => void) | undefined;
+  readonly onLeaseOver?:
+    | ((code: Extract<ErrorName, 'CONNECTION_LOSS' | 'SESSION_EXPIRED'>, hasStalled: boolean, stallMs?: number) => void)
+    | undefined;
 }

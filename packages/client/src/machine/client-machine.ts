@@ -57,6 +57,7 @@ const SYNC = { type: OpCode.sync, path: '/' } as const;
 export class ClientMachine {
   readonly #clock: Clock;
   readonly #heartbeatClock: Clock;
+  readonly #closingTimeoutMs: number | undefined;
   readonly #callsMax: number;
   readonly #callBytesMax: number;
   readonly #onState: ((state: ClientState) => void) | undefined;
@@ -91,6 +92,7 @@ export class ClientMachine {
     const advanceMove = (): void => this.#advanceMove();
     this.#clock = options.clock;
     this.#heartbeatClock = options.connector.heartbeatClock ?? options.clock;
+    this.#closingTimeoutMs = options.connector.closingTimeoutMs;
     this.#session = new ClientSession(options.sessionTimeoutMs, options.session);
     this.#callsMax = options.callsMax ?? CALLS_MAX;
     this.#callBytesMax = options.callBytesMax ?? CALL_BYTES_MAX;
@@ -105,7 +107,7 @@ export class ClientMachine {
       onDue: () => this.#askLeader(),
       canMove: () => this.#link.serverCount > 1,
       onUnanswered: () => this.#leaveQuietServer(),
-      onOver: (hasStalled) => options.onLeaseOver?.(this.#isEnding ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS', hasStalled),
+      onOver: (stallMs) => options.onLeaseOver?.(this.#isEnding ? 'SESSION_EXPIRED' : 'CONNECTION_LOSS', stallMs !== undefined, stallMs),
     });
     this.#link = new ServerLink(options, {
       session: this.#session,
@@ -297,7 +299,9 @@ export class ClientMachine {
     const end = (): void => this.#enterFinalState('CLOSED');
     if (!this.#link.isReady && !this.#link.isMoving) return this.#clock.defer(end);
     this.#waiting.push(new OwnCall({ type: OpCode.closeSession }, end));
-    if (this.#link.isReady) this.#sendWaiting();
+    if (!this.#link.isReady) return;
+    if (this.#closingTimeoutMs !== undefined) this.#heartbeat.start(this.#closingTimeoutMs);
+    this.#sendWaiting();
   }
 
   /**

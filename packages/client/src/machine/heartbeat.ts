@@ -39,6 +39,7 @@ export class Heartbeat {
   }
 
   start(timeoutMs: number): void {
+    this.#timer?.cancel();
     this.#timeoutMs = timeoutMs;
     this.#sentAt = this.#heardAt = this.#clock.now();
     this.#hasMoreTime = false;

@@ -1,5 +1,5 @@
 /** The callbacks of the application that run while the coordinator holds something for them. */
-import { type Client, checkedController, isStall, onAbort } from '@quorate/client/internal';
+import { type Client, checkedController, onAbort } from '@quorate/client/internal';
 import { bindContext } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol';
 import { RecipeError } from '@quorate/recipes/internal';
@@ -12,19 +12,13 @@ interface Abort {
   readonly reason: unknown;
 }
 
-/** An abort that the application may have observed. */
-interface Notice extends Abort {
-  /** True if a stall caused it and only listeners saw it. They may belong to a finished call. */
-  readonly isUncertain: boolean;
-}
-
 /** The time from a grant until everything is given back. */
 export class Task {
   /** The controller of the signal. It is costly, and many tasks never ask for it. */
   #controller: AbortController | undefined;
   #watchedSignal: AbortSignal | undefined;
   #aborted: Abort | undefined;
-  #noticed: Notice | undefined;
+  #noticed: Abort | undefined;
   #isLeftBehind = false;
   #follower: ((reason: unknown) => void) | undefined;
   readonly #lease: AbortSignal;
@@ -76,11 +70,11 @@ export class Task {
       let isAborting = false;
       const controller = checkedController(
         () => this.check(),
-        () => isAborting || this.#notice(false),
+        () => isAborting || this.#notice(),
       );
       this.#watchedSignal = controller.signal;
       this.follow((reason) => {
-        if (mayHaveListeners(controller.signal)) this.#notice(isStall(reason));
+        if (mayHaveListeners(controller.signal)) this.#notice();
         isAborting = true;
         controller.abort(reason);
         isAborting = false;
@@ -89,8 +83,11 @@ export class Task {
     return this.#watchedSignal;
   }
 
-  /** The first certain notice of this task or of a hold within it, or else an uncertain one. */
-  get noticed(): Notice | undefined {
+  /**
+   * The first abort, of this task or of a hold within it, that the application may have observed.
+   * Every listener counts, even that of a completed `fetch`: nothing shows what it has stopped.
+   */
+  get noticed(): Abort | undefined {
     return this.#noticed;
   }
 
@@ -115,11 +112,9 @@ export class Task {
     this.#onEnd();
   }
 
-  #notice(isUncertain: boolean): void {
-    const { reason } = this.#aborted as Abort;
-    if (reason === RELEASED) return;
-    for (const task of [this, this.#parent])
-      if (task !== undefined && task.#noticed?.isUncertain !== false) task.#noticed = { reason, isUncertain };
+  #notice(): void {
+    if (this.#aborted?.reason === RELEASED) return;
+    for (const task of [this, this.#parent]) if (task !== undefined) task.#noticed ??= this.#aborted;
   }
 }
 

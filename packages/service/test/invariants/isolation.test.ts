@@ -10,7 +10,6 @@ interface Task {
   readonly queue: string;
   readonly runs: { calling: object | undefined };
   readonly firstUsesMs: Map<string, number>;
-  isShared: boolean;
   end?: () => void;
 }
 
@@ -23,14 +22,14 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
     running.length === 0 || (running.at(-1)?.firstUsesMs.get(queue) ?? Infinity) + LATE_MS_MAX <= clock.now();
 
   function arrive(): void {
-    const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, firstUsesMs: new Map(), isShared: false };
+    const task: Task = { queue: pick(random, QUEUES), runs: { calling: undefined }, firstUsesMs: new Map() };
     const work = () =>
       new Promise<void>((resolve, reject) => {
         task.end = oneIn(random, 2) ? resolve : () => reject(new Error('failed'));
         begun.push(task);
       });
     waiting.push(task);
-    isolation.run({ ...task, onShared: () => (task.isShared = true) }, work).catch(() => {});
+    isolation.run(task, work).catch(() => {});
   }
 
   function use(): void {
@@ -57,8 +56,7 @@ test.each([1, 2, 3])('isolated tasks that use queues keep the invariants (seed %
       running.push(...waiting.splice(waiting.indexOf(task), 1));
     }
     expect(waiting.filter(mayBegin), 'invariant 2').toEqual([]);
-    if (running.length > 1) for (const { isShared } of running) expect(isShared, 'invariant 3').toBe(true);
-    if (running.length === 0) expect(clock.nextDue(), 'invariant 4').toBeUndefined();
+    if (running.length === 0) expect(clock.nextDue(), 'invariant 3').toBeUndefined();
     hasShared ||= running.length > 1;
   }
   expect(hasShared).toBe(true);

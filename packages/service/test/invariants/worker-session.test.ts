@@ -1,5 +1,6 @@
 /** Checks the numbered invariants of `WorkerSession` while workers stall, stop and die. */
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { Isolation } from '../../src/coordinator/queues/isolation.js';
 import { LiveRuns } from '../../src/coordinator/queues/live-runs.js';
 import { RunReports } from '../../src/coordinator/queues/run-reports.js';
 import type { AssignedRun } from '../../src/coordinator/queues/worker-session.js';
@@ -9,20 +10,28 @@ import { World } from '../support/world.js';
 /** Watches all starts and ends. The checks are soft, because a worker would catch their errors. */
 function watchRuns(): { readonly isolatedRuns: number } {
   const counts = { isolatedRuns: 0 };
-  const started = new Map<number, { run: AssignedRun; session: LiveRuns }>();
+  const started = new Map<number, { run: AssignedRun; reports: RunReports; isAlone: boolean }>();
   const reported = new Set<number>();
-  const { perform } = LiveRuns.prototype;
+  const [{ perform }, { run: isolate }, { started: reportStart }] = [LiveRuns.prototype, Isolation.prototype, RunReports.prototype];
+  let isolatedTurns = 0;
   onTestFinished(() => void vi.restoreAllMocks());
-  vi.spyOn(LiveRuns.prototype, 'perform').mockImplementation(function (this: LiveRuns, given, ...rest) {
-    const run = given as AssignedRun;
-    expect.soft(started.has(run.token) || reported.has(run.token), 'invariant 1').toBe(false);
+  vi.spyOn(LiveRuns.prototype, 'perform').mockImplementation(function (this: LiveRuns, ...given) {
     expect.soft(this.isStopped, 'invariant 2').toBe(false);
-    started.set(run.token, { run, session: this });
-    const running = [...started.values()].filter((each) => each.session === this && each.run.stage === 'running');
-    // No task here uses a queue, so exactly the isolated runs ignore listeners.
-    if (running.some((each) => each.run.ignoresListeners)) expect.soft(running.length, 'invariant 4').toBe(1);
-    if (run.ignoresListeners) counts.isolatedRuns++;
-    perform.call(this, run, ...rest);
+    perform.apply(this, given);
+  });
+  vi.spyOn(Isolation.prototype, 'run').mockImplementation(function (this: Isolation, ...given) {
+    isolatedTurns++;
+    return isolate.apply(this, given).finally(() => isolatedTurns--);
+  });
+  vi.spyOn(RunReports.prototype, 'started').mockImplementation(function (this: RunReports, run) {
+    expect.soft(started.has(run.token) || reported.has(run.token), 'invariant 1').toBe(false);
+    // Only one worker lives at a time, so the turn is its own.
+    const isAlone = isolatedTurns > 0;
+    started.set(run.token, { run, reports: this, isAlone });
+    const running = [...started.values()].filter((each) => each.reports === this && each.run.stage === 'running');
+    if (running.some((each) => each.isAlone)) expect.soft(running.length, 'invariant 4').toBe(1);
+    if (isAlone) counts.isolatedRuns++;
+    reportStart.call(this, run);
   });
   for (const name of ['ended', 'unstarted'] as const) {
     const report = RunReports.prototype[name];

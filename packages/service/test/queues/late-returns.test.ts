@@ -1,8 +1,8 @@
 /** Work that returns after it has blocked its process for longer than the lease. */
 import { describe, expect, test } from 'vitest';
-import { type Coordinator, type CoordinatorOptions, NonRetriableError } from '../../src/index.js';
+import { type Coordinator, NonRetriableError } from '../../src/index.js';
 import { NOTHING, openQueue, startBlockable } from '../support/queues.js';
-import { World } from '../support/world.js';
+import { type MemberOptions, World } from '../support/world.js';
 
 interface Signalled {
   readonly signal: AbortSignal;
@@ -18,83 +18,66 @@ const SIGNALS: [string, (coordinator: Coordinator, work: Work) => Work][] = [
 /** Leaves a listener that reads the reason, as a completed `fetch` does. */
 const leaveListener = (signal: AbortSignal): void => signal.addEventListener('abort', () => signal.reason);
 
-const LEFTOVERS: [string, (signal: AbortSignal) => unknown][] = [
-  ['a listener', leaveListener],
-  ['a derived signal', (signal) => AbortSignal.any([signal])],
+/** A use of a signal before the block. It may return another, for the time after the block. */
+type Use = (signal: AbortSignal) => unknown;
+
+const USES: [string, Use][] = [
+  ['leaves a listener', leaveListener],
+  ['derives a signal', (signal) => AbortSignal.any([signal])],
+  ['reads the abort', (signal) => () => signal.aborted],
 ];
 
 /** Returns an instance, and work that blocks it in each run. */
-async function setUp(leave: (signal: AbortSignal) => unknown = leaveListener, options: CoordinatorOptions = {}) {
+async function setUp(use: Use = leaveListener, options: MemberOptions = {}) {
   const world = await World.start();
   const instance = await startBlockable(world, options);
   const leftovers: unknown[] = [];
   const compute: Work = async ({ signal }) => {
-    leftovers.push(leave(signal));
+    const leftover = use(signal);
+    leftovers.push(leftover);
     instance.block();
     await world.sleep(500);
+    if (typeof leftover === 'function') leftover();
     return 'report';
   };
   return { world, ...instance, coordinator: instance.member.coordinator, compute, runs: () => leftovers.length };
 }
 
+const BLOCKED = expect.stringMatching(/was blocked.*raise sessionTimeoutMs/i);
+
 describe.each(SIGNALS)('with %s', (_, within) => {
-  describe.each(LEFTOVERS)('%s lets finished work succeed', (_, leave) => {
-    test('in the isolated run of a task', async () => {
-      const { world, queue, coordinator, compute, runs } = await setUp(leave);
-      queue.work(within(coordinator, compute), { attempts: 1 });
-      expect(await world.settled(queue.run('a'))).toBe('report');
-      expect(runs()).toBe(3);
-    });
-
-    test('in the repeat of a job', async () => {
-      const { world, coordinator, compute, runs } = await setUp(leave);
-      const job = coordinator.job('j', new Date(world.nowMs + 500), { rerun: true }, within(coordinator, compute));
-      await world.pass(20_000);
-      expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'succeeded' });
-      expect(runs()).toBe(2);
-    });
-
-    test('in the repeat of onFailed', async () => {
-      const { world, queue, coordinator, compute, runs } = await setUp(leave);
-      queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed: within(coordinator, compute) });
-      await world.settled(queue.add('a'));
-      await world.pass(20_000);
-      expect(runs()).toBe(2);
-    });
-  });
-
-  describe('work that reads the abort in every run is given up', () => {
-    async function setUpReader() {
-      const scene = await setUp();
-      return { ...scene, work: within(scene.coordinator, (given) => scene.compute(given).then(() => given.signal.aborted)) };
-    }
-
+  describe.each(USES)('work that %s, and blocks in every run, is given up', (_, use) => {
     test('as a poison task', async () => {
-      const { world, queue, work, runs } = await setUpReader();
-      queue.work(work);
+      const { world, queue, coordinator, compute, runs } = await setUp(use);
+      queue.work(within(coordinator, compute));
       const { id } = await world.settled(queue.add('a'));
       await world.pass(30_000);
-      expect(await world.settled(queue.find(id))).toMatchObject({
-        state: 'failed',
-        error: expect.stringContaining('raise sessionTimeoutMs'),
-      });
+      expect(await world.settled(queue.find(id))).toMatchObject({ state: 'failed', deaths: 4, error: BLOCKED });
       expect(runs()).toBe(4);
     });
 
     test('by a job with rerun', async () => {
-      const { world, coordinator, work, runs } = await setUpReader();
-      coordinator.job('j', new Date(world.nowMs + 500), { rerun: true }, work);
+      const { world, coordinator, compute, runs } = await setUp(use);
+      const job = coordinator.job('j', new Date(world.nowMs + 500), { rerun: true }, within(coordinator, compute));
       await world.pass(60_000);
+      expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'interrupted', cause: BLOCKED });
       expect(runs()).toBe(3);
     });
 
     test('as onFailed', async () => {
-      const { world, queue, work, runs } = await setUpReader();
-      queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed: work });
+      const { world, queue, member, coordinator, compute, runs } = await setUp(use);
+      queue.work(() => Promise.reject(new NonRetriableError('no')), { onFailed: within(coordinator, compute) });
       await world.settled(queue.add('a'));
       await world.pass(60_000);
+      expect(member.log).toEqual(expect.arrayContaining([BLOCKED, expect.stringContaining('onFailed, which is not called again')]));
       expect(runs()).toBe(4);
     });
+  });
+
+  test('work that never uses it succeeds at once', async () => {
+    const { world, queue, coordinator, compute, runs } = await setUp(() => {});
+    queue.work(within(coordinator, compute));
+    expect([await world.settled(queue.run('a')), runs()]).toEqual(['report', 1]);
   });
 });
 
@@ -112,8 +95,8 @@ describe.each(['q', 'another queue'])('tasks in %s, beside one that computes, do
       return rows;
     };
     for (const each of new Set([queue, other])) each.work(work, { concurrency: 10, attempts: 1 });
-    const results = Promise.all([queue.run('report'), other.run('a'), other.run('b')]);
-    expect(await world.settled(results)).toEqual(['report', 20, 20]);
+    const results = Promise.all([queue.run('report').catch(String), other.run('a'), other.run('b')]);
+    expect(await world.settled(results)).toEqual([BLOCKED, 20, 20]);
   });
 });
 
@@ -168,10 +151,10 @@ test('an isolated task that waits for another through a third queue is reported,
 describe('an isolated task that waits for an earlier run of its worker', () => {
   /** The earlier task ignores its signal. It takes `earlierMs`, or else awaits the isolated one. */
   async function setUpWait(earlierMs?: number) {
-    const { world, queue, member, compute } = await setUp();
+    const { world, queue, member, compute, runs } = await setUp();
     const earlier = () =>
       earlierMs === undefined ? queue.run('child') : queue.add('child', { id: 'child' }).then(() => world.sleep(earlierMs));
-    queue.work((given) => (given.data === 'child' ? compute(given) : earlier()), { concurrency: 10 });
+    queue.work((given) => (given.data === 'child' ? runs() < 2 && compute(given) : earlier()), { concurrency: 10 });
     await world.settled(queue.add('earlier', { id: 'earlier' }));
     const warnings = () => member.log.filter((line) => line.includes('its worker starts nothing'));
     const countsAfter = (ms: number) => world.pass(ms).then(() => world.settled(queue.counts()));
@@ -280,7 +263,7 @@ test.each([
     },
     { attempts },
   );
-  expect(await world.settled(Promise.all([copies.run(0), queue.run('a')]))).toEqual([20, 'report']);
+  expect(await world.settled(Promise.all([copies.run(0), queue.run('a').catch(String)]))).toEqual([20, BLOCKED]);
   expect(runs()).toBe(2 + attempts);
 });
 
@@ -310,7 +293,7 @@ test.each([
   expect(runs()).toBe(Math.min(stalls, 4));
 });
 
-test('finished work succeeds in a queue that is over its memory limit', async () => {
+test('blocked work is repeated in a queue that is over its memory limit', async () => {
   const { world, queue, compute, runs } = await setUp(leaveListener, { memoryBytes: 16 * 2 ** 20 });
   const large = await openQueue(world);
   const worker = large.queue.work(() => {});
@@ -319,7 +302,7 @@ test('finished work succeeds in a queue that is over its memory limit', async ()
   await world.settled(large.queue.add('a', { delayMs: 5_000 }).then(() => worker.stop()));
   queue.work(compute);
   await world.pass(20_000);
-  expect(runs()).toBe(3);
+  expect(runs()).toBe(4);
 });
 
 test('the repeats may run in another instance', async () => {
@@ -332,7 +315,7 @@ test('the repeats may run in another instance', async () => {
   let runs = 0;
   other.queue.work(({ signal }) => {
     leaveListener(signal);
-    other.block();
+    if (runs === 0) other.block();
     return world.sleep(500).then(() => ++runs);
   });
   expect(await world.settled(result)).toBe(2);
@@ -366,13 +349,16 @@ test('a job without rerun is interrupted each time, and not repeated', async () 
   expect(await world.settled(job.lastRun())).toMatchObject({ outcome: 'interrupted', attempt: 1 });
 });
 
-test('the log names the stall and its cure for each run', async () => {
+test('each run and the failure log a sessionTimeoutMs with which the task succeeds', async () => {
   const { world, queue, member, compute } = await setUp();
   queue.work(compute);
-  await world.settled(queue.run('a'));
-  expect(member.log.filter((line) => /was blocked.*Raise sessionTimeoutMs/.test(line))).toEqual([
-    expect.stringContaining('will run again'),
-    expect.stringContaining('will run again'),
-    expect.stringContaining('is not repeated again'),
-  ]);
+  await world.failure(queue.run('a'));
+  await world.pass(100);
+  const lines = member.log.filter((line) => /Raise sessionTimeoutMs to \d/.test(line));
+  expect(lines).toEqual([...Array(4).fill(expect.stringContaining('was interrupted')), expect.stringContaining('has failed')]);
+
+  const sessionTimeoutMs = Number(/sessionTimeoutMs to (\d+)/.exec(String(lines.at(-1)))?.[1]);
+  const cured = await setUp(leaveListener, { client: { sessionTimeoutMs } });
+  cured.queue.work(cured.compute);
+  expect([await cured.world.settled(cured.queue.run('a')), cured.runs()]).toEqual(['report', 1]);
 });

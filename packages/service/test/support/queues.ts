@@ -24,5 +24,5 @@ export async function startBlockable(world: World, options: MemberOptions = {}) 
     setTimer: (delayMs, task) => world.clock.setTimer(delayMs, task),
     defer: (task) => world.clock.defer(task),
   };
-  return { ...(await openQueue(world, {}, { ...options, client: { clock } })), block: () => (blockedMs += 3_200) };
+  return { ...(await openQueue(world, {}, { ...options, client: { ...options.client, clock } })), block: () => (blockedMs += 3_200) };
 }

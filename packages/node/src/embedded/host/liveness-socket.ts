@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import type { ProbeEnd } from '@quorate/server/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
-import { connectLocal, listenLocal } from '../../net/local/local-socket.js';
+import { type CloseOptions, connectLocal, listenLocal } from '../../net/local/local-socket.js';
 import { viewOf } from '../../store/lock/own-view.js';
 import { fileIdOf, isSameFile, processExists, system } from '../../system.js';
 import { SOCKETS, SocketDirectory } from '../directory/socket-directory.js';
@@ -40,12 +40,12 @@ interface SocketNote {
 const NOTE = { format: (value: unknown) => value === FORMAT, pid: isCount, file: isString, mount: optional(isString) };
 
 /**
- * Shows that this thread lives, until the returned function is called. It does not keep the process
- * alive, and needs no turn of the event loop.
+ * Shows that this thread lives, until the socket is closed. It does not keep the process alive, and
+ * needs no turn of the event loop. With `keepsFile`, the close looks like a death to the host.
  *
  * @throws any error of the file system.
  */
-export async function openLivenessSocket(directory: string, session: bigint): Promise<() => void> {
+export async function openLivenessSocket(directory: string, session: bigint): Promise<{ close(options?: CloseOptions): void }> {
   const sockets = new SocketDirectory(directory);
   const path = sockets.pathOf(nameOf(session));
   const probes = new Set<Socket>();
@@ -57,9 +57,9 @@ export async function openLivenessSocket(directory: string, session: bigint): Pr
     sockets.close();
     throw error;
   });
-  const withdraw = (): void => {
-    for (const ending of Object.values(ENDING)) removeQuietly(path + ending);
-    void own.close();
+  const close = (options?: CloseOptions): void => {
+    if (!options?.keepsFile) for (const ending of Object.values(ENDING)) removeQuietly(path + ending);
+    void own.close(options);
     for (const socket of probes) socket.destroy();
     sockets.close();
   };
@@ -67,10 +67,10 @@ export async function openLivenessSocket(directory: string, session: bigint): Pr
     const note: SocketNote = { format: FORMAT, pid: process.pid, file: fileIdOf(path), mount: mountOf(sockets) };
     writeFileSync(path + ENDING.new, JSON.stringify(note));
   } catch (error) {
-    withdraw();
+    close();
     throw error;
   }
-  return withdraw;
+  return { close };
 }
 
 /** Gives the note of a session its old name too, if there is a note. */

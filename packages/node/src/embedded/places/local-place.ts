@@ -28,8 +28,14 @@ import { ServerThread, STOPPING } from '../threads/server-thread.js';
 import { diskWatch } from './disk-watch.js';
 import type { Place, PlaceOptions, SessionOptions } from './place.js';
 
-/** No network can delay a ping, so the timeout only has to exceed the pauses of the service. */
-const FILE_SESSION_TIMEOUT_MS = 5_000;
+/**
+ * The host notices a death by its socket, so this time matters mostly for a process that stands
+ * still. It is long, so that a task which computes for seconds keeps its lease.
+ */
+const FILE_SESSION_TIMEOUT_MS = 30_000;
+
+/** A client that closes has no lease to keep, so by default it gives a silent host up sooner. */
+const FILE_CLOSING_TIMEOUT_MS = 5_000;
 
 /** The time between two looks for renewed certificates. */
 const RENEWAL_CHECK_MS = 1_000;
@@ -119,13 +125,14 @@ class LocalPlace implements Place {
   }
 
   async connect(options: SessionOptions): Promise<Client> {
-    const defaults = this.#join === undefined ? { sessionTimeoutMs: FILE_SESSION_TIMEOUT_MS } : this.#join.client;
+    const hasFileDefault = this.#join === undefined && options.sessionTimeoutMs === undefined;
+    const defaults = hasFileDefault ? { sessionTimeoutMs: FILE_SESSION_TIMEOUT_MS } : this.#join?.client;
     const chosen = {
       ...defaults,
       ...options,
       sessionTimeoutMs: options.sessionTimeoutMs ?? defaults?.sessionTimeoutMs,
       logger: this.#join?.client?.logger ?? options.logger,
-      connector: this.connector,
+      connector: hasFileDefault ? { ...this.connector, closingTimeoutMs: FILE_CLOSING_TIMEOUT_MS } : this.connector,
     };
     const attempt = (): Promise<Client> => Client.connect({ connectTimeoutMs: CONNECT_TIMEOUT_MS, ...chosen });
     const endsOpening = !this.#hasTriedToConnect && !('connectTimeoutMs' in chosen);
@@ -167,7 +174,10 @@ class LocalPlace implements Place {
   /** Lets the host end a session as soon as this thread is gone. */
   async #showLiveness(client: Client, logger: ClientLogger | undefined): Promise<void> {
     try {
-      onEnd(client, await openLivenessSocket(this.#directory, client.sessionId));
+      const socket = await openLivenessSocket(this.#directory, client.sessionId);
+      // A client cannot end its session while no host answers, as during a take-over.
+      const isUnanswered = (): boolean => client.disconnectReason !== undefined || this.problem !== undefined;
+      onEnd(client, () => socket.close({ keepsFile: client.state === 'CLOSED' && isUnanswered() }));
     } catch (err) {
       const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
       logger?.warn({ err, directory: this.#directory }, message);

@@ -6,11 +6,11 @@ import { createServer, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { system } from '../../system.js';
 import { listenOnPipe } from './own-pipe.js';
-import { listenOwned, type OwnSocket } from './own-socket.js';
+import { type CloseOptions, listenOwned, type OwnSocket } from './own-socket.js';
 import { FOREIGN_PIPE, PipeConnection } from './pipe-connection.js';
 import { connectUnix } from './short-path.js';
 
-export { FOREIGN_PIPE, type OwnSocket };
+export { type CloseOptions, FOREIGN_PIPE, type OwnSocket };
 
 /**
  * Listens at a path that does not exist yet.

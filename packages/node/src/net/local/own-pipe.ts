@@ -41,9 +41,9 @@ export async function listenOnPipe(path: string, onSocket: (socket: Socket) => v
   const isAt = (where = path): boolean => isSameFile(where, fileId) && (ignoringErrors(() => readPipeFile(where)?.id === pipe.id) ?? true);
   return {
     isAt,
-    close() {
+    close({ keepsFile } = {}) {
       // If this fails, the next owner of the directory removes the file.
-      if (isAt()) ignoringErrors(() => unlinkSync(path));
+      if (!keepsFile && isAt()) ignoringErrors(() => unlinkSync(path));
       return closeServer(server, strangers);
     },
   };

@@ -19,11 +19,16 @@ import { fileIdOf, isSameFile, lookUpAgain } from '../../system.js';
 import { closeServer } from '../listen-port.js';
 import { bindUnix } from './short-path.js';
 
+export interface CloseOptions {
+  /** True if the file stays, and refuses connections like that of a dead process. */
+  readonly keepsFile?: boolean;
+}
+
 export interface OwnSocket {
   /** Returns true if this socket is at a path; by default, at the one that it was given. */
   isAt(path?: string): boolean;
   /** Stops listening. Resolves when the server's connections have ended too. */
-  close(): Promise<void>;
+  close(options?: CloseOptions): Promise<void>;
 }
 
 /**
@@ -60,10 +65,10 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   const ownNs = madeAtNs();
   return {
     isAt,
-    close() {
+    close({ keepsFile } = {}) {
       lookUpAgain(path);
       // If this fails, the next owner of the directory removes the dead socket.
-      if (isAt() && madeAtNs() === ownNs) ignoringErrors(() => unlinkSync(path));
+      if (!keepsFile && isAt() && madeAtNs() === ownNs) ignoringErrors(() => unlinkSync(path));
       return closeServer(server);
     },
   };

@@ -47,7 +47,7 @@ export function logNotice(context: Context, job: string, rules: NamedRules, noti
 /** Logs an error if `rerun` has used up the attempts of a run. */
 export function logIfGivenUp({ logger }: Context, job: string, { rerun }: NamedRules, run: RunRecord): void {
   if (!rerun || run.outcome !== 'interrupted' || isRepeated(run)) return;
-  const fields = { job, scheduledAt: isoOf(run.scheduledAtMs), attempt: run.attempt };
+  const fields = { job, scheduledAt: isoOf(run.scheduledAtMs), attempt: run.attempt, reason: run.cause };
   const advice = 'see whether the task ends its process, or blocks it and so needs a longer sessionTimeoutMs, and do its work by hand';
   logger.error(fields, `the job ${quoted(job)} has given up its run for ${fields.scheduledAt} after ${run.attempt} attempts: ${advice}`);
 }

@@ -7,7 +7,6 @@ import { quoted } from '../names.js';
 import { Attempt, type AttemptResult } from '../runs/attempt.js';
 import { type Cost, endOf, type StopCause } from '../runs/ends.js';
 import { failureOf, textOf } from '../runs/failure.js';
-import { LATE_RETURN, LATE_SUCCESS, namesLateReturn } from '../runs/late-return.js';
 import { pauseAfter, type RetryRules } from '../runs/retries.js';
 import type { Task } from '../tasks.js';
 import { inTurn } from '../turns.js';
@@ -40,8 +39,6 @@ const OUTCOMES: Readonly<Record<Cost, RunRecord['outcome']>> = {
 interface RunOptions {
   readonly name: string;
   readonly record: RunRecord;
-  /** The run or attempt before this one. */
-  readonly previous: RunRecord | undefined;
   /** The next scheduled time. */
   readonly nextMs: number | undefined;
   readonly fencingToken: number;
@@ -62,9 +59,8 @@ export class Run {
   constructor(context: Context, options: RunOptions) {
     this.#context = context;
     this.#options = options;
-    const { record, previous, task, retries, guard } = options;
-    const ignoresListeners = (): boolean => record.attempt > 1 && namesLateReturn(previous?.cause);
-    this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, ignoresListeners, onSignal: guard });
+    const { task, retries, guard } = options;
+    this.#attempt = new Attempt({ clock: context.sessions.clock, task, timeoutMs: retries.timeoutMs, onSignal: guard });
   }
 
   /** The run as it stands. */
@@ -105,7 +101,7 @@ export class Run {
     await inTurn(sessions.clock, () => this.#recordResult(result));
   }
 
-  #recordResult({ cost, thrown, reason, repeatsReason, isLateReturn, isLateSuccess }: AttemptResult): void {
+  #recordResult({ end, cost, thrown, reason, repeatsReason }: AttemptResult): void {
     const { record, task } = this.#options;
     const outcome = OUTCOMES[cost];
     const isPostponed = cost === 'postponement' || undefined;
@@ -116,12 +112,8 @@ export class Run {
     const fact = isPostponed ? 'is postponed' : 'has failed';
     if (retryAtMs !== undefined) this.#log('warn', `${fact}, and is tried again in ${retryAtMs - endedAtMs} ms`, { err: thrown?.err });
     else if (thrown !== undefined && !(outcome === 'interrupted' && repeatsReason)) this.#log('error', fact, { err: thrown.err });
-    if (isLateSuccess) this.#log('warn', LATE_SUCCESS);
-    if (isLateReturn) {
-      this.#log('warn', `was interrupted: ${LATE_RETURN}`, { reason: LATE_RETURN });
-      cause = LATE_RETURN;
-    } else if (outcome === 'interrupted') {
-      this.#log('warn', 'was interrupted', { reason: textOf(reason) });
+    if (outcome === 'interrupted') {
+      this.#log('warn', end === 'blocked' ? `was interrupted: ${textOf(reason)}` : 'was interrupted', { reason: textOf(reason) });
       cause ??= failureOf(reason).error;
     }
     this.#cost = cost;

@@ -206,7 +206,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     const guard = (): void => this.store.guard(client, claim, task.signal, task.abort);
     const { schedule, retries } = this.#rules;
     const nextMs = schedule(record.startedAtMs);
-    const run = new Run(context, { name: this.#name, record, previous: before.record.run, nextMs, fencingToken, task, retries, guard });
+    const run = new Run(context, { name: this.#name, record, nextMs, fencingToken, task, retries, guard });
     const current: ActiveRun = { run, claim, before, needsRecording: false };
     assert(this.#current === undefined, 'an instance has one run of a job at a time');
     this.#current = current;

@@ -69,23 +69,21 @@ export class FailureNotifier {
     const { queue, live } = this.#parts;
     let { deaths } = notice;
     let isDone = false;
-    let ignoresListeners = false;
-    const report = ({ cost, end, thrown, isLateReturn, isLateSuccess }: AttemptResult): void => {
-      if (isLateReturn || isLateSuccess) queue.log.handlerReturnedLate(notice);
-      ignoresListeners ||= isLateReturn;
+    const report = ({ cost, end, thrown, reason }: AttemptResult): void => {
+      if (end === 'blocked') queue.log.handlerBlocked(notice, reason);
       // The handler itself may be what blocks, so that counts as a death.
       if (cost === 'interruption' || end === 'died' || (end === 'blocked' && ++deaths < NOTICE_DEATHS_MAX)) return;
-      if (thrown !== undefined) queue.log.handlerFailed(notice, thrown.err);
+      if (end !== 'succeeded') queue.log.handlerFailed(notice, thrown === undefined ? reason : thrown.err);
       this.#done.add(ordinal);
       isDone = true;
     };
-    const call = (): Promise<void> => this.#callWithLease(notice, ignoresListeners, report);
+    const call = (): Promise<void> => this.#callWithLease(notice, report);
     // A handler that may kill the process must not get a task blamed that runs alone.
     while (!isDone && !live.isStopped) await (deaths === 0 ? call() : queue.isolation.run({ queue: queue.name, runs: live }, call));
   }
 
   /** Resolves after `report`, or if the worker ends first. */
-  #callWithLease(notice: FailureNotice, ignoresListeners: boolean, report: (result: AttemptResult) => void): Promise<void> {
+  #callWithLease(notice: FailureNotice, report: (result: AttemptResult) => void): Promise<void> {
     const { context, member, live } = this.#parts;
     return new Promise((resolve) => {
       const stopListening = onAbort(member.ended, () => resolve());
@@ -93,7 +91,6 @@ export class FailureNotifier {
         stopListening();
         if (live.isStopped) return resolve();
         live.perform(
-          { ignoresListeners },
           (run, limited) => limited(() => this.#call(notice, run)),
           (result) => resolve(report(result)),
         );

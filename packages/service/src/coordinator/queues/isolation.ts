@@ -13,9 +13,7 @@
  * 1. A turn begins only if none runs, or if the newest running turn first used the waiting
  *    task's queue at least `LATE_MS_MAX` ago.
  * 2. No turn waits that rule 1 would admit. Among such turns, the oldest begins first.
- * 3. Every turn that runs beside another has been told by `onShared`. A stall may then be the other
- *    task's fault, so a late return must not count as a success (../runs/late-return.ts).
- * 4. A turn ends when its work settles, also by an error, and leaves no timer behind.
+ * 3. A turn ends when its work settles, also by an error, and leaves no timer behind.
  *
  * `LATE_MS_MAX` is one minute, and is borrowed from the delay that jobs tolerate. Here it is a
  * judgement: most tasks that only pass work on have ended by then. With a shorter time, two tasks
@@ -31,8 +29,6 @@ interface Candidate {
   readonly runs: { readonly calling: object | undefined };
   /** Called if the task has to wait, with the queue of the task that holds the newest turn. */
   onWait?(queue: string): void;
-  /** Called whenever the task begins to share the process with another isolated task. */
-  onShared?(): void;
 }
 
 interface Turn extends Candidate {
@@ -91,7 +87,6 @@ export class Isolation {
     const newest = this.#running.at(-1);
     for (const [turn, begin] of this.#waiting) {
       if (newest !== undefined && !newest.awaited.has(turn.queue)) continue;
-      if (newest !== undefined) for (const each of [newest, turn]) each.onShared?.();
       this.#waiting.delete(turn);
       this.#running.push(turn);
       return begin();

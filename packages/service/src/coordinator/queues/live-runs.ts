@@ -40,11 +40,10 @@ export class LiveRuns {
   }
 
   /** Runs work, and reports its end before the session counts as idle. */
-  perform(run: { readonly ignoresListeners: boolean }, work: Work, report: (result: AttemptResult) => void): void {
+  perform(work: Work, report: (result: AttemptResult) => void): void {
     const { sessions, tasks, scopes } = this.#context;
     const task = tasks.begin(this.#member.znode.client);
-    const ignoresListeners = (): boolean => run.ignoresListeners;
-    const live = { task, attempt: new Attempt({ clock: sessions.clock, task, timeoutMs: this.#timeoutMs, ignoresListeners }) };
+    const live = { task, attempt: new Attempt({ clock: sessions.clock, task, timeoutMs: this.#timeoutMs }) };
     this.#all.add(live);
     void live.attempt
       .perform((limited) => scopes.run(task, () => work(live, limited)))

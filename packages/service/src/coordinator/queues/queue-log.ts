@@ -1,8 +1,8 @@
 /** The lines that a queue logs, and the count of what they say about tasks. */
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
+import type { AttemptResult } from '../runs/attempt.js';
 import { textOf } from '../runs/failure.js';
-import { LATE_RETURN, LATE_SUCCESS } from '../runs/late-return.js';
 import { USED_IDS_MAX } from './machine/ids.js';
 import { NOTICE_DEATHS_MAX } from './machine/notices.js';
 import type { PoisonTask } from './machine/runs.js';
@@ -22,6 +22,8 @@ export class QueueLog {
   readonly #subject: string;
   readonly #lastMs = new Map<string, number>();
   #dropped = 0;
+  /** The task that was blocked last. Its reason has the block's length, which the machine lacks. */
+  #lastBlock: { readonly id: string; readonly reason: string } | undefined;
 
   constructor(context: Context, queue: string) {
     this.#context = context;
@@ -61,10 +63,13 @@ export class QueueLog {
     this.#ofTask('error', run, 'is rejected, and kept: deploy a schema that accepts it, or remove it', { err });
   }
 
-  interrupted(run: LoggedRun, reason: string, err: unknown): void {
+  interrupted(run: LoggedRun, result: AttemptResult, err: unknown): void {
+    const reason = textOf(result.reason);
+    const fields = err === undefined ? { reason } : { reason, err };
     this.#context.metrics?.countFailure(this.#queue, 'interrupted');
-    const cure = reason === LATE_RETURN ? `: ${reason}` : '';
-    this.#ofTask('warn', run, `was interrupted, and will run again${cure}`, err === undefined ? { reason } : { reason, err });
+    if (result.end !== 'blocked') return this.#ofTask('warn', run, 'was interrupted, and will run again', fields);
+    this.#lastBlock = { id: run.id, reason };
+    this.#ofTask('warn', run, `was interrupted, and will run again unless it has seen too many deaths: ${reason}`, fields);
   }
 
   awaitsIsolation(run: LoggedRun, other: string): void {
@@ -82,12 +87,8 @@ export class QueueLog {
     this.#ofTask('warn', run, `is isolated, and no worker is free for the other tasks of its queue. ${step}`, {});
   }
 
-  succeededLate(run: LoggedRun): void {
-    this.#ofTask('warn', run, LATE_SUCCESS, {});
-  }
-
-  handlerReturnedLate(run: LoggedRun): void {
-    this.#ofTask('warn', run, `has failed, and its onFailed may have stopped early: ${LATE_RETURN}`, {});
+  handlerBlocked(run: LoggedRun, reason: unknown): void {
+    this.#ofTask('warn', run, `has failed, and its onFailed may have stopped early: ${textOf(reason)}`, {});
   }
 
   workerDied(left: LeftWorker | undefined): void {
@@ -109,7 +110,8 @@ export class QueueLog {
   poisonTask({ failed, error, dropped = 0 }: PoisonTask = {}, fields: object = { queue: this.#queue }): void {
     if (failed === undefined) return;
     this.#context.metrics?.countFailure(this.#queue, 'failed');
-    this.#context.logger.error({ ...fields, task: failed }, `the task ${quoted(failed)} of ${this.#subject} has failed: ${error}`);
+    const block = this.#lastBlock?.id === failed ? `. Its last run here: ${this.#lastBlock.reason}` : '';
+    this.#context.logger.error({ ...fields, task: failed }, `the task ${quoted(failed)} of ${this.#subject} has failed: ${error}${block}`);
     this.dropped(dropped);
   }
 

@@ -1,7 +1,6 @@
 /** Tells the machine and the log how a worker's runs have gone, in the version that is in force. */
 import type { AttemptResult } from '../runs/attempt.js';
-import { failureOf, restorableFailureOf, textOf } from '../runs/failure.js';
-import { LATE_RETURN } from '../runs/late-return.js';
+import { failureOf, restorableFailureOf } from '../runs/failure.js';
 import { pauseAfter, postponedBy } from '../runs/retries.js';
 import { DEATHS_MAX } from './machine/runs.js';
 import type { StoredResult } from './machine/state.js';
@@ -57,13 +56,12 @@ export class RunReports {
 
   ended(run: AssignedRun, result: AttemptResult): void {
     const { member, queue } = this.#parts;
-    const { cost, value, thrown, reason, repeatsReason, isLateReturn, isLateSuccess } = result;
-    if (isLateSuccess) queue.log.succeededLate(run);
+    const { end, cost, value, thrown, reason, repeatsReason } = result;
     if (cost === 'nothing') return run.isAwaited ? this.#sendResult([run.token, value]) : this.#succeeded.add([run.token, value]);
     if (cost === 'attempt' || cost === 'postponement') return this.#sendFailure(run, thrown?.err);
-    if (isLateReturn && !isVersion2(member.state)) return this.#sendLateReturnToVersion1(run);
+    if (end === 'blocked' && thrown === undefined && !isVersion2(member.state)) return this.#sendLateReturnToVersion1(run, reason);
     const err = repeatsReason ? undefined : thrown?.err;
-    if (run.withdrawn === undefined) queue.log.interrupted(run, isLateReturn ? LATE_RETURN : textOf(reason), err);
+    if (run.withdrawn === undefined) queue.log.interrupted(run, result, err);
     else if (err !== undefined) queue.log.withdrawn(run, err);
     // If the session has ended instead, the machine counts a death.
     member.withLease(() => this.#interrupted.add([run.token, result]));
@@ -108,11 +106,12 @@ export class RunReports {
 
   /**
    * Version 1 counts no death of a living worker, so it would repeat the task at once and for ever.
-   * There a late return uses up an attempt, and the task gets at least the runs of a poison task.
+   * There a return after a block uses up an attempt, and the task gets at least the runs of a
+   * poison task.
    */
-  #sendLateReturnToVersion1(run: AssignedRun): void {
+  #sendLateReturnToVersion1(run: AssignedRun, reason: unknown): void {
     const attempts = Math.max(run.rules.attempts, DEATHS_MAX);
-    this.#sendFailure({ ...run, rules: { ...run.rules, attempts } }, new Error(LATE_RETURN));
+    this.#sendFailure({ ...run, rules: { ...run.rules, attempts } }, reason);
   }
 
   /** Sends the runs with one end together, so that their tasks keep their order. */

@@ -73,12 +73,6 @@ export interface AssignedRun {
   readonly rules: RetryRules;
   /** True if the run holds a permit of the queue's rate limit, so its start must be reported. */
   readonly hasPermit: boolean;
-  /**
-   * True if the task succeeds when it returns after a stall, even though abort listeners were
-   * called (../runs/late-return.ts). That holds only for an isolated run, and only until it shares
-   * its turn with another. Any other task may have been cut short by a neighbour's stall.
-   */
-  ignoresListeners: boolean;
   stage: 'assigned' | 'running' | 'rejected' | 'ended';
   live?: LiveRun | undefined;
   withdrawn: TaskExtras['withdrawn'];
@@ -199,7 +193,6 @@ export class WorkerSession {
       attempt,
       rules: backoff === undefined && attempts === config.rules.attempts ? config.rules : { ...config.rules, ...backoff, attempts },
       hasPermit,
-      ignoresListeners: isAlone,
       stage: 'assigned',
       withdrawn: undefined,
       isAwaited: false,
@@ -244,8 +237,7 @@ export class WorkerSession {
     await Promise.all(others.map(untilEnded)).finally(watchEarlierRuns(this.#parts, run, others));
     const { queue, live } = this.#parts;
     const onWait = (other: string): void => queue.log.awaitsIsolation(run, other);
-    const onShared = (): void => void (run.ignoresListeners = false);
-    await queue.isolation.run({ queue: queue.name, runs: live, onWait, onShared }, async () => {
+    await queue.isolation.run({ queue: queue.name, runs: live, onWait }, async () => {
       if (run.stage !== 'assigned') return;
       await this.#announce(run);
       await untilEnded(run).finally(watchReservation(this.#parts, run));
@@ -257,7 +249,6 @@ export class WorkerSession {
     if (run.stage !== 'assigned') return;
     run.stage = 'running';
     live.perform(
-      run,
       (own, limited) => context.telemetry.observe('task', queue.name, () => limited(() => this.#checkAndCall(run, own)), run),
       (result) => this.#end(run, result),
     );

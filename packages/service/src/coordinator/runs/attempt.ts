@@ -20,21 +20,12 @@ export interface AttemptResult extends RunEnd {
   readonly reason: unknown;
   /** True if what it has thrown only repeats such a reason. */
   readonly repeatsReason: boolean;
-  /** True if the run counts as blocked, although its task has returned. */
-  readonly isLateReturn: boolean;
-  /** True if the run counts as a success, although a stall has aborted a signal with listeners. */
-  readonly isLateSuccess: boolean;
 }
 
 interface AttemptOptions {
   readonly clock: Clock;
   readonly task: Task;
   readonly timeoutMs?: number | undefined;
-  /**
-   * Returns true if a return succeeds although listeners have seen the abort of a stall
-   * (late-return.ts). It is asked at the end of the run.
-   */
-  readonly ignoresListeners: () => boolean;
   /** Called if the task asks for its signal before that has aborted. */
   onSignal?(): void;
 }
@@ -135,18 +126,16 @@ export class Attempt {
   }
 
   #resultOf({ value, thrown }: Pick<AttemptResult, 'value' | 'thrown'>): AttemptResult {
-    const { task, ignoresListeners } = this.#options;
-    const isLateSuccess = thrown === undefined && ignoresListeners() && task.noticed?.isUncertain === true;
+    const { task } = this.#options;
     // A task that has returned is done, unless it may have returned early because of an abort.
-    const noticed = thrown === undefined && !isLateSuccess ? task.noticed : undefined;
+    const noticed = thrown === undefined ? task.noticed : undefined;
     const signal = task.wasAborted && (thrown !== undefined || noticed !== undefined) ? task.signal : undefined;
     const cause = signal === undefined ? noticed && abortOfHold(noticed.reason) : abortOf(signal.reason);
     const abort = this.#timeout === undefined ? cause : 'timeout';
     const exit = thrown === undefined ? 'returned' : this.#exitOf(thrown.err);
     const repeatsReason = exit === 'echoed' || (signal !== undefined && thrown !== undefined && isCausedBy(signal, thrown.err));
     const { end, cost } = endOf({ exit, abort, stop: this.stopCause });
-    const isLateReturn = end === 'blocked' && exit === 'returned';
-    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason, isLateReturn, isLateSuccess };
+    return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason };
   }
 
   #exitOf(err: unknown): RunFacts['exit'] {

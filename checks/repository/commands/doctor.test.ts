@@ -27,8 +27,7 @@ test('doctor names the txn that stops the server at every start, and says what t
   expect(code).toBe(1);
   expect(text).toContain('txn 0x100000001 cannot be applied: ');
   expect(text).toContain(`The server stops at txn 0x100000001 at every start. Keep a copy of ${data}.
-If the other servers of its ensemble serve, start this one with an empty directory: it will copy their data.
-`);
+If the other servers of its ensemble serve, start this one with a new directory that has only myid: it will copy their data.`);
   expect(JSON.parse((await run('doctor', '--json', data)).text)).toMatchObject({ verdict: 'DAMAGED', failingTxn: '0x100000001' });
   rmSync(data, { recursive: true });
 });

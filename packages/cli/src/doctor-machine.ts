@@ -1,5 +1,8 @@
 /** The parts of `quorate doctor` for the directory of `startMachine`. */
 import type { ExaminedMachine, LiveExamination } from '@quorate/node/internal';
+import { lastResortLines } from './doctor-last-resort.js';
+
+const REPLACE = 'If the other replicas serve, start this one with an empty directory, and with all of them in peers.';
 
 export function machineTitle({ name }: ExaminedMachine): string {
   return `the directory of a replica of ${name === undefined ? 'a machine' : `machine ${name}`}`;
@@ -19,11 +22,12 @@ export function machineAdvice(directory: string, { verdict, state, isInUse }: Li
   const lines = isInUse ? ['Its replica has the whole state in memory. Before you stop it, call replica.backup(file).'] : [];
   lines.push(`Keep a copy of ${directory}, and check the disk.`);
   if (state?.voters?.length === 1 && (state.pendingConfig?.match(/^server\./gm) ?? []).length <= 1)
-    lines.push(`It is the only voter, so nobody can mend it: ${restore}.`);
-  else {
-    const start = state === undefined ? 'Start its replica with an empty directory' : 'Start its replica';
-    lines.push(`${start}. It gets the lost data from the others, and votes again after that.`);
-    lines.push('If all replicas run and none serves, none has the lost data. Then move all their directories away, and restore a backup.');
-  }
+    lines.push(
+      'As far as it can be read, it is the only voter, so nobody can mend it.',
+      `If there is no other replica, you lose the commands since your last backup: ${restore}.`,
+      REPLACE,
+    );
+  else lines.push(state === undefined ? REPLACE : 'Start its replica. It gets the lost data from the others, and votes again after that.');
+  lines.push(...lastResortLines('move the other directories away, and give each replica a copy of that one'));
   return lines.join('\n');
 }

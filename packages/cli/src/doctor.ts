@@ -13,6 +13,7 @@ import {
 import { formatZxid, NO_ZXID, type Zxid } from '@quorate/protocol';
 import { asideAdvice, fileAdvice, isUnusable } from './doctor-file.js';
 import { instanceAdvice, instanceLines } from './doctor-instance.js';
+import { lastResortLines } from './doctor-last-resort.js';
 import { machineAdvice, machineLines, machineTitle } from './doctor-machine.js';
 import { type Ailment, ailmentOf, askServers, healthLines } from './doctor-servers.js';
 import { REACH_HELP, type Reached, reach, reachOptions, toHost } from './given-client.js';
@@ -166,7 +167,7 @@ function adviceFor(examination: LiveExamination, { kind: placeKind, directory }:
   if (instance !== undefined && failingTxn === undefined) return instanceAdvice(instance, verdict, state !== undefined);
   if (kind !== 'quorate') return apacheAdvice(verdict, directory);
   if (failingTxn !== undefined) return txnAdvice(failingTxn, directory);
-  const advice = storeAdvice(verdict, directory, startOf(directory, state));
+  const advice = storeAdvice(directory, examination);
   const isAnonymous = state?.ensembleId === undefined && state?.lastZxid === NO_ZXID;
   return isAnonymous
     ? `${advice}\nNothing in it says whose it is. If it is the dataDir of startMachine, start that replica instead.`
@@ -185,16 +186,23 @@ function startOf(directory: string, state: Examination['state']): string {
   return `quorate serve zoo.cfg, with the zoo.cfg that names its voters ${voters.join(', ')}`;
 }
 
+/** An empty server that knows no other server would found a second ensemble. */
+const JOIN = 'If its zoo.cfg names no other server of its ensemble, add --join.';
+const REPLACE = `If the other servers of its ensemble serve, start this one with a new directory that has only myid: it will copy their data. ${JOIN}`;
+const SAVE = 'If its server still serves, it has all data in memory. Before you stop it, run: quorate backup HOST:PORT BACKUP';
+
 /** Returns the advice for a txn that crashes the server at every start. */
 function txnAdvice(zxid: Zxid, directory: string): string {
   return [
     `The server stops at txn ${formatZxid(zxid)} at every start. Keep a copy of ${directory}.`,
-    'If the other servers of its ensemble serve, start this one with an empty directory: it will copy their data.',
-    'If they all stop at this txn, start them with a newer version; if none helps, go back to a backup that is older than the txn.',
+    REPLACE,
+    'If they all stop at this txn, start them with a newer version.',
+    'If none helps, you lose every write since your last backup before that txn: restore that backup.',
   ].join('\n');
 }
 
-function storeAdvice(verdict: Verdict, directory: string, start: string): string {
+function storeAdvice(directory: string, { verdict, state, isInUse }: LiveExamination): string {
+  const start = startOf(directory, state);
   switch (verdict) {
     case 'OK':
       return `Nothing is wrong: ${start}`;
@@ -204,9 +212,16 @@ function storeAdvice(verdict: Verdict, directory: string, start: string): string
       return `Nothing is lost, because other files hold the same data. Check the disk. The server can start: ${start}`;
     case 'DAMAGED':
       return [
+        ...(isInUse ? [SAVE] : []),
         `Keep a copy of ${directory}, and check the disk.`,
-        `Start it: ${start}. It cannot vote until it has recovered the lost data from a leader or from other servers, even damaged ones.`,
-        'If all servers run and none serves, none has the lost data: restore an intact copy of the directory.',
+        // The damage may hide the txns that added the other voters.
+        ...(state?.voters?.length === 1
+          ? ['As far as it can be read, it is the only voter, so no server mends it.', REPLACE]
+          : [
+              `Start it: ${start}. ${JOIN}`,
+              'It cannot vote until it has recovered the lost data from a leader or from other servers, even damaged ones.',
+            ]),
+        ...lastResortLines('abandon the other voters, as "Permanent loss of quorum" in docs/operating/founding.md says'),
       ].join('\n');
   }
 }
@@ -223,6 +238,7 @@ function apacheAdvice(verdict: Verdict, directory: string): string {
     case 'DAMAGED':
       return [
         'It cannot be imported. Take the directory of another server of the ensemble that has the highest last txn.',
+        'That server may be behind this one. The writes that it lacks are lost.',
         'If only the digest differs and you know why: quorate import --ignore-digest',
       ].join('\n');
   }

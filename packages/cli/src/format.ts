@@ -14,7 +14,8 @@ left unchanged, so a script may format at every start.
 With --restore the ensemble starts from a backup of any place (quorate backup, or GET
 /commands/snapshot on an admin port with --admin-unrestricted). First stop the servers and clients
 of the old ensemble. Then restore the file on at least one voter. If each zoo.cfg names only its own
-server, start the voter with the lowest sid first, and the others with --join.
+server, start the voter with the lowest sid first, and the others with --join. The new ensemble
+lacks all writes since the backup.
 `;
 
 export const formatOptions = { data: { type: 'string' }, name: { type: 'string' }, restore: { type: 'string' } } as const;

@@ -26,7 +26,8 @@ quorate recover HOST:PORT --name NAME [options]: continues a service that has lo
 
 HOST:PORT is the listen address of any instance. First start every instance that still has its
 directory. The most complete history among them then founds a new ensemble, and the others join it.
-Writes that only the missing voters have are lost.
+Writes that only the missing voters have are lost. So are those after the damage in a damaged store,
+unless another store has them: keep a copy of each damaged directory.
 
 ${ACCESS_HELP}`;
 
@@ -36,7 +37,8 @@ export const recoverOptions = { ...accessOptions, 'dry-run': { type: 'boolean' }
 const PATHS_SHOWN_MAX = 50;
 
 const FOR_SERVERS =
-  'Separate servers mend each other. If their majority is lost for good, start the best survivor with quorate serve --abandon-voters';
+  'Separate servers mend each other. If their majority is lost for good, quorate serve --abandon-voters goes on, and may lose writes: ' +
+  'follow "Permanent loss of quorum" in docs/operating/founding.md';
 
 export async function recover(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: recoverOptions, allowPositionals: true });
@@ -63,7 +65,7 @@ async function recoverDirectory({ kind, directory }: DirectoryPlace, isDryRun: b
   if (kind === 'instance')
     throw new UsageError(
       `${directory} belongs to an instance, which the others mend when it starts. If their majority is lost for good, ` +
-        'start all instances that have data, and run: quorate recover HOST:PORT --name NAME',
+        'you may lose writes. Then start all instances that have data, and run: quorate recover HOST:PORT --name NAME',
     );
   if (kind === 'server') await refuseMachineDirectory(directory);
   if (kind !== 'file')

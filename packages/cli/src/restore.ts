@@ -11,10 +11,11 @@ import { ExitCode, type Io, UsageError } from './io.js';
 
 export const RESTORE_HELP = `quorate restore FILE PLACE [--name NAME]: puts a backup of any place into a directory without data
 
-Stop the service first. Data that the directory has is never replaced.
+Stop the service first. Data that the directory has is never replaced. The service will lack all
+writes since the backup.
 
   file:DIR, DIR         for a service on file:
-  DIR --name NAME       for an instance of the service NAME. Empty the directories of all instances
+  DIR --name NAME       for an instance of the service NAME. Move the data of all instances away
                         first. One needs the backup, and all may get the same
   --data DIR            the same as DIR
 
@@ -48,7 +49,8 @@ function targetOf(where: string, { file, name }: { readonly file: string; readon
   const place = givenPlace(where, { values: {}, io, bareName: 'directory' });
   if (place.kind !== 'directory')
     throw new UsageError(
-      `a backup founds a new ensemble, and cannot go into a running one. Stop all servers at ${where}, and empty their directories. Then run\n` +
+      `a backup founds a new ensemble, and cannot go into a running one. All writes since the backup will be lost. ` +
+        `Stop all servers at ${where}, and move their data away, except myid. Then run\n` +
         `  for separate servers:  quorate format --data DIR --name NAME --restore ${shellWord(file)}\n` +
         `  for an instance:       quorate restore ${shellWord(file)} DIR --name NAME`,
     );

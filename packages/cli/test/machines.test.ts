@@ -1,9 +1,10 @@
 /** The commands that take a directory or a backup, given those of a machine. */
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import type { StartMachineOptions } from '@quorate/node';
 import { describe, expect, test } from 'vitest';
+import { damageLogAt, deleteLog } from '../../../checks/harness/damaged-logs.ts';
 import { bank, MachineSite } from '../../../checks/harness/machine-site.ts';
 import { machineAdvice } from '../src/doctor-machine.js';
 import { main } from '../src/index.js';
@@ -12,15 +13,6 @@ async function run(...args: string[]): Promise<{ readonly code: number; readonly
   const output = new PassThrough({ encoding: 'utf8' });
   const code = await main(args, { stdin: Readable.from([]), stdout: output, stderr: output, stop: new AbortController().signal });
   return { code, text: String(output.read() ?? '') };
-}
-
-/** Overwrites some bytes in the first command of a directory's log. */
-function damage(directory: string): void {
-  for (const name of readdirSync(directory).filter((each) => each.startsWith('segment'))) {
-    const bytes = readFileSync(join(directory, name));
-    const at = bytes.indexOf('deposit');
-    if (at >= 0) return writeFileSync(join(directory, name), bytes.fill(0xff, at, at + 4));
-  }
 }
 
 const balanceAt = (replica: { read(query: (state: { balance: number }) => number): Promise<number> }) =>
@@ -45,7 +37,7 @@ describe.concurrent('the doctor', () => {
     for (let count = 0; count < 3; count++) await replica.submit('deposit');
     // A running replica would notice that a test writes to its files, and stop.
     await replica.backup(site.path('backup')).then(() => replica.close());
-    damage(options.dataDir);
+    damageLogAt(options.dataDir, 'deposit');
     const advice = /DAMAGED.*only voter.*option restore/s;
     expect(await run('doctor', options.dataDir)).toEqual({ code: 1, text: expect.stringMatching(advice) });
     const examination = JSON.parse((await run('doctor', options.dataDir, '--json')).text);
@@ -62,7 +54,7 @@ describe.concurrent('the doctor', () => {
     for (let count = 0; count < 3; count++) await members[0]?.submit('deposit');
     await members[0]?.close();
     const { dataDir } = group[0];
-    damage(dataDir);
+    damageLogAt(dataDir, 'deposit');
     expect(await run('doctor', dataDir)).toEqual({ code: 1, text: expect.stringMatching(/DAMAGED.*Start its replica\. It gets/s) });
     const again = await site.start(bank, group[0]);
     expect(await balanceAt(again)).toBe(3);
@@ -70,6 +62,24 @@ describe.concurrent('the doctor', () => {
     expect((await run('doctor', dataDir)).code).toBe(0);
     for (const name of ['manifest-a', 'manifest-b']) writeFileSync(join(dataDir, name), 'lost');
     expect(await run('doctor', dataDir)).toEqual({ code: 1, text: expect.stringContaining('dataDir of startMachine') });
+  });
+
+  test('advises two of three to go on from the intact directory, which keeps every command', async () => {
+    await using site = new MachineSite();
+    const group = await site.group(1, 2, 3);
+    const [intact, ...damaged] = group.map(({ dataDir }) => dataDir) as [string, ...string[]];
+    const startAll = () => Promise.all(group.map((options) => site.start(bank, options)));
+    const members = await startAll();
+    await Promise.all(members.map((member) => member.ready()));
+    for (let count = 0; count < 3; count++) await members[0]?.submit('deposit');
+    await Promise.all(members.map((member) => member.close()));
+    for (const dataDir of damaged) {
+      deleteLog(dataDir);
+      expect((await run('doctor', dataDir)).text).toMatch(/lacks are lost.*from the intact store.*give each replica a copy/s);
+      rmSync(dataDir, { recursive: true });
+      cpSync(intact, dataDir, { recursive: true });
+    }
+    expect(await Promise.all((await startAll()).map(balanceAt))).toEqual([3, 3, 3]);
   });
 });
 

@@ -180,7 +180,7 @@ describe.each(SETTINGS)('through $through, with snapshots: $hasSnapshots', (sett
       const repaired = release({}, { correction: 1 });
       await group.deploy(repaired);
       const seen = await group.look(hits);
-      expect(seen.filter((each) => each !== 25)).toEqual(Array(2).fill(stop('DIVERGED', 'copy the directory')));
+      expect(seen.filter((each) => each !== 25)).toEqual(Array(2).fill(stop('DIVERGED', 'copy the newest directory')));
       await group.replaceDirectories([1, 2, 3], seen.indexOf(25) + 1);
       await group.deploy(repaired);
       await expectSound(group, repaired, 25);

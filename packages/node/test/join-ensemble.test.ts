@@ -81,7 +81,7 @@ describe.concurrent('an instance returns', () => {
     await using service = await founded([1], { founders: 1, sees: [1] });
     await service.stop(1);
     rmSync(join(service.dataDir(1), 'store'), { recursive: true });
-    await expect(service.start([1])).rejects.toThrow(/says more\. This instance was the only voter: .* quorate restore$/);
+    await expect(service.start([1])).rejects.toThrow(/says more\. .* was the only voter\. .* quorate restore/);
   });
 
   test('by itself if it is removed while it runs, and keeps its client', async () => {

@@ -240,5 +240,5 @@ test('an instance that waits for its admission advises a recovery only if nobody
     process: { startedMs: 0, sequence: 1, committed: 0, server: { epoch, leads: false, votes: true, lastZxid: 0 } },
   });
   expect(whyUnadmitted('x', [kin(undefined), kin(3)])).not.toMatch(/recover|empty/);
-  expect(whyUnadmitted('x', [kin(undefined), { ...kin(3), ensemble: 'y' }])).toMatch(/quorate recover$/);
+  expect(whyUnadmitted('x', [kin(undefined), { ...kin(3), ensemble: 'y' }])).toMatch(/quorate recover, which may lose writes$/);
 });

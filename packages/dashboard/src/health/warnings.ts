@@ -55,7 +55,7 @@ const START_MAJORITY =
   'More than half of the voters must run and reach each other. A new ensemble needs all. Their logs say what they wait for.';
 const RESTART =
   'If they run, repair the network. Otherwise start them with their directories: new instances do not help. ' +
-  'If the directories are lost for good, run quorate recover.';
+  'If the directories are lost for good, run quorate recover, which may lose writes.';
 
 function toleranceWarnings({ voters: { length }, groups }: ServerReport, { readings, spare, isService }: Findings): Warning[] {
   if (length === 1 && !isService && readings[0]?.outlook !== undefined)

@@ -280,7 +280,9 @@ export class ZabLog implements ClosableLog {
     const isAlone = pendingConfig === undefined && String(config.voters) === String(sid);
     if (isAlone && (mark === undefined || damage !== undefined)) {
       const fault = damage === undefined ? 'is empty or incomplete, and may not found the machine' : `is damaged: ${damage}`;
-      const advice = 'To go on from a backup, start it with an empty store, the option restore, and without autocreate: false';
+      const advice =
+        'If there are other replicas, go on from their data, as "Restarts and lost disks" in docs/machines/running.md says. ' +
+        'To go on from a backup, and lose all later commands, start it with an empty store, the option restore, and without autocreate: false';
       this.#handler.onFailure(new Error(`it is the only voter, and its store ${fault}. ${advice}`));
     }
     this.#isRecovered = true;

@@ -23,7 +23,9 @@ const RETRY_MS = 200;
 const CLOSE_MS_MAX = 1_000;
 
 const FIRST_SERVER = 'The first server of a new or restored ensemble starts without join';
-const USED_STORE = 'its store has been in use: give it an empty directory';
+const USED_STORE =
+  'its store has been in use, and does not know these members. To take their data, and lose any write that only this store has, ' +
+  'move its data away, except myid, and start it with join again';
 
 /** The refusals that a retry cannot overcome, with advice. */
 const REFUSALS: Readonly<Record<string, string>> = {

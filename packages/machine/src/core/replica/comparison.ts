@@ -233,8 +233,8 @@ export class Comparison {
     const advice = [
       'If the code has changed by mistake, deploy the earlier code: a change needs a new version',
       `If a command is not deterministic, or was repaired, set correction: ${this.#correction + 1} in the definition and restart all replicas`,
-      'If this replica then diverges again, it needs the state of the others: start it with an empty directory',
-      'If no majority runs, stop all replicas instead, and copy the directory of one that has not diverged to the others',
+      'If this replica then diverges again, it needs the state of the others. If a majority runs without it, start it with an empty directory',
+      'Otherwise you may lose the latest commands: stop all replicas, and copy the newest directory that has not diverged to the others',
       SEE_RECOVERY,
     ];
     this.#host.onDiverged(new MachineError('DIVERGED', `replica ${replica} has diverged from ${others}: ${place}. ${advice.join('. ')}`));

@@ -11,11 +11,11 @@ export function fileWord(directory: string): string {
 }
 
 export function damageAdvice(directory: string): string {
-  return `To go on with the readable part and keep the original, run: quorate recover ${fileWord(directory)}`;
+  return `To go on without the writes after the damage, and keep the original, run: quorate recover ${fileWord(directory)}`;
 }
 
 export function restoreAdvice(directory: string): string {
-  return `To go on from a backup, move ${join(directory, STORE)} away, and run: quorate restore BACKUP ${fileWord(directory)}`;
+  return `To go on from a backup, and lose all later writes, move ${join(directory, STORE)} away, and run: quorate restore BACKUP ${fileWord(directory)}`;
 }
 
 export function interruptionAdvice(directory: string, command: keyof typeof NEXT_STORE): string {

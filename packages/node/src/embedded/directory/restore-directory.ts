@@ -33,7 +33,9 @@ async function checkTarget(given: string, name: string | undefined): Promise<voi
   if (kind === 'instance' && name === undefined)
     throw new TypeError(`${directory} belongs to an instance of a service: add its --name, or choose another directory for file:`);
   if (kind === 'file' && hasStore(storeDir))
-    throw new TypeError(`${directory} has data already, which a restore never replaces: move ${shellWord(storeDir)} away first`);
+    throw new TypeError(
+      `${directory} has data already, which a restore never replaces. To give up the writes that the backup lacks, move ${shellWord(storeDir)} away first`,
+    );
   if (kind === 'server' || kind === 'aside' || kind === 'apache')
     throw new TypeError(
       `${directory} has the data of a server: choose an empty directory. For separate servers, run: quorate format --data DIR --name NAME --restore BACKUP`,

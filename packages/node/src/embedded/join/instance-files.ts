@@ -155,7 +155,11 @@ export class InstanceFiles {
 
   async #load(): Promise<void> {
     const { path } = this.#directory;
-    const refusal = (fault: string): TypeError => new TypeError(`dataDir ${path} ${fault}: give this instance an empty directory`);
+    const saveFirst =
+      'it may have the last copy of some writes, so save it by quorate backup. ' +
+      'If the other instances serve, give this one an empty directory. ' +
+      'Otherwise back up each instance, and restore the backup with the highest txn, which loses any write that it lacks';
+    const refusal = (fault: string, advice = saveFirst): TypeError => new TypeError(`dataDir ${path} ${fault}: ${advice}`);
     const names = await this.#calls.promise('readdir', [path]);
     for (const name of [IDENTITY_FILE, TERMS_FILE])
       if (names.includes(name)) this.#stored.set(name, await this.#calls.promise('readFile', [join(path, name), 'utf8']));
@@ -166,7 +170,11 @@ export class InstanceFiles {
     }
     const stored = identityIn(this.#stored);
     if (stored === undefined) throw refusal(`has a damaged ${IDENTITY_FILE}`);
-    if (stored.name !== this.#identity.name) throw refusal(`belongs to "${stored.name}", not to "${this.#identity.name}"`);
+    if (stored.name !== this.#identity.name)
+      throw refusal(
+        `belongs to "${stored.name}", not to "${this.#identity.name}"`,
+        'correct the name, or give this instance another directory',
+      );
     // The last process may have ended between a change and its flush.
     await sync(path);
     this.#identity = stored;

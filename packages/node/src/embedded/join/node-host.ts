@@ -19,7 +19,11 @@ import type { JoinSettings } from './join-options.js';
 
 const SESSION_TIMEOUT_TICKS_MAX = 120;
 
-const RESTORE = 'This instance was the only voter: if its data is lost for good, go on from a backup by quorate restore';
+/** An observer has the data too, and damage may hide the txns that added other voters. */
+const ONLY_VOTER =
+  'As far as it knows, this instance was the only voter. Start all other instances. ' +
+  'If they do not serve, run quorate recover, which may lose writes. Once they serve, move this dataDir away, and start again. ' +
+  'Only if no other instance has data, go on from a backup by quorate restore, which loses all later writes';
 
 interface HostParts {
   readonly files: InstanceFiles;
@@ -141,7 +145,7 @@ export class NodeHost implements Host {
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,
       },
-      { watch, memoryBytes, tokens, surroundings: this.#surroundings, adviceIfLost: RESTORE },
+      { watch, memoryBytes, tokens, surroundings: this.#surroundings, adviceIfLost: ONLY_VOTER },
       libraries,
     );
     this.running = running;

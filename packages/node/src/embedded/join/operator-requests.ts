@@ -67,7 +67,8 @@ export function answerRequest(text: string, call: InstanceCall, { name, instance
   else if (request.request === 'recover') instance.recover(answer);
   else if (request.request === 'outlook') answer(outlook());
   else if (request.request === 'session') openSession(instance, call);
-  else if (server?.status.serving !== true) answer({ refusal: 'it does not serve. If a majority is lost for good, run quorate recover' });
+  else if (server?.status.serving !== true)
+    answer({ refusal: 'it does not serve. If a majority is lost for good, run quorate recover, which may lose writes' });
   else {
     call.say({ backup: formatZxid(server.lastZxid) });
     stream(writeBackup(server.lastZxid, server.snapshot()), call);

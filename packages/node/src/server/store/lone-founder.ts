@@ -12,7 +12,8 @@ import { PEER_CONNECT_TIMEOUT_MS } from '../../net/limits.js';
 import { readFormerVoters } from '../../store/former-voters.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 
-const JOIN_ADVICE = 'start the others with empty directories and with join, or --join';
+const JOIN_ADVICE =
+  'keep the directories of the others, which may have later writes, and start the others with empty directories and with join, or --join';
 
 /**
  * Checks a server that is about to found an ensemble from restored or imported data. Of the servers
@@ -59,7 +60,8 @@ export async function checkAbandoned(recorded: readonly Config[], config: Server
   if (listening !== undefined)
     throw new Error(
       `server ${sid} would become an ensemble of its own, but server ${listening[0]} is not lost: ${electionAddress(listening[1])} answers. ` +
-        'Name all surviving voters in every zoo.cfg; or abandon the voters on one server while the others are stopped, and ' +
+        'Name all surviving voters in every zoo.cfg. Or stop all, and abandon the voters on the intact store with the highest last txn, ' +
+        'which quorate doctor shows. Then ' +
         JOIN_ADVICE,
     );
   log.warn({ sid }, `this server abandons the other voters, and founds an ensemble of one: ${JOIN_ADVICE}`);

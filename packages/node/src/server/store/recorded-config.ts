@@ -50,7 +50,9 @@ export async function imageAtStart(storage: Storage, image: StoredImage, config:
   )
     return await skipLostEpochs(storage, image);
   if (obstacle === undefined) return image;
-  throw new Error(`${dataDir} ${obstacle}. Only if the others are lost for ever, go on without them by abandonVoters, or --abandon-voters`);
+  throw new Error(
+    `${dataDir} ${obstacle}. Only if the others are lost for ever, go on without them, and without the writes that only they have, by abandonVoters, or --abandon-voters`,
+  );
 }
 
 /** Returns why a server with these options cannot reach the recorded members, if it cannot. */

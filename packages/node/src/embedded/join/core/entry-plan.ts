@@ -62,7 +62,8 @@ export function planEntry(self: Entrant, survey: Survey, rules: FoundingRules): 
       );
     if (self.backup !== undefined && self.backup !== member.origin)
       return wait(
-        `this directory has a backup to restore, but ensemble ${describeEnsemble(member)} exists: stop it, or empty this directory`,
+        `this directory has a backup to restore, but ensemble ${describeEnsemble(member)} exists: ` +
+          'empty this directory to join it, or stop it and lose the writes that the backup lacks',
       );
     if (member.ensemble === self.ensemble) return wait(unadmitted);
     return isIncomplete ? wait('not all instances have replied yet') : { type: 'join', ensemble: member.ensemble };

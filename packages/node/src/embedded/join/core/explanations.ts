@@ -42,7 +42,8 @@ function describeElection({ sid: own, status, noLeaderReasons }: Server, config:
   });
   if (!isFounded) return ['the first election needs all founders', ...troubles].join('; ');
   if (troubles.length < config.voters.length / 2) return ['no leader is elected yet', ...troubles].join('; ');
-  const advice = 'Start the missing instances with their directories. If those are lost for good, run quorate recover';
+  const advice =
+    'Start the missing instances with their directories. If those are lost for good, run quorate recover, which may lose writes';
   return `no quorum of the ${config.voters.length} voters: ${troubles.join('; ')}. ${advice}`;
 }
 
@@ -68,7 +69,8 @@ export function whyUnadmitted(
   const members = present.filter((other) => other.ensemble === ensemble);
   if (members.some(({ process, settled }) => (process?.server?.epoch ?? settled) !== undefined))
     return `ensemble ${ensemble} serves, and its leader has not admitted this instance yet`;
-  const advice = 'Start its missing instances with their directories. If its majority is lost for good, run quorate recover';
+  const advice =
+    'Start its missing instances with their directories. If its majority is lost for good, run quorate recover, which may lose writes';
   return `no leader of ensemble ${ensemble} has admitted this instance yet. ${advice}`;
 }
 

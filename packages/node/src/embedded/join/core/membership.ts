@@ -243,7 +243,11 @@ export class Membership {
       // A call may be the last one of this directory's previous process. A reply proves a twin.
       if (!isReply) this.directory.probe(address);
       else if (this.#forks.outdated === undefined && yieldsToTwin(this.greeting(), other))
-        onFailure(new TypeError(`dataDir ${settings.dataDir} is a copy of that of ${address}: give this instance an empty directory`));
+        onFailure(
+          new TypeError(
+            `dataDir ${settings.dataDir} is a copy of that of ${address}: keep it, since it may have later writes, and give this instance an empty directory`,
+          ),
+        );
       return false;
     }
     if (own.admission === undefined || ensemble === undefined || this.#forks.outdated !== undefined) return true;

@@ -9,6 +9,9 @@ export type RecoveryPlan =
   | { readonly type: 'redirect'; readonly address: string }
   | { readonly type: 'inherit'; readonly lastZxid: number; readonly lostVoters: readonly number[] };
 
+const WITHOUT_DATA =
+  'Start every instance that has its directory, and try again. Only if none has data, restore a backup, which loses all later writes';
+
 /**
  * Returns what an instance does with the order to recover.
  *
@@ -27,7 +30,7 @@ export function planRecovery(self: Greeting, others: readonly Greeting[], config
   const source = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
   if (source !== self) return { type: 'redirect', address: source.address };
   if (lastZxidOf(self) === 0 && self.store !== 'OUTDATED')
-    return { type: 'refuse', reason: `neither ${self.address} nor an instance that it reaches has data: restore a backup` };
+    return { type: 'refuse', reason: `neither ${self.address} nor an instance that it reaches has data. ${WITHOUT_DATA}` };
   const survivors = all.filter(({ process }) => process?.server?.votes === true).map(({ id }) => id);
   return { type: 'inherit', lastZxid: lastZxidOf(self), lostVoters: config.voters.filter((sid) => !survivors.includes(idOf(config, sid))) };
 }

@@ -3,6 +3,7 @@ import { AddWatchMode, CreateMode, NO_ZXID, OPEN_ACL_UNSAFE, OpCode, type Reques
 import { describe, expect, it } from 'vitest';
 import { BULKY_BYTES_MIN } from '../src/connections/bulky-requests.ts';
 import type { ClientLink, ClientPort, Server, ServerOptions } from '../src/index.ts';
+import { heapLimits } from '../src/messages/heap-limits.ts';
 import { RecordedClient } from './support/recorded-client.ts';
 import { renewal, TestEnsemble } from './support/test-ensemble.ts';
 
@@ -159,15 +160,19 @@ describe('watches', () => {
     ['set', { type: OpCode.exists, path: '/1000', watch: true }],
     ['added', { type: OpCode.addWatch, path: '/1000', mode: AddWatchMode.persistent }],
     ['restored', restoring(['/1000'])],
-  ])('that are %s by many small connections end at seven eighths of the heap, until some leave', (_, request) => {
+  ])('that are %s by many small connections end at four fifths of a small heap, until some leave', (_, request) => {
     let refusals = 0;
     const { ensemble, connect, answer } = small({ heapBytes: 170 * 520, onTooManyWatches: () => refusals++ });
-    const fleet = times(460, () => connect());
+    const fleet = times(421, () => connect());
     for (const client of fleet) client.send(request);
-    expect([ensemble.leader.watchCount, refusals]).toEqual([(520 * 7) / 8, 5]);
+    expect([ensemble.leader.watchCount, refusals]).toEqual([(520 * 4) / 5, 5]);
     fleet[0]?.drop();
     const late = connect();
     expect(answer(late, late.exists('/', true))).toBe('OK');
+  });
+
+  it('of small connections may take seven eighths of a heap of 256 MiB', () => {
+    expect(heapLimits(256 * 2 ** 20).watchBytesMax.all).toBe(224 * 2 ** 20);
   });
 
   it('that were restored beyond the limit of a connection can be set again after their event', () => {

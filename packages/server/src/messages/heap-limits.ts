@@ -37,6 +37,9 @@ export interface HeapLimits {
   readonly aclsBytesMax: number;
 }
 
+/** The size below which an eighth of the heap is too little for the code and the connections. */
+const SMALL_HEAP_BYTES = 256 * 2 ** 20;
+
 export function heapLimits(heapBytes = Infinity): HeapLimits {
   return {
     requestsBytesMax: heapBytes / 32,
@@ -46,7 +49,7 @@ export function heapLimits(heapBytes = Infinity): HeapLimits {
       few: heapBytes / 512,
       growing: heapBytes / 2,
       restoring: (heapBytes * 3) / 4,
-      all: (heapBytes * 7) / 8,
+      all: heapBytes < SMALL_HEAP_BYTES ? (heapBytes * 4) / 5 : (heapBytes * 7) / 8,
     },
     ephemeralsBytesMax: heapBytes / 2,
     aclsBytesMax: heapBytes / 2,

@@ -34,6 +34,7 @@ export const LONG = [
   'packages/log/test/{small-volume,snapshot-pace}.test.ts',
   'packages/machine/test/{callers,codec,copies,dropping-previous,members,recovery,timers,znodes}.test.ts',
   'packages/machine/test/znodes/{growth,log-sessions}.test.ts',
+  'packages/node/test/{abandon-voters,damage-reports}.test.ts',
   'packages/node/test/{admin,admin-access,admin-dashboard,apache-files,backup,client-tls,connection-suite,disk-threads}.test.ts',
   'packages/node/test/{early-peers,file-disk,following-clients,host-names,http-port,join-ensemble,join-plans,join-sick-disk}.test.ts',
   'packages/node/test/{join-signals,link-memory,machine-backup,medium,operators,own-network,peer-ensemble,peer-sasl}.test.ts',

@@ -1,4 +1,4 @@
-/** What a server says about `abandonVoters`. */
+/** The warnings of a server about `abandonVoters`. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -33,6 +33,7 @@ import {
 } from '@quorate/protocol';
 import { type DataTree, formatDigest, type NodeHandle } from '@quorate/tree';
 import { afterAll, describe, expect, test } from 'vitest';
+import { QUIET } from '../../../checks/harness/machine-site.ts';
 import { stride } from '../../../checks/harness/runs.ts';
 import { adler32 } from '../src/apache/adler32.js';
 import { type ApacheDirectoryOptions, readApacheDirectory } from '../src/apache/directory.js';
@@ -324,7 +325,7 @@ describe('an import', () => {
     const servers = [{ sid: 2, host: '127.0.0.1', quorumPort: 2888, electionPort: 3888 }];
     const refused = await startServer({ sid: 2, servers, dataDir, client: false });
     expect((await refused.ended)?.message).toContain('the voters 1, 2, 3, but server 2 names no other voter');
-    await using alone = await startServer({ sid: 2, servers, dataDir, client: false, abandonVoters: true });
+    await using alone = await startServer({ sid: 2, servers, dataDir, client: false, abandonVoters: true, logger: QUIET });
     await alone.ready();
     expect(readdirSync(dataDir)).not.toContain('former-voters');
   });

@@ -1,4 +1,4 @@
-/** What a server says and counts when it starts on a damaged store. */
+/** The warnings and the counter of a server that starts on a damaged store. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';

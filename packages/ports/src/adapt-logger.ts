@@ -45,7 +45,7 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (typeof logger.log !== 'function') return undefined;
   // Other loggers have `transports` too, such as Egg's. winston's also has `add` for them.
   if (logger.transports !== undefined && typeof logger.add === 'function')
-    // A user may have replaced the methods of the levels, so only the parameters of `log` are known.
+    // A user may have wrapped `info`, `warn` or `error`, so only the parameters of `log` are known.
     // With a second argument, winston would drop the fields of a message that has a `%`.
     return (level, fields, message) => logger.log({ ...plainFields(fields), level, message: withCause(message, fields) });
   if (logger.info !== undefined) return undefined;

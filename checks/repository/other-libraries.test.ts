@@ -115,6 +115,20 @@ test.each(['winston', 'winston without fields', 'bunyan', 'Nest'])('%s gets the 
   expect(text).toMatch(/IPv6 has refused.*IPv4 has refused/);
 });
 
+test('a wrapper of winston that masks any argument sees each line', async () => {
+  const lines: string[] = [];
+  const logger = winston.createLogger({ silent: true });
+  Object.assign(logger, { info: (...args: unknown[]) => lines.push(args.join().replace('listening', '*')) });
+  await (await startServer({ memory: true, client: { port: 0 }, logger })).close();
+  expect(lines).toContain('*');
+});
+
+test('the lines of a logger that rejects become warnings of the process', async () => {
+  expectWarnings('threw: no log service');
+  const reject = (): unknown => Promise.reject(new Error('no log service'));
+  await (await startServer({ memory: true, client: { port: 0 }, logger: { info: reject, warn: reject, error: reject } })).close();
+});
+
 test('the lines of a logger that throws become warnings of the process', async () => {
   expectWarnings(
     /^listening .*replace is not a function/,

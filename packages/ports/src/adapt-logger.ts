@@ -2,6 +2,7 @@
  * Fits the loggers that people use to the calls of this library, which are pino's. Those that print
  * all their arguments, like the console, need no change.
  */
+import { callOrElse } from './call-or-else.js';
 import { isError } from './is-error.js';
 import { printable } from './printable.js';
 
@@ -45,9 +46,15 @@ function writerFor(logger: Library): ((level: Level, fields: object, message: st
   if (typeof logger.log !== 'function') return undefined;
   // Other loggers have `transports` too, such as Egg's. winston's also has `add` for them.
   if (logger.transports !== undefined && typeof logger.add === 'function')
-    // A user may have wrapped `info`, `warn` or `error`, so only the parameters of `log` are known.
-    // With a second argument, winston would drop the fields of a message that has a `%`.
-    return (level, fields, message) => logger.log({ ...plainFields(fields), level, message: withCause(message, fields) });
+    return (level, fields, message) => {
+      // With a second argument, winston would drop the fields of a message that has a `%`.
+      const entry = { ...plainFields(fields), level, message: withCause(message, fields) };
+      // A user may have replaced the method of a level, so only the parameters of `log` are known.
+      const log = (): void => logger.log(entry);
+      if (logger[level]?.length !== 0) return log();
+      // But a wrapper that takes any arguments comes first: it may mask secrets. It may join them.
+      callOrElse(() => logger[level](Object.defineProperty({ ...entry }, 'toString', { value: () => entry.message })), log);
+    };
   if (logger.info !== undefined) return undefined;
   // Nest takes a second argument for a context, a stack or a further line.
   return (level, fields, message) =>

@@ -1,7 +1,7 @@
 /** The logger of a coordinator. */
 import { inspect } from 'node:util';
 import type { ClientLogger } from '@quorate/client';
-import { adaptLogger, isError, printable } from '@quorate/ports/internal';
+import { adaptLogger, callOrElse, isError, printable } from '@quorate/ports/internal';
 
 type Level = keyof ClientLogger;
 
@@ -20,13 +20,11 @@ const CONSOLE: ClientLogger = { info: () => {}, warn: toConsole('warn'), error: 
 /** Returns a logger that never throws. If the given one does, the console gets the line. */
 export function safeLogger(given: ClientLogger = CONSOLE): ClientLogger {
   const logger = adaptLogger(given);
-  const at = (level: Level) => (fields: object, message: string) => {
-    try {
-      logger[level](fields, printable(message));
-    } catch {
-      CONSOLE[level](fields, message);
-    }
-  };
+  const at = (level: Level) => (fields: object, message: string) =>
+    callOrElse(
+      () => logger[level](fields, printable(message)),
+      () => CONSOLE[level](fields, message),
+    );
   return { info: at('info'), warn: at('warn'), error: at('error') };
 }
 

@@ -168,6 +168,11 @@ export abstract class SessionHolder {
     return this.#machine.disconnectReason;
   }
 
+  /** @internal */
+  get isCloseUnanswered(): boolean {
+    return this.#machine.isCloseUnanswered;
+  }
+
   /** @internal The error of the last attempt at each server, while none is connected. */
   get attemptFailures(): readonly Error[] {
     return this.#machine.attemptFailures;

@@ -85,6 +85,7 @@ export class ClientMachine {
   #isRenewalOvertaken = false;
   /** The callbacks of `close`; undefined until it is called. */
   #closing: (() => void)[] | undefined;
+  #isCloseAnswered = false;
 
   constructor(options: ClientMachineOptions) {
     const onLost = (reason: Error): void => this.#onLost(reason);
@@ -161,6 +162,11 @@ export class ClientMachine {
    */
   get sessionTimeoutMs(): number {
     return this.#session.timeoutMs;
+  }
+
+  /** @internal True if the client has closed, but no server has confirmed its session's end. */
+  get isCloseUnanswered(): boolean {
+    return this.#finalState === 'CLOSED' && !this.#isCloseAnswered;
   }
 
   /**
@@ -298,7 +304,11 @@ export class ClientMachine {
     this.#lease.end();
     const end = (): void => this.#enterFinalState('CLOSED');
     if (!this.#link.isReady && !this.#link.isMoving) return this.#clock.defer(end);
-    this.#waiting.push(new OwnCall({ type: OpCode.closeSession }, end));
+    const onAnswer = (): void => {
+      this.#isCloseAnswered = true;
+      end();
+    };
+    this.#waiting.push(new OwnCall({ type: OpCode.closeSession }, onAnswer));
     if (!this.#link.isReady) return;
     if (this.#closingTimeoutMs !== undefined) this.#heartbeat.start(this.#closingTimeoutMs);
     this.#sendWaiting();

@@ -104,6 +104,18 @@ test.runIf(IS_POSIX)('a frozen process keeps its lock across changes of the host
   expect(await take(next)).toBe('taken');
 });
 
+test.runIf(IS_LINUX)('the lock of a guest that has closed beside a frozen host is free at the next host', async () => {
+  const directory = newDirectory();
+  const { child, kill } = await hold(directory);
+  const guest = await open(directory);
+  guest.locks.request('b', () => once(guest.closing, 'abort')).catch(() => {});
+  await until('the guest holds', async () => (await guest.locks.query({ name: 'b' })).held.length > 0);
+  child.kill('SIGSTOP');
+  await guest.close();
+  await kill();
+  expect((await (await open(directory)).locks.query()).held).toEqual([]);
+});
+
 test.runIf(IS_POSIX).each<[string, (path: string) => void]>([
   ['removed', (path) => rmSync(path)],
   [

@@ -176,8 +176,7 @@ class LocalPlace implements Place {
     try {
       const socket = await openLivenessSocket(this.#directory, client.sessionId);
       // A client cannot end its session while no host answers, as during a take-over.
-      const isUnanswered = (): boolean => client.disconnectReason !== undefined || this.problem !== undefined;
-      onEnd(client, () => socket.close({ keepsFile: client.state === 'CLOSED' && isUnanswered() }));
+      onEnd(client, () => socket.close({ keepsFile: client.isCloseUnanswered }));
     } catch (err) {
       const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
       logger?.warn({ err, directory: this.#directory }, message);

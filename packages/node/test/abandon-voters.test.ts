@@ -40,8 +40,14 @@ test.each([
   expect(await abandon(listed)).toEqual({ said: [expect.stringMatching(text)], leaves });
 });
 
+test('a member that abandons one voter, and then the other, is warned both times', async () => {
+  const { abandon } = await stoppedTrio('recorded');
+  await abandon(2);
+  expect((await abandon(1)).said).toEqual([expect.stringMatching(LEAVES), expect.stringMatching(LEAVES)]);
+});
+
 test('a damaged or empty store abandons nobody, and says so even without a logger', async () => {
-  expectWarnings('no effect, because the store knows no voters');
+  expectWarnings('no effect, because the store is empty');
   const { directory, abandon } = await stoppedTrio('static');
   for (const name of ['manifest-a', 'manifest-b']) rmSync(join(directory, name));
   expect((await abandon(2)).said).toEqual([expect.stringContaining('no effect, because the store is damaged')]);

@@ -15,11 +15,13 @@ export function leavingWarning(voters: readonly Sid[]): string {
 }
 
 /** Returns the warning of a server that has no recorded configuration, or keeps it. */
-export function abandonWarning({ mark, damage }: StoredImage, recorded: readonly Config[], voters: readonly Sid[]): string {
+export function abandonWarning({ mark, damage, snapshot, runs }: StoredImage, recorded: readonly Config[], voters: readonly Sid[]): string {
   const idle = (reason: string): string => `${OPTION} has no effect, because ${reason}`;
   const known = recorded[0]?.voters ?? mark?.voters;
   if (damage !== undefined) return idle('the store is damaged. Remove the option, and run quorate doctor on the store of each server');
-  if (known === undefined) return idle('the store knows no voters. Remove the option, and check that dataDir is the right directory');
+  // A store that has abandoned voters before may not know its new ones yet.
+  if (known === undefined && (snapshot !== undefined || runs.length > 0)) return leavingWarning(voters);
+  if (known === undefined) return idle('the store is empty. Remove the option, and check that dataDir is the right directory');
   if (mayHaveDisjointQuorums(known, voters)) return leavingWarning(voters);
   if (known.some((sid) => !voters.includes(sid)))
     return `${OPTION} founds no new ensemble, because the voters ${voters.join(', ')} can continue the old one. Remove the option`;

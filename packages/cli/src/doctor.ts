@@ -189,6 +189,8 @@ function startOf(directory: string, state: Examination['state']): string {
 /** An empty server that knows no other server would found a second ensemble. */
 const JOIN = 'If its zoo.cfg names no other server of its ensemble, add --join.';
 const REPLACE = `If the other servers of its ensemble serve, start this one with a new directory that has only myid: it will copy their data. ${JOIN}`;
+const ALONE =
+  'If it has always run alone, you can keep the writes before the damage: see "Choose a store or a backup" in docs/operating/backup.md.';
 const SAVE = 'If its server still serves, it has all data in memory. Before you stop it, run: quorate backup HOST:PORT BACKUP';
 
 /** Returns the advice for a txn that crashes the server at every start. */
@@ -216,7 +218,7 @@ function storeAdvice(directory: string, { verdict, state, isInUse }: LiveExamina
         `Keep a copy of ${directory}, and check the disk.`,
         // The damage may hide the txns that added the other voters.
         ...(state?.voters?.length === 1
-          ? ['As far as it can be read, it is the only voter, so no server mends it.', REPLACE]
+          ? ['As far as it can be read, it is the only voter, so no server mends it.', ALONE, REPLACE]
           : [
               `Start it: ${start}. ${JOIN}`,
               'It cannot vote until it has recovered the lost data from a leader or from other servers, even damaged ones.',

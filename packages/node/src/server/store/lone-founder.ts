@@ -13,7 +13,7 @@ import { readFormerVoters } from '../../store/former-voters.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 
 const JOIN_ADVICE =
-  'keep the directories of the others, which may have later writes, and start the others with empty directories and with join, or --join';
+  'keep the directories of the others, which may have later writes, and start the others with empty directories, except for myid, and with join, or --join';
 
 /**
  * Checks a server that is about to found an ensemble from restored or imported data. Of the servers

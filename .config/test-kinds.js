@@ -16,7 +16,7 @@ export const PROSE = [
  */
 export const ISOLATED = [
   'packages/ports/test/real-clock.test.ts',
-  'packages/node/test/{blocking-flush,local-place,other-side,own-view,slow-addresses,start-memory,volume}.test.ts',
+  'packages/node/test/{blocking-flush,live-memory,local-place,other-side,own-view,slow-addresses,start-memory,volume}.test.ts',
   'packages/service/test/places/development.test.ts',
   'packages/node/test/{disk-failures,host-hand-over,local-socket,take-over,windows-files}.test.ts',
   'packages/tree/test/memory.test.ts',

@@ -505,6 +505,12 @@ export class LogStorage implements Storage {
   }
 
   *#readLog(ordered: number, range: LogRange): Steps<readonly Run[] | undefined> {
+    // Old entries need not wait for the flushes of new ones, if they fill the whole answer.
+    const written = this.#lastZxid;
+    if (range.after < written && written < range.through && this.#lane.countThrough(range.after) === this.#lane.completed) {
+      const runs = yield* readLog(this.#disk, this.#segments.slice(), { ...range, through: written });
+      if (runs === undefined || lastZxidOf(runs.at(-1) as Run) < written) return runs;
+    }
     yield* this.#lane.untilCompleted(ordered);
     return yield* readLog(this.#disk, this.#segments.slice(), range);
   }

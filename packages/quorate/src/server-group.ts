@@ -192,13 +192,15 @@ export class ServerGroup {
   startServer(place: Place): void {
     const { sid } = place;
     const { tickTimeMs = TICK_TIME_MS, transport } = this.options;
+    const memory = runtimeOf(this.clock)?.memoryLimits();
     const server: Server = new Server({
       sid,
       config: place.initial,
       transport: this.network?.transport(sid) ?? (transport as NonNullable<typeof transport>)(sid),
       storage: this.#openDisk(place),
       clock: this.serverClock,
-      heapBytes: runtimeOf(this.clock)?.memoryLimits().heapBytes,
+      heapBytes: memory?.heapBytes,
+      limits: { memoryBytes: memory?.containerBytes },
       tickTimeMs,
       initLimit: INIT_LIMIT,
       syncLimit: SYNC_LIMIT,

@@ -63,6 +63,8 @@ export type Input =
   | { readonly type: 'snapshotSaved'; readonly zxid: Zxid }
   /** Driver: a local snapshot makes no progress, so `snapshotSaved` may never come. */
   | { readonly type: 'snapshotStalled' }
+  /** Driver: many txns have been delivered. The storage has them, so they may leave the memory. */
+  | { readonly type: 'logGrown' }
   /** Application: the txns up to `zxid` are of no use to a learner, which needs a snapshot. */
   | { readonly type: 'logOutdated'; readonly zxid: Zxid }
   /** Driver of a pausing leader: the core has received the application's last proposal. */

@@ -13,8 +13,12 @@ export interface Limits {
    * (ZOOKEEPER-1277).
    */
   readonly epochTxnsMax: number;
-  /** @internal The memory that the txns since the last snapshot should take at most. */
-  readonly logMemoryBytes?: number;
+  /** @internal The size of the newest txns that stay in memory although they are delivered. */
+  readonly recentLogBytes?: number;
+  /** @internal The memory of the process. By default, that of the clock's runtime. */
+  readonly memoryBytes?: number | undefined;
+  /** @internal True if queues and machines count on that memory, so that none is spare. */
+  readonly sharesMemory?: boolean;
   /** The least number of changes for which an idle or stopping server saves a snapshot. */
   readonly earlySnapshotChangesMin?: number;
   /** The number of steps of `QuickRestart.restoreInSteps` in one turn. */
@@ -26,7 +30,9 @@ export interface Limits {
 export const LIMIT_NAMES: OptionNames<Limits> = {
   committedLogTxns: true,
   epochTxnsMax: true,
-  logMemoryBytes: true,
+  recentLogBytes: true,
+  memoryBytes: true,
+  sharesMemory: true,
   earlySnapshotChangesMin: true,
   restoreStepsPerTurn: true,
   stallMsMin: true,
@@ -39,3 +45,8 @@ export const DEFAULT_LIMITS: Limits = { committedLogTxns: 500, epochTxnsMax: 0xf
  * before it can free any of it, and its volume may be small.
  */
 export const COMMITTED_LOG_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Returns the size to which the log in memory is trimmed whenever it has grown by as much. */
+export function recentLogBytesOf(limits: Partial<Limits> | undefined): number {
+  return limits?.recentLogBytes ?? COMMITTED_LOG_BYTES_MAX;
+}

@@ -1,5 +1,6 @@
 /**
- * A server's history in memory: its txns in zxid order, above a base that a snapshot covers.
+ * A server's history in memory: its txns in zxid order, above a base. The txns up to the base are
+ * in a snapshot or in the stored log.
  *
  * Within an epoch, zxids are consecutive and start at counter 1. So the log stores only the
  * payloads and the first zxid of each epoch. A txn's index follows from its zxid, and a hole cannot
@@ -64,10 +65,12 @@ interface EpochSpan {
 }
 
 export class Log {
-  /** The last zxid that only a snapshot covers. Invariant: base <= lastZxid. */
+  /** The last zxid that is not in memory. Invariant: base <= lastZxid. */
   #base: Zxid;
   readonly #payloads: Uint8Array[] = [];
   #spans: EpochSpan[] = [];
+  /** The last zxids of the epochs that `trim` has dropped, until a snapshot covers them. */
+  #trimmedEnds: readonly Zxid[] = [];
   /** The last zxid, cached because every message reads it. */
   #lastZxid: Zxid;
   /** The last run appended, while it still ends the log. `runs` returns it without a copy. */
@@ -119,6 +122,11 @@ export class Log {
       if (epochOf(span.zxid) === epoch) return (span.zxid + (this.#endOf(i) - span.index) - 1) as Zxid;
     }
     return epochOf(this.#base) === epoch ? this.#base : undefined;
+  }
+
+  /** @internal The last zxids of the epochs that end below the base, as far as they are known. */
+  get trimmedEnds(): readonly Zxid[] {
+    return this.#trimmedEnds;
   }
 
   /** Returns the entries in (`after`, `through`], one run per epoch. The log must contain both. */
@@ -193,6 +201,19 @@ export class Log {
 
   /** Drops the entries up to and including `zxid`, but always keeps the newest `keep` entries. */
   compact(zxid: Zxid, keep: number): void {
+    this.#drop(zxid, keep);
+    this.#trimmedEnds = this.#trimmedEnds.filter((end) => end >= zxid);
+  }
+
+  /** @internal Like `compact`, for entries that no snapshot covers. It adds to `trimmedEnds`. */
+  trim(zxid: Zxid, keep: number): void {
+    const epochs = new Set([this.#base, ...this.#spans.map((span) => span.zxid)].map(epochOf));
+    const ends = Array.from(epochs, (epoch) => this.lastOfEpoch(epoch) as Zxid);
+    this.#drop(zxid, keep);
+    this.#trimmedEnds = [...this.#trimmedEnds, ...ends.filter((end) => end < this.#base)];
+  }
+
+  #drop(zxid: Zxid, keep: number): void {
     const covered = this.#indexOf(zxid) + 1;
     const count = Math.min(covered, this.#payloads.length - keep);
     if (count <= 0) return;
@@ -218,6 +239,7 @@ export class Log {
   clone(): Log {
     const log = new Log(this.#base);
     for (const run of this.runs(this.#base, this.lastZxid)) log.append(run);
+    log.#trimmedEnds = this.#trimmedEnds;
     return log;
   }
 
@@ -225,6 +247,7 @@ export class Log {
   reset(base: Zxid): void {
     this.#payloads.length = 0;
     this.#spans = [];
+    this.#trimmedEnds = [];
     this.#base = base;
     this.#lastZxid = base;
     this.#lastRun = undefined;

@@ -53,7 +53,7 @@ import { FOUNDING_NAMES, type FoundingOptions, grantsVote, markAtStart } from '.
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leader/leading.js';
 import { Following } from './learner/following.js';
-import { COMMITTED_LOG_BYTES_MAX, LIMIT_NAMES, type Limits } from './limits.js';
+import { COMMITTED_LOG_BYTES_MAX, LIMIT_NAMES, type Limits, recentLogBytesOf } from './limits.js';
 import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
 import { CONFIG_NAMES, type Config, checkConfig, type Sid } from './membership/config.js';
 import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf, initialConfig } from './membership/config-history.js';
@@ -236,6 +236,11 @@ export class Peer implements RoleHost {
     return this.#role instanceof Leading ? this.#role.state.lastTransmitted : this.state.log.lastZxid;
   }
 
+  /** @internal True while this server leads, and a learner is receiving its snapshot or its log. */
+  get isSendingHistory(): boolean {
+    return this.#role instanceof Leading && this.#role.isSendingHistory;
+  }
+
   /** @deprecated Use `noLeaderReasons`. */
   get hindrance(): NoLeaderReasons | undefined {
     return this.noLeaderReasons;
@@ -333,6 +338,9 @@ export class Peer implements RoleHost {
         // The storage has the delivered txns, so the log in memory need not grow meanwhile.
         this.#compact(this.state.lastDelivered);
         return;
+      case 'logGrown':
+        this.#trim();
+        return;
       case 'logOutdated':
         if (input.zxid > this.state.outdatedThrough) this.state.outdatedThrough = input.zxid;
         return;
@@ -350,6 +358,14 @@ export class Peer implements RoleHost {
   #compact(zxid: Zxid): void {
     const { log } = this.state;
     log.compact(zxid, log.countNewest(this.limits.committedLogTxns, COMMITTED_LOG_BYTES_MAX));
+  }
+
+  /** Drops delivered txns, unless a learner may need them. Not every store can read them back. */
+  #trim(): void {
+    const { log, lastDelivered, lane } = this.state;
+    // The txns above a leader's snapshot are delivered again once it is installed.
+    if (this.isSendingHistory || lane.some(({ type }) => type === 'installSnapshot')) return;
+    log.trim(lastDelivered, log.countNewest(Infinity, recentLogBytesOf(this.limits)));
   }
 
   #checkDisk(): void {

@@ -64,7 +64,7 @@ export class Fingerprint {
 
   #object(value: object): this {
     // Each type has its own tag, so that empty values of different types differ.
-    if (value instanceof Log) return this.#word(11).add(value.base).add(value.runs(value.base, value.lastZxid));
+    if (value instanceof Log) return this.#word(11).add(value.base).add(value.runs(value.base, value.lastZxid)).add(value.trimmedEnds);
     if (value instanceof Uint8Array || Array.isArray(value)) {
       this.#word(Array.isArray(value) ? 13 : 17).#word(value.length);
       for (const item of value) this.add(item);

@@ -51,7 +51,7 @@ it.each([
   { stateMiB: 100, memoryMiB: 16, txns: 25 },
   { stateMiB: 1, memoryMiB: 1_000, txns: 256 },
 ])('with $stateMiB MiB of state and $memoryMiB MiB for the log, a snapshot is due after $txns MiB', ({ stateMiB, memoryMiB, txns }) => {
-  const schedule = new SnapshotSchedule({ logMemoryBytes: memoryMiB * MIB.length, extraChanges: () => 0 });
+  const schedule = new SnapshotSchedule({ memoryBytes: 32 * memoryMiB * MIB.length, extraChanges: () => 0 });
   schedule.onRestored(new Array<Uint8Array>(stateMiB).fill(MIB));
   expect(txnsUntilDue(schedule, MIB)).toBe(txns);
 });

@@ -117,6 +117,8 @@ export class ZabLog implements ClosableLog {
       copyBytes: false,
       trustsSnapshots: true,
       snapshotEvery,
+      // A machine fits its log to its state, and its snapshots are too costly to take more.
+      limits: { ...this.#options.zab?.limits, memoryBytes: Infinity },
       // The `CheckedStorage` inside it makes the copies.
       storage: borrowing(this.#storage),
       founding: { id: foundingIdOf(random), fromNothing: autocreate },

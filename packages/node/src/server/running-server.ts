@@ -1,6 +1,6 @@
 /** A server that runs in this process: the life of its core, its store and its ports. */
 import { endsWithin, waitFor, withDeadline } from '@quorate/client/internal';
-import { type Clock, realClock, realRandom, TickClock, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, memoryLimits, realClock, realRandom, TickClock, warnOfUnknown } from '@quorate/ports/internal';
 import { ErrorCode, formatConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
 import {
   type ClientLink,
@@ -62,9 +62,6 @@ export interface EarlyParts {
   /** The memory of the process, if the server shares it with a service. */
   readonly memoryBytes?: number | undefined;
 }
-
-/** The share of that memory for the txns since the last snapshot. A start needs twice as much. */
-const LOG_MEMORY_SHARE = 1 / 32;
 
 /** A running server. */
 export class RunningServer {
@@ -330,7 +327,7 @@ export class RunningServer {
     if (!this.#server.status.serving) this.#log.warn({ sid: this.sid }, 'no server took over the leadership');
   }
 
-  #coreOptions(transport: Transport, { watch, tokens, hasVolatileTxns, memoryBytes = Infinity }: EarlyParts): ServerOptions {
+  #coreOptions(transport: Transport, { watch, tokens, hasVolatileTxns, memoryBytes }: EarlyParts): ServerOptions {
     const configured = coreOptionsOf(this.#config, this.#log);
     return {
       ...configured,
@@ -340,7 +337,7 @@ export class RunningServer {
       founding: this.#founding,
       tokens,
       hasVolatileTxns,
-      limits: { logMemoryBytes: LOG_MEMORY_SHARE * memoryBytes },
+      limits: { memoryBytes: memoryBytes ?? memoryLimits().containerBytes, sharesMemory: memoryBytes !== undefined },
       onStatus: () => {
         watch?.(this.#server);
         this.#onStatus();

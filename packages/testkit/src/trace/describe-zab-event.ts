@@ -55,6 +55,8 @@ export function describeInput(input: Input, all: boolean, nameOf: LearnerName): 
       return `is asked to hand over to ${input.to === undefined ? 'any follower' : `S${input.to}`}`;
     case 'logOutdated':
       return `the log is outdated up to ${formatZxid(input.zxid)}`;
+    case 'logGrown':
+      return 'may trim its log in memory';
     case 'snapshotStalled':
       return 'its snapshot makes no progress';
     case 'snapshotSaved':

@@ -48,6 +48,8 @@ export function foldInput(hash: TraceHash, input: Input): void {
       return hash.foldEvent(17, input.channel, input.runs?.length ?? -1);
     case 'snapshotSaved':
       return hash.foldEvent(18, input.zxid);
+    case 'logGrown':
+      return hash.foldEvent(24);
     case 'snapshotStalled':
       return hash.foldEvent(23);
     case 'logOutdated':

@@ -129,6 +129,7 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
   const wire = streams.stream('knobs: wire');
   const keep = streams.stream('knobs: keep');
   const restart = streams.stream('knobs: restart');
+  const trim = streams.stream('knobs: trim');
   // Some seeds keep so few txns that a learner needs a snapshot after even a short absence.
   const keepsLittleHistory = chance(keep, 200);
   const tickTimeMs = pick(time, [50, 100, 100, 100, 100, 100, 100, 100]);
@@ -149,6 +150,8 @@ export function drawKnobs(seed: number, given: { readonly servers?: number | und
     limits: {
       ...(chance(limits, 600) && { committedLogTxns: between(limits, 0, 20) }),
       ...(keepsLittleHistory && { committedLogTxns: between(keep, 0, 2) }),
+      ...(chance(trim, 500) && { recentLogBytes: pick(trim, [0, 10, 100, 1_000]) }),
+      ...(chance(trim, 200) && { memoryBytes: pick(trim, [1_000, 10_000, 100_000]) }),
       ...(chance(limits, 500) && { epochTxnsMax: between(limits, 20, 400) }),
       ...(chance(restart, 500) && { earlySnapshotChangesMin: between(restart, 1, 20) }),
       ...(chance(restart, 500) && { restoreStepsPerTurn: 1 }),

@@ -18,6 +18,8 @@ const PIECES_PER_TURN = 4;
  * clock.advance(1); // → stored
  */
 export class MemoryStorage implements Storage {
+  /** @internal */
+  readonly isInMemory = true;
   readonly #clock: Clock;
   #acceptedEpoch = 0;
   #currentEpoch = 0;

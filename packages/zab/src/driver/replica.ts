@@ -44,8 +44,8 @@ import { reasonsWithUnlisted, UnlistedWatch } from './unlisted-watch.js';
 
 const NOTHING = new Uint8Array(0);
 
-/** The size of one read from the stored log for a learner. */
-const LOG_PIECE_BYTES = 64 * 1024;
+/** The size of one read from the stored log for a learner. Each may wait for a slow disk. */
+const LOG_READ_BYTES = 1024 * 1024;
 
 /** The number of txns delivered in a turn before the driver yields to other tasks. */
 const TURN_TXNS_MAX = RUN_TXNS_MAX;
@@ -147,6 +147,8 @@ export class Replica {
       storage: this.#storage,
       watch: this.#snapshotWatch,
       applied: () => this.#applied,
+      isSendingHistory: () => this.#peer?.isSendingHistory === true,
+      onLogGrown: () => this.#enqueue({ type: 'logGrown' }),
       onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
       onFailure: (error) => this.#fail(error),
     });
@@ -721,7 +723,7 @@ export class Replica {
         this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot(this.#applied)));
         return;
       case 'readLog':
-        this.#storage.readLog(effect.after, LOG_PIECE_BYTES, (result) => this.#onLogRead(effect.channel, result));
+        this.#storage.readLog(effect.after, LOG_READ_BYTES, (result) => this.#onLogRead(effect.channel, result));
         return;
       default:
         unreachable(effect);

@@ -1,9 +1,12 @@
 /**
  * Decides when a server saves a snapshot (`SyncRequestProcessor.shouldSnapshot`).
  *
- * The txns since the last snapshot stay in memory, and a start must replay them. So their changes
- * and their size are limited. Both limits grow with the state. Otherwise the cost of snapshots per
- * txn would grow without bound.
+ * A start must read and replay the txns since the last snapshot. So their changes and their size
+ * are limited. Both limits grow with the state. Otherwise the cost of snapshots per txn would grow
+ * without bound.
+ *
+ * The limit on the size is lower in a small process, and if the store is in memory. But a snapshot
+ * frees the log that a learner needs to catch up, so the log may grow longer for that time.
  *
  * A snapshot delays no write if the server is idle or about to stop. It then comes early.
  */
@@ -15,6 +18,15 @@ const SNAPSHOT_BYTES_PER_CHANGE = 1024;
 
 /** The total size of txns that triggers a snapshot, unless the last snapshot was larger. */
 const LOG_BYTES = 256 * 1024 * 1024;
+
+/** The same for a store in memory. */
+const IN_MEMORY_LOG_BYTES = 16 * 1024 * 1024;
+
+/** The share of a process's memory for these txns. A start needs twice as much. */
+const MEMORY_SHARE = 1 / 32;
+
+/** That share while a learner receives its history. The txns then stay in memory. */
+const CATCH_UP_MEMORY_SHARE = 1 / 4;
 
 /** The bytes of snapshots that a server with little memory writes for a byte of txns, at most. */
 const AMPLIFICATION_MAX = 4;
@@ -34,7 +46,10 @@ export interface SnapshotScheduleOptions {
   /** A fixed limit on the number of txns, which replaces the default limit on changes. */
   readonly snapshotEvery?: number | undefined;
   readonly earlyChangesMin?: number | undefined;
-  readonly logMemoryBytes?: number | undefined;
+  readonly memoryBytes?: number | undefined;
+  readonly sharesMemory?: boolean | undefined;
+  readonly isStoreInMemory?: boolean;
+  readonly isSendingHistory?: () => boolean;
   /** Returns `QuickRestart.extraChanges`. */
   readonly extraChanges: () => number;
 }
@@ -57,9 +72,10 @@ export class SnapshotSchedule {
   }
 
   get isDue(): boolean {
-    const { snapshotEvery } = this.#options;
+    const { snapshotEvery, isSendingHistory } = this.#options;
     const isLong = snapshotEvery === undefined ? this.#changes >= this.#changesMax : this.#txns >= snapshotEvery;
-    return isLong || this.#txnBytes >= Math.min(this.#txnBytesMax, this.#memoryBytesMax);
+    if (isLong) return true;
+    return this.#txnBytes >= this.#usualBytesMax && (!isSendingHistory?.() || this.#txnBytes >= this.#catchUpBytesMax);
   }
 
   get isDueBeforeStop(): boolean {
@@ -76,10 +92,14 @@ export class SnapshotSchedule {
     return wasIdle && this.#isDueEarly;
   }
 
-  onDelivered(payloads: readonly Uint8Array[]): void {
+  /** Counts txns, and returns their size. */
+  onDelivered(payloads: readonly Uint8Array[]): number {
+    let bytes = 0;
+    for (const payload of payloads) bytes += payload.length;
     this.#txns += payloads.length;
     this.#periodTxns += payloads.length;
-    for (const payload of payloads) this.#txnBytes += payload.length;
+    this.#txnBytes += bytes;
+    return bytes;
   }
 
   onRestored(pieces: readonly Uint8Array[]): void {
@@ -110,8 +130,21 @@ export class SnapshotSchedule {
     return Math.max(LOG_BYTES, this.#snapshotBytes);
   }
 
-  get #memoryBytesMax(): number {
-    return Math.max(this.#options.logMemoryBytes ?? Infinity, this.#snapshotBytes / AMPLIFICATION_MAX);
+  get #usualBytesMax(): number {
+    const { isStoreInMemory, snapshotEvery } = this.#options;
+    const bytesMax = this.#bytesMaxAt(MEMORY_SHARE);
+    // A test that sets `snapshotEvery` wants its snapshots at those txns.
+    if (!isStoreInMemory || snapshotEvery !== undefined) return bytesMax;
+    return Math.min(bytesMax, Math.max(IN_MEMORY_LOG_BYTES, this.#snapshotBytes));
+  }
+
+  get #catchUpBytesMax(): number {
+    return this.#bytesMaxAt(this.#options.sharesMemory ? MEMORY_SHARE : CATCH_UP_MEMORY_SHARE);
+  }
+
+  #bytesMaxAt(memoryShare: number): number {
+    const { memoryBytes = Infinity } = this.#options;
+    return Math.min(this.#txnBytesMax, Math.max(memoryShare * memoryBytes, this.#snapshotBytes / AMPLIFICATION_MAX));
   }
 
   *#measure(pieces: Iterable<Uint8Array>, onPiece?: () => void): Generator<Uint8Array> {

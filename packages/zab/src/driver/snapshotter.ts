@@ -1,6 +1,7 @@
 /** Saves a server's snapshots when they are due, and restores its application from snapshots. */
-import type { Timer } from '@quorate/ports';
+import { runtimeOf, type Timer } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
+import { recentLogBytesOf } from '../limits.js';
 import type { Run } from '../log.js';
 import type { Snapshot, Storage } from '../storage.js';
 import type { GuardedApplication } from './guarded-application.js';
@@ -18,6 +19,9 @@ export interface SnapshotterHost {
   readonly watch: SnapshotWatch;
   /** Returns the last txn that the application has. */
   applied(): Zxid;
+  isSendingHistory(): boolean;
+  /** Called whenever enough txns have been delivered to trim the log in memory. */
+  onLogGrown(): void;
   onSaved(zxid: Zxid): void;
   onFailure(error: Error): void;
 }
@@ -26,6 +30,9 @@ export class Snapshotter {
   readonly #options: ReplicaOptions;
   readonly #host: SnapshotterHost;
   readonly #schedule: SnapshotSchedule;
+  readonly #recentLogBytes: number;
+  /** The size of the txns delivered since the last `onLogGrown`. */
+  #grownBytes = 0;
   #isSaving = false;
   #isStopped = false;
   /** True from the order to install a leader's snapshot until the application has its state. */
@@ -36,18 +43,29 @@ export class Snapshotter {
   #stoppers: { readonly timer: Timer; readonly done: () => void }[] = [];
 
   constructor(options: ReplicaOptions, host: SnapshotterHost) {
-    const { snapshotEvery, limits, quickRestart } = options;
+    const { snapshotEvery, limits, quickRestart, clock, storage } = options;
     this.#options = options;
     this.#host = host;
-    const extraChanges = (): number => quickRestart?.extraChanges ?? 0;
-    const { earlySnapshotChangesMin: earlyChangesMin, logMemoryBytes } = limits ?? {};
-    this.#schedule = new SnapshotSchedule({ snapshotEvery, earlyChangesMin, logMemoryBytes, extraChanges });
+    this.#recentLogBytes = recentLogBytesOf(limits);
+    this.#schedule = new SnapshotSchedule({
+      snapshotEvery,
+      earlyChangesMin: limits?.earlySnapshotChangesMin,
+      memoryBytes: limits?.memoryBytes ?? runtimeOf(clock)?.memoryLimits().containerBytes,
+      sharesMemory: limits?.sharesMemory,
+      isStoreInMemory: storage.isInMemory === true,
+      isSendingHistory: () => host.isSendingHistory(),
+      extraChanges: () => quickRestart?.extraChanges ?? 0,
+    });
   }
 
   // Saving
 
   onDelivered(run: Run): void {
-    this.#schedule.onDelivered(run.payloads);
+    this.#grownBytes += this.#schedule.onDelivered(run.payloads);
+    if (this.#grownBytes > this.#recentLogBytes) {
+      this.#grownBytes = 0;
+      this.#host.onLogGrown();
+    }
     if (!this.#isSaving && (this.#schedule.isDue || this.#isWanted)) this.#save();
   }
 

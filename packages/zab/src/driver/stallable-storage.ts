@@ -26,6 +26,10 @@ export class StallableStorage implements Storage {
     this.#release(flushMs === 0 ? this.#held.length : 0);
   }
 
+  get isInMemory(): boolean | undefined {
+    return this.#store.isInMemory;
+  }
+
   recover(done: Parameters<Storage['recover']>[0]): void {
     this.#store.recover(done);
   }

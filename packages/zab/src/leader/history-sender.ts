@@ -8,14 +8,14 @@
 import { assert, type Zxid } from '@quorate/protocol';
 import { STALL_CHECKS } from '../disk/checks.js';
 import type { Input } from '../io.js';
-import { lastZxidOf, type Run } from '../log.js';
+import { cutRun, lastZxidOf, type Run } from '../log.js';
 import type { Message } from '../messages.js';
 import type { RoleHost } from '../role.js';
 import type { Learner } from './learners.js';
 import { planApacheSync, planSync, type SyncPlan } from './sync-plan.js';
 import type { Term } from './term.js';
 
-/** The maximum payload size of one piece of the in-memory log. A single txn may be larger. */
+/** The maximum payload size of one piece of the log. A single txn may be larger. */
 const PIECE_BYTES_MAX = 64 * 1024;
 
 export class HistorySender {
@@ -32,6 +32,7 @@ export class HistorySender {
     assert(learner.stage === 'PROMISED', 'a learner gets the history only after its promise');
     learner.hasSyncPlan = false;
     learner.restores = false;
+    learner.readAhead = [];
     if (learner.isApache) return this.#beginForApache(learner);
     if (learner.lastZxid < this.#peer.state.outdatedThrough) return this.#beginSnapshot(learner);
     this.#beginPlan(learner, planSync(this.#peer.state.log, learner.lastZxid));
@@ -49,7 +50,7 @@ export class HistorySender {
     if (plan.mode === 'SNAP') return this.#beginSnapshot(learner);
     learner.stage = 'LOG';
     learner.sent = plan.from;
-    if (plan.mode !== 'LOG') this.#sendPlan(learner, plan.mode === 'DIFF' ? { type: 'DIFF' } : { type: 'TRUNC', zxid: plan.from });
+    if (plan.mode !== 'LOG') this.#sendPlan(learner, diffOrTrunc(learner));
     this.#sendNext(learner);
   }
 
@@ -91,15 +92,27 @@ export class HistorySender {
       else this.#beginSnapshot(learner);
       return;
     }
-    if (!learner.hasSyncPlan) this.#sendPlan(learner, { type: 'DIFF' });
+    if (!learner.hasSyncPlan) this.#sendPlan(learner, diffOrTrunc(learner));
     for (const run of runs) {
       // Stop at the base of the in-memory log. Txns above it may be uncommitted, and `#sendNext`
       // decides which of them to send.
       const part = upTo(run, this.#peer.state.log.base);
       if (part === undefined) break;
-      this.#term.send(learner, { type: 'PROPOSAL', run: part });
-      learner.sent = lastZxidOf(part);
+      cutRun(part, learner.readAhead, PIECE_BYTES_MAX);
     }
+    this.#sendReadAhead(learner);
+  }
+
+  #sendReadAhead(learner: Learner): void {
+    let [count, bytes] = [0, 0];
+    for (const run of learner.readAhead) {
+      for (const { length } of run.payloads) bytes += length;
+      if (bytes > PIECE_BYTES_MAX && count > 0) break;
+      this.#term.send(learner, { type: 'PROPOSAL', run });
+      learner.sent = lastZxidOf(run);
+      count++;
+    }
+    learner.readAhead.splice(0, count);
     this.#awaitRoom(learner);
   }
 
@@ -121,6 +134,7 @@ export class HistorySender {
 
   #sendNext(learner: Learner): void {
     const { log, lastCommitted } = this.#peer.state;
+    if (learner.readAhead.length > 0) return this.#sendReadAhead(learner);
     if (!log.contains(learner.sent)) {
       this.#peer.effects.push({ type: 'readLog', channel: learner.channel, after: learner.sent });
       learner.readAge = 0;
@@ -159,6 +173,11 @@ export class HistorySender {
   #awaitRoom(learner: Learner): void {
     this.#peer.effects.push({ type: 'awaitRoom', channel: learner.channel });
   }
+}
+
+/** Returns the message after which a learner's history ends at `sent`. */
+function diffOrTrunc({ sent, lastZxid }: Learner): Message {
+  return sent === lastZxid ? { type: 'DIFF' } : { type: 'TRUNC', zxid: sent };
 }
 
 /** Returns the part of a run up to and including `zxid`, or undefined if that part is empty. */

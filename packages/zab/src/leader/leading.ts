@@ -290,6 +290,10 @@ export class Leading implements Role {
     this.#peer.setStatus({ state: 'LEADING', leader: sid, epoch: this.state.epoch, serving: true });
   }
 
+  get isSendingHistory(): boolean {
+    return this.#term.learners.all.some(({ stage }) => stage === 'SNAPSHOT' || stage === 'LOG');
+  }
+
   onRoom(channel: ChannelId): void {
     const learner = this.#term.learners.at(channel);
     if (learner !== undefined) this.#history.onRoom(learner);

@@ -2,6 +2,7 @@
 import type { Zxid } from '@quorate/protocol';
 import type { DiskWatch } from '../disk/disk-watch.js';
 import type { ChannelId } from '../io.js';
+import type { Run } from '../log.js';
 import { type Config, hasQuorum, quorumValue, type Sid } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
 import type { RoleHost } from '../role.js';
@@ -56,6 +57,8 @@ export interface Learner {
   restores: boolean;
   /** The last txn that it has or was sent. Maintained during LOG, and always for an observer. */
   sent: Zxid;
+  /** The txns above `sent` that were read from the storage for it, in pieces. */
+  readAhead: Run[];
   /** Half ticks since its last message. */
   silentHalfTicks: number;
   /** The checks for which it has been late without any ACK; 0 unless it lags by the stall limit. */
@@ -146,6 +149,7 @@ export class Learners {
       hasSyncPlan: false,
       restores: false,
       sent: 0 as Zxid,
+      readAhead: [],
       silentHalfTicks: 0,
       lateChecks: 0,
       readAge: undefined,

@@ -11,7 +11,7 @@ import type { Log } from '../log.js';
 /**
  * - DIFF: all entries above `from` follow.
  * - TRUNC: the learner drops its entries above `from`. Then the leader's follow.
- * - LOG: as DIFF, if the log on the storage still has the entry `from`; else as SNAP.
+ * - LOG: as DIFF or TRUNC, if the log on the storage still has the entry `from`; else as SNAP.
  * - SNAP: a snapshot follows, and all entries above it.
  */
 export type SyncPlan = { readonly mode: 'DIFF' | 'TRUNC' | 'LOG'; readonly from: Zxid } | { readonly mode: 'SNAP' };
@@ -27,11 +27,13 @@ export type SyncPlan = { readonly mode: 'DIFF' | 'TRUNC' | 'LOG'; readonly from:
  */
 export function planSync(log: Log, learnerLastZxid: Zxid): SyncPlan {
   if (log.contains(learnerLastZxid)) return { mode: 'DIFF', from: learnerLastZxid };
-  if (learnerLastZxid < log.base) return { mode: 'LOG', from: learnerLastZxid };
-  const last = log.lastOfEpoch(epochOf(learnerLastZxid));
+  const epoch = epochOf(learnerLastZxid);
+  const last = log.lastOfEpoch(epoch) ?? log.trimmedEnds.find((end) => epochOf(end) === epoch);
   // An Apache snapshot may end at counter 0 of an epoch. A learner that received that epoch as txns
   // does not have this zxid, and would reject the TRUNC.
-  if (last !== undefined && last < learnerLastZxid && counterOf(last) > 0) return { mode: 'TRUNC', from: last };
+  const isAhead = last !== undefined && last < learnerLastZxid && counterOf(last) > 0;
+  if (learnerLastZxid < log.base) return { mode: 'LOG', from: isAhead ? last : learnerLastZxid };
+  if (isAhead) return { mode: 'TRUNC', from: last };
   return { mode: 'SNAP' };
 }
 

@@ -38,6 +38,8 @@ export class TimedEnsemble {
   delayMs: (message: Message, from: Sid, to: Sid) => number = () => 0;
   /** Returns true if channels carry nothing in this direction, not even a dial or a close. */
   isSilent: (from: Sid, to: Sid) => boolean = () => false;
+  /** The time for which a leader waits for room, after each piece of a history. */
+  roomMs = 0;
   readonly #options: Partial<ReplicaOptions> & Pick<ReplicaOptions, 'config'>;
   readonly #stores = new Map<Sid, MemoryStorage>();
   readonly #servers = new Map<Sid, TimedServer>();
@@ -70,6 +72,8 @@ export class TimedEnsemble {
       const onClose = (): void => void (this.isSilent(to, sid) || narrow.onClose());
       return this.#delayed(open(to, { onMessage, onClose }), sid, to);
     };
+    const start = transport.start.bind(transport);
+    transport.start = (handler) => start({ ...handler, onChannel: (from, channel) => handler.onChannel(from, this.#narrowed(channel)) });
     let leads = false;
     const replica = new Replica({
       ...this.#options,
@@ -99,6 +103,12 @@ export class TimedEnsemble {
     this.#servers.set(sid, server);
     disk.setFlushMs(flushMs);
     replica.start();
+  }
+
+  #narrowed(channel: Channel): Channel {
+    const awaitRoom = channel.awaitRoom.bind(channel);
+    channel.awaitRoom = (ready) => (this.roomMs === 0 ? awaitRoom(ready) : void this.clock.setTimer(this.roomMs, () => awaitRoom(ready)));
+    return channel;
   }
 
   #delayed(channel: Channel, from: Sid, to: Sid): Channel {

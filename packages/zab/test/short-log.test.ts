@@ -1,0 +1,141 @@
+/** A server keeps little of its log in memory, and a learner that needs more still catches up. */
+import type { Effect, ReplicaOptions } from '@quorate/zab/internal';
+import { describe, expect, test } from 'vitest';
+import { HANGS, TimedEnsemble } from './support/timed-ensemble.js';
+
+const MIB = 2 ** 20;
+const PAYLOAD = new Uint8Array(MIB / 16);
+const NO_SNAPSHOTS = { snapshotEvery: 1e9 };
+
+/** Starts three servers, of which server 3 leads, and records what they do from then on. */
+function setUp(options: Partial<ReplicaOptions> = {}) {
+  const effects: Effect[] = [];
+  const saved = { count: 0 };
+  const ensemble = new TimedEnsemble({
+    ...options,
+    onEffect: (effect) => effects.push(effect),
+    onInput: ({ type }) => type === 'snapshotSaved' && saved.count++,
+  });
+  effects.length = 0;
+  return {
+    ensemble,
+    effects,
+    saved,
+    write: (mib: number, everyMs = 1) => ensemble.write(16 * mib * everyMs, { everyMs, payload: PAYLOAD }),
+    reads: () => effects.filter(({ type }) => type === 'readLog').length,
+    plans: () => effects.flatMap((effect) => ('message' in effect && /DIFF|TRUNC|SNAP/.exec(effect.message.type)) || []),
+  };
+}
+
+describe('a follower that was away', () => {
+  test.each([
+    { mib: 3, isRead: false },
+    { mib: 9, isRead: true },
+  ])('gets $mib MiB as txns. They come from the store: $isRead', ({ mib, isRead }) => {
+    const { ensemble, write, reads, plans } = setUp(NO_SNAPSHOTS);
+    write(10);
+    ensemble.replica(1).stop();
+    write(mib);
+    ensemble.start(1);
+    expect([ensemble.deliveredWithin(1_000), plans(), reads() > 0]).toEqual([[1, 2, 3], ['DIFF'], isRead]);
+  });
+
+  test('gets the stored txns in small pieces, each when the channel has room', () => {
+    const { ensemble, write, effects } = setUp(NO_SNAPSHOTS);
+    ensemble.replica(1).stop();
+    write(12);
+    effects.length = 0;
+    ensemble.start(1);
+    ensemble.clock.advance(1_000);
+    expect(effects.filter(({ type }) => type === 'awaitRoom')).toHaveLength(16 * 12 - 1);
+  });
+
+  test.each([20, 100, 400, HANGS])('serves within seconds, if each call of the leader to its disk takes %d ms', (flushMs) => {
+    const { ensemble, write } = setUp(NO_SNAPSHOTS);
+    ensemble.replica(1).stop();
+    write(30);
+    ensemble.stall(3, flushMs);
+    ensemble.start(1);
+    ensemble.write(5_000);
+    expect(ensemble.deliveredWithin(1_000)).toContain(1);
+  });
+});
+
+describe('a deposed leader whose epoch has left the memory of its successor', () => {
+  test.each([
+    { readsLog: true, plan: 'TRUNC' },
+    { readsLog: false, plan: 'SNAP' },
+  ])('gets $plan, if the store reads its log: $readsLog', ({ readsLog, plan }) => {
+    const { ensemble, write, effects, plans } = setUp(NO_SNAPSHOTS);
+    write(1);
+    ensemble.isSilent = (from) => from === 3;
+    write(1);
+    ensemble.replica(3).stop();
+    ensemble.clock.advance(30_000);
+    ensemble.isSilent = () => false;
+    if (!readsLog) for (const sid of [1, 2]) refuseReads(ensemble, sid);
+    write(20);
+    effects.length = 0;
+    ensemble.start(3);
+    expect([ensemble.deliveredWithin(1_000), plans()]).toEqual([[1, 2, 3], [plan]]);
+  });
+});
+
+describe('while a learner receives its history over a narrow link', () => {
+  /** The follower lacks 3 MiB, and gets one txn in each 10 ms. */
+  function setUpTransfer(options?: Partial<ReplicaOptions>) {
+    const scene = setUp(options);
+    const { ensemble, write } = scene;
+    refuseReads(ensemble, 3);
+    ensemble.replica(1).stop();
+    write(3);
+    ensemble.roomMs = 10;
+    ensemble.start(1);
+    return scene;
+  }
+
+  test('the leader keeps what it will need, and saves its snapshot afterwards', () => {
+    const { ensemble, write, plans, saved } = setUpTransfer();
+    write(40);
+    ensemble.clock.advance(10_000);
+    const before = saved.count;
+    expect([ensemble.deliveredWithin(1), plans(), saved.count - before]).toEqual([[1, 2, 3], ['DIFF'], 1]);
+  });
+
+  test.each([
+    { limits: {}, mib: 260 },
+    { limits: { memoryBytes: 128 * MIB }, mib: 40 },
+    { limits: { memoryBytes: 512 * MIB, sharesMemory: true }, mib: 20 },
+  ])('a leader with $limits keeps less than $mib MiB', ({ limits, mib }) => {
+    const { ensemble, write, plans } = setUpTransfer({ limits });
+    write(mib);
+    expect([ensemble.deliveredWithin(10_000), plans()]).toEqual([
+      [1, 2, 3],
+      ['DIFF', 'SNAP'],
+    ]);
+  });
+});
+
+test.each([
+  { options: {}, mib: 50, snapshots: 3 },
+  { options: NO_SNAPSHOTS, mib: 50, snapshots: 0 },
+  { options: { ...NO_SNAPSHOTS, limits: { memoryBytes: 256 * MIB } }, mib: 50, snapshots: 6 },
+])('with $options, a store in memory gets $snapshots snapshots for $mib MiB', ({ options, mib, snapshots }) => {
+  const { write, saved } = setUp(options);
+  write(mib);
+  expect(saved.count).toBe(3 * snapshots);
+});
+
+test('a quiet server with little memory saves no early snapshot for a short log', () => {
+  const { ensemble, write, saved } = setUp({ limits: { memoryBytes: 256 * MIB } });
+  write(7);
+  for (let second = 0; second < 5; second++) {
+    ensemble.replica(3).snapshotIfIdle();
+    ensemble.clock.advance(1_000);
+  }
+  expect(saved.count).toBe(0);
+});
+
+function refuseReads(ensemble: TimedEnsemble, sid: number): void {
+  ensemble.store(sid).readLog = (_after, _bytesMax, done) => ensemble.clock.defer(() => done(undefined));
+}

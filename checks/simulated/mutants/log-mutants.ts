@@ -309,8 +309,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: HISTORY_SENDER,
-        find: "{ type: 'TRUNC', zxid: plan.from });",
-        replace: "{ type: 'TRUNC', zxid: (plan.from - 1) as Zxid });",
+        find: "{ type: 'TRUNC', zxid: sent };",
+        replace: "{ type: 'TRUNC', zxid: (sent - 1) as Zxid };",
       },
     ],
   },

@@ -414,7 +414,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'ZOOKEEPER-2418, 4925',
     rule: 16,
     edits: [
-      { file: SYNC_PLAN, find: "return { mode: 'LOG', from: learnerLastZxid };", replace: "return { mode: 'DIFF', from: log.base };" },
+      { file: SYNC_PLAN, find: "{ mode: 'LOG', from: isAhead ? last : learnerLastZxid }", replace: "{ mode: 'DIFF', from: log.base }" },
+      { file: HISTORY_SENDER, find: 'return sent === lastZxid ?', replace: 'return sent >= lastZxid ?' },
     ],
   },
   {

@@ -30,7 +30,6 @@ const listener: Listener = await listen(ensemble, { host: HOST, port }).catch(as
   process.exit(1);
 });
 
-for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
 const one = await ensemble.connect({ server: 1 });
 const two = await ensemble.connect({ server: 2 });
 const created = await one.create('/config', 'blue');

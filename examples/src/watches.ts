@@ -4,8 +4,6 @@ import { type Client, Ensemble } from 'quorate';
 const ensemble = await Ensemble.start({ servers: 3 });
 const leader = await ensemble.ready();
 const follower = leader === 1 ? 2 : 1;
-// The followers may still be starting. A client that meets such a server goes on to the next.
-for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
 const writer = await ensemble.connect({ server: leader });
 const reader = await ensemble.connect({ server: follower });
 

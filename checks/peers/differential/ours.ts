@@ -20,7 +20,6 @@ const OPTIONS: EnsembleOptions = {
 /** Starts servers that each listen on a port of 127.0.0.1. */
 export async function startOurs(servers: number): Promise<Started> {
   const ensemble = await Ensemble.start({ ...OPTIONS, servers, initLimit: PEER_LIMIT_TICKS, syncLimit: PEER_LIMIT_TICKS });
-  for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
   const listeners = await Promise.all(
     leaderFirst(ensemble).map((sid) => listen({ accept: (link) => ensemble.accept(link, sid) }, { port: 0 })),
   );
@@ -38,7 +37,6 @@ export async function startOurs(servers: number): Promise<Started> {
  */
 export async function startVirtual(servers: number, clock: VirtualClock, tamper = (accept: Accept): Accept => accept): Promise<Started> {
   const ensemble = await settled(clock, Ensemble.start({ ...OPTIONS, servers, clock, random: new SeededRandom(servers) }));
-  for (const { sid } of ensemble.servers) await settled(clock, ensemble.ready({ server: sid }));
   return {
     ways: leaderFirst(ensemble).map((sid) =>
       inProcessWay(

@@ -95,7 +95,7 @@ test('over TCP anybody reads the status, and only an administrator lists session
   await handOver();
   expect([await read('status'), await client.exists('/zookeeper/quorate/leader'), ensemble.leader]).toEqual(['real', undefined, leader]);
   await handOver();
-  await expect.poll(() => ensemble.leader ?? leader, { timeout: 20_000 }).not.toBe(leader);
+  expect(await ensemble.ready({ leaderNot: leader, signal: AbortSignal.timeout(20_000) })).not.toBe(leader);
 });
 
 const WORLD = { perms: 31, id: { scheme: 'world', id: 'anyone' } };

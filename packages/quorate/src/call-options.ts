@@ -46,8 +46,10 @@ export const CONNECT_OPTION_NAMES: OptionNames<ConnectOptions> = {
 
 /** The options of `ready`. */
 export interface ReadyOptions extends CallOptions {
-  /** The server that must serve; any leader when absent. */
+  /** The server that must serve, and vote if it is a voter; any leader when absent. */
   readonly server?: Sid | undefined;
+  /** A server that does not count as the leader, such as one that has just been cut off. */
+  readonly leaderNot?: Sid | undefined;
 }
 
 /** The options of `handOver`. */

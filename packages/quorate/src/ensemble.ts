@@ -7,6 +7,7 @@ import { AcceptedLinks } from './accepted-links.js';
 import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
 import { checkEnsembleOptions, type EnsembleOptions, withMediumTimes } from './ensemble-options.js';
+import { Followers } from './followers.js';
 import { InProcessConnection } from './in-process-connection.js';
 import { type CoordinatorShape, type SessionOrClient, sessionIdOf, sessionIdsOf, type Uplink, Uplinks } from './instances.js';
 import type { EnsembleMembers } from './member-changes.js';
@@ -29,6 +30,7 @@ import { ServerGroup } from './server-group.js';
 export class Ensemble {
   readonly #group: ServerGroup;
   readonly #reconfigurer: Reconfigurer;
+  readonly #followers: Followers;
   readonly #uplinks: Uplinks;
   readonly #accepted: AcceptedLinks;
   readonly #clients = new Set<Client>();
@@ -41,12 +43,13 @@ export class Ensemble {
       (link, sid) => this.#accepted.accept(link, this.#group.find(sid)?.server),
     );
     this.#reconfigurer = new Reconfigurer(this.#group);
+    this.#followers = new Followers(this.#group);
     this.#uplinks = new Uplinks(this.#group.clock);
     this.#accepted = new AcceptedLinks(this.#group.clock);
   }
 
   /**
-   * Starts the servers. Resolves when a leader serves.
+   * Starts the servers. Resolves when all of them serve, but at most ten ticks after a leader does.
    *
    * @throws TypeError for an invalid option; the reason of the signal.
    * @throws EnsembleError SERVER_FAILED if a server fails first and there is no `onFailure`, or if
@@ -61,6 +64,7 @@ export class Ensemble {
       await ensemble.#reconfigurer.settled(options.signal);
       await ensemble.ready({ signal: options.signal });
       ensemble.#group.isStarted = true;
+      await ensemble.#followers.all(options.signal);
       return ensemble;
     } catch (error) {
       await ensemble.close();
@@ -100,22 +104,30 @@ export class Ensemble {
   }
 
   /**
-   * Waits until a leader serves, and until `server` serves if that option is given. A leader that
-   * a partition has just cut off still serves, until the servers notice the silence.
+   * Waits until a leader serves, and until `server` serves if that option is given. A voter
+   * then gets up to `initLimit` to regain its vote. A leader that a partition has just cut off
+   * still serves, so pass it as `leaderNot` to wait for the next one.
    *
    * @returns the sid of the leader.
    * @throws the signal's reason; EnsembleError UNKNOWN_SERVER, CLOSED.
    */
   async ready(options: ReadyOptions = {}): Promise<Sid> {
-    warnOfUnknown('Ensemble.ready', options, { server: true, ...CALL_OPTION_NAMES });
-    const { server: sid, signal } = options;
-    const isGone = (): boolean => sid !== undefined && this.#group.find(sid) === undefined;
-    const isReady = (): boolean => this.leader !== undefined && (sid === undefined || this.#group.place(sid).status.serving);
+    warnOfUnknown('Ensemble.ready', options, { server: true, leaderNot: true, ...CALL_OPTION_NAMES });
+    const { server: sid, leaderNot, signal } = options;
+    const group = this.#group;
+    const deposed = leaderNot === undefined ? undefined : group.place(leaderNot);
+    const leader = (): Sid | undefined => (group.leader === deposed ? undefined : this.leader);
+    const isGone = (): boolean => sid !== undefined && group.find(sid) === undefined;
+    const isReady = (): boolean => leader() !== undefined && (sid === undefined || group.place(sid).status.serving);
     for (;;) {
-      await this.#group.until(() => isGone() || isReady(), signal);
-      if (sid !== undefined) this.#group.place(sid);
+      await group.until(() => isGone() || isReady(), signal);
+      const place = sid === undefined ? undefined : group.place(sid);
       // The leader may have stopped before this function resumed.
-      if (this.leader !== undefined) return this.leader;
+      const found = leader();
+      if (found === undefined) continue;
+      if (place !== undefined) await this.#followers.one(place, signal);
+      if (deposed !== undefined) await this.#followers.all(signal, [deposed]);
+      return leader() ?? found;
     }
   }
 
@@ -285,7 +297,7 @@ export class Ensemble {
   /**
    * Hands the leadership over to another server without an election. Everything that was proposed
    * is committed, clients keep their connections, and the new leader handles the requests made
-   * meanwhile. Resolves when the new leader serves.
+   * meanwhile. Resolves when the new leader and its followers serve.
    *
    * @returns the sid of the new leader; not `to` if that server has failed meanwhile.
    * @throws the reason of the signal; EnsembleError UNKNOWN_SERVER, NO_LEADER, NO_SUCCESSOR,
@@ -301,11 +313,15 @@ export class Ensemble {
     if (place.sid === to) return to;
     if (place.server?.handOver(to) !== true) {
       const who = to === undefined ? 'no other server can' : `server ${to} cannot`;
-      throw new EnsembleError('NO_SUCCESSOR', `${who} take over now: a successor must vote and be synchronized with the leader`);
+      throw new EnsembleError(
+        'NO_SUCCESSOR',
+        `${who} take over now: a successor must vote and be synchronized with the leader. Await ready({ server }) for such a voter`,
+      );
     }
     const { epoch } = place.status;
-    await this.#group.until(() => place.status.epoch > epoch || !place.status.serving, signal);
-    return this.ready(signal === undefined ? {} : { signal });
+    const ended = this.#group.until(() => place.status.epoch > epoch || !place.status.serving, signal);
+    const successor = ended.then(() => this.ready({ signal }));
+    return this.#followers.after(successor, options);
   }
 
   /**
@@ -315,7 +331,7 @@ export class Ensemble {
    * @throws the errors of `reconfigure`; EnsembleError BAD_CONFIG also if the sid is taken.
    */
   add(options: AddOptions = {}): Promise<Sid> {
-    return this.#reconfigurer.add(options);
+    return this.#followers.after(this.#reconfigurer.add(options), options);
   }
 
   /**
@@ -324,7 +340,7 @@ export class Ensemble {
    * @throws the errors of `reconfigure`; EnsembleError UNKNOWN_SERVER.
    */
   remove(sid: Sid, options: CallOptions = {}): Promise<void> {
-    return this.#reconfigurer.remove(sid, options);
+    return this.#followers.after(this.#reconfigurer.remove(sid, options), options);
   }
 
   /**
@@ -343,7 +359,7 @@ export class Ensemble {
    * await ensemble.reconfigure({ voters: [2, 3, 4], observers: [1] });
    */
   reconfigure(members: EnsembleMembers, options: CallOptions = {}): Promise<EnsembleConfig> {
-    return this.#reconfigurer.reconfigure(members, options);
+    return this.#followers.after(this.#reconfigurer.reconfigure(members, options), options);
   }
 
   /**
@@ -362,6 +378,7 @@ export class Ensemble {
       for (const sid of group) this.#openPlace(sid);
     }
     this.#splittableNetwork().partition(groups);
+    this.#followers.partition = groups.map((group) => [...group]);
   }
 
   /**
@@ -390,6 +407,7 @@ export class Ensemble {
   heal(): void {
     const wasCut = [this.#uplinks.heal(), this.#accepted.heal()].includes(true);
     if (!wasCut || this.#group.network !== undefined) this.#splittableNetwork().heal();
+    this.#followers.partition = undefined;
   }
 
   /**
@@ -423,6 +441,7 @@ export class Ensemble {
     for (const client of this.#clients) abandon(client);
     this.#clients.clear();
     this.#reconfigurer.stop();
+    this.#followers.stop();
     this.#group.stopAll();
     this.#accepted.heal();
     return Promise.resolve();

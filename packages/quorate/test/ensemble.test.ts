@@ -29,12 +29,6 @@ async function start(options?: EnsembleOptions): Promise<Ensemble> {
   return ensemble;
 }
 
-/** Waits for all servers first. One that still starts takes no client, and keeps no quorum. */
-async function connectAt(ensemble: Ensemble, server: Sid): Promise<Client> {
-  for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
-  return ensemble.connect({ server });
-}
-
 /** Retries an idempotent write until its outcome is known. */
 async function insist<T>(client: Client, write: () => Promise<T>): Promise<T> {
   for (;;) {
@@ -56,7 +50,6 @@ async function until(ensemble: Ensemble, condition: (info: ServerInfo) => boolea
 describe('an ensemble', () => {
   test('serves once it is started, and says who leads', async () => {
     const ensemble = await start();
-    await Promise.all([1, 2, 3].map((server) => ensemble.ready({ server })));
     expect(ensemble.servers).toEqual(
       [1, 2, 3].map((sid) => ({
         sid,
@@ -81,7 +74,7 @@ describe('an ensemble', () => {
 
   test('what one client writes another one reads at another server, after a sync', async () => {
     const ensemble = await start();
-    const [one, two] = await Promise.all([1, 2].map((server) => connectAt(ensemble, server)));
+    const [one, two] = await Promise.all([1, 2].map((server) => ensemble.connect({ server })));
     const { path, stat } = await (one as Client).create('/a', 'x');
     await (two as Client).sync();
     expect(await (two as Client).getData(path)).toEqual({ data: new Uint8Array([120]), stat });
@@ -97,7 +90,6 @@ describe('an ensemble', () => {
 
   test('an observer serves reads and forwards writes, and the voters do without it', async () => {
     const ensemble = await start({ servers: 3, observers: 2 });
-    for (const server of [1, 2, 3, 4, 5]) await ensemble.ready({ server });
     expect(ensemble.servers.map(({ state }) => state).sort()).toEqual(['FOLLOWING', 'FOLLOWING', 'LEADING', 'OBSERVING', 'OBSERVING']);
     const client = await ensemble.connect({ server: 4 });
     await client.create('/through-an-observer', 'x');
@@ -116,7 +108,7 @@ describe('an ensemble', () => {
 
   test('a watch fires before the change can be read', async () => {
     const ensemble = await start();
-    const [writer, reader] = await Promise.all([connectAt(ensemble, 1), connectAt(ensemble, 2)]);
+    const [writer, reader] = await Promise.all([ensemble.connect({ server: 1 }), ensemble.connect({ server: 2 })]);
     await writer.create('/a', '0');
     await reader.sync();
     let fired = 0;
@@ -318,7 +310,7 @@ describe('faults', () => {
   test('a client goes on elsewhere when its server crashes, with its session, its ephemerals and its watches', async () => {
     const ensemble = await start();
     const follower = ensemble.leader === 1 ? 2 : 1;
-    const client = await connectAt(ensemble, follower);
+    const client = await ensemble.connect({ server: follower });
     const other = await ensemble.connect({ server: ensemble.leader });
     await client.create('/e', '', { mode: CreateMode.EPHEMERAL });
     await other.create('/w', '0');
@@ -338,7 +330,7 @@ describe('faults', () => {
     const old = ensemble.leader as Sid;
     const others = [1, 2, 3].filter((sid) => sid !== old);
     const cut = await ensemble.connect({ server: old });
-    const well = await connectAt(ensemble, others[0] as Sid);
+    const well = await ensemble.connect({ server: others[0] as Sid });
     await cut.create('/a', 'before');
     ensemble.partition([old], others);
     const doomed = cut.setData('/a', 'by the minority').then(
@@ -379,7 +371,7 @@ describe('a leader that leaves, a disk that is lost', () => {
     const ensemble = await start();
     const old = ensemble.leader as Sid;
     const to = old === 1 ? 2 : 1;
-    const clients = await Promise.all([1, 2, 3].map((server) => connectAt(ensemble, server)));
+    const clients = await Promise.all([1, 2, 3].map((server) => ensemble.connect({ server })));
     const states: string[] = [];
     for (const client of clients) client.onState((state) => states.push(state));
     await (clients[0] as Client).create('/log');
@@ -403,7 +395,7 @@ describe('a leader that leaves, a disk that is lost', () => {
     await expect(ensemble.handOver({ to: 9 })).rejects.toMatchObject({ code: 'UNKNOWN_SERVER' });
     await expect(ensemble.handOver({ to: 2 })).rejects.toMatchObject({
       code: 'NO_SUCCESSOR',
-      message: 'server 2 cannot take over now: a successor must vote and be synchronized with the leader',
+      message: expect.stringContaining('server 2 cannot take over now: a successor must vote and be synchronized with the leader'),
     });
     await expect(ensemble.handOver()).rejects.toMatchObject({ code: 'NO_SUCCESSOR' });
     expect(await ensemble.handOver({ to: 1 })).toBe(1);
@@ -577,7 +569,7 @@ describe('own parts', () => {
       storage: (sid) => new (sid === 1 ? FailingStorage : MemoryStorage)({ clock: realClock }).format({ ensembleId: 'test' }),
       onFailure: (sid, error) => failures.push([sid, error.message]),
     });
-    const client = await connectAt(ensemble, 2);
+    const client = await ensemble.connect({ server: 2 });
     failing = true;
     await insist(client, () => client.create('/a').catch((error) => isZooKeeperError(error, 'NODE_EXISTS') || Promise.reject(error)));
     await insist(client, () => client.setData('/a', 'x'));

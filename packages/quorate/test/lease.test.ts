@@ -10,7 +10,6 @@ async function start(options: EnsembleOptions = {}) {
   const clock = new VirtualClock();
   const until = <T>(promise: Promise<T>): Promise<T> => settle(clock, promise, 60_000);
   const ensemble = await until(Ensemble.start({ clock, random: new SeededRandom(1), tickTimeMs: 100, ...options }));
-  for (const { sid } of ensemble.servers) await until(ensemble.ready({ server: sid }));
   return { clock, until, ensemble };
 }
 

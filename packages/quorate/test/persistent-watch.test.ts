@@ -8,7 +8,6 @@ afterEach(() => ensemble.close());
 
 async function start(): Promise<{ watcher: Client; writer: Client }> {
   ensemble = await Ensemble.start({ servers: 3 });
-  for (const { sid } of ensemble.servers) await ensemble.ready({ server: sid });
   const [first, second] = [1, 2, 3].filter((sid) => sid !== ensemble.leader);
   return { watcher: await ensemble.connect({ server: first }), writer: await ensemble.connect({ server: second }) };
 }

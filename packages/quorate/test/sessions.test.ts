@@ -11,7 +11,6 @@ afterEach(async () => {
 async function start(options?: EnsembleOptions): Promise<Ensemble> {
   const ensemble = await Ensemble.start({ tickTimeMs: 10, ...options });
   ensembles.push(ensemble);
-  await Promise.all(ensemble.servers.map(({ sid }) => ensemble.ready({ server: sid })));
   return ensemble;
 }
 

@@ -29,6 +29,14 @@ export class EventStream<T> implements AsyncIterable<T> {
     for (const reader of this.#readers) reader.push(event);
   }
 
+  /** @internal Returns a `push` that leaves out the loops that have begun so far. */
+  toLaterLoops(): (event: T) => void {
+    const earlier = new Set(this.#readers);
+    return (event) => {
+      for (const reader of this.#readers) if (!earlier.has(reader)) reader.push(event);
+    };
+  }
+
   /** Ends the stream. Every loop ends once it has read its buffer. */
   end(): void {
     this.#finish(DONE);

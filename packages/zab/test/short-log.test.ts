@@ -30,14 +30,28 @@ function setUp(options: Partial<ReplicaOptions> = {}) {
 describe('a follower that was away', () => {
   test.each([
     { mib: 3, isRead: false },
-    { mib: 9, isRead: true },
-  ])('gets $mib MiB as txns. They come from the store: $isRead', ({ mib, isRead }) => {
+    { mib: 9, isRead: false },
+    { mib: 20, isRead: true },
+  ])('gets $mib MiB as txns, beside a state of 10 MiB. They come from the store: $isRead', ({ mib, isRead }) => {
     const { ensemble, write, reads, plans } = setUp(NO_SNAPSHOTS);
     write(10);
     ensemble.replica(1).stop();
     write(mib);
     ensemble.start(1);
     expect([ensemble.deliveredWithin(1_000), plans(), reads() > 0]).toEqual([[1, 2, 3], ['DIFF'], isRead]);
+  });
+
+  test('gets less than the state from the memory of the next leader, even in a small container', () => {
+    const quickRestart = { localSnapshot: () => Array(16 * 30).fill(PAYLOAD), restoreInSteps: () => [].values(), extraChanges: 0 };
+    const { ensemble, write, reads, plans } = setUp({ quickRestart, limits: { memoryBytes: 256 * MIB } });
+    write(10);
+    ensemble.replica(1).stop();
+    ensemble.clock.advance(2_000);
+    write(20);
+    ensemble.replica(3).stop();
+    ensemble.start(1);
+    ensemble.clock.advance(5_000);
+    expect([ensemble.serving, plans(), reads()]).toEqual([[1, 2], ['DIFF'], 0]);
   });
 
   test('gets the stored txns in small pieces, each when the channel has room', () => {

@@ -22,6 +22,7 @@ import { Following } from '../learner/following.js';
 import { DEFAULT_LIMITS, LIMIT_NAMES } from '../limits.js';
 import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
 import { type Config, hasQuorum, type Sid } from '../membership/config.js';
+import { ANSWER_BYTES_MAX } from '../mending/answering.js';
 import { Peer } from '../peer.js';
 import type { Snapshot, Storage, StoredImage } from '../storage.js';
 import type { Timing } from '../timing.js';
@@ -147,7 +148,7 @@ export class Replica {
       storage: this.#storage,
       watch: this.#snapshotWatch,
       applied: () => this.#applied,
-      isSendingHistory: () => this.#peer?.isSendingHistory === true,
+      peer: () => this.#peer as Peer,
       onLogGrown: () => this.#enqueue({ type: 'logGrown' }),
       onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
       onFailure: (error) => this.#fail(error),
@@ -723,7 +724,7 @@ export class Replica {
         this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot(this.#applied)));
         return;
       case 'readLog':
-        this.#storage.readLog(effect.after, LOG_READ_BYTES, (result) => this.#onLogRead(effect.channel, result));
+        this.#readLog(effect.channel, effect.after);
         return;
       default:
         unreachable(effect);
@@ -771,6 +772,11 @@ export class Replica {
       if (lacksTxn())
         this.#fail(new TypeError('proposeNoOp has proposed nothing: let it call propose with a payload that deliver ignores'));
     });
+  }
+
+  #readLog(channel: number, after: Zxid): void {
+    const bytesMax = this.#peer?.state.questions.has(channel) ? ANSWER_BYTES_MAX : LOG_READ_BYTES;
+    this.#storage.readLog(after, bytesMax, (result) => this.#onLogRead(channel, result));
   }
 
   #onLogRead(channel: number, result: readonly Run[] | undefined | Error): void {

@@ -25,7 +25,7 @@ const IN_MEMORY_LOG_BYTES = 16 * 1024 * 1024;
 /** The share of a process's memory for these txns. A start needs twice as much. */
 const MEMORY_SHARE = 1 / 32;
 
-/** That share while a learner receives its history. The txns then stay in memory. */
+/** That share while a learner needs the log. The txns then stay in memory. */
 const CATCH_UP_MEMORY_SHARE = 1 / 4;
 
 /** The bytes of snapshots that a server with little memory writes for a byte of txns, at most. */
@@ -49,7 +49,7 @@ export interface SnapshotScheduleOptions {
   readonly memoryBytes?: number | undefined;
   readonly sharesMemory?: boolean | undefined;
   readonly isStoreInMemory?: boolean;
-  readonly isSendingHistory?: () => boolean;
+  readonly isLogNeeded?: () => boolean;
   /** Returns `QuickRestart.extraChanges`. */
   readonly extraChanges: () => number;
 }
@@ -72,10 +72,15 @@ export class SnapshotSchedule {
   }
 
   get isDue(): boolean {
-    const { snapshotEvery, isSendingHistory } = this.#options;
+    const { snapshotEvery, isLogNeeded } = this.#options;
     const isLong = snapshotEvery === undefined ? this.#changes >= this.#changesMax : this.#txns >= snapshotEvery;
     if (isLong) return true;
-    return this.#txnBytes >= this.#usualBytesMax && (!isSendingHistory?.() || this.#txnBytes >= this.#catchUpBytesMax);
+    return this.#txnBytes >= this.#usualBytesMax && (!isLogNeeded?.() || this.#txnBytes >= this.#catchUpBytesMax);
+  }
+
+  /** An estimate of the state's size. Before the first snapshot, it is that of all txns. */
+  get stateBytes(): number {
+    return this.#snapshotBytes || this.#txnBytes;
   }
 
   get isDueBeforeStop(): boolean {

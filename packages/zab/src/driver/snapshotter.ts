@@ -1,11 +1,12 @@
 /** Saves a server's snapshots when they are due, and restores its application from snapshots. */
 import { runtimeOf, type Timer } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
-import { recentLogBytesOf } from '../limits.js';
 import type { Run } from '../log.js';
+import type { Peer } from '../peer.js';
 import type { Snapshot, Storage } from '../storage.js';
 import type { GuardedApplication } from './guarded-application.js';
 import { LazyPieces } from './lazy-pieces.js';
+import { LogRetention } from './log-retention.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { SnapshotSchedule, STOP_WAIT_MS } from './snapshot-schedule.js';
 import type { SnapshotWatch } from './snapshot-watch.js';
@@ -19,7 +20,8 @@ export interface SnapshotterHost {
   readonly watch: SnapshotWatch;
   /** Returns the last txn that the application has. */
   applied(): Zxid;
-  isSendingHistory(): boolean;
+  /** Returns the core. It exists before any txn is delivered. */
+  readonly peer: () => Peer;
   /** Called whenever enough txns have been delivered to trim the log in memory. */
   onLogGrown(): void;
   onSaved(zxid: Zxid): void;
@@ -30,9 +32,7 @@ export class Snapshotter {
   readonly #options: ReplicaOptions;
   readonly #host: SnapshotterHost;
   readonly #schedule: SnapshotSchedule;
-  readonly #recentLogBytes: number;
-  /** The size of the txns delivered since the last `onLogGrown`. */
-  #grownBytes = 0;
+  readonly #retention: LogRetention;
   #isSaving = false;
   #isStopped = false;
   /** True from the order to install a leader's snapshot until the application has its state. */
@@ -46,14 +46,14 @@ export class Snapshotter {
     const { snapshotEvery, limits, quickRestart, clock, storage } = options;
     this.#options = options;
     this.#host = host;
-    this.#recentLogBytes = recentLogBytesOf(limits);
+    this.#retention = new LogRetention(limits, host.peer, () => this.#schedule.stateBytes);
     this.#schedule = new SnapshotSchedule({
       snapshotEvery,
       earlyChangesMin: limits?.earlySnapshotChangesMin,
       memoryBytes: limits?.memoryBytes ?? runtimeOf(clock)?.memoryLimits().containerBytes,
       sharesMemory: limits?.sharesMemory,
       isStoreInMemory: storage.isInMemory === true,
-      isSendingHistory: () => host.isSendingHistory(),
+      isLogNeeded: () => this.#retention.isNeeded,
       extraChanges: () => quickRestart?.extraChanges ?? 0,
     });
   }
@@ -61,11 +61,8 @@ export class Snapshotter {
   // Saving
 
   onDelivered(run: Run): void {
-    this.#grownBytes += this.#schedule.onDelivered(run.payloads);
-    if (this.#grownBytes > this.#recentLogBytes) {
-      this.#grownBytes = 0;
-      this.#host.onLogGrown();
-    }
+    const bytes = this.#schedule.onDelivered(run.payloads);
+    if (this.#retention.onDelivered(bytes)) this.#host.onLogGrown();
     if (!this.#isSaving && (this.#schedule.isDue || this.#isWanted)) this.#save();
   }
 

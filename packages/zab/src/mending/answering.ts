@@ -15,7 +15,7 @@ import type { RoleHost } from '../role.js';
 import { endOf } from './gaps.js';
 
 /** The maximum payload size of an answer. A single larger txn is still sent. */
-const ANSWER_BYTES_MAX = 64 * 1024;
+export const ANSWER_BYTES_MAX = 64 * 1024;
 
 export class Answering {
   readonly #peer: RoleHost;

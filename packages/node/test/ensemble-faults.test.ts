@@ -59,6 +59,15 @@ const STEPS: Record<string, (scene: Scene) => Promise<unknown>> = {
     ensemble.heal();
     await ensemble.ready({ server: leader });
   },
+  async 'a follower is cut off'({ ensemble, leader, follower, third }) {
+    const stopped = once((await ensemble.connect({ server: follower })).connectionSignal, 'abort');
+    ensemble.partition([leader, third]);
+    expect(await ensemble.ready({ leaderNot: follower })).toBe(leader);
+    await stopped;
+    expect(ensemble.servers.find(({ sid }) => sid === follower)?.serving).toBe(false);
+    ensemble.heal();
+    await ensemble.ready({ server: follower });
+  },
   async 'the leader hands over'({ ensemble, follower }) {
     expect(await ensemble.handOver({ to: follower })).toBe(follower);
   },
@@ -84,6 +93,7 @@ const STEPS: Record<string, (scene: Scene) => Promise<unknown>> = {
   async 'the leader is replaced'({ ensemble, leader }) {
     await ensemble.add();
     await ensemble.remove(leader);
+    expect(await ensemble.ready({ leaderNot: leader })).not.toBe(leader);
   },
 };
 

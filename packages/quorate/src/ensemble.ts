@@ -1,7 +1,7 @@
 /** A whole ensemble in one process: its servers, their network, and its clients. */
 import { CALL_OPTION_NAMES, type CallOptions, Client, type Connector, onEnd, throwIfAborted } from '@quorate/client/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
-import { checkMs, checkOption, checkOptions, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
+import { checkMs, checkOption, checkOptions, checkWhole, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
 import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
 import { AcceptedLinks } from './accepted-links.js';
 import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
@@ -109,13 +109,14 @@ export class Ensemble {
    * still serves, so pass it as `leaderNot` to wait for the next one.
    *
    * @returns the sid of the leader.
-   * @throws the signal's reason; EnsembleError UNKNOWN_SERVER, CLOSED.
+   * @throws the signal's reason; TypeError; EnsembleError UNKNOWN_SERVER, CLOSED.
    */
   async ready(options: ReadyOptions = {}): Promise<Sid> {
     warnOfUnknown('Ensemble.ready', options, { server: true, leaderNot: true, ...CALL_OPTION_NAMES });
     const { server: sid, leaderNot, signal } = options;
+    if (leaderNot !== undefined) checkWhole('leaderNot', Number(leaderNot), 1, this.#group.highestSid);
     const group = this.#group;
-    const deposed = leaderNot === undefined ? undefined : group.place(leaderNot);
+    const deposed = leaderNot === undefined ? undefined : group.find(leaderNot);
     const leader = (): Sid | undefined => (group.leader === deposed ? undefined : this.leader);
     const isGone = (): boolean => sid !== undefined && group.find(sid) === undefined;
     const isReady = (): boolean => leader() !== undefined && (sid === undefined || group.place(sid).status.serving);

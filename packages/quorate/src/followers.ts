@@ -49,7 +49,9 @@ export class Followers {
 
   /** Waits for a server that serves, but maybe without its vote or under a deposed leader. */
   async one(place: Place, signal: AbortSignal | undefined): Promise<void> {
+    const lackedVote = this.#lacksVote(place);
     const isLate = await this.#until([place], this.#group.options.initLimit ?? INIT_LIMIT, signal);
+    if (lackedVote && place.status.votes) this.#repeatVote(place);
     if (isLate && this.#lacksVote(place))
       platformWarning(
         `Quorate: server ${place.sid} has no vote yet, so another fault may stop the ensemble for good. ` +
@@ -64,8 +66,8 @@ export class Followers {
   /** Returns true if the time has run out. */
   async #until(places: readonly Place[], ticks: number, signal: AbortSignal | undefined): Promise<boolean> {
     const group = this.#group;
-    const awaited = places.filter((place) => this.#isAwaited(place));
-    if (awaited.length === 0) return false;
+    const isOver = (): boolean => !places.some((place) => this.#isAwaited(place));
+    if (isOver()) return false;
     let checksLeft = ticks * CHECKS_PER_TICK;
     const checks = every(group.clock, this.#tickTimeMs / CHECKS_PER_TICK, () => {
       checksLeft--;
@@ -75,10 +77,9 @@ export class Followers {
       checksLeft = 0;
       group.notifyWatchers();
     });
-    await group.until(() => checksLeft <= 0 || !places.some((place) => this.#isAwaited(place)), signal).catch(() => {});
+    await group.until(() => checksLeft <= 0 || isOver(), signal).catch(() => {});
     checks.cancel();
     looks?.cancel();
-    if (!group.isClosed) this.#repeatChanges(awaited);
     return checksLeft <= 0;
   }
 
@@ -99,16 +100,18 @@ export class Followers {
   }
 
   /**
-   * Reports the servers to loops over `changes` that begin within half a tick. A program may wait
-   * for these servers by such a loop, which would otherwise have missed their last change.
+   * Reports a regained vote to loops over `changes` that begin within half a tick. A program may
+   * wait for the vote by such a loop after `ready`, and would otherwise wait for ever. A loop that
+   * follows a new fault waits for something else.
    */
-  #repeatChanges(places: readonly Place[]): void {
+  #repeatVote(place: Place): void {
     const group = this.#group;
     const push = group.changes.toLaterLoops();
-    const statuses = new Map(places.map((place) => [place, place.status]));
+    const situation = (): string => JSON.stringify([this.partition, place.status, group.places.map(({ flushMs }) => flushMs)]);
+    const before = situation();
     const timer = group.serverClock.setTimer(this.#tickTimeMs / 2, () => {
       this.#repeats.delete(timer);
-      for (const [place, status] of statuses) if (place.status === status && status.serving) push(infoOf(place, group.config));
+      if (situation() === before) push(infoOf(place, group.config));
     });
     this.#repeats.add(timer);
   }

@@ -105,6 +105,14 @@ describe('a server with a new disk', () => {
     await until(watch(true));
     expect(votes).toEqual([false, true]);
   });
+
+  test('is not reported to a loop that waits for the effect of the next fault', async () => {
+    const { ensemble, until } = await wiped();
+    await until(ensemble.ready({ server: 1 }));
+    await until(ensemble.ready({ server: 2 }));
+    ensemble.partition([1, 2]);
+    expect((await until(ensemble.changes[Symbol.asyncIterator]().next())).value).toMatchObject({ serving: false });
+  });
 });
 
 test('a server that is being added becomes ready', async () => {

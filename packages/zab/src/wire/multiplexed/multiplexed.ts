@@ -11,6 +11,7 @@ import {
 import { checkMethods, isBytes, typeName } from '../../driver/arguments.js';
 import { checkSid, type Sid } from '../../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, MediumState } from '../byte-transport.js';
+import { AddressCheck } from './address-check.js';
 import { attempt, describeThrown, type Medium, MediumError } from './medium.js';
 import { decodePacket, encodePacket, type Packet } from './packet.js';
 import { type ChannelHost, PacketChannel } from './packet-channel.js';
@@ -79,8 +80,8 @@ export function checkMediumAndLimits(medium: Medium, limits: Pick<MultiplexedOpt
 
 interface Manner {
   /**
-   * True for the option `medium`. A channel's next packet then waits for the promise of `send`, and
-   * `start` does not throw what `listen` throws.
+   * True for the option `medium`. A channel's next packet then waits for the promise of `send`,
+   * `start` does not throw what `listen` throws, and a server looks for a second listener.
    */
   readonly isOption: boolean;
   /** Returns true if the packets for a peer are to be dropped. */
@@ -102,6 +103,7 @@ export class Multiplexer implements ByteTransport {
   readonly #channels = new Map<string, PacketChannel>();
   /** The channels that wait for their flush. */
   readonly #scheduled = new Set<PacketChannel>();
+  readonly #addressCheck: AddressCheck | undefined;
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   #subscription: Subscription | undefined;
   #hasListened = false;
@@ -132,6 +134,25 @@ export class Multiplexer implements ByteTransport {
         this.#noteProgressOfStop();
       },
     };
+    this.#addressCheck = manner.isOption && sid !== undefined ? this.#createAddressCheck(sid) : undefined;
+  }
+
+  #createAddressCheck(sid: Sid): AddressCheck {
+    // A server works even if its medium cannot send to the server's own address.
+    const ignore = (): void => {};
+    return new AddressCheck({
+      clock: this.#host.clock,
+      sid,
+      channel: drawId(this.#options.random),
+      pauseMs: this.#host.timeoutMs,
+      send: (packet) => attempt(() => this.#sendTo(sid, packet), ignore, ignore),
+      onShared: () => this.#reportSecondListener(),
+    });
+  }
+
+  /** True if a second listener was reported recently. It explains any channel that breaks. */
+  get isAddressShared(): boolean {
+    return this.#addressCheck?.isShared === true;
   }
 
   get mediumState(): MediumState {
@@ -156,10 +177,7 @@ export class Multiplexer implements ByteTransport {
     this.#accept = accept;
     const { clock, timeoutMs } = this.#host;
     const address = this.#addressOf(this.#own);
-    if (Subscription.isTaken(this.#medium, address))
-      this.#report(
-        new MediumError(`two ends listen at ${address}: give each ensemble its own name, each server its own sid, and a client no sid`),
-      );
+    if (Subscription.isTaken(this.#medium, address)) this.#reportSecondListener();
     let mayThrow = !this.#manner.isOption;
     const thrown: unknown[] = [];
     this.#subscription = new Subscription(this.#medium, address, {
@@ -168,7 +186,10 @@ export class Multiplexer implements ByteTransport {
       onPacket: (bytes) => this.#onBytes(bytes),
       onChange: () => {
         this.#hasListened ||= this.mediumState.isListening;
-        clock.defer(this.#flush);
+        clock.defer(() => {
+          if (this.mediumState.isListening) this.#addressCheck?.askIfDue();
+          this.#flush();
+        });
       },
       onError: (error) => (mayThrow ? thrown.push(error.cause) : this.#report(error)),
       onEnded: () => this.#noteProgressOfStop(),
@@ -262,12 +283,16 @@ export class Multiplexer implements ByteTransport {
     };
     this.#pendingSends++;
     attempt(
-      () => this.#medium.send(this.#addressOf(channel.peer), encodePacket(packet, this.#writer)),
+      () => this.#sendTo(channel.peer, packet),
       onSent,
       (cause) => (hasReturned ? onFailure(cause) : clock.defer(() => onFailure(cause))),
     );
     hasReturned = true;
     return this.#manner.isOption && !isSent;
+  }
+
+  #sendTo(peer: number, packet: Packet): unknown {
+    return this.#medium.send(this.#addressOf(peer), encodePacket(packet, this.#writer));
   }
 
   // Receiving
@@ -291,7 +316,7 @@ export class Multiplexer implements ByteTransport {
     const { type, from, channel: id } = packet;
     const known = this.#channels.get(keyOf(from, id));
     if (known !== undefined) return known.receive(packet);
-    if (type === 'CLOSE') return;
+    if (this.#addressCheck?.consumes(packet) || type === 'CLOSE') return;
     const channel = this.#add(from, id);
     // The sender has missed a close, or this end has restarted.
     if (type !== 'OPEN') return channel.end();
@@ -302,8 +327,15 @@ export class Multiplexer implements ByteTransport {
   #fail(channel: PacketChannel, problem: string, Kind: typeof MediumError = Error, options?: ErrorOptions): void {
     if (channel.hasEnded) return;
     const message = `a channel to ${this.#addressOf(channel.peer)} was closed: ${problem}`;
-    this.#report(new Kind(message, options));
+    if (Kind === MediumError || !this.isAddressShared) this.#report(new Kind(message, options));
     channel.end(message);
+  }
+
+  #reportSecondListener(): void {
+    const step = this.#manner.isOption
+      ? "If the second listener belongs to another ensemble, give each its own name, as in { ...medium, name: 'shop' }. Otherwise a sid is used twice"
+      : 'Give each ensemble its own name, each server its own sid, and a client no sid';
+    this.#report(new MediumError(`two ends listen at ${this.#addressOf(this.#own)}, and break each other's channels. ${step}`));
   }
 
   #report(error: Error): void {

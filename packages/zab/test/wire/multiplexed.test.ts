@@ -21,7 +21,7 @@ function connected(options: Partial<MultiplexedOptions> = {}, change: (medium: D
   }
   const server = startServer();
   const client = multiplexed({ ...medium, ...change(medium) }, shared);
-  client.start(() => expect.unreachable());
+  client.start(() => (options.sid === undefined ? expect.unreachable() : { onBytes() {}, onClose() {} }));
   const channel = client.open(1, { onBytes() {}, onClose: () => seen.closes.push('client') });
   clock.advance(0);
   return { ...seen, clock, medium, server, client, channel, startServer };
@@ -95,6 +95,22 @@ test('a restarted server closes an old channel at its next packet', () => {
   channel.send(Uint8Array.of(1));
   clock.advance(0);
   expect(closes).toEqual(['client']);
+});
+
+test.each([
+  ['has stopped', ['new']],
+  ['has restarted', []],
+  ['has only closed a channel', []],
+])('a new channel without an answer, to a peer that %s, closes early: %j', (event, expected) => {
+  const { clock, medium, server, client, accepted, startServer } = connected({ sid: 2 });
+  const closes: string[] = [];
+  if (event === 'has only closed a channel') accepted[0]?.close();
+  else server.stop();
+  if (event === 'has restarted') startServer().open(2, { onBytes() {}, onClose() {} });
+  medium.copiesOf = (_, address) => (address === 'n.1' ? 0 : 1);
+  client.open(1, { onBytes() {}, onClose: () => closes.push('new') });
+  clock.advance(500);
+  expect(closes).toEqual(expected);
 });
 
 test('a sender without confirmations stops at its window, and gives up when its queue is full', () => {

@@ -1,4 +1,4 @@
-import type { Clock, Random } from '@quorate/ports';
+import type { Clock, Random, Timer } from '@quorate/ports';
 import {
   checkFunction,
   checkRequiredOptions,
@@ -13,7 +13,7 @@ import { checkSid, type Sid } from '../../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, MediumState } from '../byte-transport.js';
 import { AddressCheck } from './address-check.js';
 import { attempt, describeThrown, type Medium, MediumError } from './medium.js';
-import { decodePacket, encodePacket, type Packet } from './packet.js';
+import { decodePacket, encodePacket, FAREWELL, type Packet } from './packet.js';
 import { type ChannelHost, PacketChannel } from './packet-channel.js';
 import { Subscription } from './subscription.js';
 
@@ -38,6 +38,9 @@ const TIMEOUT_MS_DEFAULT = 4_000;
 /** The size that every data channel of WebRTC should keep to (RFC 8831, section 6.6). */
 export const PACKET_BYTES_DEFAULT = 16 * 1024;
 const PACKET_BYTES_MIN = 256;
+
+/** The time after a peer's farewell in which new channels to it count as a reaction to that. */
+const FAREWELL_MS = 100;
 
 const STOPPED = 'the transport was stopped: call multiplexed again for each use';
 
@@ -103,6 +106,8 @@ export class Multiplexer implements ByteTransport {
   readonly #channels = new Map<string, PacketChannel>();
   /** The channels that wait for their flush. */
   readonly #scheduled = new Set<PacketChannel>();
+  /** The timers of the servers that have just stopped, by their sids. */
+  readonly #farewells = new Map<Sid, Timer>();
   readonly #addressCheck: AddressCheck | undefined;
   #accept: ((channel: ByteChannel) => ByteChannelHandler) | undefined;
   #subscription: Subscription | undefined;
@@ -211,6 +216,7 @@ export class Multiplexer implements ByteTransport {
   stop(): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
+    for (const timer of this.#farewells.values()) timer.cancel();
     for (const channel of this.#channels.values()) {
       // The user stops a client's transport, so the client would otherwise wait for a timeout.
       if (this.#isForClient) this.#host.clock.defer(() => channel.handler?.onClose(STOPPED));
@@ -315,6 +321,9 @@ export class Multiplexer implements ByteTransport {
     if (this.#isStopped) return;
     const { type, from, channel: id } = packet;
     const known = this.#channels.get(keyOf(from, id));
+    // A server that opens a channel has started again.
+    if (type === 'OPEN') this.#farewells.get(from)?.cancel();
+    if (known !== undefined && packet.confirmedBytes === FAREWELL) this.#onFarewell(from);
     if (known !== undefined) return known.receive(packet);
     if (this.#addressCheck?.consumes(packet) || type === 'CLOSE') return;
     const channel = this.#add(from, id);
@@ -322,6 +331,20 @@ export class Multiplexer implements ByteTransport {
     if (type !== 'OPEN') return channel.end();
     channel.handler = this.#accept?.(channel);
     channel.receive(packet);
+  }
+
+  /**
+   * Closes the channels that were opened to a peer as it stopped, as TCP would refuse them. A leader
+   * that has handed over to this peer would otherwise wait for the timeout.
+   */
+  #onFarewell(peer: number): void {
+    if (this.#isForClient || peer > SID_MAX) return;
+    const closeUnanswered = (): void => {
+      for (const channel of [...this.#channels.values()])
+        if (channel.peer === peer && !channel.isAnswered) channel.end(`${this.#addressOf(peer)} has stopped`);
+    };
+    this.#farewells.get(peer)?.cancel();
+    this.#farewells.set(peer, this.#host.clock.setTimer(FAREWELL_MS, closeUnanswered));
   }
 
   #fail(channel: PacketChannel, problem: string, Kind: typeof MediumError = Error, options?: ErrorOptions): void {

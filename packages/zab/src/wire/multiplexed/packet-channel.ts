@@ -5,7 +5,7 @@
 import type { Clock, Timer } from '@quorate/ports';
 import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
 import { CONFIRM_BYTES, SendWindow, WINDOW_BYTES } from '../send-window.js';
-import { HEADER_BYTES, type Packet } from './packet.js';
+import { FAREWELL, HEADER_BYTES, type Packet } from './packet.js';
 
 /** The number of ticks within the timeout. A stall of this process counts as only one tick. */
 const TIMEOUT_TICKS = 4;
@@ -65,6 +65,10 @@ export class PacketChannel implements ByteChannel {
 
   get hasEnded(): boolean {
     return this.#stage === 'ENDED';
+  }
+
+  get isAnswered(): boolean {
+    return this.#receivedPackets > 0;
   }
 
   open(handler: ByteChannelHandler): void {
@@ -159,7 +163,7 @@ export class PacketChannel implements ByteChannel {
   }
 
   #transmit(type: Packet['type'], bytesMax: number): void {
-    const confirmedBytes = this.#receivedBytes;
+    const confirmedBytes = type === 'CLOSE' && this.#isFinishing ? FAREWELL : this.#receivedBytes;
     this.#receivedBytes = 0;
     this.#due = undefined;
     const packet = { type, sequence: this.#sentPackets++, confirmedBytes, payload: this.#window.take(bytesMax) };

@@ -21,6 +21,14 @@ export const SESSION_TIMEOUT_MS = 10_000;
  */
 export const CONNECT_TIMEOUT_MS = 4000;
 
+/** A failover on a medium takes over two timeouts, and an attempt at the dead server one more. */
+const CONNECT_MEDIUM_TIMEOUTS = 4;
+
+/** Returns the limit on the start of a session whose caller has chosen none. */
+export function connectTimeoutOf(servers: Pick<Connector, 'mediumTimeoutMs'> | undefined): number {
+  return Math.max(CONNECT_TIMEOUT_MS, CONNECT_MEDIUM_TIMEOUTS * (servers?.mediumTimeoutMs ?? 0));
+}
+
 /**
  * The key of an option that is the same object for all clients of one coordinator. An `Ensemble`
  * cuts them off together. As a symbol, it passes the option checks of every release.
@@ -73,7 +81,8 @@ export interface ClientOptions {
   readonly session?: SessionIdentity | SessionJson | undefined;
   /**
    * How long `Client.connect` may take, in milliseconds, 1 or more; `Infinity` for no limit. When
-   * this is absent, the limit is 4,000 without a `signal`, and there is no limit with one.
+   * this is absent, the limit is 4,000 without a `signal`, and there is no limit with one. On a
+   * medium, four times its `timeoutMs` replaces the 4,000 if that is longer.
    */
   readonly connectTimeoutMs?: number | undefined;
   /**

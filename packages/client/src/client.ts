@@ -50,7 +50,7 @@ import {
 import * as select from './calls/results.js';
 import { Transaction } from './calls/transaction.js';
 import type { Watcher } from './calls/watcher.js';
-import { CLIENT_OPTION_NAMES, type ClientOptions, CONNECT_TIMEOUT_MS } from './client-options.js';
+import { CLIENT_OPTION_NAMES, type ClientOptions, connectTimeoutOf } from './client-options.js';
 import { configPath } from './connection/chroot.js';
 import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';
 import { follow, followedChildren, followedData, followedStat } from './high-level/follow.js';
@@ -104,7 +104,7 @@ export class Client extends SessionHolder {
    */
   static async connect(options: ClientOptions & CallOptions): Promise<Client> {
     const signal = signalOf(options, { call: 'a client', options: CLIENT_OPTION_NAMES });
-    const { connectTimeoutMs = signal === undefined ? CONNECT_TIMEOUT_MS : Infinity } = options;
+    const { connectTimeoutMs = signal === undefined ? connectTimeoutOf(options.connector) : Infinity } = options;
     const client = new Client({ ...options, connectTimeoutMs });
     const { machine } = client.dispatch;
     const connected = (limit?: AbortSignal): Promise<void> => client.connected({ signal: limit });

@@ -7,7 +7,7 @@ export { inBatches } from './calls/in-batches.js';
 export { isMultiError, zxidOfMulti } from './calls/multi.js';
 export { pathBatches } from './calls/path-batches.js';
 export type { QuotaRoom } from './calls/quota-room.js';
-export { CONNECT_TIMEOUT_MS, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';
+export { CONNECT_TIMEOUT_MS, connectTimeoutOf, INSTANCE, SESSION_TIMEOUT_MS } from './client-options.js';
 export { isFinal } from './connection/client-state.js';
 export { parseConnectString, type ServerAddress } from './connection/connect-string.js';
 export { abort } from './connection/connection.js';

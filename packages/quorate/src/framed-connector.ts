@@ -53,6 +53,7 @@ export function framedConnector(bytes: ByteTransport, options: FramedConnectorOp
   bytes.start(refuseChannel);
   return {
     servers: sids.length,
+    mediumTimeoutMs: bytes.mediumState?.timeoutMs,
     connect: (index, handler) =>
       borrowing(new FramedConnection((owner) => ClientStream.open(bytes, sids[index] as Sid, owner, ports), handler, responseBytesMax)),
   };

@@ -8,6 +8,7 @@ import {
   channelsOn,
   checkEnsembleMedium,
   type EnsembleMedium,
+  MEDIUM_TIMEOUT_MS,
   onceAMinute,
   warnOfMediumError,
 } from '@quorate/server/internal';
@@ -61,6 +62,7 @@ export function mediumConnector(options: FramedConnectorOptions & { readonly med
 
   return {
     servers: servers.length,
+    mediumTimeoutMs: medium.timeoutMs ?? MEDIUM_TIMEOUT_MS,
     retain,
     connect(index, handler) {
       // A connector that wraps this one does not pass `retain` on.

@@ -149,9 +149,30 @@ test.each(Array.from({ length: 40 }, (_, seed) => seed))(
   },
 );
 
+test.each([3_000, 6_000])('clients that start during a failover connect (timeoutMs: %d)', async (timeoutMs) => {
+  const { bus, clock, random, run, sleep, start } = network();
+  const medium = { ...bus, timeoutMs };
+  const ensemble = await start(medium, { tickTimeMs: 2_000 });
+  await run(sleep(1_000));
+  bus.copiesOf = () => 0;
+  ensemble.crash();
+  bus.copiesOf = () => 1;
+  const connector = mediumConnector({ medium, servers: [1, 2, 3], clock, random });
+  const starts = Array.from({ length: 12 }, (_, at) => sleep(250 * at).then(() => Client.connect({ connector, clock, random })));
+  expect((await run(Promise.allSettled(starts))).filter(({ status }) => status === 'rejected')).toEqual([]);
+});
+
+test("the limit of a start follows from the medium's timeout, unless the caller chooses one", async () => {
+  const { bus, connect } = network();
+  await expect(connect(bus)).rejects.toThrow('within 12000 ms');
+  await expect(connect({ ...bus, timeoutMs: 100 })).rejects.toThrow('within 4000 ms');
+  await expect(connect(bus, { connectTimeoutMs: 500 })).rejects.toThrow('within 500 ms');
+});
+
 test('a client that finds no server names the address, and stops listening', async () => {
   const { bus, connect } = network();
-  await expect(connect(bus)).rejects.toThrow('nobody has answered at clients.1');
+  await expect(connect(bus)).rejects.toThrow('clients.1 was closed: nothing has arrived');
+  await expect(connect(bus, { connectTimeoutMs: 4_000, firstServer: 0 })).rejects.toThrow('nobody has answered at clients.1');
   await expect(connect({ ...bus, listen: () => new Promise(() => {}) })).rejects.toThrow('listen has not finished');
   expect(bus.listeners.size).toBe(0);
 });

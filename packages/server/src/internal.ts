@@ -15,6 +15,7 @@ export {
   type EnsembleMedium,
   hasSameQuorums,
   isChangeComplete,
+  MEDIUM_TIMEOUT_MS,
   onceAMinute,
   peersOver,
   refuseChannel,

@@ -85,6 +85,8 @@ export interface Connector {
   readonly findLeader?: ((epoch: number, done: (leader: number | undefined) => void) => void) | undefined;
   /** @internal Announces a client and its logger. The client calls the result when it ends. */
   readonly retain?: ((logger: { warn(fields: object, message: string): void } | undefined) => () => void) | undefined;
+  /** @internal The silence by which the servers notice a dead peer, if they are on a medium. */
+  readonly mediumTimeoutMs?: number | undefined;
   /** @internal The clock of heartbeats and leases, if the servers' time can stand still. */
   readonly heartbeatClock?: Clock | undefined;
   /** @internal The timeout of the heartbeat after `close`, in place of that of the session. */

@@ -36,6 +36,7 @@ export interface ByteTransport {
 /** The state of the medium below a transport, for reports and for the test kit. */
 export interface MediumState {
   readonly isListening: boolean;
+  readonly timeoutMs: number;
   readonly lastError: Error | undefined;
 }
 

@@ -1,5 +1,5 @@
 /** Servers behind a connector: separate ones, ours or Apache's, or those of `memory`. */
-import { type Client, CONNECT_TIMEOUT_MS, type Connector } from '@quorate/client/internal';
+import { type Client, type Connector, connectTimeoutOf } from '@quorate/client/internal';
 import { connectBy, TLS_NAMES, tcpConnector } from '@quorate/connect/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
@@ -54,7 +54,7 @@ export class ConnectorPlace implements Place {
 
   async #open(connector: Connector, options: SessionOptions, prepare: (client: Client) => Promise<void>): Promise<Client> {
     const firstServer = options.firstServer ?? (await leaderOf(connector));
-    const connectTimeoutMs = options.connectTimeoutMs ?? (this.hasSeparateServers ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY);
+    const connectTimeoutMs = options.connectTimeoutMs ?? (this.hasSeparateServers ? connectTimeoutOf(connector) : Number.POSITIVE_INFINITY);
     const client = await connectBy(connector, { ...options, firstServer, connectTimeoutMs });
     try {
       if (this.#auth !== undefined) await digestLogin(client, this.#auth, { signal: options.signal });

@@ -161,7 +161,7 @@ export class Multiplexer implements ByteTransport {
   }
 
   get mediumState(): MediumState {
-    return { isListening: this.#subscription?.isListening === true, lastError: this.#lastError };
+    return { isListening: this.#subscription?.isListening === true, timeoutMs: this.#host.timeoutMs, lastError: this.#lastError };
   }
 
   /**

@@ -8,7 +8,7 @@ import { framed, type Medium, multiplexed, type Sid } from '@quorate/zab';
 import { Client, framedConnector, mediumConnector } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { DirectMedium } from '../../../checks/harness/direct-medium.ts';
-import { listenFramed, openEnsemble, type RunningServer, startServer } from '../src/index.js';
+import { acceptDigestMd5, listenFramed, openEnsemble, type RunningServer, startServer } from '../src/index.js';
 
 function site(medium: Medium, sids: readonly Sid[] = [1]) {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-medium-'));
@@ -141,4 +141,24 @@ test('a TCP port opens on request, and options that a medium would ignore are re
   expect(server.clientAddress).toMatch(/^127\.0\.0\.1:/);
   for (const name of ['transport', 'join', 'peerHost', 'peerTls', 'peerSasl'])
     await expect(startServer({ ...options, [name]: {} })).rejects.toThrow(`medium and ${name} exclude each other`);
+});
+
+test('a client logs in by SASL, and each wrong way names the right one', async () => {
+  const where = { medium: new DirectMedium(), servers: [1] };
+  const mechanism = acceptDigestMd5({ shop: 'secret' });
+  await using _server = await startServer({ memory: true, medium: where.medium, sasl: { mechanism }, enforceAuth: ['sasl'] });
+  async function write(...call: Parameters<typeof openEnsemble>): Promise<void> {
+    await using place = await openEnsemble(...call);
+    await (await place.connect()).create('/a');
+  }
+  const sasl = { mechanism: 'DIGEST-MD5', username: 'shop', password: 'secret' } as const;
+  const withLogin = { ...where, sasl };
+  await write(withLogin);
+  await expect(write({ ...where, sasl: { ...sasl, password: 'wrong' } })).rejects.toMatchObject({ code: 'AUTH_FAILED' });
+  await expect(write({ ...where, sasl: { mechanism: 'GSSAPI' } })).rejects.toThrow('sasl.serverPrincipal');
+  expect(() => mediumConnector(withLogin)).toThrow('openEnsemble({ medium, servers, sasl })');
+  const warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warning.mockRestore());
+  await expect(write(where, { sasl })).rejects.toThrow('pass { medium, servers, sasl } to openEnsemble');
+  expect(String(warning.mock.calls)).toContain('ignores sasl in its second argument');
 });

@@ -30,6 +30,10 @@ interface User {
  *   Client.connect({ connector: mediumConnector({ medium, servers: [1, 2, 3] }) });
  */
 export function mediumConnector(options: FramedConnectorOptions & { readonly medium: EnsembleMedium }): Connector {
+  if (Object(options).sasl !== undefined)
+    throw new TypeError(
+      'mediumConnector cannot log in by SASL, which needs Node: use openEnsemble({ medium, servers, sasl }) of quorate/node',
+    );
   checkRequiredOptions('mediumConnector', options, ['medium', ...FRAMED_OPTION_NAMES]);
   const { medium, responseBytesMax, clock = realClock, random = realRandom } = options;
   checkEnsembleMedium(medium);

@@ -130,7 +130,8 @@ export class PromiseCall<T> extends Call {
 
   /** Returns a hint about which znode is missing: for a create that is the parent. */
   protected explain(code: ErrorName): string | undefined {
-    if (code === 'SESSION_CLOSED_REQUIRE_SASL_AUTH') return 'the server demands a login: connect with the option sasl, or call addAuth';
+    if (code === 'SESSION_CLOSED_REQUIRE_SASL_AUTH')
+      return 'the server demands a login: connect with the option sasl, or call addAuth. On a medium, pass { medium, servers, sasl } to openEnsemble or openCoordinator';
     if (code !== 'NO_NODE' || !('path' in this.request)) return undefined;
     const chroot = this.terms?.chroot;
     const isCreate = operationOf(this.request) === 'create';

@@ -26,7 +26,7 @@ export interface SecuredServers {
  *
  * @inline
  */
-export interface MediumServers extends Pick<SecuredServers, 'auth'> {
+export interface MediumServers extends Pick<SecuredServers, 'auth' | 'sasl'> {
   readonly medium: EnsembleMedium;
   /** The sids of the servers that sessions may use. */
   readonly servers: readonly Sid[];
@@ -45,7 +45,7 @@ export interface SessionSource {
  * - `'file:DIRECTORY'`, or such a URL: in one of the processes that name the directory.
  * - `{ join }`: in the instances of the service, with the options of `joinEnsemble`.
  * - A connect string, or `{ connect, tls, auth, sasl }`: on separate servers.
- * - `{ medium, servers, auth }`: on servers that have the option `medium`.
+ * - `{ medium, servers, auth, sasl }`: on servers that have the option `medium`.
  * - An `Ensemble`, or any other object whose `connect()` returns a client.
  */
 export type Where = string | URL | { readonly join: JoinOptions } | SecuredServers | MediumServers | SessionSource;
@@ -76,7 +76,7 @@ export function parseWhere(where: Where): ParsedWhere {
     return { kind: 'join', options: where.join };
   }
   if ('medium' in where) {
-    checkNames('{ medium }', where, ['medium', 'servers', 'auth']);
+    checkNames('{ medium }', where, ['medium', 'servers', 'auth', 'sasl']);
     checkAuth(where.auth);
     return { kind: 'medium', servers: where };
   }

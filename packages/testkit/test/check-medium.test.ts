@@ -39,6 +39,33 @@ test('ends that share no network are named', async () => {
   await expect(checkMedium(() => busMedium(), QUICK)).rejects.toThrow(/no packet from end 1 arrived at \S+ where end 2 listens/);
 });
 
+describe('without a broker', () => {
+  /** An end reaches a client only after a packet from the client's end has arrived. */
+  function check({ learns }: { readonly learns: boolean }) {
+    const { send, listen } = busMedium();
+    const routes = new Set<string>();
+    function mediumOf(end: number): EnsembleMedium {
+      const own = new Set<string>();
+      return {
+        send(address, packet) {
+          const server = /\.(\d{1,3})$/.exec(address)?.[1];
+          if (server === undefined && !routes.has(`${end} ${address}`)) throw new Error('no route');
+          if (send(address, packet) && learns && address.startsWith('clients')) for (const each of own) routes.add(`${server} ${each}`);
+        },
+        listen(address, onPacket) {
+          own.add(address);
+          return listen(address, onPacket);
+        },
+      };
+    }
+    return checkMedium(mediumOf, learns ? { seed: 1, runs: 5 } : QUICK);
+  }
+
+  test("an adapter that learns a client's route passes", () =>
+    expect(check({ learns: true })).resolves.toEqual({ unreached: ['a broken medium'] }));
+  test('an adapter that cannot answer a client fails', () => expect(check({ learns: false })).rejects.toThrow('no route'));
+});
+
 describe('with an outage', () => {
   function check(bug?: 'forgets' | 'swallows', bus = new EventEmitter()) {
     const { send, listen } = busMedium(bus);

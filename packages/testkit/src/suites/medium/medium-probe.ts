@@ -9,7 +9,7 @@
  */
 import { pause } from '@quorate/client/internal';
 import { realClock, realRandom } from '@quorate/ports';
-import { describeValue } from '@quorate/protocol/internal';
+import { describeValue, SID_MAX } from '@quorate/protocol/internal';
 import { addressNameOf, describeThrown, type EnsembleMedium, isBytes, isPromise, typeName } from '@quorate/zab/internal';
 import { ContractError } from '../../monitors/contract-error.js';
 import { nextTurn } from '../../scenario/next-turn.js';
@@ -145,6 +145,8 @@ export class MediumProbe {
 
   /** Repeats a small packet until one arrives. A new listening may take a moment to have effect. */
   async reach(from: End, to: Listening): Promise<void> {
+    // A client speaks first. A network without a broker learns the way back from that.
+    if (isClientAddress(to.address)) await this.reach(to.end, await this.#listeningForClients(from));
     const tries: SentPacket[] = [];
     const hasArrived = (): boolean => tries.some(({ arrivedAt }) => arrivedAt.has(to));
     for (let ms = REPEAT_MS.min, waitedMs = 0; waitedMs < this.timeoutMs; waitedMs += ms, ms = Math.min(2 * ms, REPEAT_MS.max)) {
@@ -195,6 +197,11 @@ export class MediumProbe {
       await (polls < QUICK_POLLS ? nextTurn() : pause(realClock, 1));
       waitedMs = progress === this.#progress ? waitedMs + Math.min(realClock.now() - startMs, POLL_MS_MAX) : 0;
     }
+  }
+
+  async #listeningForClients(end: End): Promise<Listening> {
+    const address = this.address('clients', end);
+    return [...this.#listenings].find((each) => each.address === address) ?? this.listen(end, address);
   }
 
   async #sendRound(lanes: readonly Lane[]): Promise<SentPacket[]> {
@@ -280,6 +287,14 @@ export function drawTag(): string {
  */
 export function tagged(address: string, tag: string): string {
   return address.replace(/(?=\.\d+$)/, tag);
+}
+
+export function numberInAddress(address: string): number {
+  return Number(address.split('.').at(-1));
+}
+
+export function isClientAddress(address: string): boolean {
+  return numberInAddress(address) > SID_MAX;
 }
 
 function threw(failure: SentPacket['failure']): string {

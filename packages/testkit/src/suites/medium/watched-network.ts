@@ -6,9 +6,9 @@
  */
 import { pause } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
-import { decodePacket, describeThrown, type EnsembleMedium, isPromise, withoutWarnings } from '@quorate/zab/internal';
+import { addressNameOf, decodePacket, describeThrown, type EnsembleMedium, isPromise, withoutWarnings } from '@quorate/zab/internal';
 import { nextTurn } from '../../scenario/next-turn.js';
-import { drawTag, ENDS, type End, type TestedMedium, tagged } from './medium-probe.js';
+import { drawTag, ENDS, type End, isClientAddress, numberInAddress, type TestedMedium, tagged } from './medium-probe.js';
 import { NO_BODY, numberOf, packetOf } from './test-packets.js';
 
 /** The pause between the packets that confirm a listening. */
@@ -25,6 +25,8 @@ export class WatchedNetwork {
   /** The listenings that have begun, and whose end has not finished. */
   #open = 0;
   #greetings = 0;
+  /** The addresses of the clients that wait for an answer, by the numbers of their greetings. */
+  readonly #greeters = new Map<number, string>();
   #isClosed = false;
 
   constructor(tested: TestedMedium) {
@@ -35,7 +37,7 @@ export class WatchedNetwork {
       packetBytesMax,
       timeoutMs,
       send: (address, packet) => this.#send(endOf(decodePacket(packet).from), address, packet),
-      listen: (address, onPacket) => this.#listen(endOf(Number(address.split('.').at(-1))), address, onPacket),
+      listen: (address, onPacket) => this.#listen(endOf(numberInAddress(address)), address, onPacket),
     };
     this.medium = withoutWarnings(medium);
   }
@@ -61,17 +63,19 @@ export class WatchedNetwork {
     let isConfirmed = false;
     const receive = (packet: Uint8Array): void => {
       const greeting = numberOf(packet);
-      if (greeting === undefined) onPacket(packet);
-      else isConfirmed ||= greeting >= first;
+      if (greeting === undefined) return onPacket(packet);
+      isConfirmed ||= greeting >= first;
+      const client = this.#greeters.get(greeting);
+      if (client !== undefined) realClock.defer(() => this.#greet(end, client));
     };
     this.#open++;
     const unlisten = await (async () => this.#noting('listen', () => medium.listen(real, receive)))().catch((error: unknown) => {
       this.#open--;
       throw error;
     });
-    const greet = async (): Promise<unknown> => this.#tested.ends[end === 1 ? 2 : 1].send(real, packetOf(this.#greetings++, NO_BODY));
     for (let tries = 0; !isConfirmed && !this.#isClosed; tries++) {
-      greet().catch(() => {});
+      if (!isClientAddress(address)) this.#greet(end === 1 ? 2 : 1, address);
+      else if (!this.#greetServer(end, address)) break;
       await (tries === 0 ? nextTurn() : pause(realClock, tries * CONFIRM_MS));
     }
     this.#listening.add(address);
@@ -79,6 +83,21 @@ export class WatchedNetwork {
       this.#listening.delete(address);
       await (async () => unlisten())().finally(() => this.#open--);
     };
+  }
+
+  /** Lets a client speak first, as a real one does. Returns false if no server could answer. */
+  #greetServer(from: End, client: string): boolean {
+    const server = ENDS.map((end) => `${addressNameOf(this.medium, 'clients')}.${end}`).find((address) => this.#listening.has(address));
+    if (server === undefined) return false;
+    this.#greeters.set(this.#greetings, client);
+    this.#greet(from, server);
+    return true;
+  }
+
+  #greet(from: End, address: string): void {
+    const send = async (): Promise<unknown> =>
+      this.#tested.ends[from].send(tagged(address, this.#tag), packetOf(this.#greetings++, NO_BODY));
+    send().catch(() => {});
   }
 
   #noting<T>(method: string, call: () => T): T {

@@ -1,6 +1,18 @@
 import type { Config, Sid } from '../membership/config.js';
 
 /**
+ * A `Uint8Array` that `fetch` and `postMessage` accept, and that any `Uint8Array` can stand for.
+ * `Uint8Array<ArrayBuffer>` would do only the first, and compilers before 5.7 cannot read it. So the
+ * type of the buffer is left open, like the result of `JSON.parse`.
+ *
+ * @inline
+ */
+export type NetworkBytes = {
+  readonly buffer: ReturnType<JSON['parse']>;
+  subarray(begin?: number, end?: number): NetworkBytes;
+} & Uint8Array;
+
+/**
  * Byte streams between a server and its peers. Implement this interface to run an ensemble over
  * your own streams, and turn it into a `Transport` with `framed`. For clients, give one to
  * `listenFramed` and one to `framedConnector`. `multiplexed` builds it from packets.
@@ -43,7 +55,7 @@ export interface MediumState {
 /** One end of a byte channel. */
 export interface ByteChannel {
   /** Queues bytes, which the caller will not modify. Sending on a closed channel does nothing. */
-  send(bytes: Uint8Array): void;
+  send(bytes: NetworkBytes): void;
   /**
    * Calls `ready` once when less than 192 KiB is in flight on this channel, unless the channel
    * closes first. See `Channel.awaitRoom`.
@@ -56,7 +68,7 @@ export interface ByteChannel {
 /** The callbacks of a channel. None runs after `onClose`, or after this end has called `close`. */
 export interface ByteChannelHandler {
   /** Receives the next bytes. The transport may reuse the array after this call. */
-  onBytes(bytes: Uint8Array): void;
+  onBytes(bytes: NetworkBytes): void;
   /** @param reason a text or an error, if the channel has broken. A client's errors show it. */
   onClose(reason?: unknown): void;
 }

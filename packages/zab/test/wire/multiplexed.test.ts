@@ -1,7 +1,7 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
-import { type ByteChannel, framed, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
+import { type ByteChannel, type ByteChannelHandler, framed, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, expectTypeOf, test } from 'vitest';
 import { DirectMedium } from '../../../../checks/harness/direct-medium.ts';
 import { QUEUE_BYTES_MAX } from '../../src/wire/multiplexed/packet-channel.js';
 import { WINDOW_BYTES } from '../../src/wire/send-window.js';
@@ -281,3 +281,11 @@ test.each([{ name: '' }, { timeoutMs: 0 }, { packetBytesMax: 255 }, { onError: t
     expect(() => connected(options as object)).toThrow(Object.keys(options)[0]);
   },
 );
+
+test('the bytes that an adapter gets suit fetch, and it may pass any bytes on', () => {
+  type Bytes = Parameters<Medium['send']>[1];
+  expectTypeOf<Bytes>().toExtend<Uint8Array<ArrayBuffer>>();
+  expectTypeOf<Uint8Array>().toExtend<Bytes>();
+  type Others = Parameters<Parameters<Medium['listen']>[1] | ByteChannel['send'] | ByteChannelHandler['onBytes']>[0];
+  expectTypeOf<Others>().toExtend<Uint8Array<ArrayBuffer>>();
+});

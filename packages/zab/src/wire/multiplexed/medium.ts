@@ -1,6 +1,7 @@
 /** The interface of a user's network, and the way to call it. */
 import { describeValue } from '@quorate/protocol/internal';
 import { isPromise } from '../../driver/arguments.js';
+import type { NetworkBytes } from '../byte-transport.js';
 
 /**
  * A network that carries packets to addresses, such as message ports or the subjects of a broker.
@@ -14,12 +15,12 @@ export interface Medium {
    * With the option `medium`, a channel's next packet waits for a promise that this returns.
    * `multiplexed` does not wait.
    */
-  send(address: string, packet: Uint8Array): unknown;
+  send(address: string, packet: NetworkBytes): unknown;
   /**
    * Passes the packets for an address to `onPacket`, and returns the function that ends this. The
    * medium may reuse a packet's array after the call. If it rejects, it is called again.
    */
-  listen(address: string, onPacket: (packet: Uint8Array) => void): (() => unknown) | PromiseLike<() => unknown>;
+  listen(address: string, onPacket: (packet: NetworkBytes) => void): (() => unknown) | PromiseLike<() => unknown>;
 }
 
 /** An error in a call of the medium, as opposed to a channel that broke for an unknown reason. */

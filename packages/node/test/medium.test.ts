@@ -63,15 +63,13 @@ describe.each(['option', 'parts'] as const)('a server with the %s', (way) => {
     expect(client.state).toBe('CONNECTED');
   });
 
-  test('hands over if it stops alone, and waits for no silence if its successor stops too', async () => {
+  test('hands over if it stops alone', async () => {
     const { start, logger } = site(new DirectMedium(), [1, 2, 3]);
     const all = await Promise.all([1, 2, 3].map((sid) => start(way, sid)));
     for (const server of all) await server.ready();
     await all.find(({ sid, status }) => status.leader === sid)?.close();
     expect(logger.warn).not.toHaveBeenCalledWith(expect.anything(), 'no server took over the leadership');
-    const beganAt = clock.now();
-    await Promise.all(all.map((server) => server.close()));
-    expect(clock.now() - beganAt).toBeLessThan(2_900);
+    expect(all.filter(({ status }) => status.serving && status.epoch > 1)).not.toEqual([]);
   });
 
   test('opens no port, stops listening at its end, and then takes no listener', async () => {

@@ -2,8 +2,8 @@ import type { Config, Sid } from '../membership/config.js';
 
 /**
  * A `Uint8Array` that `fetch` and `postMessage` accept, and that any `Uint8Array` can stand for.
- * `Uint8Array<ArrayBuffer>` would do only the first, and compilers before 5.7 cannot read it. So the
- * type of the buffer is left open, like the result of `JSON.parse`.
+ * `Uint8Array<ArrayBuffer>` would do only the first, and compilers before 5.7 cannot read it. So
+ * the type of the buffer is left open, like the result of `JSON.parse`.
  *
  * @inline
  */

@@ -9,7 +9,7 @@
 import type { Clock } from '@quorate/ports';
 import type { Packet } from './packet.js';
 
-/** The values of a question's `sequence`. A listener asks back, so that both learn of each other. */
+/** The values of a question's `sequence`. A listener asks back, so that both get an answer. */
 const FIRST_QUESTION = 0;
 const QUESTION_IN_RETURN = 1;
 

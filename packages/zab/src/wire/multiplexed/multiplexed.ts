@@ -334,8 +334,8 @@ export class Multiplexer implements ByteTransport {
   }
 
   /**
-   * Closes the channels that were opened to a peer as it stopped, as TCP would refuse them. A leader
-   * that has handed over to this peer would otherwise wait for the timeout.
+   * Closes the channels that were opened to a peer as it stopped, as TCP would refuse them. A
+   * leader that has handed over to this peer would otherwise wait for the timeout.
    */
   #onFarewell(peer: number): void {
     if (this.#isForClient || peer > SID_MAX) return;

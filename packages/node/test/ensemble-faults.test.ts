@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LogStorage } from '@quorate/log';
 import { virtualEnsemble } from '@quorate/testkit';
-import { type Client, CreateMode, Ensemble, type EnsembleMedium, realClock, type Sid } from 'quorate';
+import { Client, CreateMode, Ensemble, type EnsembleMedium, realClock, type Sid } from 'quorate';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { FileDisk } from '../src/index.js';
+import { FileDisk, openPlace, parseWhere } from '../src/internal.js';
 
 interface Setting {
   readonly ensemble: Ensemble;
@@ -140,10 +140,10 @@ async function onFiles(): Promise<Setting> {
   return { ensemble: await Ensemble.start({ ...TIMES, storage }), wipe: (sid) => directories.set(sid, newDirectory()) };
 }
 
-function bus(): EnsembleMedium {
+function bus(later: (task: () => void) => unknown = setImmediate): EnsembleMedium {
   const events = new EventEmitter();
   return {
-    send: (address, packet) => void setImmediate(() => events.emit(address, packet)),
+    send: (address, packet) => void later(() => events.emit(address, packet)),
     listen(address, onPacket) {
       events.on(address, onPacket);
       return () => events.off(address, onPacket);
@@ -158,6 +158,16 @@ test.each<[string, () => Promise<Setting>]>([
   ['on files', onFiles],
   ['on a medium', async () => inMemory(await Ensemble.start({ ...TIMES, medium: bus() }))],
 ])('all faults in a row, %s', async (_, open) => play(await open(), NAMES), 120_000);
+
+test('sessions that begin in an outage of an ensemble on a medium wait longer than a failover', async () => {
+  await using ensemble = await virtualEnsemble({ tickTimeMs: 200, medium: bus(queueMicrotask) });
+  const { clock } = ensemble;
+  const place = await openPlace(parseWhere(ensemble), {});
+  for (const sid of [1, 2]) ensemble.crash(sid);
+  clock.setTimer(6_000, () => ensemble.restart(1));
+  const clients = await ensemble.settle(Promise.all([place.connect({}), Client.connect({ connector: ensemble.connector(), clock })]));
+  expect(clients.map(({ state }) => state)).toEqual(['CONNECTED', 'CONNECTED']);
+});
 
 describe.each([0, 3])('in virtual time, with flushes of %d ms at server 1', (flushMs) => {
   test.each(NAMES)('each fault can follow at once after %s', async (first) => {

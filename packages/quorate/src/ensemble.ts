@@ -2,7 +2,7 @@
 import { CALL_OPTION_NAMES, type CallOptions, Client, type Connector, onEnd, throwIfAborted } from '@quorate/client/internal';
 import { warnOfUnknown } from '@quorate/ports/internal';
 import { checkMs, checkOption, checkOptions, checkWhole, type EnsembleConfig, refuse } from '@quorate/protocol/internal';
-import type { ClientLink, ClientPort, MemoryNetwork, Server, Sid } from '@quorate/server';
+import { type ClientLink, type ClientPort, MEDIUM_TIMEOUT_MS, type MemoryNetwork, type Server, type Sid } from '@quorate/server/internal';
 import { AcceptedLinks } from './accepted-links.js';
 import { type AddOptions, CONNECT_OPTION_NAMES, type ConnectOptions, type HandOverOptions, type ReadyOptions } from './call-options.js';
 import { closedError, EnsembleError } from './ensemble-error.js';
@@ -83,6 +83,12 @@ export class Ensemble {
   /** @internal The leader, or else a server that only reads, for the four-letter words. */
   get reportingServer(): Server | undefined {
     return (this.#group.leader ?? this.#group.places.find(({ server }) => server?.isReadOnly))?.server;
+  }
+
+  /** @internal As in a `Connector`. */
+  get mediumTimeoutMs(): number | undefined {
+    const { medium } = this.#group.options;
+    return medium && (medium.timeoutMs ?? MEDIUM_TIMEOUT_MS);
   }
 
   /** Every server, by sid. */
@@ -178,6 +184,7 @@ export class Ensemble {
     const group = this.#group;
     return {
       heartbeatClock: uplink && group.rest?.heartbeatClock,
+      mediumTimeoutMs: this.mediumTimeoutMs,
       get servers() {
         return group.highestSid;
       },

@@ -1,5 +1,5 @@
 /** An ensemble, or another source of sessions, that the caller has started and will close. */
-import { CONNECT_TIMEOUT_MS, clientUnlessAborted, throwIfAborted } from '@quorate/client/internal';
+import { clientUnlessAborted, connectTimeoutOf, throwIfAborted } from '@quorate/client/internal';
 import type { Ensemble } from 'quorate';
 import type { Place } from './place.js';
 import type { SessionSource } from './where.js';
@@ -13,7 +13,7 @@ export function givenPlace(source: SessionSource): Place {
     get connector() {
       return source.connector();
     },
-    connect: (options) => source.connect({ connectTimeoutMs: CONNECT_TIMEOUT_MS, ...options }),
+    connect: (options) => source.connect({ connectTimeoutMs: connectTimeoutOf(source), ...options }),
     close,
   };
 }

@@ -5,6 +5,7 @@
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
 import {
   CRC32_START,
+  concatBytes,
   counterOf,
   crc32Of,
   crc32OfBytes,
@@ -33,6 +34,9 @@ const CHUNK_BYTES_MAX = 64 * 1024;
 
 /** The size of a read at a start. The reader may keep the bytes, so 16 chunks should fill it. */
 const LOAD_BYTES = 16 * (CHUNK_HEADER_BYTES + CHUNK_BYTES_MAX) + HEADER_BYTES;
+
+/** The most chunks that are joined into one piece. The largest usual znode takes 17. */
+const JOINED_CHUNKS_MAX = 32;
 
 interface Writing {
   readonly pace?: SnapshotPace;
@@ -110,10 +114,22 @@ function* chunksOf(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
   yield new Uint8Array(0);
 }
 
-/** Returns the pieces of a snapshot, or undefined if it is missing or corrupt. */
+/**
+ * Returns the pieces of a snapshot, or undefined if it is missing or corrupt.
+ *
+ * A piece that was cut is joined as it is read, so that the application can use it where it lies.
+ * If the application had to join it, a start would hold all large values twice.
+ */
 export function* readSnapshot(disk: Disk, entry: SnapshotEntry): Steps<Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = [];
-  return (yield* readChunks(disk, entry, { onChunk: (chunk) => pieces.push(chunk) })) ? pieces : undefined;
+  const cut: Uint8Array[] = [];
+  const onChunk = (chunk: Uint8Array): void => {
+    cut.push(chunk);
+    if (chunk.length === CHUNK_BYTES_MAX && cut.length < JOINED_CHUNKS_MAX) return;
+    pieces.push(cut.length === 1 ? chunk : concatBytes(cut));
+    cut.length = 0;
+  };
+  return (yield* readChunks(disk, entry, { onChunk })) ? pieces.concat(cut) : undefined;
 }
 
 interface Reading {

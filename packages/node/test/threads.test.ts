@@ -2,10 +2,11 @@
 import { once } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { borrowLibraries, lendLibraries, WAITING_OBSERVATIONS_MAX } from '../src/embedded/threads/lent-libraries.js';
 import { portStream } from '../src/embedded/threads/port-stream.js';
 import { librariesPath, threadLibraries } from '../src/embedded/threads/thread-libraries.js';
+import { threadLimits } from '../src/embedded/threads/thread-limits.js';
 import { MetricRegistry } from '../src/server/exporter/metric-registry.js';
 import { ownLibraries, type ServerLibraries } from '../src/server/server-libraries.js';
 
@@ -14,6 +15,19 @@ function newChannel(): MessageChannel {
   onTestFinished(() => channel.port1.close());
   return channel;
 }
+
+test("a server's thread gets a small young generation, unless a small container or a flag has sized it", () => {
+  const { execArgv } = process;
+  onTestFinished(() => {
+    process.execArgv = execArgv;
+    vi.unstubAllEnvs();
+  });
+  process.execArgv = [];
+  vi.stubEnv('NODE_OPTIONS', '');
+  expect([threadLimits(2 ** 33), threadLimits(2 ** 29)]).toEqual([{ maxYoungGenerationSizeMb: 12 }, {}]);
+  vi.stubEnv('NODE_OPTIONS', '--max-semi-space-size=64');
+  expect(threadLimits(2 ** 33)).toEqual({});
+});
 
 describe('a stream between threads', () => {
   function pair() {

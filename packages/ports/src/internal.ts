@@ -16,7 +16,7 @@ export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
 export { Pacer } from './platform/pacer.js';
 export { platformValues } from './platform/platform-values.js';
 export { platformWarning } from './platform/platform-warning.js';
-export { type MemoryLimits, type MemoryUsage, memoryLimits } from './platform/process-memory.js';
+export { hasSemiSpaceFlag, type MemoryLimits, type MemoryUsage, memoryLimits } from './platform/process-memory.js';
 export { atEndOfTurn, macrotask } from './platform/real-clock.js';
 export { pace, paced, type Runtime, runtimeOf, withRuntime } from './platform/runtime.js';
 export { knownOf, namesOf, type OptionNames, warnOfUnknown } from './platform/unknown-options.js';

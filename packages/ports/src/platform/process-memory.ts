@@ -58,6 +58,11 @@ export function memoryLimits(): MemoryLimits {
   return { ...heapLimits(Math.min(constrained, total)), containerBytes: Math.min(limit, total) };
 }
 
+/** Returns true if a flag sizes the young generations of all threads. */
+export function hasSemiSpaceFlag(): boolean {
+  return flagBytes(SEMI_SPACE_FLAG) > 0;
+}
+
 export function memoryUsage(): MemoryUsage {
   const { heapUsed = Infinity, rss = Infinity } = ask('node:process', (it) => it.memoryUsage()) ?? {};
   return { heapBytes: heapUsed, residentBytes: rss, gapBytes: gapBytes() };

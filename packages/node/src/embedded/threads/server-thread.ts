@@ -15,6 +15,7 @@ import { Stage, setStage } from './exit-stage.js';
 import { lendLibraries } from './lent-libraries.js';
 import type { FromThread, ThreadData, ToThread } from './messages.js';
 import { librariesPath } from './thread-libraries.js';
+import { threadLimits } from './thread-limits.js';
 
 const RESTART_PAUSE_MS = 500;
 
@@ -161,7 +162,7 @@ export class ServerThread {
     // The service's loaders and preloaded modules must not run again in this thread.
     const env = { ...process.env, NODE_OPTIONS: '' };
     // The threads of the disk would inherit the tracking, and a close would wait for one of them.
-    const worker = startThread(code, { name: NAME, workerData, env, trackUnmanagedFds: false });
+    const worker = startThread(code, { name: NAME, workerData, env, trackUnmanagedFds: false, resourceLimits: threadLimits() });
     let cause: Error | undefined;
     worker.on('message', (message: FromThread) => this.#onMessage(message, worker, workerData));
     worker.on('error', (error) => {

@@ -133,9 +133,15 @@ export function entriesOf({ cversion, numChildren }: Stat): number {
   return (cversion + numChildren) / 2;
 }
 
-/** Returns true if a segment may have lost the entries that the snapshot covers, to a quota. */
+/** Returns true if a segment may have lost the entries that the snapshot covers. */
 export function isEmptied(segment: Stat | undefined): boolean {
   return segment !== undefined && segment.version > 0;
+}
+
+/** Returns a position that a replica has reached by its report; undefined if that names none. */
+export function reportedPosition(report: Uint8Array): Position | undefined {
+  const { segment, entry = 0 } = parseObject(report);
+  return typeof segment === 'number' && typeof entry === 'number' ? { segment, entry } : undefined;
 }
 
 /** Returns the number of a segment; undefined if the name is not that of a segment of this log. */

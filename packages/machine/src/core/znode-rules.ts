@@ -2,7 +2,7 @@
  * The decisions about a log in znodes: when a replica restores or writes a snapshot, and which
  * znodes may go. None of them needs a lock, because each write checks the generation.
  */
-import { type Head, type Position, pieceNamed, segmentNamed } from './znode-layout.js';
+import { canAnswer, type Head, type Position, pieceNamed, segmentNamed } from './znode-layout.js';
 
 /** The default of `segmentBytes`. */
 export const SEGMENT_BYTES = 4 * 1024 * 1024;
@@ -13,14 +13,17 @@ const ZNODE_BYTES = 512;
 /** The rank from which on all replicas wait equally long before they write a snapshot. */
 export const RANK_MAX = 3;
 
+/** The newest format of release 0.4, which takes a segment that `isEmptied` for damage. */
+const FORMAT_OF_0_4 = 2;
+
 /** Returns the share of an entry in the weight of its segment. */
 export function weightOf(entry: Uint8Array): number {
   return entry.length + ZNODE_BYTES;
 }
 
 /**
- * Returns true if a replica needs the snapshot. The segment before the open one is kept, so a
- * replica that lags only a little does not.
+ * Returns true if a replica needs the snapshot. The segment before the open one is kept while a
+ * replica reads it, so one that lags only a little does not.
  *
  * @param position undefined if the replica has read nothing.
  */
@@ -31,6 +34,23 @@ export function mustRestore({ generation }: Head, position: Position | undefined
 /** Returns true if the snapshot covers the entry at a position in the last closed segment. */
 export function isCovered({ generation, snapshot }: Head, { segment, entry }: Position): boolean {
   return segment === generation - 1 && entry < (snapshot?.entries ?? 0);
+}
+
+interface Readers {
+  readonly replicas: readonly string[];
+  /** The option of this replica. It says whether an older release may come back. */
+  readonly formatMax: number;
+  readonly segmentBytes: number;
+}
+
+/** Returns true if the entries that the snapshot covers should go before the next snapshot. */
+export function isWorthEmptying({ snapshot }: Head, { replicas, formatMax, segmentBytes }: Readers): boolean {
+  return (snapshot?.weight ?? 0) > segmentBytes && formatMax > FORMAT_OF_0_4 && replicas.every(canAnswer);
+}
+
+/** Returns true if a replica's report shows that it has read all that the snapshot covers. */
+export function hasPassedSnapshot(head: Head, reported: Position | undefined): boolean {
+  return reported !== undefined && !mustRestore(head, reported) && !isCovered(head, reported);
 }
 
 /** A replica that has reached the open segment. */
@@ -62,9 +82,25 @@ export function isSnapshotDue(head: Head, { weight, segmentBytes, rank, version,
   return weight > patience * usualWeight(head, segmentBytes);
 }
 
-/** Returns true if entries must wait for a snapshot. Every replica is writing one by then. */
-export function isSegmentFull(head: Head, { weight, segmentBytes }: Pick<SegmentProgress, 'weight' | 'segmentBytes'>): boolean {
-  return weight > (2 + RANK_MAX) * usualWeight(head, segmentBytes);
+export interface SegmentLoad extends Pick<SegmentProgress, 'weight' | 'segmentBytes' | 'stateBytes'> {
+  /** The largest size that the state has had in this segment. */
+  readonly peakBytes: number;
+  /** The number of replicas. */
+  readonly replicas: number;
+}
+
+/**
+ * Returns true if entries must wait for a snapshot. Every replica has had its turn by then, and the
+ * last one has had as much time as each other.
+ */
+export function isSegmentFull(head: Head, { weight, segmentBytes, stateBytes, peakBytes, replicas }: SegmentLoad): boolean {
+  const turnsMax = 2 + RANK_MAX;
+  // A small log costs little memory, and its entries should not wait for a slow round trip.
+  if (weight <= turnsMax * segmentBytes) return false;
+  // A state that has outgrown its last snapshot needs more time for the next one.
+  const turnBytes = usualWeight(head, stateBytes);
+  // A backlog can shrink faster than its snapshot is written.
+  return weight > Math.min(turnsMax * turnBytes, (1 + replicas) * Math.max(turnBytes, peakBytes));
 }
 
 /** Returns the segments among `names` that no replica needs. */

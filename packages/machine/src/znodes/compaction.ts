@@ -96,13 +96,17 @@ function roomForPiece(
   return [mark, ...batch.map((path) => ({ op: 'delete', path }) as const)];
 }
 
-/** Deletes the entries that the snapshot covers, unless another replica is doing that. */
-async function deleteCovered(access: Access, head: Head): Promise<void> {
+/**
+ * Deletes the entries that the snapshot covers, unless another replica is doing that.
+ *
+ * @param spared the number of those entries that stay, at their end.
+ */
+export async function deleteCovered(access: Access, head: Head, spared = 0): Promise<void> {
   const { client, layout, once } = access;
   const { id, generation, snapshot } = head;
   if (snapshot === undefined) return;
   const segment = layout.segment(id, generation - 1);
-  const firstKept = baseNameOf(layout.entry(id, { segment: generation - 1, entry: snapshot.entries }));
+  const firstKept = baseNameOf(layout.entry(id, { segment: generation - 1, entry: snapshot.entries - spared }));
   try {
     await client.multi([inGeneration(layout, generation), markEmptied(segment)], once);
     const covered = (await childrenOf(access, segment)).filter((name) => name < firstKept);

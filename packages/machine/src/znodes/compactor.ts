@@ -10,10 +10,11 @@ import { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
 import { STATE_BYTES_PER_MS } from '../core/replica/planner.js';
 import { type Head, snapshotName } from '../core/znode-layout.js';
-import { isSegmentFull, isSnapshotDue, RANK_MAX, type SegmentProgress } from '../core/znode-rules.js';
+import { isSegmentFull, isSnapshotDue, isWorthEmptying, RANK_MAX, type SegmentProgress } from '../core/znode-rules.js';
 import type { SnapshotMeter } from '../operating/snapshot-meter.js';
 import { fitsInto } from '../operating/snapshot-pieces.js';
 import { compact, trim } from './compaction.js';
+import { CoveredEntries } from './covered-entries.js';
 import type { LogReader } from './log-reader.js';
 import { QuotaGauge } from './quota-gauge.js';
 import { type Access, RETRY_MS } from './requests.js';
@@ -31,6 +32,7 @@ const CLOSING_SNAPSHOTS = 2;
 export interface Compacted {
   readonly handler: LogHandler;
   readonly reader: LogReader;
+  readonly formatMax: number;
   /** The names of all replicas, sorted. */
   replicas: readonly string[];
   /** The number of snapshots that this replica has begun. */
@@ -59,6 +61,7 @@ export class Compactor {
   readonly #lasting: Compacted;
   readonly #events: CompactorEvents;
   readonly #gauge: QuotaGauge;
+  readonly #covered: CoveredEntries;
   #isWorking = false;
   /** True once the whole log was read in this session. */
   #hasLooked = false;
@@ -87,6 +90,7 @@ export class Compactor {
     this.#segmentBytes = session.segmentBytes;
     this.#lasting = lasting;
     this.#events = events;
+    this.#covered = new CoveredEntries(events.wake);
     this.#gauge = new QuotaGauge(lasting.reader, () => {
       this.#ending = this.#generation;
       events.wake();
@@ -95,11 +99,10 @@ export class Compactor {
 
   /** True if entries must wait for a snapshot. */
   get isFull(): boolean {
-    const { reader, handler } = this.#lasting;
-    const { head, weight } = reader;
-    // A state that has outgrown its last snapshot needs more time for the next one.
-    const segmentBytes = Math.max(this.#session.segmentBytes, handler.stateBytes);
-    return this.#refusal !== undefined || (head !== undefined && isSegmentFull(head, { weight, segmentBytes }));
+    const { reader, handler, replicas } = this.#lasting;
+    const { head, weight, peakBytes } = reader;
+    const load = { weight, peakBytes, stateBytes: handler.stateBytes, segmentBytes: this.#session.segmentBytes, replicas: replicas.length };
+    return this.#refusal !== undefined || (head !== undefined && isSegmentFull(head, load));
   }
 
   /** True if new replicas need the definition of a version that is over. */
@@ -133,6 +136,7 @@ export class Compactor {
     if (isClosing) return this.#tidyToClose();
     this.#gauge.readIfDue(access);
     this.#tickLater();
+    if (this.#isEmptyingDue(head)) return this.#run(this.#covered.free(access, head));
     if (this.#hasSwept || this.#seen === undefined) return;
     this.#hasSwept = true;
     this.#run(trim(access, head));
@@ -151,6 +155,7 @@ export class Compactor {
 
   stop(): void {
     this.#timer?.cancel();
+    this.#covered.stop();
   }
 
   get #rank(): number {
@@ -172,6 +177,11 @@ export class Compactor {
 
   get #isEnding(): boolean {
     return this.#ending !== undefined && this.#ending === this.#generation;
+  }
+
+  #isEmptyingDue(head: Head): boolean {
+    const { replicas, formatMax } = this.#lasting;
+    return this.#covered.isDue(head) && isWorthEmptying(head, { replicas, formatMax, segmentBytes: this.#session.segmentBytes });
   }
 
   #run(job: Promise<unknown>): void {

@@ -51,6 +51,8 @@ export class LogReader {
   head: Head | undefined;
   /** The weight of the entries that were read from the current segment. */
   weight = 0;
+  /** The largest size that the state has had while they were read. */
+  peakBytes = 0;
   /** The weight of all entries that were read. */
   totalWeight = 0;
   /** The weight of the segment before the current one. */
@@ -70,7 +72,7 @@ export class LogReader {
     return this.#position !== undefined && this.#position.segment === this.head?.generation;
   }
 
-  /** The weight of all that the servers keep, once the open segment is reached. */
+  /** The weight of the snapshot and of both whole segments, once the open one is reached. */
   get storedBytes(): number {
     return (this.head?.snapshot?.bytes ?? 0) + this.#closedWeight + this.weight;
   }
@@ -246,6 +248,7 @@ export class LogReader {
     this.#last = { position, stat };
     this.#position = { segment: position.segment, entry: position.entry + 1 };
     this.weight += weightOf(data);
+    this.peakBytes = Math.max(this.peakBytes, this.#handler.stateBytes);
     this.totalWeight += weightOf(data);
     this.#guessBytes = Math.max(GUESS_BYTES_MIN, data.length, Math.floor(GUESS_DECAY * this.#guessBytes));
     this.#handler.deliver(data, stat.ctime);
@@ -254,7 +257,7 @@ export class LogReader {
   #moveTo(position: Position): void {
     this.#position = position;
     this.#closedWeight = this.weight;
-    this.#known = this.weight = 0;
+    this.#known = this.weight = this.peakBytes = 0;
     this.#early.clear();
   }
 }

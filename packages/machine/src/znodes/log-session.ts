@@ -22,7 +22,10 @@ import { carry } from './window.js';
 const UNANSWERED_BYTES_MAX = 8 * 1024 * 1024;
 
 /** The things that a replica keeps from one session to the next. */
-export interface Lasting extends Compacted, Omit<Founding, 'onWait'> {}
+export interface Lasting extends Compacted, Omit<Founding, 'onWait'> {
+  /** Reports that entries which have waited for a snapshot can be sent. */
+  onRoom(): void;
+}
 
 export class LogSession {
   readonly compactor: Compactor;
@@ -274,6 +277,7 @@ export class LogSession {
     if (this.#connectedIn === segment || this.#access.once.signal?.aborted === true) return;
     this.#connectedIn = segment;
     this.#handler.onConnected();
+    this.#lasting.onRoom();
   }
 
   /** Notes that there may be entries to read. */

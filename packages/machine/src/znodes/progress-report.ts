@@ -1,9 +1,9 @@
 /**
- * Writes to a replica's znode how far it has applied the log, for people to look at. A starting
- * replica reads only the version. An idle replica writes nothing.
+ * Writes to a replica's znode how far it has applied the log. The first replica learns from it
+ * which entries may go, and a starting one reads the version. An idle replica writes nothing.
  *
  * Every replica hears of each report. So only the first few replicas report all their progress. The
- * others say once that they keep up, and report a position only while they lag.
+ * others say once a segment that they keep up, and report an entry only while they lag.
  */
 import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';
@@ -68,7 +68,11 @@ export class ProgressReport {
     const { client, layout, replica, signal } = this.#access;
     const { handler, machine, replicas } = this.#sources;
     const keepsUp = position !== undefined && handler.isLagging !== true && replicas.indexOf(replica) >= REPORTERS;
-    const report = JSON.stringify({ ...(keepsUp ? { keepsUp } : position), version: handler.version, code: machine.version });
+    const report = JSON.stringify({
+      ...(keepsUp ? { keepsUp, segment: position.segment } : position),
+      version: handler.version,
+      code: machine.version,
+    });
     if (report === this.#reported || signal.aborted || client.state !== 'CONNECTED') return;
     this.#reported = report;
     // Whatever makes this fail is reported by the requests that matter.

@@ -75,13 +75,15 @@ export class ZnodeCaller<State, C> {
     this.#name = name;
     this.#clients = clients;
     this.#limits = limitsOf(options);
+    const fullLog = () => (this.#own?.log.isFull === true ? this.#own.log : undefined);
     const port: CallerPort = {
       name,
       entryBytesMax: ENTRY_BYTES_MAX,
       appendsMax: APPENDS_MAX,
       get obstacle() {
-        return clients.obstacle;
+        return clients.obstacle ?? fullLog()?.obstacle;
       },
+      isFull: () => fullLog() !== undefined,
       append: (entry) => this.#session?.append(entry),
       onDue: () => this.#session?.stand(),
       onRole: () => this.#onRole(),
@@ -210,7 +212,7 @@ export class ZnodeCaller<State, C> {
   #onLoaded({ replica, log }: ZnodeReplica<State, C>): void {
     const { roles } = this.#core;
     this.#core.version = Math.max(this.#core.version, replica.status.version);
-    log.ownCaller = { name: this.#name, onAnswer: (answer) => this.#core.onAnswer(answer) };
+    log.ownCaller = { name: this.#name, onAnswer: (answer) => this.#core.onAnswer(answer), onRoom: () => this.#core.onRoom() };
     void replica.ended.then((failure) => {
       if (replica === this.#own?.replica && !this.#yieldsMemory(failure)) this.#fail(failure ?? closedError());
     });

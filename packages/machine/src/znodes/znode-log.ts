@@ -5,6 +5,7 @@ import type { Acl } from '@quorate/protocol';
 import type { Machine } from '../core/definition.js';
 import type { MachineError } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
+import { NEWEST_FORMAT } from '../core/state/records.js';
 import { APPENDS_MAX, ENTRY_BYTES_MAX, ZnodeLayout } from '../core/znode-layout.js';
 import type { Labels } from '../operating/shared-metric.js';
 import { SnapshotMeter } from '../operating/snapshot-meter.js';
@@ -26,6 +27,7 @@ interface ZnodeLogOptions {
   readonly acl: readonly Acl[] | undefined;
   readonly replica: string;
   readonly segmentBytes: number;
+  readonly formatMax?: number | undefined;
   readonly machine: Machine;
   readonly logger: Pick<ClientLogger, 'error'> | undefined;
   /** The file of the backup with which a new machine begins. */
@@ -41,7 +43,7 @@ export class ZnodeLog implements ClosableLog {
   /** True once the application has the replica. */
   isOpen = false;
   /** The caller that has opened this replica. Its answers need no write. */
-  ownCaller: { readonly name: string; onAnswer(answer: Uint8Array): void } | undefined;
+  ownCaller: { readonly name: string; onAnswer(answer: Uint8Array): void; onRoom(): void } | undefined;
   readonly #options: ZnodeLogOptions;
   readonly #closing = new AbortController();
   readonly #clients: Clients;
@@ -68,19 +70,26 @@ export class ZnodeLog implements ClosableLog {
     return this.#clients.obstacle ?? this.#session?.obstacle;
   }
 
+  /** True if commands must wait for a snapshot. */
+  get isFull(): boolean {
+    return this.#session?.compactor.isFull === true;
+  }
+
   start(handler: LogHandler): void {
-    const { machine, restore, onHalfDeleted } = this.#options;
+    const { machine, restore, onHalfDeleted, formatMax = NEWEST_FORMAT } = this.#options;
     const reader = new LogReader(handler);
     this.#lasting = {
       handler,
       reader,
       machine,
       restore,
+      formatMax,
       onHalfDeleted,
       snapshots: this.snapshots,
       replicas: [],
       attempts: 0,
       begunVersion: 0,
+      onRoom: () => this.ownCaller?.onRoom(),
     };
     this.#running = this.#clients
       .serveEach(this.#closing.signal, (client, signal) => this.#serve(client, signal))

@@ -1,9 +1,11 @@
 /** The costs of a log in znodes: the servers' memory, a quota, writes, and room on a connection. */
 import { setImmediate } from 'node:timers/promises';
 import { Client, Ensemble, Permission, SeededRandom, VirtualClock } from 'quorate';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { SlowLink } from '../../../../checks/harness/slow-link.ts';
 import { defineMachine, type OpenMachineOptions, openMachine, type ReplicaOf } from '../../src/index.js';
+import { openZnodeReplica } from '../../src/znodes/open-machine.js';
+import { ZnodeCaller } from '../../src/znodes/znode-caller.js';
 
 const KIB = 1024;
 const MIB = KIB * KIB;
@@ -118,6 +120,68 @@ describe('the servers', () => {
       expect(await admin.exists(path)).toBeUndefined();
     }));
 });
+
+describe('the entries that a snapshot covers', () => {
+  const small = { segmentBytes: 64 * KIB };
+
+  test.each([1, 2, 5])('go as soon as %i replicas have read them, but for the last', (count) =>
+    inWorld(async ({ open, sleep, stored, generation }) => {
+      const [writer] = await times(count, () => open(small));
+      await countTo(writer as Heap, 8, 10 * KIB);
+      await sleep(count === 1 ? 10 : 2_000);
+      // Two entries have followed the snapshot.
+      expect([await generation(), Math.floor((await stored()).bytes / (10 * KIB))]).toEqual([1, 3]);
+      expect(await countAt(await open())).toBe(8);
+    }),
+  );
+
+  test.each([1, 4])('stay for a replica of rank %i that lags a little', (rank) =>
+    inWorld(async ({ open, sleep, far, link, generation }) => {
+      const [writer] = await times(rank, () => open({ ...small, label: 'a' }));
+      const behind = await open({ ...small, client: far });
+      await sleep(1_500);
+      const reads = vi.spyOn(far, 'getData');
+      link.delayMs = 700;
+      await countTo(writer as Heap, 8, 10 * KIB);
+      expect([await generation(), await countAt(behind)]).toEqual([1, 8]);
+      expect(reads.mock.calls.filter(([path]) => path.includes('/snapshots/'))).toEqual([]);
+    }),
+  );
+
+  test.each([
+    ['a replica that has not reported', 'z.a', '', 3],
+    ['a replica of 0.8 that names no segment', 'z.a', '{"keepsUp":true}', 3],
+    ['a replica of 0.4', 'z', '{"segment":1,"entry":0}', 3],
+    ['a rollback to 0.4', 'z.a', '{"segment":1,"entry":0}', 2],
+  ] as const)('stay for %s', (_, name, report, formatMax) =>
+    inWorld(async ({ open, sleep, stored, admin }) => {
+      const writer = await open({ ...small, formatMax });
+      await admin.create(`/app/m/replicas/${name}`, report);
+      await countTo(writer, 8, 10 * KIB);
+      await sleep(4_000);
+      expect((await stored()).bytes).toBeGreaterThan(80 * KIB);
+    }),
+  );
+});
+
+test('a stand-in holds its commands back while the log is full, and sends them right after the snapshot', () =>
+  inWorld(async ({ far: client, admin, sleep, stored }) => {
+    const opening = { path: '/m', machine: heap, options: { segmentBytes: 10 * KIB } };
+    const policy = { weigh: async () => 0, reserve: () => true, release() {}, watch() {}, onTooLarge() {} };
+    const caller = new ZnodeCaller({ ...opening, client, next: undefined, policy, openReplica: () => openZnodeReplica(client, opening) });
+    await caller.submit('count');
+    await admin.delete('/app/m/snapshots');
+    let done = 0;
+    const counting = (async () => {
+      for (; done < 20; done++) await caller.submit('count', new Uint8Array(10 * KIB));
+    })();
+    await sleep(1_050);
+    expect([caller.role, (await stored()).bytes < 70 * KIB]).toEqual(['STAND_IN', true]);
+    await admin.create('/app/m/snapshots');
+    await sleep(150);
+    expect(done).toBe(20);
+    await counting.then(() => caller.close());
+  }));
 
 describe.each(['countHardLimit=150', 'byteHardLimit=150000'])('a quota with %s', (quota) => {
   test('refuses nothing while two machines share it', () =>

@@ -100,7 +100,7 @@ describe('an append', () => {
       await sleep(10);
       log.append(encodeUtf8('dropped'));
       expect(log.obstacle).toContain('is full');
-      listener.stateBytes = 2 * SEGMENT_BYTES;
+      listener.stateBytes = 5 * SEGMENT_BYTES;
       log.append(encodeUtf8('taken'));
       await sleep(10);
       expect([listener.heard.slice(1), tap.count(APPEND)]).toEqual([['taken'], 1]);

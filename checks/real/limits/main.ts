@@ -6,7 +6,7 @@
  *                     tasksMax, bytesMax, deferred, errors, failedMax, concurrency, ids, caller,
  *                     too-small, too-many, join. A full queue in a container, and its rollback:
  *                     small-256, small-512, small-1024, busy-usual, busy-failed, busy-margin,
- *                     busy-many, busy-large, busy-malloc, busy-separate. The same without a
+ *                     busy-many, busy-large, busy-separate. The same without a
  *                     rollback: busy-kills. Data of a release, which is built: upgrade, reminders,
  *                     reminders-0.6, room-of-0.6, overfilled. Other states: keys, rate, value,
  *                     own-machine. Numbers of things: jobs, values, sessions, queues, limiters,

@@ -40,8 +40,7 @@ export const PARTS: Readonly<Record<string, (site: Site) => Promise<void>>> = {
   'busy-failed': (site) => tryBusy(site, 'tiny', { fails: true }),
   'busy-margin': (site) => tryBusy(site, 'tiny', { fails: true, memoryBytes: 0.75 * site.containerMib * 2 ** 20 }),
   'busy-many': (site) => tryBusy(site, 'large', { names: MANY, batchMib: site.containerMib / 10 }),
-  'busy-large': (site) => tryBusy(site, 'large'),
-  'busy-malloc': (site) => tryBusy(site, 'large', { env: { MALLOC_MMAP_THRESHOLD_: '131072' } }),
+  'busy-large': (site) => tryBusy(site, 'large', { shareMax: 7 / 8 }),
   'busy-kills': tryKillsInARow,
   'busy-separate': tryBusyAtSeparateServer,
   upgrade: tryUpgrade,
@@ -216,9 +215,11 @@ async function tryOverfilled(site: Site): Promise<void> {
   await checkCost('drained', next);
 }
 
-interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'env' | 'memoryBytes'> {
+interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'memoryBytes'> {
   readonly where?: string | undefined;
   readonly containerMib?: number;
+  /** The share of the container that the code of the working tree may use. */
+  readonly shareMax?: number;
   /** True if each task fails, which makes a full queue grow most. */
   readonly fails?: boolean;
 }
@@ -228,31 +229,30 @@ interface Busy extends Pick<Backlog, 'names' | 'batchMib'>, Pick<Start, 'env' | 
  * earlier releases open it in the same container.
  */
 async function tryBusy(site: Site, shape: ShapeName, busy: Busy = {}): Promise<void> {
-  const { where, env, memoryBytes, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
-  const start = { ...inContainer(containerMib), where, env, memoryBytes };
+  const { where, shareMax, memoryBytes, containerMib = site.containerMib, names = ONE, batchMib = 1, fails = false } = busy;
+  const start = { ...inContainer(containerMib), where, memoryBytes };
   let instance = await site.start(start);
   const { count } = refused(await instance.call('fill', names, shape, { batchMib, bytesMax: 2 ** 32 }));
   if (fails) await instance.call('drain', names, { fails });
   await checkCost('full', instance);
   await instance.call('press', containerMib / (where === undefined ? 5 : 2));
-  await checkCost('busy', instance);
+  await checkCost('busy', instance, shareMax);
   assert.ok((await instance.call('cost')).peakMib > containerMib / 2, 'the queue refuses tasks although half of the memory is never used');
   for (const release of [undefined, ...WAY_BACK]) {
     // Release 0.5.0 has no such option.
     instance = await site.restart(instance, { ...start, release, memoryBytes: release === '0.5.0' ? undefined : memoryBytes });
     const counts = await Promise.all(names.map((name) => instance.call('counts', name)));
     assert.ok(counts.reduce((sum, { waiting, deferred }) => sum + waiting + deferred, 0) >= count, 'tasks were lost');
-    await checkCost(release ?? 'restarted', instance);
+    await checkCost(release ?? 'restarted', instance, release === undefined ? shareMax : 1);
   }
 }
 
 /**
  * Kills a busy process again and again, mostly before it has finished the snapshot of its queue. So
- * the queue's log grows far beyond its usual size. The container has the margin that
- * docs/service/memory.md advises for that.
+ * the queue's log grows until commands wait.
  */
 async function tryKillsInARow(site: Site): Promise<void> {
-  const start = { ...inContainer(3 * site.containerMib), memoryBytes: site.containerMib * 2 ** 20 };
+  const start = inContainer(site.containerMib);
   let instance = await site.start(start);
   const { count } = refused(await instance.call('fill', ONE, 'large', { bytesMax: 2 ** 32 }));
   for (let kills = 1; kills <= 20; kills++) {

@@ -16,7 +16,6 @@ export interface Start {
   readonly heapMib?: number;
   readonly containerMib?: number;
   readonly semiSpaceMib?: number;
-  readonly env?: Readonly<Record<string, string>> | undefined;
   /** The option of that name. */
   readonly memoryBytes?: number | undefined;
   /** Default: the code of the working tree. */
@@ -55,7 +54,7 @@ export class Site {
     const { where = `file:${join(this.folder, 'data')}`, heapMib = this.heapMib, containerMib = CONTAINER_MIB } = start;
     const young = start.semiSpaceMib === undefined ? '' : ` --max-semi-space-size=${start.semiSpaceMib}`;
     const program = await this.#programOf(start.release);
-    const instance = new Remote<Orders>(program, { ...start.env, NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
+    const instance = new Remote<Orders>(program, { NODE_OPTIONS: `--max-old-space-size=${heapMib}${young}` });
     this.#instances.push(instance);
     await instance.call('open', where, containerMib, { memoryBytes: start.memoryBytes });
     return instance;
@@ -72,10 +71,10 @@ export class Site {
   }
 }
 
-/** Prints the memory of an instance, and checks it against its limit and the footprint. */
-export async function checkCost(stage: string, instance: Instance): Promise<void> {
+/** Prints an instance's memory, and checks it against a share of its limit and the footprint. */
+export async function checkCost(stage: string, instance: Instance, shareMax = 1): Promise<void> {
   const { footprintMib, heapMib, peakMib, containerMib } = await instance.call('cost');
   console.log(`  ${stage}: footprint ${footprintMib} MiB, heap ${heapMib} MiB, at most ${peakMib} MiB resident`);
-  assert.ok(peakMib < containerMib, 'the process has outgrown its container');
+  assert.ok(peakMib < shareMax * containerMib, `the process has outgrown ${shareMax * containerMib} MiB`);
   assert.ok(footprintMib === 0 || heapMib < 1.1 * footprintMib + 16, 'the footprint is below the real heap');
 }

@@ -86,9 +86,8 @@ const CONTAINER: Cost = { baseBytes: 128 * MIB, roomBytes: 3.5, bytesMax: 2 };
 
 /**
  * The model of a container whose process also runs a server. A server holds up to two snapshots and
- * two log segments, and holds all of them twice while it starts. The factor 12 is measured by `npm
- * run check limits`: the peak comes when a busy server with a full queue restarts after a kill.
- * That peak can exceed the container (docs/service/memory.md). The base and the factor 1.7 are
+ * two log segments, and their garbage. The factor 12 is measured by `npm run check limits`, with a
+ * full queue that is busy and is killed (docs/service/memory.md). The base and the factor 1.7 are
  * judgements. The latter is low, so that stored data opens.
  */
 const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytesMax: 1.7 };
@@ -96,8 +95,8 @@ const CONTAINER_WITH_SERVER: Cost = { baseBytes: 192 * MIB, roomBytes: 12, bytes
 /**
  * The resident bytes for each byte of overhead, garbage included. Beside a server it replaces the
  * factor 12, so a queue of small tasks gets up to 12 / 5 times the room. The value is tuned for a
- * full queue whose tasks all fail, on Node 20. On Node 24, or with a smaller value, that queue can
- * exceed its container (docs/service/memory.md). With a larger value, fewer small tasks fit.
+ * full queue whose tasks all fail. With a smaller value, that queue can exceed its container
+ * (docs/service/memory.md). With a larger value, fewer small tasks fit.
  */
 const OVERHEAD_COST = 5;
 

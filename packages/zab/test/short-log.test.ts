@@ -54,6 +54,22 @@ describe('a follower that was away', () => {
     expect([ensemble.serving, plans(), reads()]).toEqual([[1, 2], ['DIFF'], 0]);
   });
 
+  test('gets txns from memory if the state may have grown since a small snapshot, also after the long absence of another', () => {
+    const quickRestart = { localSnapshot: () => [PAYLOAD], restoreInSteps: () => [].values(), extraChanges: 0 };
+    const { ensemble, write, reads, effects } = setUp({ quickRestart, snapshotEvery: 16 * 100 });
+    write(101);
+    for (const { sid, mib } of [
+      { sid: 2, mib: 50 },
+      { sid: 1, mib: 20 },
+    ]) {
+      effects.length = 0;
+      ensemble.replica(sid).stop();
+      write(mib);
+      ensemble.start(sid);
+      expect([ensemble.deliveredWithin(1_000), reads() > 0]).toEqual([[1, 2, 3], sid === 2]);
+    }
+  });
+
   test('gets the stored txns in small pieces, each when the channel has room', () => {
     const { ensemble, write, effects } = setUp(NO_SNAPSHOTS);
     ensemble.replica(1).stop();

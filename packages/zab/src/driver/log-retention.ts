@@ -13,8 +13,8 @@ export class LogRetention {
   readonly #stateBytes: () => number;
   /** The size of the txns delivered since the last decision. */
   #grownBytes = 0;
-  /** The size of the further txns that are kept for absent voters; undefined if none was absent. */
-  #allowanceBytes: number | undefined;
+  /** The absent voters at that decision, and the size of further txns that are kept for them. */
+  #absence = { sids: '', allowanceBytes: 0 };
 
   constructor(limits: Partial<Limits> | undefined, peer: () => Peer, stateBytes: () => number) {
     this.#recentBytes = recentLogBytesOf(limits);
@@ -23,21 +23,25 @@ export class LogRetention {
   }
 
   get isNeeded(): boolean {
-    return this.#peer().isSendingHistory || ((this.#allowanceBytes ?? Infinity) > 0 && this.#isVoterAbsent);
+    if (this.#peer().isSendingHistory) return true;
+    const sids = this.#absentVoters;
+    return sids !== '' && (sids !== this.#absence.sids || this.#absence.allowanceBytes > 0);
   }
 
   /** Counts delivered txns. Returns true if it is time to trim the log. */
   onDelivered(bytes: number): boolean {
     this.#grownBytes += bytes;
     if (this.#grownBytes <= this.#recentBytes) return false;
-    this.#allowanceBytes = this.#isVoterAbsent ? (this.#allowanceBytes ?? this.#stateBytes()) - this.#grownBytes : undefined;
+    const sids = this.#absentVoters;
+    if (sids !== this.#absence.sids) this.#absence = { sids, allowanceBytes: this.#stateBytes() };
+    this.#absence.allowanceBytes -= this.#grownBytes;
     this.#grownBytes = 0;
     return !this.isNeeded;
   }
 
   /** A follower asks too, because it may be the next leader. An Apache leader does not tell it. */
-  get #isVoterAbsent(): boolean {
+  get #absentVoters(): string {
     const { members, config } = this.#peer();
-    return members.length > 0 && members.length < config.voters.length;
+    return members.length === 0 ? '' : config.voters.filter((sid) => !members.includes(sid)).join();
   }
 }

@@ -78,9 +78,9 @@ export class SnapshotSchedule {
     return this.#txnBytes >= this.#usualBytesMax && (!isLogNeeded?.() || this.#txnBytes >= this.#catchUpBytesMax);
   }
 
-  /** An estimate of the state's size. Before the first snapshot, it is that of all txns. */
+  /** The size that the state has, if all txns since the last snapshot have added to it. */
   get stateBytes(): number {
-    return this.#snapshotBytes || this.#txnBytes;
+    return this.#snapshotBytes + this.#txnBytes;
   }
 
   get isDueBeforeStop(): boolean {

@@ -11,6 +11,11 @@ import { faultSchedules } from 'quorate/testkit/fast-check';
 export const schedules: fc.Arbitrary<unknown> = faultSchedules();
 `;
 
+/** A user's declarations must be able to express an inferred type. */
+const WITH_MEDIUM = `import type { EnsembleMedium } from 'quorate';
+export const named = (medium: EnsembleMedium) => ({ ...medium, name: 'shop' });
+`;
+
 /**
  * Compiles all entry points as ES modules and as CommonJS, with their declarations.
  *
@@ -21,9 +26,9 @@ export function checkDeclarations(folder: string): void {
   const entries = Object.keys(exports).map((subpath) => join('quorate', subpath));
   const files = ['mts', 'cts'].map((extension) => join(folder, `entries.${extension}`));
   const imports = entries.map((entry, index) => `import * as entry${index} from '${entry}';\n`);
-  for (const file of files) writeFileSync(file, imports.join('') + WITH_FAST_CHECK);
+  for (const file of files) writeFileSync(file, imports.join('') + WITH_FAST_CHECK + WITH_MEDIUM);
   const options = { strict: true, target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.Node16, lib: ['lib.es2022.d.ts'], types: ['node'] };
-  const program = ts.createProgram(files, { ...options, typeRoots: [join(folder, 'node_modules/@types')] });
+  const program = ts.createProgram(files, { ...options, declaration: true, typeRoots: [join(folder, 'node_modules/@types')] });
   const own = program.getSourceFiles().filter(({ fileName }) => files.includes(fileName) || /node_modules\/@?quorate\//.test(fileName));
   const errors = own.flatMap((file) => ts.getPreEmitDiagnostics(program, file));
   assert.deepEqual(

@@ -5,9 +5,12 @@ import type { Config, Sid } from '../membership/config.js';
  * `Uint8Array<ArrayBuffer>` would do only the first, and compilers before 5.7 cannot read it. So
  * the type of the buffer is left open, like the result of `JSON.parse`.
  *
+ * It is not exported, so that a user's compiler writes it out in declarations. That could not name
+ * this file.
+ *
  * @inline
  */
-export type NetworkBytes = {
+type NetworkBytes = {
   readonly buffer: ReturnType<JSON['parse']>;
   subarray(begin?: number, end?: number): NetworkBytes;
 } & Uint8Array;

@@ -1,7 +1,10 @@
 /** The interface of a user's network, and the way to call it. */
 import { describeValue } from '@quorate/protocol/internal';
 import { isPromise } from '../../driver/arguments.js';
-import type { NetworkBytes } from '../byte-transport.js';
+import type { ByteChannel } from '../byte-transport.js';
+
+/** @inline */
+type NetworkBytes = Parameters<ByteChannel['send']>[0];
 
 /**
  * A network that carries packets to addresses, such as message ports or the subjects of a broker.

@@ -6,6 +6,8 @@
  *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
  *                       Default: writes memory lists start
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
+ *     large             writes of 10 kB and 100 kB. ZooKeeper's logs take tens of GB meanwhile
+ *     peak              the peak of a server's memory under writes, and at its next start
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
  *     medium            servers and a client on NATS, beside TCP; needs nats-server
@@ -31,7 +33,8 @@
  *     --queues file       some of bullmq, graphile, no-flush, file and three
  *     --waiting 1000000   the size of the backlog
  *
- * For other loads, name workloads instead of parts: read, write, create, list, mixed or syncRead.
+ * For other loads, name workloads instead of parts: read, write, write10k, write100k, create,
+ * list, mixed or syncRead.
  *
  *     --load 8x16       sessions × outstanding requests; 8x16@leader or @follower for one server
  *     --durable         three servers on disk instead of one in memory
@@ -54,6 +57,7 @@ import { compareSessions } from './compare/many-sessions.js';
 import { compareMedium } from './compare/medium/compare-medium.js';
 import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './compare/order.js';
 import { isOtherNode, runOnNode } from './compare/other-node.js';
+import { comparePeakMemory } from './compare/peak-memory.js';
 import { compareOnSlowDisks, compareRates, type RateRow } from './compare/rates.js';
 import { compareRestart } from './compare/restart.js';
 import { compareSickLeader } from './compare/sick-leader.js';
@@ -74,6 +78,7 @@ const RATES: Parts = {
       ...rowsOf(['write'], ['8x100', '8x16', '1x1@leader', '1x1@follower']),
       ...rowsOf(['read'], ['8x100']),
     ]),
+  large: (contest) => compareRates(contest, THREE_DURABLE, rowsOf(['write10k', 'write100k'], ['8x4'])),
   cloud: (contest) => compareOnSlowDisks(contest, rowsOf(['write'], ['8x100', '1x1@leader', '1x1@follower'])),
   stores: compareStores,
   memory: (contest) => compareRates(contest, ONE_IN_MEMORY, rowsOf(['read', 'write', 'create'], ['8x100'])),
@@ -106,6 +111,7 @@ const EVENTS: Parts = {
   frozen: compareFreeze,
   sick: compareSickLeader,
   sessions: compareSessions,
+  peak: comparePeakMemory,
   idle: compareIdleness,
   million: (contest, { znodes }) => compareRestart(contest, znodes),
 };

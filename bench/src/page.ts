@@ -50,6 +50,7 @@ const SECTIONS: Readonly<Record<string, readonly string[]>> = {
     'compare sick --peer zookeeper --rounds 1 --warmup-ms 1000',
     'cost',
   ],
+  large: [`compare large --peer zookeeper ${RELEASE} ${USUAL}`, 'compare peak --peer zookeeper --rounds 3'],
   locks: [
     `compare locks --locks redlock,coordinator,lockfile,file ${RELEASE} --rounds 7 --ms 600 --warmup-ms 2000`,
     ...Array.from({ length: 3 }, () => YOUNG_LOCKS),

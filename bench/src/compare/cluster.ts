@@ -22,6 +22,8 @@ export interface Setup {
   readonly tickTimeMs: number;
   /** The limit of a JVM's heap. Java's default is a quarter of the computer's memory. */
   readonly javaHeapMb?: number;
+  /** The size of the container that Quorate is told to have, up to 512. Nothing enforces it. */
+  readonly containerMib?: number;
   /** The command that runs each server. */
   readonly through?: readonly string[];
 }

@@ -113,11 +113,11 @@ function rangeText(figures: readonly number[]): string {
 }
 
 /** Keeps a prepared cluster of each contestant running during `work`. */
-export async function withClusters(
+export async function withClusters<T>(
   contestants: readonly Contestant[],
   setup: Setup,
-  work: (clusterOf: (contestant: Contestant) => Cluster) => Promise<void>,
-): Promise<void> {
+  work: (clusterOf: (contestant: Contestant) => Cluster) => Promise<T>,
+): Promise<T> {
   const clusters = new Map<Contestant, Cluster>();
   try {
     for (const contestant of contestants) {
@@ -127,7 +127,7 @@ export async function withClusters(
       await cluster.serving();
       await prepare(contestant.protocol, cluster.ports[0] as number).catch(blame(contestant));
     }
-    await work((contestant) => clusters.get(contestant) as Cluster);
+    return await work((contestant) => clusters.get(contestant) as Cluster);
   } finally {
     for (const cluster of clusters.values()) await cluster[Symbol.asyncDispose]();
   }

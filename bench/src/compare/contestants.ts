@@ -27,15 +27,28 @@ interface QuorateOptions {
 }
 
 export function quorate({ node = process.execPath, nodeOptions = [], program }: QuorateOptions = {}): Contestant {
-  const command = [node, ...nodeOptions, program ?? WORKING_TREE.pathOf('bin'), 'serve'];
+  const command = [...nodeOptions, program ?? WORKING_TREE.pathOf('bin'), 'serve'];
   return {
     name: `Quorate on Node ${versionOf(node, 'give the path of a Node executable')}`,
     protocol: 'zookeeper',
     isOurs: true,
     build: program === undefined ? WORKING_TREE : undefined,
-    configure: (member, members, setup) => [...command, zooCfgOf(member, members, setup), ...(setup.durable ? [] : ['--memory'])],
+    configure: (member, members, setup) => [
+      node,
+      ...containerOptions(setup),
+      ...command,
+      zooCfgOf(member, members, setup),
+      ...(setup.durable ? [] : ['--memory']),
+    ],
     leads: zookeeperLeads,
   };
+}
+
+/** Returns the options with which Node behaves as it does in a small container. */
+function containerOptions({ containerMib }: Setup): string[] {
+  if (containerMib === undefined) return [];
+  const limit = `--import=data:text/javascript,process.constrainedMemory=()=>${containerMib * 2 ** 20}`;
+  return ['--max-old-space-size=256', '--max-semi-space-size=1', limit];
 }
 
 /** Returns Quorate as it was at a commit, as a peer. */

@@ -1,5 +1,6 @@
 /** The load generator. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Request } from '@quorate/protocol';
 import { EtcdSession, type EtcdWork } from './etcd.js';
 import { Latencies } from './latencies.js';
 import { LoadSession } from './load-session.js';
@@ -44,10 +45,15 @@ export async function prepareLists(port: number): Promise<void> {
   }
 }
 
-async function createAll(port: number, paths: readonly string[]): Promise<void> {
-  const frames = paths.map((path) => frameOf(create(path)));
+function createAll(port: number, paths: readonly string[]): Promise<void> {
+  return sendAll(port, paths.length, (index) => create(paths[index] as string));
+}
+
+/** Sends `count` requests through one session, and waits for their replies. */
+export async function sendAll(port: number, count: number, requestOf: (index: number) => Request, outstanding = BULK): Promise<void> {
+  let sent = 0;
   const session = await LoadSession.open(port);
-  await session.run({ next: (count) => frames.splice(0, count) }, BULK, undefined, frames.length);
+  await session.run({ next: (length) => Array.from({ length }, () => frameOf(requestOf(sent++))) }, outstanding, undefined, count);
   await session.close();
 }
 

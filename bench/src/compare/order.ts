@@ -2,10 +2,12 @@
 
 export type Protocol = 'zookeeper' | 'etcd';
 
-/** The workloads. Every value has 100 bytes. */
+/** The workloads. A value has 100 bytes unless the title says otherwise. */
 export const works = {
   read: 'getData',
   write: 'setData',
+  write10k: 'setData of 10 kB',
+  write100k: 'setData of 100 kB',
   create: 'create',
   mixed: '70 % getData, 30 % setData',
   syncRead: 'sync and getData',

@@ -44,5 +44,14 @@ function readIfThere(path: string): string {
 }
 
 export function residentBytes(pid: number): number {
-  return Number(/^VmRSS:\s*(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024;
+  return statusBytes(pid, /^VmRSS:\s*(\d+) kB/m);
+}
+
+/** Returns the most resident memory that a process has had. */
+export function peakResidentBytes(pid: number): number {
+  return statusBytes(pid, /^VmHWM:\s*(\d+) kB/m);
+}
+
+function statusBytes(pid: number, line: RegExp): number {
+  return Number(line.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024;
 }

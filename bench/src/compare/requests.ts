@@ -4,11 +4,13 @@ import { createFolder, DATA_BYTES, directory, type Work, ZNODES, znode } from '.
 
 /** An endless stream of requests. */
 export interface Requests {
-  /** Returns the frames of the next `count` requests, in one or two buffers. */
+  /** Returns the frames of the next `count` requests, in few buffers. */
   next(count: number): readonly Uint8Array[];
 }
 
 const DATA = new Uint8Array(DATA_BYTES).fill(0x78);
+/** The size of all large values together. */
+const LARGE_DATA_BYTES = 10_000_000;
 const READS_OF_TEN = 7;
 const DIGITS = 10;
 const XID_OFFSET = 4;
@@ -20,6 +22,10 @@ export function requestsOf(work: Work, session: number): Requests {
       return new Circle(session, (path) => getData(path));
     case 'write':
       return new Circle(session, (path) => setData(path));
+    case 'write10k':
+      return largeWrites(session, 10_000);
+    case 'write100k':
+      return largeWrites(session, 100_000);
     case 'mixed':
       return new Circle(session, (path, index) => (index % 10 < READS_OF_TEN ? getData(path) : setData(path)));
     case 'syncRead':
@@ -36,16 +42,21 @@ export function deletesOf(session: number): Requests {
   return new Numbered((path) => ({ type: OpCode.delete, path, version: -1 }), session);
 }
 
+function largeWrites(session: number, valueBytes: number): Requests {
+  const value = new Uint8Array(valueBytes).fill(0x78);
+  return new Circle(session, (path) => setData(path, value), LARGE_DATA_BYTES / valueBytes);
+}
+
 function getData(path: string): Request {
   return { type: OpCode.getData, path, watch: false };
 }
 
-export function setData(path: string): Request {
-  return { type: OpCode.setData, path, data: DATA, version: -1 };
+export function setData(path: string, data = DATA): Request {
+  return { type: OpCode.setData, path, data, version: -1 };
 }
 
-export function create(path: string): Request {
-  return { type: OpCode.create, path, data: DATA, acl: OPEN_ACL_UNSAFE, flags: 0 };
+export function create(path: string, data = DATA): Request {
+  return { type: OpCode.create, path, data, acl: OPEN_ACL_UNSAFE, flags: 0 };
 }
 
 /** Cycles through a fixed list of requests in one buffer. */
@@ -55,10 +66,10 @@ class Circle implements Requests {
   readonly #offsets: number[] = [0];
   #next = 0;
 
-  constructor(session: number, request: (path: string, index: number) => Request) {
+  constructor(session: number, request: (path: string, index: number) => Request, znodes = ZNODES) {
     const frames: Uint8Array[] = [];
-    for (let i = 0; i < ZNODES; i++) {
-      const bytes = encodeClientMessage({ kind: 'request', xid: i + 1, request: request(znode(i * 7 + session * 131), i) });
+    for (let i = 0; i < znodes; i++) {
+      const bytes = encodeClientMessage({ kind: 'request', xid: i + 1, request: request(znode((i * 7 + session * 131) % znodes), i) });
       frames.push(bytes);
       this.#offsets.push((this.#offsets[i] as number) + bytes.length);
     }
@@ -67,10 +78,11 @@ class Circle implements Requests {
 
   next(count: number): readonly Uint8Array[] {
     const end = this.#next + count;
-    if (end < ZNODES) return [this.#piece(end)];
-    const first = this.#piece(ZNODES);
+    const length = this.#offsets.length - 1;
+    if (end < length) return [this.#piece(end)];
+    const first = this.#piece(length);
     this.#next = 0;
-    return end === ZNODES ? [first] : [first, this.#piece(end - ZNODES)];
+    return end === length ? [first] : [first, ...this.next(end - length)];
   }
 
   #piece(end: number): Uint8Array {

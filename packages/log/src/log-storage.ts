@@ -62,6 +62,7 @@ import { Space } from './space.js';
 import { type SegmentFile, SpareSegment } from './spare-segment.js';
 import { isNoSpace, type Steps, wait } from './steps.js';
 import { Tasks } from './tasks.js';
+import { WriteBuffer } from './write-buffer.js';
 
 export interface LogStorageOptions {
   readonly disk: Disk;
@@ -120,6 +121,8 @@ export class LogStorage implements Storage {
   #snapshots: SnapshotEntry[] = [];
   /** The writer of the last segment; undefined if the next append begins a new one. */
   #writer: SegmentWriter | undefined;
+  /** The buffer of all writers. Only the lane appends, so it has one user at a time. */
+  readonly #buffer = new WriteBuffer();
   #nextId = 1;
   readonly #pace = new SnapshotPace();
   /** The log's last zxid once all pending writes have completed. */
@@ -370,7 +373,7 @@ export class LogStorage implements Storage {
       if (!((yield* this.#makeRoom()) || (yield* this.#awaitSnapshot()) || this.#space.giveUpSnapshot()))
         throw new DiskError('NO_SPACE', 'no space is left for the next segment of the log');
     }
-    const writer = yield* SegmentWriter.begin(file, base);
+    const writer = yield* SegmentWriter.begin(file, base, this.#buffer);
     this.#makeSpare();
     return writer;
   }

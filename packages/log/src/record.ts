@@ -75,8 +75,8 @@ export interface RecordContent {
 }
 
 /**
- * Encodes a record for position `start` of segment `file`. The target bytes must be zero. Returns
- * the position after the record.
+ * Encodes a record for position `start` of segment `file`. It overwrites every byte, also those of
+ * the padding. Returns the position after the record.
  */
 export function writeRecord(
   bytes: Uint8Array,
@@ -96,6 +96,7 @@ export function writeRecord(
     end += payload.length;
     chain = extendChain(chain, (zxid + i) as Zxid, payload);
   }
+  for (let padding = end; padding < aligned(end); padding++) bytes[padding] = 0;
   setWord(bytes, at, MAGIC);
   setWord(bytes, at + 4, end - body);
   setWord(bytes, at + 8, epochOf(zxid));

@@ -27,7 +27,7 @@
  *   holds the event loop longer, and a smaller one needs more flushes for the same txns.
  */
 import type { Disk, DiskFile, LogFile, PlacedBytes } from '@quorate/ports/internal';
-import { borrows, handOutTo, type Zxid } from '@quorate/protocol/internal';
+import { borrows, copyOfBytes, handOutTo, type Zxid } from '@quorate/protocol/internal';
 import { cutRun, lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
@@ -39,6 +39,7 @@ import { encodeSegmentHeader, noteOffset, SEGMENT_HEAD_BYTES } from './segment-h
 import type { Read } from './segment-reader.js';
 import type { SegmentFile } from './spare-segment.js';
 import { type Steps, wait } from './steps.js';
+import type { WriteBuffer } from './write-buffer.js';
 
 /**
  * The records of one write to the file, and their encoded size. Each record is a *run*: consecutive
@@ -80,6 +81,7 @@ export type Durability = 'written' | 'flushed' | 'noted';
 export class SegmentWriter {
   readonly segment: Segment;
   readonly #file: LogFile;
+  readonly #buffer: WriteBuffer;
   /**
    * True if one call of `writeDurably` replaces a write, a flush and a note. That holds only for
    * Quorate's own files. A user's wrapper may inherit the method, but must see each write and
@@ -94,7 +96,8 @@ export class SegmentWriter {
   #notedTo: number;
   #nextNote: NoteSlot = 0;
 
-  private constructor({ id, file, reserved }: SegmentFile, base: Zxid) {
+  private constructor({ id, file, reserved }: SegmentFile, base: Zxid, buffer: WriteBuffer) {
+    this.#buffer = buffer;
     this.#file = file;
     this.#joinsCalls = borrows(file) && this.#file.writeDurably !== undefined;
     this.#reserved = reserved;
@@ -109,11 +112,11 @@ export class SegmentWriter {
    *
    * @param base the last txn before those of this segment.
    */
-  static *begin(made: SegmentFile, base: Zxid): Steps<SegmentWriter> {
+  static *begin(made: SegmentFile, base: Zxid, buffer: WriteBuffer): Steps<SegmentWriter> {
     const { id, file, reserved } = made;
     yield* wait<void>((done) => file.write(0, encodeSegmentHeader({ id, base, reserved }), done));
     yield* wait<void>((done) => file.flush(done));
-    return new SegmentWriter(made, base);
+    return new SegmentWriter(made, base, buffer);
   }
 
   /** Returns the length that a segment needs for a batch, in bytes. */
@@ -129,10 +132,11 @@ export class SegmentWriter {
   /** Writes a batch at the end of the segment, in one call. */
   *append(batch: Batch, durability: Durability): Steps<void> {
     const { offset } = this.segment.end;
-    const bytes = new Uint8Array(batch.bytes);
+    const bytes = this.#buffer.lend(batch.bytes);
     const end = this.#encode(batch, bytes);
     if (durability === 'written' || !this.#joinsCalls) {
-      yield* wait<void>((done) => this.#file.write(offset, handOutTo(this.#file)(bytes), done));
+      // Even on Quorate's own file, a user may have replaced `write` by one that keeps the bytes.
+      yield* wait<void>((done) => this.#file.write(offset, copyOfBytes(bytes), done));
       this.segment.end = end;
       if (durability !== 'written') yield* this.flush();
       return;

@@ -1,6 +1,6 @@
 /** An open file of a `FileDisk`. */
 import type { Answered, DiskError, DurableWrite, Finished, LogFile } from '@quorate/ports/internal';
-import { borrowing } from '@quorate/protocol/internal';
+import { borrowing, copyOfBytes } from '@quorate/protocol/internal';
 import type { DiskCalls } from './disk-calls.js';
 import type { Callback, FileCall } from './file-call.js';
 
@@ -86,9 +86,11 @@ export class OrderedFile implements LogFile {
   }
 
   writeDurably(write: DurableWrite, done: Answered<boolean>): void {
-    // A user's disk that has replaced these methods must see each call.
+    // A user's disk that has replaced these methods must see each call, and may keep the bytes.
     if (Object.hasOwn(this, 'write') || Object.hasOwn(this, 'flush'))
-      return this.write(write.offset, write.bytes, (error) => (error ? done(error) : this.flush((failure) => done(failure ?? false))));
+      return this.write(write.offset, copyOfBytes(write.bytes), (error) =>
+        error ? done(error) : this.flush((failure) => done(failure ?? false)),
+      );
     this.#call<boolean>(done, (callback) =>
       this.#write(write, true, (error, isNoted) => {
         if (error) return callback(error);

@@ -27,9 +27,11 @@ export class FrameSplitter {
   /** The longest body that is accepted from now on, in bytes. */
   bytesMax: number;
   /** Unread bytes lie from `#head` to `#tail`. Earlier ones may be in views and never change. */
-  #bytes = NOTHING;
+  #bytes: Uint8Array = NOTHING;
   #head = 0;
   #tail = 0;
+  /** Adopted bytes that come next. The unread bytes before them are one whole frame, or none. */
+  #following: Uint8Array = NOTHING;
   #failure: ProtocolError | undefined;
   /** How many bytes of a skipped frame are still to arrive. */
   #skipping = 0;
@@ -40,14 +42,60 @@ export class FrameSplitter {
 
   /** The number of buffered bytes. */
   get length(): number {
-    return this.#tail - this.#head;
+    return this.#tail - this.#head + this.#following.length;
   }
 
   /** Appends a copy of the chunk. */
   push(chunk: Uint8Array): void {
     if (this.#failure !== undefined) return;
     if (this.#skipping > 0) return this.#pushBehindSkipped(chunk);
-    if (this.#tail + chunk.length > this.#bytes.length) this.#makeRoom(chunk.length);
+    if (this.#following.length > 0) this.#append(this.#takeFollowing());
+    this.#append(chunk);
+  }
+
+  /**
+   * @internal Appends a chunk that nobody will change. A frame within one chunk is not copied, and
+   * any other gets an array of its own size.
+   */
+  adopt(chunk: Uint8Array): void {
+    const missing = this.#missingBytes();
+    if (missing === undefined) return this.push(chunk);
+    if (missing > 0) this.#append(chunk.subarray(0, missing), this.length + missing);
+    // The `slice` of Node's Buffer would make no copy, so this is a plain array.
+    if (missing < chunk.length) this.#following = new Uint8Array(chunk.buffer, chunk.byteOffset + missing, chunk.length - missing);
+  }
+
+  /**
+   * Returns the bytes that the last frame lacks, or 0 if nothing is unread. Returns undefined
+   * unless the unread bytes are the start of one frame with an allowed length.
+   */
+  #missingBytes(): number | undefined {
+    if (this.#failure !== undefined || this.#skipping > 0 || this.#following.length > 0) return undefined;
+    if (this.length < LENGTH_BYTES) return this.length === 0 ? 0 : undefined;
+    const length = this.#lengthAt(this.#head);
+    const missing = LENGTH_BYTES + length - this.length;
+    return length <= this.bytesMax && missing > 0 ? missing : undefined;
+  }
+
+  #takeFollowing(): Uint8Array {
+    const following = this.#following;
+    this.#following = NOTHING;
+    return following;
+  }
+
+  /**
+   * Goes on to the following bytes if all others are read. That releases the buffer, so an idle
+   * connection holds no memory.
+   */
+  #advance(): void {
+    if (this.#head < this.#tail) return;
+    this.#bytes = this.#takeFollowing();
+    this.#head = 0;
+    this.#tail = this.#bytes.length;
+  }
+
+  #append(chunk: Uint8Array, capacityMax = Infinity): void {
+    if (this.#tail + chunk.length > this.#bytes.length) this.#makeRoom(chunk.length, capacityMax);
     this.#bytes.set(chunk, this.#tail);
     this.#tail += chunk.length;
   }
@@ -88,6 +136,7 @@ export class FrameSplitter {
    * too long.
    */
   skipTooLong(headBytes: number): SkippedFrame | 'incomplete' | undefined {
+    if (this.#following.length > 0) this.#append(this.#takeFollowing());
     if (this.#failure !== undefined || this.length < LENGTH_BYTES) return undefined;
     const length = this.#lengthAt(this.#head);
     if (length <= this.bytesMax || length < headBytes) return undefined;
@@ -103,11 +152,9 @@ export class FrameSplitter {
   /** Advances past the next frame and returns its body length, or undefined if it is incomplete. */
   #nextLength(): number | undefined {
     if (this.#failure !== undefined) throw this.#failure;
-    const present = this.length;
-    if (present < LENGTH_BYTES) {
-      if (present === 0) this.#clear();
-      return undefined;
-    }
+    this.#advance();
+    const present = this.#tail - this.#head;
+    if (present < LENGTH_BYTES) return undefined;
     const length = this.#lengthAt(this.#head);
     if (length < 0) throw this.#fail('NEGATIVE_LENGTH', `a frame has the length ${length}`);
     if (length > this.bytesMax) throw this.#fail('FRAME_TOO_LONG', `a frame has ${length} bytes; ${this.bytesMax} are allowed`);
@@ -127,20 +174,20 @@ export class FrameSplitter {
     return this.#failure;
   }
 
-  /** Releases the buffer, so that an idle connection holds no memory. */
   #clear(): void {
     this.#head = 0;
     this.#tail = 0;
     this.#bytes = NOTHING;
+    this.#following = NOTHING;
   }
 
   /**
    * Moves the unread bytes to a new array of twice the needed size, so that a byte is copied once
    * on average. If there are no unread bytes, the array has exactly the needed size.
    */
-  #makeRoom(count: number): void {
+  #makeRoom(count: number, capacityMax: number): void {
     const present = this.length;
-    const bytes = new Uint8Array(present === 0 ? count : (present + count) * 2);
+    const bytes = new Uint8Array(present === 0 ? count : Math.min((present + count) * 2, capacityMax));
     if (present > 0) bytes.set(this.#bytes.subarray(this.#head, this.#tail));
     this.#bytes = bytes;
     this.#head = 0;

@@ -188,3 +188,49 @@ test('nextReader returns the same bodies, and its views are never overwritten', 
     run,
   );
 });
+
+test('adopted chunks give the same frames and errors as copied ones, and stay unchanged', () => {
+  const step = fc.record({ bytes: fc.nat(30), adopts: fc.nat(5), reads: fc.nat(3), skips: fc.boolean() });
+  const read = (splitter: FrameSplitter, skips: boolean): unknown => {
+    try {
+      return (skips && splitter.skipTooLong(2)) || splitter.next();
+    } catch (error) {
+      return String(error);
+    }
+  };
+  fc.assert(
+    fc.property(fc.array(fc.uint8Array({ maxLength: 30, size: 'max' })), fc.array(step, { minLength: 10 }), (bodies, steps) => {
+      const stream = concatBytes(bodies.map(frame));
+      const [adopting, copying] = [new FrameSplitter(27), new FrameSplitter(27)];
+      let at = 0;
+      for (const { bytes, adopts, reads, skips } of steps) {
+        const chunk = stream.subarray(at, at + bytes);
+        at += bytes;
+        adopting[adopts > 0 ? 'adopt' : 'push'](chunk);
+        copying.push(chunk);
+        for (let i = 0; i < reads; i++) expect(read(adopting, skips)).toEqual(read(copying, skips));
+        expect(adopting.length).toBe(copying.length);
+      }
+      expect(stream).toEqual(concatBytes(bodies.map(frame)));
+    }),
+    { numRuns: 200 },
+  );
+});
+
+test.each([
+  { bodyBytes: 10_000, chunkBytes: 65_536, copiesMax: 0.2 },
+  { bodyBytes: 100_000, chunkBytes: 65_536, copiesMax: 1 },
+  { bodyBytes: 1_000, chunkBytes: 1, copiesMax: 3 },
+])('frames of $bodyBytes bytes in adopted chunks of $chunkBytes cost $copiesMax copies', ({ bodyBytes, chunkBytes, copiesMax }) => {
+  const stream = concatBytes(Array.from({ length: 20 }, () => frame(new Uint8Array(bodyBytes))));
+  const splitter = new FrameSplitter();
+  let frames = 0;
+  const copied = bytesCopiedBy(() => {
+    for (let at = 0; at < stream.length; at += chunkBytes) {
+      splitter.adopt(stream.subarray(at, at + chunkBytes));
+      while (splitter.nextReader() !== undefined) frames++;
+    }
+  });
+  expect(frames).toBe(20);
+  expect(copied / stream.length).toBeLessThanOrEqual(copiesMax);
+});

@@ -140,7 +140,7 @@ export class StreamLink implements ClientLink {
       if (this.#ended) return;
       const bytes = this.#opening === undefined ? chunk : this.#handleOpening(this.#opening, chunk);
       if (bytes === undefined) return;
-      this.#splitter.push(bytes);
+      this.#splitter.adopt(bytes);
       this.#read();
     });
     // Errors need no handling, because 'close' follows.

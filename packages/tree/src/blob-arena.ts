@@ -246,10 +246,13 @@ export class BlobArena {
     return [...this.chunks.map((chunk) => chunk?.live ?? 0), ...this.own.map((bytes) => bytes?.length ?? 0)].filter((length) => length > 0);
   }
 
-  /** Returns copies of the chunks without their unused blobs, and then of the other arrays. */
+  /**
+   * Returns copies of the chunks without their unused blobs, and then the other arrays themselves,
+   * which nobody may change.
+   */
   *pack(): Generator<Uint8Array> {
     for (const [number, chunk] of this.chunks.entries()) if (chunk !== undefined && chunk.live > 0) yield this.packChunk(number, chunk);
-    for (const bytes of this.own) if (bytes !== undefined) yield bytes.slice();
+    for (const bytes of this.own) if (bytes !== undefined) yield bytes;
   }
 
   private packChunk(number: number, { bytes, end, live }: Chunk): Uint8Array {

@@ -469,6 +469,7 @@ export class DataTree {
   /**
    * Returns the tree like `snapshot`, but as it lies in memory. That is many times quicker to write
    * and to read. Equal trees may make different bytes, and a large znode makes a large piece.
+   * Nobody may change the pieces, because the tree shares those of large znodes.
    *
    * @internal
    */

@@ -10,6 +10,7 @@ import {
 } from '@quorate/protocol/internal';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { bytesCopiedBy } from '../../../checks/harness/copied-bytes.ts';
 import { DataTree, type DataTreeOptions, PieceReader } from '../src/internal.js';
 import { type NameHash, nameHash } from '../src/name-hash.js';
 
@@ -160,4 +161,13 @@ test('a tree is sparse once most of many rows are free', () => {
   for (let index = 0; index < 16_000; index++) apply(tree, { type: OpCode.delete, path: `/n${index}` });
   expect(tree.isSparse).toBe(true);
   expect(DataTree.deserialize(tree.serialize()).isSparse).toBe(false);
+});
+
+test('pages copy no large value, and keep it although its znode changes', () => {
+  const tree = wide(1, new Uint8Array(100_000).fill(1));
+  const before = bytesOf(tree);
+  const pieces: Uint8Array[] = [];
+  expect(bytesCopiedBy(() => pieces.push(...tree.pages()))).toBeLessThan(10_000);
+  apply(tree, { type: OpCode.setData, path: '/n0', data: new Uint8Array(100_000).fill(2), version: 1 });
+  expect(before.equals(concatBytes(pieces))).toBe(true);
 });

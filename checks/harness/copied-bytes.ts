@@ -1,5 +1,18 @@
 /** Counts the bytes that a task copies, so that a test can find quadratic work without a clock. */
 export function bytesCopiedBy(task: () => void): number {
+  using count = countCopies();
+  task();
+  return count.bytes();
+}
+
+/** Does the same for a task that waits. The count includes whatever else this thread does. */
+export async function bytesCopiedDuring(task: () => Promise<void>): Promise<number> {
+  using count = countCopies();
+  await task();
+  return count.bytes();
+}
+
+function countCopies(): Disposable & { bytes(): number } {
   const { prototype } = Uint8Array;
   const { set, slice, copyWithin } = prototype;
   let copied = 0;
@@ -19,10 +32,10 @@ export function bytesCopiedBy(task: () => void): number {
     },
   };
   Object.assign(prototype, counting);
-  try {
-    task();
-    return copied;
-  } finally {
-    for (const name of Object.keys(counting)) Reflect.deleteProperty(prototype, name);
-  }
+  return {
+    bytes: () => copied,
+    [Symbol.dispose]() {
+      for (const name of Object.keys(counting)) Reflect.deleteProperty(prototype, name);
+    },
+  };
 }

@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import { ByteQueue } from '../../../packages/zab/src/wire/byte-queue.ts';
 import type { ByteChannel } from '../../../packages/zab/src/wire/byte-transport.ts';
 import { encodeMessage } from '../../../packages/zab/src/wire/message-codec.ts';
-import { MessageEncoder } from '../../../packages/zab/src/wire/message-encoder.ts';
 import type { WireViolation } from '../../../packages/zab/src/wire/violation.ts';
+import { packetEncoder } from '../../../packages/zab/src/wire/zookeeper/packet-encoder.ts';
 import type { PacketLink } from '../../../packages/zab/src/wire/zookeeper/packet-link.ts';
 import {
   takeElectionHello,
@@ -19,13 +19,7 @@ import {
 import { leaderHello, learnerHello } from '../../../packages/zab/src/wire/zookeeper/zookeeper-handshake.ts';
 import { LeaderEnd } from '../../../packages/zab/src/wire/zookeeper/zookeeper-leader.ts';
 import { LearnerEnd } from '../../../packages/zab/src/wire/zookeeper/zookeeper-learner.ts';
-import {
-  NO_IDS,
-  PacketType,
-  type QuorumPacket,
-  writeMessagePacket,
-  writePacket,
-} from '../../../packages/zab/src/wire/zookeeper/zookeeper-packet.ts';
+import { NO_IDS, PacketType, type QuorumPacket, writePacket } from '../../../packages/zab/src/wire/zookeeper/zookeeper-packet.ts';
 import { SNAPSHOT_SIGNATURE } from '../../../packages/zab/src/wire/zookeeper/zookeeper-snapshot.ts';
 import type { ZookeeperContext } from '../../../packages/zab/src/wire/zookeeper/zookeeper-transport.ts';
 import * as peer from '../../../packages/zab/test/wire/arbitraries.ts';
@@ -86,7 +80,7 @@ function listen(end: End, bytes: Uint8Array): void {
     payloads: zookeeperPayloads,
     writer: new JuteWriter(),
     handOut: (bytes) => bytes,
-    encoder: new MessageEncoder(writeMessagePacket),
+    encoder: packetEncoder(),
     links: new Set(),
     acceptLearner: (_from, channel) => ({
       onMessage: ({ type }) => {

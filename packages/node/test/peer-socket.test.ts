@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
@@ -27,6 +28,21 @@ test('the small messages of a turn go out in one write', async () => {
   for (const byte of [1, 2, 3]) peer.send(Uint8Array.of(byte));
   await nextTurn();
   expect(written).toEqual([Buffer.of(1, 2, 3)]);
+});
+
+test('large pieces reach a socket without a copy, in one call with the small ones around them', async () => {
+  const calls: Buffer[][] = [];
+  const socket = new Socket();
+  socket._write = (chunk) => calls.push([chunk]);
+  socket._writev = (writes) => calls.push(writes.map(({ chunk }) => chunk));
+  const peer = new PeerSocket();
+  peer.carry(socket);
+  const pieces = [1, 2, 10_000, 4, 100_000, 4].map((size) => Buffer.alloc(size));
+  for (const piece of pieces) peer.send(piece);
+  await nextTurn();
+  expect(calls.map((call) => call.map(({ length }) => length))).toEqual([[3, 10_000, 4, 100_000, 4]]);
+  expect(calls[0]?.[1]).toBe(pieces[2]);
+  peer.destroy();
 });
 
 test('bytes of any size keep their order, and every wait for room ends', async () => {

@@ -7,10 +7,10 @@ import type { MessageEncoder } from './message-encoder.js';
 
 export class FramedChannel implements Channel, LinkHandler {
   readonly #link: FramedLink;
-  readonly #encoder: MessageEncoder;
+  readonly #encoder: MessageEncoder<Uint8Array>;
   #handler: ChannelHandler | undefined;
 
-  constructor(link: FramedLink, encoder: MessageEncoder) {
+  constructor(link: FramedLink, encoder: MessageEncoder<Uint8Array>) {
     this.#link = link;
     this.#encoder = encoder;
     link.handle(this);

@@ -8,8 +8,8 @@ import { ElectionSender } from './election-sender.js';
 import { PAYLOAD_BYTES_MAX } from './frame.js';
 import { FramedChannel } from './framed-channel.js';
 import { EMPTY, FramedLink, type LinkContext } from './framed-link.js';
-import { checkEnsembleId, decodeNotification, writeMessage } from './message-codec.js';
-import { MessageEncoder } from './message-encoder.js';
+import { checkEnsembleId, decodeNotification } from './message-codec.js';
+import { bodyEncoder } from './message-encoder.js';
 import type { WireViolation } from './violation.js';
 
 export interface FramedOptions {
@@ -72,7 +72,7 @@ class FramedTransport implements Transport {
   readonly #bytes: ByteTransport;
   readonly #context: Required<LinkContext>;
   readonly #writer = new JuteWriter();
-  readonly #encoder = new MessageEncoder(writeMessage);
+  readonly #encoder = bodyEncoder();
   readonly #senders = new Map<Sid, ElectionSender>();
   /** The latest election channel from each peer. It may be closed. */
   readonly #electors = new Map<Sid, FramedLink>();

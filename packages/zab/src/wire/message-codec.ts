@@ -79,9 +79,12 @@ export function encodeMessage(message: Message, writer = new JuteWriter()): Uint
   return writer.finish();
 }
 
-export function writeMessage(writer: JuteWriter, message: Message): void {
+/** Writes a txn or a request after its length. */
+export type WritePayload = (writer: JuteWriter, payload: Uint8Array) => void;
+
+export function writeMessage(writer: JuteWriter, message: Message, writePayload: WritePayload = writeBytes): void {
   writer.int(CODES[message.type]);
-  writeFields(writer, message);
+  writeFields(writer, message, writePayload);
 }
 
 /** @throws ProtocolError if the bytes are not one message. */
@@ -165,7 +168,7 @@ export function readSid(reader: JuteReader): Sid {
   return sid;
 }
 
-function writeFields(writer: JuteWriter, message: Message): void {
+function writeFields(writer: JuteWriter, message: Message, writePayload: WritePayload): void {
   switch (message.type) {
     case 'FOLLOWERINFO':
     case 'OBSERVERINFO':
@@ -192,7 +195,7 @@ function writeFields(writer: JuteWriter, message: Message): void {
       return;
     case 'PROPOSAL':
     case 'INFORM':
-      writeRun(writer, message.run);
+      writeRun(writer, message.run, writePayload);
       return;
     case 'NEWLEADER':
       writer.int(message.epoch);
@@ -203,7 +206,7 @@ function writeFields(writer: JuteWriter, message: Message): void {
       return;
     case 'REQUEST':
     case 'REVALIDATE':
-      writer.buffer(message.payload);
+      writePayload(writer, message.payload);
       return;
     case 'SYNC':
       writeSafeInteger(writer, message.tag);
@@ -299,10 +302,10 @@ function readStanding(reader: JuteReader): { readonly standing?: FounderStanding
   };
 }
 
-function writeRun(writer: JuteWriter, { zxid, payloads }: Run): void {
+function writeRun(writer: JuteWriter, { zxid, payloads }: Run, writePayload: WritePayload = writeBytes): void {
   assert(payloads.length > 0, 'a run is never empty');
   writer.zxid(zxid);
-  writer.vector(payloads, writeBytes);
+  writer.vector(payloads, writePayload);
 }
 
 function readRun(reader: JuteReader): Run {

@@ -1,10 +1,13 @@
 /** Connects to a peer with a few retries, because a new leader may not be listening yet. */
-import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
+import { connect, isIP, type LookupFunction, type OnReadOpts, type Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { Clock, Random } from '@quorate/ports';
 import { ADDRESS_ATTEMPT_SHARE, PEER_CONNECT_TIMEOUT_MS, PEER_RETRY_MS_MAX, PEER_RETRY_MS_MIN } from '../limits.js';
 import type { Endpoint } from './peer-address.js';
 import { type PeerSocket, tuned } from './peer-socket.js';
+
+/** The size of the buffer that all reads of a busy stream share. */
+const READ_BYTES = 256 * 1024;
 
 export interface DialOptions {
   readonly address: Endpoint;
@@ -14,6 +17,8 @@ export interface DialOptions {
   readonly random: Random;
   /** The maximum number of attempts. */
   readonly tries: number;
+  /** True if the stream will receive many bytes. */
+  readonly isBusy?: boolean;
   readonly lookup: LookupFunction;
   /** Called with the reason if the last attempt has failed. */
   readonly onFailure: (error: Error) => void;
@@ -21,7 +26,7 @@ export interface DialOptions {
 
 /** Connects a socket and attaches it to the stream. Closes the stream if all attempts fail. */
 export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void {
-  const socket = open(options);
+  const socket = open(stream, options);
   let failure: NodeJS.ErrnoException | undefined;
   let awaited = isIP(options.address.host) === 0 ? 'DNS' : 'the host';
   let isInHandshake = false;
@@ -55,7 +60,7 @@ export function dial(stream: PeerSocket, options: DialOptions, tried = 0): void 
   });
 }
 
-function open({ address, tls, lookup }: DialOptions): Socket {
+function open(stream: PeerSocket, { address, tls, lookup, isBusy }: DialOptions): Socket {
   const { host, port } = address;
   const place = {
     host,
@@ -64,8 +69,20 @@ function open({ address, tls, lookup }: DialOptions): Socket {
     autoSelectFamily: true,
     autoSelectFamilyAttemptTimeout: PEER_CONNECT_TIMEOUT_MS * ADDRESS_ATTEMPT_SHARE,
   };
-  if (tls === undefined) return connect(place);
+  if (tls === undefined) return connect(isBusy ? { ...place, onread: readsFor(stream) } : place);
   return connectTls({ ...tls(), ...place, servername: isIP(host) === 0 ? host : '' });
+}
+
+/** Lets a socket read into one buffer. Otherwise Node allocates an array for each read. */
+function readsFor(stream: PeerSocket): OnReadOpts {
+  const memory = new ArrayBuffer(READ_BYTES);
+  return {
+    buffer: new Uint8Array(memory),
+    callback(count) {
+      stream.receive(new Uint8Array(memory, 0, count));
+      return true;
+    },
+  };
 }
 
 /** Returns an exponential backoff with jitter. */

@@ -6,10 +6,10 @@
  * vanished peer, and TCP keep-alive covers connections that stay idle for longer.
  */
 
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { macrotask, nextTick } from '@quorate/ports/internal';
-import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
+import { type ByteChannel, type ByteChannelHandler, PIECE_BYTES_MIN } from '@quorate/zab/internal';
 import { type Logger, silent } from '../../logging/logger.js';
 import { KEEP_ALIVE_MS, LINGER_MS, PEER_OUTBOX_BYTES_MAX, PEER_ROOM_BYTES } from '../limits.js';
 
@@ -51,9 +51,7 @@ export class PeerSocket implements ByteChannel {
   /** Attaches a connected socket and writes the buffered bytes. */
   carry(socket: Duplex): void {
     this.#socket = socket;
-    socket.on('data', (chunk) => {
-      if (!this.#closed) this.#handler?.onBytes(chunk);
-    });
+    socket.on('data', (chunk) => this.receive(chunk));
     // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
     socket.once('close', () => this.#finishClose());
@@ -62,11 +60,17 @@ export class PeerSocket implements ByteChannel {
     else this.#notifyRoom();
   }
 
+  /** Passes incoming bytes to the handler. The caller may reuse their array afterwards. */
+  receive(bytes: Uint8Array): void {
+    if (!this.#closed) this.#handler?.onBytes(bytes);
+  }
+
   send(bytes: Uint8Array): void {
     if (this.#closed || bytes.length === 0) return;
-    if (bytes.length >= GATHERED_BYTES_MAX) this.#flush();
+    const wereFew = this.#gatheredBytes < GATHERED_BYTES_MAX;
     this.#gather(bytes);
-    if (this.#gatheredBytes >= GATHERED_BYTES_MAX) this.#flush();
+    // The other pieces of the same packet follow within this tick.
+    if (wereFew && this.#gatheredBytes >= GATHERED_BYTES_MAX) nextTick(this.#flush);
     if (this.#waitingBytes > PEER_OUTBOX_BYTES_MAX) this.#cutOff();
   }
 
@@ -128,12 +132,11 @@ export class PeerSocket implements ByteChannel {
     const socket = this.#socket;
     const gathered = this.#gathered;
     if (socket === undefined || gathered === undefined) return;
-    const bytes = gathered.length === 1 ? (gathered[0] as Uint8Array) : Buffer.concat(gathered, this.#gatheredBytes);
     // A callback costs a tick. A few bytes alone leave room, so nobody comes to wait for them.
     const mayEndWait = this.#waitingBytes >= GATHERED_BYTES_MAX;
     this.#gathered = undefined;
     this.#gatheredBytes = 0;
-    if (socket.writable) socket.write(bytes, mayEndWait ? this.#notifyRoom : undefined);
+    if (socket.writable) writeAll(socket, gathered, mayEndWait ? this.#notifyRoom : undefined);
   };
 
   readonly #notifyRoom = (): void => {
@@ -165,4 +168,31 @@ export class PeerSocket implements ByteChannel {
     this.#open?.delete(this);
     if (!wasClosed) handler?.onClose();
   }
+}
+
+/** Writes at least one piece, and calls back after the last. */
+function writeAll(socket: Duplex, pieces: readonly Uint8Array[], onWritten: (() => void) | undefined): void {
+  // A corked socket needs one system call for all writes. Other streams send each by itself.
+  const writes = pieces.length === 1 ? pieces : joinSmall(pieces, socket instanceof Socket ? PIECE_BYTES_MIN : GATHERED_BYTES_MAX);
+  if (writes.length === 1) return void socket.write(writes[0], onWritten);
+  socket.cork();
+  for (let index = 0; index < writes.length; index++) socket.write(writes[index], index === writes.length - 1 ? onWritten : undefined);
+  socket.uncork();
+}
+
+/** Joins neighbours of less than `largeBytes` each, until they have `GATHERED_BYTES_MAX`. */
+function joinSmall(pieces: readonly Uint8Array[], largeBytes: number): Uint8Array[] {
+  const joined: Uint8Array[] = [];
+  let first = 0;
+  let bytes = 0;
+  for (let end = 1; end <= pieces.length; end++) {
+    const piece = pieces[end - 1] as Uint8Array;
+    const next = pieces.at(end);
+    bytes += piece.length;
+    if (next !== undefined && Math.max(piece.length, next.length) < largeBytes && bytes < GATHERED_BYTES_MAX) continue;
+    joined.push(end - first === 1 ? piece : Buffer.concat(pieces.slice(first, end), bytes));
+    first = end;
+    bytes = 0;
+  }
+  return joined;
 }

@@ -120,7 +120,16 @@ export class TcpPeerStreams implements PeerStreams {
         if (!this.#stopped) onDialFailure?.(to, hostPort(address.host, address.port), error);
       };
       const tries = purpose === 'LEARNER' ? LEARNER_TRIES : 1;
-      dial(stream, { address, tls: this.#dialTls, clock, random, tries, lookup: this.#resolver.lookup, onFailure });
+      dial(stream, {
+        address,
+        tls: this.#dialTls,
+        clock,
+        random,
+        tries,
+        isBusy: purpose === 'LEARNER',
+        lookup: this.#resolver.lookup,
+        onFailure,
+      });
     }
     return stream;
   }

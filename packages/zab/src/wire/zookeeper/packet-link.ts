@@ -8,8 +8,8 @@ import type { Message } from '../../messages.js';
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannel, ByteChannelHandler } from '../byte-transport.js';
 import { decodeMessage } from '../message-codec.js';
-import type { MessageEncoder } from '../message-encoder.js';
 import type { WireFault, WireViolation } from '../violation.js';
+import type { PacketEncoder } from './packet-encoder.js';
 import { PacketType, type QuorumPacket, takePacket, writePacket } from './zookeeper-packet.js';
 
 /** The owner of a link. It gets no calls after `onClose`, or after it has closed the link. */
@@ -27,8 +27,7 @@ export interface PacketHandler {
 /** The state that all links of a server share. */
 export interface PacketContext {
   readonly writer: JuteWriter;
-  /** The encoder of whole packets, by `writeMessagePacket`. */
-  readonly encoder: MessageEncoder;
+  readonly encoder: PacketEncoder;
   readonly handOut: HandOut;
   /** Links that are not closed. */
   readonly links: Set<PacketLink>;
@@ -81,7 +80,7 @@ export class PacketLink implements ByteChannelHandler {
    */
   sendMessage(message: Message): void {
     if (this.#closed) return;
-    for (const packet of this.#context.encoder.encode(message)) this.sendRaw(packet);
+    for (const packet of this.#context.encoder.encode(message)) for (const piece of packet) this.sendRaw(piece);
   }
 
   awaitRoom(ready: () => void): void {

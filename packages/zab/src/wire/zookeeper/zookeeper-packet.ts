@@ -2,19 +2,10 @@
  * The packets of a learner channel (record `QuorumPacket`). Each has a type, a zxid, data, and the
  * authenticated ids of the requesting client. Packets have no length prefix.
  */
-import {
-  isProtocolError,
-  JuteReader,
-  type JuteWriter,
-  NO_ZXID,
-  ProtocolError,
-  type Zxid,
-  zxidFromHalves,
-} from '@quorate/protocol/internal';
-import type { Message } from '../../messages.js';
+import { isProtocolError, JuteReader, type JuteWriter, ProtocolError, type Zxid, zxidFromHalves } from '@quorate/protocol/internal';
 import type { ByteQueue } from '../byte-queue.js';
 import { FRAME_BODY_BYTES_MAX } from '../frame.js';
-import { LEADER_CODES, writeMessage } from '../message-codec.js';
+import { LEADER_CODES } from '../message-codec.js';
 import { rejectLoginPacket } from './login-packet.js';
 
 /** ZooKeeper's packet types (class `Leader`), plus one for Quorate. */
@@ -57,19 +48,8 @@ export function writePacket(writer: JuteWriter, { type, zxid, data, authinfo }: 
   writer.raw(authinfo);
 }
 
-/** Writes the packet that carries a message between Quorate servers. */
-export function writeMessagePacket(writer: JuteWriter, message: Message): void {
-  writer.int(PacketType.QUORATE);
-  writer.zxid(NO_ZXID);
-  const lengthAt = writer.beginLength();
-  const dataAt = writer.length;
-  writeMessage(writer, message);
-  checkFits(writer.length - dataAt);
-  writer.endLength(lengthAt);
-  writer.raw(NO_IDS);
-}
-
-function checkFits(dataBytes: number): void {
+/** @throws RangeError if the data of a packet are too large. */
+export function checkFits(dataBytes: number): void {
   if (dataBytes > PACKET_DATA_BYTES_MAX)
     throw new RangeError(`a packet has ${dataBytes} bytes of data; ${PACKET_DATA_BYTES_MAX} are allowed`);
 }

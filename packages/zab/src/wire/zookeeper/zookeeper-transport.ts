@@ -6,15 +6,14 @@ import type { Channel, ChannelHandler, Transport, TransportHandler } from '../..
 import { ByteQueue } from '../byte-queue.js';
 import type { ByteChannelHandler } from '../byte-transport.js';
 import { PAYLOAD_BYTES_MAX } from '../frame.js';
-import { MessageEncoder } from '../message-encoder.js';
 import type { WireViolation } from '../violation.js';
 import { ElectionPeer } from './election-peer.js';
+import { packetEncoder } from './packet-encoder.js';
 import type { PacketContext, PacketLink } from './packet-link.js';
 import type { AcceptedStream, PeerStreams } from './peer-streams.js';
 import { takeElectionHello } from './zookeeper-election.js';
 import { LeaderEnd } from './zookeeper-leader.js';
 import { LearnerEnd } from './zookeeper-learner.js';
-import { writeMessagePacket } from './zookeeper-packet.js';
 import type { ZookeeperPayloads } from './zookeeper-payloads.js';
 
 export interface ZookeeperWireOptions {
@@ -110,7 +109,7 @@ class ZookeeperTransport implements Transport {
       answerTimeoutMs,
       payloads,
       writer: new JuteWriter(),
-      encoder: new MessageEncoder(writeMessagePacket),
+      encoder: packetEncoder(),
       handOut: handOutTo(streams),
       links: new Set<PacketLink>(),
       admits: (peer) => peer !== sid && (this.#isDynamic || this.#members.has(peer)),

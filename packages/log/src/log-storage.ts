@@ -34,7 +34,7 @@
  * further snapshot would keep its file and another stretch of log, for which the plan of the disk's
  * space (`INTERVALS_PER_ROOM` in `limits.ts`) does not allow. `space.ts` chooses all sizes.
  */
-import { type Clock, type Disk, DiskError, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, type Disk, DiskError, runtimeOf, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, borrowing, type Zxid } from '@quorate/protocol/internal';
 import {
   type Completion,
@@ -55,7 +55,7 @@ import { ManifestStore } from './manifest-store.js';
 import type { Notice } from './notice.js';
 import { type Recovered, recover } from './recovery.js';
 import { type Segment, segmentAfter } from './segment.js';
-import { type Batch, batchOf, type Durability, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
+import { type Batch, batchOf, type Durability, type Encoding, partsOf, rewrite, SegmentWriter } from './segment-writer.js';
 import { writeSnapshot } from './snapshot-file.js';
 import { SnapshotPace } from './snapshot-pace.js';
 import { Space } from './space.js';
@@ -121,8 +121,8 @@ export class LogStorage implements Storage {
   #snapshots: SnapshotEntry[] = [];
   /** The writer of the last segment; undefined if the next append begins a new one. */
   #writer: SegmentWriter | undefined;
-  /** The buffer of all writers. Only the lane appends, so it has one user at a time. */
-  readonly #buffer = new WriteBuffer();
+  /** The means of all writers. Only the lane appends, so the buffer has one user at a time. */
+  readonly #encoding: Encoding;
   #nextId = 1;
   readonly #pace = new SnapshotPace();
   /** The log's last zxid once all pending writes have completed. */
@@ -150,6 +150,7 @@ export class LogStorage implements Storage {
     if (new.target === LogStorage) borrowing(this);
     this.#disk = disk;
     this.#clock = clock;
+    this.#encoding = { buffer: new WriteBuffer(), nativeCrc32: runtimeOf(clock)?.nativeCrc32 };
     this.#roomWaitMs = roomWaitMs;
     this.#space = new Space(disk, segmentBytes, intervalBytesMin);
     this.#onNotice = onNotice;
@@ -373,7 +374,7 @@ export class LogStorage implements Storage {
       if (!((yield* this.#makeRoom()) || (yield* this.#awaitSnapshot()) || this.#space.giveUpSnapshot()))
         throw new DiskError('NO_SPACE', 'no space is left for the next segment of the log');
     }
-    const writer = yield* SegmentWriter.begin(file, base, this.#buffer);
+    const writer = yield* SegmentWriter.begin(file, base, this.#encoding);
     this.#makeSpare();
     return writer;
   }
@@ -472,13 +473,14 @@ export class LogStorage implements Storage {
   }
 
   *#writeSnapshot(entry: SnapshotEntry, pieces: Iterable<Uint8Array>, pace = new SnapshotPace()): Steps<void> {
+    const { nativeCrc32 } = this.#encoding;
     let writtenBytes = 0;
     const onWritten = (bytes: number): void => {
       writtenBytes += bytes;
       this.#space.onSnapshotGrown(writtenBytes);
     };
     try {
-      yield* writeSnapshot(this.#disk, entry, pieces, { pace, onWritten, makeRoom: () => this.#makeRoom() });
+      yield* writeSnapshot(this.#disk, entry, pieces, { pace, nativeCrc32, onWritten, makeRoom: () => this.#makeRoom() });
     } catch (error) {
       this.#space.giveUpSnapshot();
       throw error;

@@ -22,6 +22,7 @@ import {
   EPOCH_MAX,
   epochOf,
   makeZxid,
+  type NativeCrc32,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { extendChain } from '@quorate/zab/internal';
@@ -84,6 +85,7 @@ export function writeRecord(
   file: number,
   place: SegmentPosition,
   { zxid, payloads, durableTo }: RecordContent,
+  native?: NativeCrc32,
 ): SegmentPosition {
   const at = place.offset - start;
   const body = at + RECORD_HEADER_BYTES;
@@ -94,7 +96,7 @@ export function writeRecord(
     setWord(bytes, body + 4 * i, payload.length);
     bytes.set(payload, end);
     end += payload.length;
-    chain = extendChain(chain, (zxid + i) as Zxid, payload);
+    chain = extendChain(chain, (zxid + i) as Zxid, payload, native);
   }
   for (let padding = end; padding < aligned(end); padding++) bytes[padding] = 0;
   setWord(bytes, at, MAGIC);

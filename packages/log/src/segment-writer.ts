@@ -27,7 +27,7 @@
  *   holds the event loop longer, and a smaller one needs more flushes for the same txns.
  */
 import type { Disk, DiskFile, LogFile, PlacedBytes } from '@quorate/ports/internal';
-import { borrows, copyOfBytes, handOutTo, type Zxid } from '@quorate/protocol/internal';
+import { borrows, copyOfBytes, handOutTo, type NativeCrc32, type Zxid } from '@quorate/protocol/internal';
 import { cutRun, lastZxidOf, type Run } from '@quorate/zab/internal';
 import { encodeNote, type NoteSlot } from './durable-note.js';
 import { fileName } from './file-names.js';
@@ -78,10 +78,16 @@ function bytesOf(records: readonly Run[]): number {
  */
 export type Durability = 'written' | 'flushed' | 'noted';
 
+/** The means of encoding that all writers of a store share. */
+export interface Encoding {
+  readonly buffer: WriteBuffer;
+  readonly nativeCrc32: NativeCrc32 | undefined;
+}
+
 export class SegmentWriter {
   readonly segment: Segment;
   readonly #file: LogFile;
-  readonly #buffer: WriteBuffer;
+  readonly #encoding: Encoding;
   /**
    * True if one call of `writeDurably` replaces a write, a flush and a note. That holds only for
    * Quorate's own files. A user's wrapper may inherit the method, but must see each write and
@@ -96,8 +102,8 @@ export class SegmentWriter {
   #notedTo: number;
   #nextNote: NoteSlot = 0;
 
-  private constructor({ id, file, reserved }: SegmentFile, base: Zxid, buffer: WriteBuffer) {
-    this.#buffer = buffer;
+  private constructor({ id, file, reserved }: SegmentFile, base: Zxid, encoding: Encoding) {
+    this.#encoding = encoding;
     this.#file = file;
     this.#joinsCalls = borrows(file) && this.#file.writeDurably !== undefined;
     this.#reserved = reserved;
@@ -112,11 +118,11 @@ export class SegmentWriter {
    *
    * @param base the last txn before those of this segment.
    */
-  static *begin(made: SegmentFile, base: Zxid, buffer: WriteBuffer): Steps<SegmentWriter> {
+  static *begin(made: SegmentFile, base: Zxid, encoding: Encoding): Steps<SegmentWriter> {
     const { id, file, reserved } = made;
     yield* wait<void>((done) => file.write(0, encodeSegmentHeader({ id, base, reserved }), done));
     yield* wait<void>((done) => file.flush(done));
-    return new SegmentWriter(made, base, buffer);
+    return new SegmentWriter(made, base, encoding);
   }
 
   /** Returns the length that a segment needs for a batch, in bytes. */
@@ -132,7 +138,7 @@ export class SegmentWriter {
   /** Writes a batch at the end of the segment, in one call. */
   *append(batch: Batch, durability: Durability): Steps<void> {
     const { offset } = this.segment.end;
-    const bytes = this.#buffer.lend(batch.bytes);
+    const bytes = this.#encoding.buffer.lend(batch.bytes);
     const end = this.#encode(batch, bytes);
     if (durability === 'written' || !this.#joinsCalls) {
       // Even on Quorate's own file, a user may have replaced `write` by one that keeps the bytes.
@@ -155,7 +161,7 @@ export class SegmentWriter {
     for (const { zxid, payloads } of records) {
       segment.pass(end);
       const content = { zxid, payloads, durableTo: this.#flushed.offset };
-      const { offset, chain } = writeRecord(bytes, segment.end.offset, segment.id, end, content);
+      const { offset, chain } = writeRecord(bytes, segment.end.offset, segment.id, end, content, this.#encoding.nativeCrc32);
       end = { offset, chain, zxid: lastZxidOf(content) };
     }
     return end;

@@ -8,11 +8,12 @@ import {
   concatBytes,
   counterOf,
   crc32Of,
-  crc32OfBytes,
   crc32OfInt,
+  crc32OfPayload,
   epochOf,
   handOutTo,
   hasSameItems,
+  type NativeCrc32,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { encodeWords } from './checked-words.js';
@@ -39,6 +40,7 @@ const LOAD_BYTES = 16 * (CHUNK_HEADER_BYTES + CHUNK_BYTES_MAX) + HEADER_BYTES;
 const JOINED_CHUNKS_MAX = 32;
 
 interface Writing {
+  readonly nativeCrc32?: NativeCrc32 | undefined;
   readonly pace?: SnapshotPace;
   /** Frees some room on a full disk. Returns false if nothing is left to free. */
   readonly makeRoom?: () => Steps<boolean>;
@@ -55,7 +57,7 @@ export function* writeSnapshot(
   disk: Disk,
   { id, zxid }: SnapshotEntry,
   pieces: Iterable<Uint8Array>,
-  { pace = new SnapshotPace(), makeRoom, onWritten }: Writing = {},
+  { pace = new SnapshotPace(), makeRoom, onWritten, nativeCrc32 }: Writing = {},
 ): Steps<void> {
   const name = fileName('snapshot', id);
   const file = yield* withRoom<DiskFile>((done) => disk.create(name, done), makeRoom);
@@ -63,7 +65,7 @@ export function* writeSnapshot(
     yield* withRoom<void>((done) => file.write(0, header(id, zxid), done), makeRoom);
     let at = HEADER_BYTES;
     let flushed = 0;
-    for (const bytes of pace.gather(encodeChunks(id, pieces))) {
+    for (const bytes of pace.gather(encodeChunks(id, pieces, nativeCrc32))) {
       yield* withRoom<void>((done) => file.write(at, handOutTo(file)(bytes), done), makeRoom);
       onWritten?.(bytes.length);
       at += bytes.length;
@@ -76,7 +78,7 @@ export function* writeSnapshot(
   } finally {
     file.close();
   }
-  if (yield* readChunks(disk, { id, zxid }, { pace })) return;
+  if (yield* readChunks(disk, { id, zxid }, { pace, nativeCrc32 })) return;
   // If somebody has replaced the directory, a flush fails with that deeper cause.
   yield* wait<void>((done) => disk.flushDirectory(done));
   throw new DiskError('IO', `${name} does not read as it was written`, { file: name });
@@ -94,13 +96,17 @@ function* withRoom<T>(call: (done: (result: T | DiskError) => void) => void, mak
 }
 
 /** Returns the chunks as they are stored, each after its length and checksum. */
-function* encodeChunks(id: number, pieces: Iterable<Uint8Array>): Iterable<[head: Uint8Array, chunk: Uint8Array]> {
+function* encodeChunks(
+  id: number,
+  pieces: Iterable<Uint8Array>,
+  nativeCrc32?: NativeCrc32,
+): Iterable<[head: Uint8Array, chunk: Uint8Array]> {
   let at = HEADER_BYTES;
   let chain = id;
   for (const chunk of chunksOf(pieces)) {
     const head = new Uint8Array(CHUNK_HEADER_BYTES);
     const view = new DataView(head.buffer);
-    chain = chunkChecksum({ chain, at, chunk });
+    chain = chunkChecksum({ chain, at, chunk }, nativeCrc32);
     view.setUint32(0, chunk.length);
     view.setUint32(4, chain);
     yield [head, chunk];
@@ -133,6 +139,7 @@ export function* readSnapshot(disk: Disk, entry: SnapshotEntry): Steps<Uint8Arra
 }
 
 interface Reading {
+  readonly nativeCrc32?: NativeCrc32 | undefined;
   readonly onChunk?: (chunk: Uint8Array) => void;
   readonly pace?: SnapshotPace;
 }
@@ -147,7 +154,7 @@ function* readChunks(disk: Disk, { id, zxid }: SnapshotEntry, reading: Reading):
 }
 
 /** Checks the chunks of one read while the disk works on the next. */
-function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace }: Reading): Steps<boolean> {
+function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace, nativeCrc32 }: Reading): Steps<boolean> {
   const readAt = (offset: number): Steps<Uint8Array> => {
     const wanted = pace === undefined ? LOAD_BYTES : Math.max(READ_BYTES, pace.takeChunks() * CHUNK_BYTES_MAX);
     const answer = new LaterAnswer<Uint8Array>();
@@ -162,7 +169,7 @@ function* readFile(file: DiskFile, { id, zxid }: SnapshotEntry, { onChunk, pace 
     const end = last.at + CHUNK_HEADER_BYTES + last.chunk.length;
     const next = last.chunk.length === 0 ? undefined : readAt(end);
     const isIntact = chunks.every(({ at, chunk, checksum }) => {
-      chain = chunkChecksum({ chain, at, chunk });
+      chain = chunkChecksum({ chain, at, chunk }, nativeCrc32);
       return chain === checksum;
     });
     for (const { chunk } of chunks) if (isIntact && chunk.length > 0) onChunk?.(chunk);
@@ -200,7 +207,10 @@ function header(id: number, zxid: Zxid): Uint8Array {
   return encodeWords([MAGIC, VERSION, id, epochOf(zxid), counterOf(zxid)]);
 }
 
-function chunkChecksum({ chain, at, chunk }: { readonly chain: number; readonly at: number; readonly chunk: Uint8Array }): number {
+function chunkChecksum(
+  { chain, at, chunk }: { readonly chain: number; readonly at: number; readonly chunk: Uint8Array },
+  nativeCrc32?: NativeCrc32,
+): number {
   const place = crc32OfInt(crc32OfInt(crc32OfInt(CRC32_START, chain), at), chunk.length);
-  return crc32Of(crc32OfBytes(place, chunk));
+  return crc32Of(crc32OfPayload(place, chunk, nativeCrc32));
 }

@@ -1,6 +1,7 @@
 /** The way of a large value from a client's socket to the disks of three servers. */
 import { randomBytes } from 'node:crypto';
-import { expect, test } from 'vitest';
+import { type Runtime, realClock, runtimeOf } from '@quorate/ports/internal';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { bytesCopiedDuring } from '../../../checks/harness/copied-bytes.ts';
 import type { RunningServer } from '../src/index.js';
 import { addressOf, ChangingEnsemble, clientOf } from './support/changing-ensemble.ts';
@@ -17,7 +18,12 @@ const COPIES = {
   follower: ['queue', 'packet', 'record', 'tree'],
 };
 
+/** Each server sums a value for its log and for its digest, and the leader for its prediction. */
+const CHECKSUMS = 3 * 2 + 1;
+
 test('each server copies a large value four times, and has it after a restart', async () => {
+  const nativeCrc32 = vi.spyOn(runtimeOf(realClock) as Required<Runtime>, 'nativeCrc32');
+  onTestFinished(() => nativeCrc32.mockRestore());
   const ensemble = new ChangingEnsemble();
   const addresses = [await addressOf(1), await addressOf(2), await addressOf(3)];
   const startAll = async (): Promise<RunningServer[]> => {
@@ -35,6 +41,7 @@ test('each server copies a large value four times, and has it after a restart', 
     for (const client of clients) await client.sync('/');
   });
   expect(copied / WRITES / VALUE_BYTES).toBeLessThan(COPIES.client.length + COPIES.leader.length + 2 * COPIES.follower.length + 0.5);
+  expect(nativeCrc32.mock.calls.length).toBe(CHECKSUMS * WRITES);
 
   await Promise.all([writer, ...clients].map((client) => client.close()));
   await ensemble.stopAll();

@@ -24,6 +24,12 @@ export const CRC32_PERIOD = 2 ** 32 - 1;
 /** The length from which reading whole words repays the making of a view. */
 const VIEW_BYTES_MIN = 384;
 
+/** The length from which the platform's function repays its call. */
+const NATIVE_BYTES_MIN = 2048;
+
+/** The platform's function, like `crc32` of `node:zlib`. It returns undefined if there is none. */
+export type NativeCrc32 = (bytes: Uint8Array, checksum: number) => number | undefined;
+
 /** The remainder before the first byte. */
 export const CRC32_START = -1;
 
@@ -53,6 +59,12 @@ export function crc32OfBytes(remainder: number, bytes: Uint8Array, start = 0, en
   }
   for (; at < end; at++) rest = (rest >>> 8) ^ table(0, rest ^ (bytes[at] as number));
   return rest;
+}
+
+/** Returns the same as `crc32OfBytes`, but leaves a large payload to the platform. */
+export function crc32OfPayload(remainder: number, payload: Uint8Array, native: NativeCrc32 | undefined): number {
+  const checksum = payload.length < NATIVE_BYTES_MIN ? undefined : native?.(payload, crc32Of(remainder));
+  return checksum === undefined ? crc32OfBytes(remainder, payload) : ~checksum;
 }
 
 /** Returns the remainder after the UTF-8 of a text. */

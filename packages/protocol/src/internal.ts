@@ -7,7 +7,19 @@ export { borrowing, borrowingLike, borrows, copyOfBytes, type HandOut, handOutTo
 export { readClientMessage, writeClientMessage } from './client-messages.js';
 export { concatBytes } from './concat-bytes.js';
 export { decodeConnectRequest, decodeConnectResponse, encodeConnectResponse } from './connect.js';
-export { CRC32_PERIOD, CRC32_START, crc32, crc32Of, crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText, crc32OfZeros } from './crc32.js';
+export {
+  CRC32_PERIOD,
+  CRC32_START,
+  crc32,
+  crc32Of,
+  crc32OfBytes,
+  crc32OfInt,
+  crc32OfInts,
+  crc32OfPayload,
+  crc32OfText,
+  crc32OfZeros,
+  type NativeCrc32,
+} from './crc32.js';
 export { createModeFromFlag, hasTtl } from './create-mode.js';
 export { EncodedList } from './encoded-list.js';
 export { CONFIG_LENGTH_MAX, CONFIG_PATH, formatConfig, membersOf, parseConfig, SID_MAX } from './ensemble-config.js';

@@ -2,7 +2,7 @@
  * One server of an ensemble: a Zab replica, the state machine on top of it, and a tick timer. It
  * does no I/O itself; the clock, transport and storage are passed in.
  */
-import { type Clock, namesOf, type OptionNames, runtimeOf, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, namesOf, type OptionNames, type Runtime, runtimeOf, warnOfUnknown } from '@quorate/ports/internal';
 import { assert, ErrorCode, epochOf, membersOf, type Zxid } from '@quorate/protocol/internal';
 import { SessionIds } from '@quorate/session/internal';
 import type { DataTree } from '@quorate/tree';
@@ -65,6 +65,8 @@ export interface ServerOptions extends ChosenOptions {
   readonly hasVolatileTxns?: boolean | undefined;
   /** @internal True if the owners of `/` are administrators. */
   readonly trustsRootOwners?: boolean | undefined;
+  /** @internal The platform's CRC-32, if the clock has no runtime that knows it. */
+  readonly nativeCrc32?: Runtime['nativeCrc32'];
   /** @internal The size of the heap, if the clock has no runtime that knows it. */
   readonly heapBytes?: number | undefined;
   /** @internal For logs; must not throw. */
@@ -121,6 +123,7 @@ const OPTION_NAMES: OptionNames<ServerOptions> = {
   storage: true,
   clock: true,
   heapBytes: true,
+  nativeCrc32: true,
   onTooManyWatches: true,
   onHeapRefusal: true,
   config: CONFIG_NAMES,
@@ -237,7 +240,11 @@ export class Server {
       multiReadBytesMax: options.multiReadBytesMax,
       requestThrottle: options.requestThrottle,
       connectionThrottle: options.connectionThrottle,
-      tree: { digest: options.digest ?? true, hashSeed: options.hashSeed ?? 0 },
+      tree: {
+        digest: options.digest ?? true,
+        hashSeed: options.hashSeed ?? 0,
+        nativeCrc32: options.nativeCrc32 ?? runtimeOf(clock)?.nativeCrc32,
+      },
       quotas: { enforce: options.enforceQuota ?? false, onExcess: (excess) => options.onQuotaExcess?.(excess) },
       containerNeverUsedMaxMs: options.containerNeverUsedMaxMs ?? CONTAINER_NEVER_USED_MAX_MS,
       reconfig: {

@@ -9,6 +9,7 @@ import {
   formatZxid,
   InvariantError,
   type JuteReader,
+  type NativeCrc32,
   NO_ZXID,
   ProtocolError,
   QUOTA_PATH,
@@ -62,6 +63,8 @@ export interface DataTreeOptions {
    * clients takes a random key. The key has no other visible effect.
    */
   readonly hashSeed?: number;
+  /** @internal A quicker way to the same digests. */
+  readonly nativeCrc32?: NativeCrc32 | undefined;
 }
 
 /**
@@ -79,6 +82,8 @@ export interface DataTreeOptions {
  * if (node !== undefined) console.log(tree.data(node)?.join()); // → 42
  */
 export class DataTree {
+  /** @internal */
+  readonly nativeCrc32: NativeCrc32 | undefined;
   /** The zxid of the last applied txn. It grows with each txn. */
   lastZxid: Zxid = NO_ZXID;
   private readonly store: ZnodeStore;
@@ -96,10 +101,11 @@ export class DataTree {
    */
   constructor(options: DataTreeOptions = {}, store: ZnodeStore = builtInZnodes(options), sum?: TreeDigest) {
     this.store = store;
+    this.nativeCrc32 = options.nativeCrc32;
     const quotaRoot = store.find(QUOTA_PATH);
     assert(quotaRoot !== undefined, 'a tree has its built-in znodes');
     this.quotaRoot = quotaRoot;
-    this.digests = options.digest === false ? undefined : new DigestUpkeep(store, quotaRoot);
+    this.digests = options.digest === false ? undefined : new DigestUpkeep(store, quotaRoot, options.nativeCrc32);
     if (sum !== undefined) this.digests?.sum.set(sum);
     else if (this.digests !== undefined) finish(this.digests.rebuild());
     this.applier = new TxnApplier(this, store, this.digests);

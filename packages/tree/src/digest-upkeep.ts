@@ -1,4 +1,4 @@
-import type { Steps } from '@quorate/protocol/internal';
+import type { NativeCrc32, Steps } from '@quorate/protocol/internal';
 import { endsStep } from './steps.js';
 import { childRemainder, contentRemainder, dataRemainder, ROOT_REMAINDER, statSlot, TreeDigest, znodeDigest } from './tree-digest.js';
 import { Int, NO_NODE, type NodeHandle, ROOT } from './znode-pages.js';
@@ -9,10 +9,12 @@ export class DigestUpkeep {
   readonly sum = new TreeDigest();
   private readonly store: ZnodeStore;
   private readonly quotaRoot: NodeHandle;
+  private readonly nativeCrc32: NativeCrc32 | undefined;
   /** A Stat that all computations of digests reuse, because every change needs some. */
   private readonly slot = statSlot();
 
-  constructor(store: ZnodeStore, quotaRoot: NodeHandle) {
+  constructor(store: ZnodeStore, quotaRoot: NodeHandle, nativeCrc32: NativeCrc32 | undefined) {
+    this.nativeCrc32 = nativeCrc32;
     this.store = store;
     this.quotaRoot = quotaRoot;
   }
@@ -25,7 +27,7 @@ export class DigestUpkeep {
   /** Updates the digest after a znode was created or its data were replaced. */
   onDataChanged(node: NodeHandle, path: string, data: Uint8Array | null): void {
     if (!this.isDigested(node)) return;
-    this.store.rows.setInt(node, Int.content, contentRemainder(path, data));
+    this.store.rows.setInt(node, Int.content, contentRemainder(path, data, this.nativeCrc32));
     this.updateDigest(node);
   }
 
@@ -73,7 +75,7 @@ export class DigestUpkeep {
   /** @param path the remainder of the znode's path. */
   private rebuildOne(node: NodeHandle, path: number): void {
     const { rows } = this.store;
-    rows.setInt(node, Int.content, dataRemainder(path, rows.data(node)));
+    rows.setInt(node, Int.content, dataRemainder(path, rows.data(node), this.nativeCrc32));
     this.updateDigest(node);
   }
 }

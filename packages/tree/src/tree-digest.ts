@@ -8,7 +8,16 @@
  * have no part in it. The znodes below `/zookeeper` have no part in it either, because servers may
  * differ there.
  */
-import { CRC32_START, crc32OfBytes, crc32OfInt, crc32OfInts, crc32OfText, type TxnDigest } from '@quorate/protocol/internal';
+import {
+  CRC32_START,
+  crc32OfBytes,
+  crc32OfInt,
+  crc32OfInts,
+  crc32OfPayload,
+  crc32OfText,
+  type NativeCrc32,
+  type TxnDigest,
+} from '@quorate/protocol/internal';
 
 /** The version of these digests. Other versions are computed in other ways. */
 export const DIGEST_VERSION = 2;
@@ -54,8 +63,8 @@ export function isDigested(path: string): boolean {
  * A caller that keeps it can compute the digest of the same data with another Stat without reading
  * the data again, for example when a large znode gets a child.
  */
-export function contentRemainder(path: string, data: Uint8Array | null): number {
-  return dataRemainder(path === '/' ? ROOT_REMAINDER : crc32OfText(CRC32_START, path), data);
+export function contentRemainder(path: string, data: Uint8Array | null, native?: NativeCrc32): number {
+  return dataRemainder(path === '/' ? ROOT_REMAINDER : crc32OfText(CRC32_START, path), data, native);
 }
 
 /** The remainder of the root's path. */
@@ -69,8 +78,8 @@ export function childRemainder(parent: number, name: Uint8Array): number {
 }
 
 /** Returns `contentRemainder`, from the remainder of the path. */
-export function dataRemainder(path: number, data: Uint8Array | null): number {
-  return data === null ? path : crc32OfBytes(path, data);
+export function dataRemainder(path: number, data: Uint8Array | null, native?: NativeCrc32): number {
+  return data === null ? path : crc32OfPayload(path, data, native);
 }
 
 /**

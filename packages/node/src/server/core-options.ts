@@ -1,5 +1,5 @@
 /** The options of a server's core that follow from its configuration and its logger. */
-import { memoryLimits, realRandom } from '@quorate/ports/internal';
+import { memoryLimits, realClock, realRandom, runtimeOf } from '@quorate/ports/internal';
 import { formatConfig, formatSessionId, formatZxid } from '@quorate/protocol/internal';
 import { type AuthFailure, chosenOptions, type ServerOptions } from '@quorate/server/internal';
 import type { Logger } from '../logging/logger.js';
@@ -30,6 +30,7 @@ export function coreOptionsOf(config: ServerConfig, log: Logger): Omit<ServerOpt
     ...(config.servers !== undefined && { members: new TextEncoder().encode(formatConfig(ensemble)) }),
     ...chosenOptions(config, realRandom),
     heapBytes: memoryLimits().heapBytes,
+    nativeCrc32: runtimeOf(realClock)?.nativeCrc32,
     trustsRootOwners: config.admin?.snapshot,
     onAuthFailure: authFailureLog(config, log),
     onPassedOver: (zxid, err) =>

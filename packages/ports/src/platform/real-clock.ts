@@ -1,4 +1,5 @@
 import type { Clock, Timer } from '../clock.js';
+import { createNativeCrc32 } from './native-crc32.js';
 import { nextTick } from './next-tick.js';
 import { Pacer } from './pacer.js';
 import { time } from './platform.js';
@@ -13,7 +14,7 @@ const pacer = new Pacer({
 });
 
 /** The time of the platform. */
-export const realClock: Clock = withRuntime(createRealClock(), { pacer, memoryLimits, memoryUsage });
+export const realClock: Clock = withRuntime(createRealClock(), { pacer, memoryLimits, memoryUsage, nativeCrc32: createNativeCrc32() });
 
 /**
  * The longest delay of a platform's timer (2^31 − 1 ms). A longer one would fire at once, so it is

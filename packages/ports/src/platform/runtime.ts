@@ -15,6 +15,8 @@ export interface Runtime {
   memoryLimits(): MemoryLimits;
   /** Absent if only estimates are known. */
   readonly memoryUsage?: () => MemoryUsage;
+  /** A quick way to continue a CRC-32. It returns undefined if the platform has none. */
+  readonly nativeCrc32?: (bytes: Uint8Array, checksum: number) => number | undefined;
 }
 
 const RUNTIME = Symbol('runtime');
@@ -24,7 +26,7 @@ export function withRuntime<C extends Clock>(clock: C, runtime: Runtime): C {
   return Object.defineProperty(clock, RUNTIME, { value: runtime });
 }
 
-export function runtimeOf(clock: Clock): Runtime | undefined {
+export function runtimeOf(clock: Partial<Clock>): Runtime | undefined {
   return (clock as { [RUNTIME]?: Runtime })[RUNTIME];
 }
 

@@ -162,7 +162,7 @@ export class PendingChanges {
     draft.data = path.startsWith(QUOTA_PATH) ? data : undefined;
     this.#recordedBytes += draft.data?.length ?? 0;
     draft.dataLength = data?.length ?? 0;
-    draft.content = this.#digest !== undefined && isDigested(path) ? contentRemainder(path, data) : 0;
+    draft.content = this.#digest !== undefined && isDigested(path) ? contentRemainder(path, data, this.#tree.nativeCrc32) : 0;
   }
 
   /** Counts only applied txns. The limits on requests in flight bound the pending ones. */

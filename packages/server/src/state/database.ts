@@ -194,7 +194,7 @@ export class Database {
    * @throws ProtocolError if the bytes are in neither format.
    */
   static deserialize(bytes: Uint8Array, zxid: Zxid, options?: DataTreeOptions): Database {
-    warnOfUnknown('Database.deserialize', options, { digest: true, hashSeed: true });
+    warnOfUnknown('Database.deserialize', options, { digest: true, hashSeed: true, nativeCrc32: true });
     return finish(Database.load({ pieces: [bytes], zxid }, options));
   }
 
@@ -250,7 +250,7 @@ export class Database {
    * @throws ProtocolError if the bytes are not an Apache snapshot.
    */
   static readApache(reader: JuteReader, zxid: Zxid, options?: DataTreeOptions): Database {
-    warnOfUnknown('Database.readApache', options, { digest: true, hashSeed: true });
+    warnOfUnknown('Database.readApache', options, { digest: true, hashSeed: true, nativeCrc32: true });
     reader.acceptSurrogates();
     if (reader.int() !== APACHE_MAGIC) throw new ProtocolError('BAD_VALUE', 'an Apache snapshot must begin with ZKSN');
     const version = reader.int();

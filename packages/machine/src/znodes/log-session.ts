@@ -119,8 +119,7 @@ export class LogSession {
   append(data: Uint8Array): void {
     const access = this.#access;
     const { client, layout, acl, once } = access;
-    // The log may have become full since the last reading, because the state has shrunk.
-    if (this.compactor.isFull) return this.#lookAgain();
+    if (!this.askForRoom()) return;
     if (!this.#reader.isInOpenSegment || this.#unansweredBytes > UNANSWERED_BYTES_MAX) return;
     const { id, generation } = this.#reader.head as Head;
     // On a slow link, a repetition would only take the room of the next entries.
@@ -143,6 +142,14 @@ export class LogSession {
       return reply;
     };
     carry(access, { bytes: data.length, send }).then(() => settle(), settle);
+  }
+
+  /** Returns false if entries must wait for a snapshot, and then lets that begin. */
+  askForRoom(): boolean {
+    if (!this.compactor.isFull) return true;
+    // The log may have become full since the last reading, because the state has shrunk.
+    this.#lookAgain();
+    return false;
   }
 
   /** Asks for the entry of an append that this process has just sent. */

@@ -83,7 +83,7 @@ export class ZnodeCaller<State, C> {
       get obstacle() {
         return clients.obstacle ?? fullLog()?.obstacle;
       },
-      isFull: () => fullLog() !== undefined,
+      askForRoom: () => this.#own?.log.askForRoom() ?? true,
       append: (entry) => this.#session?.append(entry),
       onDue: () => this.#session?.stand(),
       onRole: () => this.#onRole(),

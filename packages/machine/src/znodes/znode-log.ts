@@ -75,6 +75,10 @@ export class ZnodeLog implements ClosableLog {
     return this.#session?.compactor.isFull === true;
   }
 
+  askForRoom(): boolean {
+    return this.#session?.askForRoom() ?? true;
+  }
+
   start(handler: LogHandler): void {
     const { machine, restore, onHalfDeleted, formatMax = NEWEST_FORMAT } = this.#options;
     const reader = new LogReader(handler);

@@ -45,8 +45,8 @@ export interface CallerPort {
   readonly appendsMax: number;
   /** The reason why the log is out of reach, for the message of a timeout. */
   readonly obstacle: string | undefined;
-  /** True if the own replica knows that commands must wait for a snapshot. */
-  isFull?(): boolean;
+  /** Returns false if the own replica knows that commands must wait for a snapshot. */
+  askForRoom?(): boolean;
   /** Tries to add an entry. Its `onAppended` follows, or else `onDisconnected`. */
   append(entry: CallerEntry): void;
   /** Reports that a change of the role is due. */
@@ -351,7 +351,7 @@ export class CallerCore {
     const { entryBytesMax, appendsMax } = this.#parts.port;
     if (this.#mustRepeat) for (const batch of this.outbox.sent) this.#appendBatch(batch);
     this.#mustRepeat = false;
-    if (this.roles.role === 'DRAINING' || this.#parts.port.isFull?.() === true) return;
+    if (this.roles.role === 'DRAINING' || this.#parts.port.askForRoom?.() === false) return;
     const next = (): Batch | undefined => this.outbox.takeBatch(entryBytesMax - HEADER_BYTES_MAX, appendsMax);
     for (let batch = next(); batch !== undefined; batch = next()) this.#appendBatch(batch);
   }

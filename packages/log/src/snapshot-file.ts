@@ -129,10 +129,13 @@ function* chunksOf(pieces: Iterable<Uint8Array>): Iterable<Uint8Array> {
 export function* readSnapshot(disk: Disk, entry: SnapshotEntry): Steps<Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = [];
   const cut: Uint8Array[] = [];
+  let hasJoined = false;
   const onChunk = (chunk: Uint8Array): void => {
     cut.push(chunk);
     if (chunk.length === CHUNK_BYTES_MAX && cut.length < JOINED_CHUNKS_MAX) return;
-    pieces.push(cut.length === 1 ? chunk : concatBytes(cut));
+    // Among joined pieces, the view of a small one would keep the whole read in memory.
+    hasJoined ||= cut.length > 1;
+    pieces.push(hasJoined ? concatBytes(cut) : chunk);
     cut.length = 0;
   };
   return (yield* readChunks(disk, entry, { onChunk })) ? pieces.concat(cut) : undefined;

@@ -36,6 +36,7 @@ test('a large piece comes back in one array, up to a limit', () => {
   const pieces = [10, 1_000_000, 20, 2 ** 21 + 2 ** 16].map((length, index) => new Uint8Array(length).fill(index));
   const read = readBack(undefined, pieces) ?? [];
   expect(read.map(({ length }) => length)).toEqual([10, 1_000_000, 20, 2 ** 21, 2 ** 16]);
+  expect(read[2]?.buffer.byteLength).toBe(20);
   expect(crc32(concatBytes(read))).toBe(crc32(concatBytes(pieces)));
 });
 

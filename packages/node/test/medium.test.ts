@@ -67,9 +67,12 @@ describe.each(['option', 'parts'] as const)('a server with the %s', (way) => {
     const { start, logger } = site(new DirectMedium(), [1, 2, 3]);
     const all = await Promise.all([1, 2, 3].map((sid) => start(way, sid)));
     for (const server of all) await server.ready();
-    await all.find(({ sid, status }) => status.leader === sid)?.close();
+    const leader = all.find(({ sid, status }) => status.leader === sid) as RunningServer;
+    const { epoch } = leader.status;
+    await leader.close();
     expect(logger.warn).not.toHaveBeenCalledWith(expect.anything(), 'no server took over the leadership');
-    expect(all.filter(({ status }) => status.serving && status.epoch > 1)).not.toEqual([]);
+    // It has followed its successor. The third server may not have yet.
+    expect(leader.status.epoch).toBeGreaterThan(epoch);
   });
 
   test('opens no port, stops listening at its end, and then takes no listener', async () => {

@@ -15,6 +15,7 @@ import { contentOf } from './releases/content.ts';
 import { helpOf, outputOf } from './releases/help.ts';
 import { anything, ENTRIES, ledger, quiet, SETTINGS, startLedger, ZNODES } from './releases/kept-coordination.ts';
 import { crash, KeptService, startServers } from './releases/kept-ensembles.ts';
+import { withoutIntendedWarnings } from './releases/program-warnings.ts';
 import { restoreStore } from './releases/shrunk-store.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -104,13 +105,7 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
       const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
       return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
     });
-    // One program pauses a job, which is logged. Another shows a failure that is shrunk. A third
-    // founds an ensemble on a medium, and kills a server, which the others report.
-    const paused = /^Quorate: the job "cleanup" is paused.*\n/m;
-    const killed = /^(server [12]: )?a channel to \w+\.3 was closed: nothing has arrived.*\n/gm;
-    const shrinking = /^.* is being shrunk, .*"written once".*\n.*--trace-warnings.*\n/m;
-    const coordinator = /^Quorate: (these servers have no coordinator yet|the ZooKeeper client is CONNECTING).*\n/gm;
-    expect([paused, shrinking, killed, coordinator].reduce((rest, lines) => rest.replace(lines, ''), stderr)).toBe('');
+    expect(withoutIntendedWarnings(stderr)).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);
   });
 

@@ -7,6 +7,7 @@ import { npmName } from '../../../.config/architecture.js';
 import { run } from '../../../scripts/run.ts';
 import { versionOf } from '../../../scripts/version.ts';
 import { folders, publicEntries, ROOT } from '../../../scripts/workspace.mjs';
+import { withoutIntendedWarnings } from '../../repository/releases/program-warnings.ts';
 import { tryBundler } from '../bundlers.ts';
 import { checkDeclarations } from '../declarations.ts';
 import { tarballs, WORK } from '../installed.ts';
@@ -106,13 +107,8 @@ describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('re
   test('its programs print what they printed', async () => {
     const programs = copied('programs');
     const shown = programs.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/\/\/ → (.*)$/gm)].map(([, line]) => line));
-    // One program pauses a job, which is logged.
-    const printed = (await printedBy(programs)).replace(/^Quorate: the job "cleanup" is paused.*\n/m, '');
-    // Another finds a bug on purpose, which is reported before it is shrunk.
-    const shrinking = /^\(node:\d+\) Warning: run .* is being shrunk.*\n\(Use .*\n/m;
-    // A third kills a server on a medium, which the others report.
-    const killed = /^(server [12]: )?a channel to \w+\.3 was closed: nothing has arrived.*\n/gm;
-    expect(printed.replace(shrinking, '').replace(killed, '').trimEnd().split('\n')).toEqual(shown);
+    const printed = withoutIntendedWarnings(await printedBy(programs));
+    expect(printed.trimEnd().split('\n')).toEqual(shown);
   });
 
   test('its names and programs compile', async () => {

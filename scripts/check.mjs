@@ -45,6 +45,7 @@ const GROUPS = {
     },
     'gone-back': { shows: 'no call resolves without its effect if the store goes back or is replaced' },
     explore: { shows: 'all seeded campaigns hold on new seeds, for a given time', needs: 'the git history, the npm registry' },
+    'same-behavior': { shows: 'Zab does exactly what it did at another commit', needs: 'Linux or macOS, the git history' },
     model: { shows: 'Zab is safe in every interleaving of small ensembles' },
     storage: { shows: 'a store survives or reports lost power, flipped bits and failing calls' },
     mutants: { shows: 'the checks catch known bugs that are put back' },

@@ -1,4 +1,5 @@
 import type { Violation } from '@quorate/testkit';
+import { chosen } from '../../harness/command-line.ts';
 
 export type Verdict = Pick<Violation, 'property' | 'message'> | string | undefined;
 
@@ -22,4 +23,11 @@ export interface Failure {
   readonly message: string;
   /** The command that prints the events of the run, or shrinks it. */
   readonly details?: string | undefined;
+}
+
+/** Parses `--only`, which names campaigns or their checks. */
+export function select<T extends Listed>(all: readonly T[], only: readonly string[] | undefined): T[] {
+  const namesOf = ({ name }: Listed): string[] => [name.replace(/\/.*/, ''), name];
+  const names = chosen('only', only, [...new Set(all.flatMap(namesOf))]);
+  return all.filter((campaign) => namesOf(campaign).some((name) => names.includes(name)));
 }

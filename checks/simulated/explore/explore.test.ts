@@ -38,6 +38,7 @@ describe('no campaign is forgotten', () => {
     mutants: 'tests the checks',
     network: 'runs in real time',
     rules: 'tests the tests',
+    'same-behavior': 'repeats campaigns on another commit',
   };
   /** The options that choose the amount of work, or among cases that the seeds go through. */
   const AMOUNTS = /^(seeds?|runs|schedules|enough|leaks|every|kind) /;

@@ -15,12 +15,12 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { inTemporaryFolder } from '../../harness/bundle.ts';
-import { chosen, command, positive, whole } from '../../harness/command-line.ts';
+import { command, positive, whole } from '../../harness/command-line.ts';
 import { StaleMutants } from '../../harness/patch.ts';
 import { mutantOf } from '../mutants/catalogue.ts';
 import { bundleReleases } from '../sound-worlds/builds.ts';
 import { bundleWorker } from './bundle-worker.ts';
-import type { Listed } from './campaign.ts';
+import { select } from './campaign.ts';
 import { Exploration } from './exploration.ts';
 import { Player } from './player.ts';
 
@@ -70,9 +70,3 @@ await command(async () => {
     }
   });
 }, StaleMutants);
-
-function select(all: readonly Listed[], only: readonly string[] | undefined): Listed[] {
-  const namesOf = ({ name }: Listed): string[] => [name.replace(/\/.*/, ''), name];
-  const names = chosen('only', only, [...new Set(all.flatMap(namesOf))]);
-  return all.filter((campaign) => namesOf(campaign).some((name) => names.includes(name)));
-}

@@ -1,0 +1,35 @@
+/** The child process of one side. It plays the campaigns that its own sources have. */
+import { Worker } from 'node:worker_threads';
+import { sweepingStorages } from '../../harness/dead-storages.ts';
+import { serve } from '../../harness/remote.ts';
+import { CAMPAIGNS } from '../explore/campaigns.ts';
+import { beginRecording } from './probes.ts';
+import type { Recorded } from './recording.ts';
+
+export type Served = { record: typeof record };
+
+/** The processor time after which a seed counts as hung. */
+const SEED_MS_MAX = 120_000;
+
+const workerData = { seedMsMax: SEED_MS_MAX, parentPid: process.ppid };
+const watchdog = new Worker(new URL('../explore/watchdog.mjs', import.meta.url), { workerData });
+
+async function record(name: string, seed: number, focus: number | undefined): Promise<Recorded> {
+  const campaign = CAMPAIGNS.find((each) => each.name === name);
+  if (campaign === undefined) throw new RangeError('it has no such campaign; choose others with --only');
+  using _ = sweepingStorages();
+  watchdog.postMessage(`${name}, seed ${seed}`);
+  const recording = beginRecording(focus);
+  try {
+    const verdict = await campaign.play(seed);
+    return recording.end(typeof verdict === 'object' ? `${verdict.property}: ${verdict.message}` : verdict);
+  } catch (error) {
+    return recording.end(String(error));
+  } finally {
+    watchdog.postMessage(undefined);
+  }
+}
+
+console.log = () => {};
+console.warn = () => {};
+serve({ record });

@@ -1,0 +1,149 @@
+/** How large and small requests share the time of a listener. Only requests move the clock. */
+import { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode } from '@quorate/protocol';
+import type { ClientLink } from '@quorate/server';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { LARGE_FRAME_BYTES_MIN } from '../src/server/clients/limits.js';
+import { newLinks, newListenerShare } from '../src/server/clients/listen.js';
+import { READ_MS_MAX } from '../src/server/clients/read-turns.js';
+import { type LinkPort, originOf } from '../src/server/clients/stream-link.js';
+
+const SESSION = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: 20_000 };
+const HANDSHAKE = encodeConnectRequest({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...SESSION });
+const SLOW_MS = 10 * READ_MS_MAX;
+/** The body of a write to the root, without its data. */
+const SMALL_BYTES = 21;
+
+const { setImmediate } = globalThis;
+const upTo = (length: number): number[] => Array.from({ length }, (_, index) => index);
+
+async function passTurns(count: number): Promise<void> {
+  for (let turn = 0; turn < count; turn++) await new Promise((resolve) => setImmediate(resolve));
+}
+
+function write(xid: number, bodyBytes: number): Uint8Array {
+  const data = new Uint8Array(bodyBytes - SMALL_BYTES);
+  return encodeClientMessage({ kind: 'request', xid, request: { type: OpCode.setData, path: '/', data, version: -1 } });
+}
+
+const small = (xid: number): Uint8Array => write(xid, SMALL_BYTES);
+const large = (xid: number): Uint8Array => write(xid, LARGE_FRAME_BYTES_MIN);
+const malformed = (xid: number): Uint8Array => large(xid).fill(0x7f, 12);
+
+/** Opens links to a server that needs `costMs` for each request, and notes their xids. */
+async function openLinks(count: number, costMs: number) {
+  let nowMs = 0;
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  const handled: number[] = [];
+  const server = { onRequest(_link: ClientLink): void {}, mayDecode: (_link: ClientLink): boolean => true };
+  const accept = (link: ClientLink): LinkPort => ({
+    receive(message) {
+      if (message.kind === 'connect') return;
+      nowMs += costMs;
+      handled.push(message.xid);
+      server.onRequest(link);
+    },
+    mayDecode: () => server.mayDecode(link),
+    heard() {},
+    closed() {},
+  });
+  const begin = newLinks({ accept }, {}, newListenerShare({}));
+  const streams = upTo(count).map(() => new Duplex({ read() {}, write: (_chunk, _encoding, done) => done() }));
+  onTestFinished(() => {
+    now.mockRestore();
+    for (const stream of streams) stream.destroy();
+  });
+  for (const stream of streams) {
+    begin(stream, originOf(new Socket()));
+    stream.push(HANDSHAKE);
+  }
+  await passTurns(2);
+  return { server, handled, streams, send: (client: number, ...frames: Uint8Array[]) => streams[client]?.push(Buffer.concat(frames)) };
+}
+
+test.each([
+  ['overtakes large ones that are refused', large, true, 1],
+  ['overtakes large ones that are malformed', malformed, false, 1],
+  ['overtakes large ones that are sound', large, false, 1],
+  ['stays behind those that are a byte smaller', (xid: number) => write(xid, LARGE_FRAME_BYTES_MIN - 1), false, 60],
+])('a small request %s', async (_, frameOf, isRefused, place) => {
+  const { server, handled, send } = await openLinks(61, SLOW_MS);
+  if (isRefused) server.onRequest = (link) => link.close();
+  for (const client of upTo(60)) send(client, frameOf(client));
+  send(60, small(60));
+  await passTurns(61);
+  expect(handled).toEqual(upTo(60).toSpliced(place, 0, 60));
+});
+
+describe('large requests', () => {
+  test('do not wait while the turn has time', async () => {
+    const { handled, send } = await openLinks(10, READ_MS_MAX / 32);
+    for (const client of upTo(10)) send(client, large(2 * client), large(2 * client + 1));
+    expect(handled).toEqual(upTo(20));
+  });
+
+  test('use all the time of each turn', async () => {
+    const { handled, send } = await openLinks(10, READ_MS_MAX / 8);
+    for (const client of upTo(10)) send(client, ...upTo(8).map(large));
+    await passTurns(10);
+    expect(handled).toHaveLength(80);
+  });
+
+  test('keep their places among the small ones of their session', async () => {
+    const { handled, send } = await openLinks(3, SLOW_MS);
+    for (const xid of upTo(30)) send(xid % 3, xid % 2 === 0 ? large(xid) : small(xid));
+    await passTurns(30);
+    const bySession = (a: number, b: number): number => (a % 3) - (b % 3);
+    expect(handled.toSorted(bySession)).toEqual(upTo(30).toSorted(bySession));
+  });
+
+  test.each([
+    ['small', small],
+    ['large', large],
+  ])('wait for one round of the clients that send many %s ones', async (_, frameOf) => {
+    const { handled, send } = await openLinks(6, SLOW_MS);
+    for (const client of upTo(5)) send(client, ...upTo(20).map(frameOf));
+    send(5, large(100));
+    await passTurns(10);
+    expect(handled.slice(0, 7)).toContain(100);
+  });
+
+  test('take turns if the server has room for only one', async () => {
+    const { server, handled, send } = await openLinks(4, SLOW_MS);
+    const paused: ClientLink[] = [];
+    let answered = 0;
+    server.mayDecode = (link) => {
+      if (handled.length === answered) return true;
+      link.pause?.();
+      paused.push(link);
+      return false;
+    };
+    for (const client of upTo(4)) send(client, large(client));
+    while (answered < 12) {
+      await passTurns(3);
+      const client = handled[answered++] as number;
+      for (const link of paused.splice(0)) link.resume?.();
+      send(client, large(client));
+    }
+    expect(handled.slice(0, 12)).toEqual(upTo(12).map((index) => index % 4));
+  });
+
+  test('are dropped with their connections, and then delay no other', async () => {
+    const { handled, streams, send } = await openLinks(10, SLOW_MS);
+    for (const client of upTo(10)) send(client, large(client));
+    await passTurns(1);
+    for (const stream of streams.slice(0, -1)) stream.destroy();
+    await passTurns(2);
+    expect(handled).toEqual([0, 1, 9]);
+  });
+
+  test('go on under fake timers that nobody moves', async () => {
+    const { handled, send } = await openLinks(10, SLOW_MS);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval', 'setImmediate'] });
+    onTestFinished(() => void vi.useRealTimers());
+    for (const client of upTo(10)) send(client, large(client));
+    await passTurns(10);
+    expect(handled).toEqual(upTo(10));
+  });
+});

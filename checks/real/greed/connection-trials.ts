@@ -1,13 +1,11 @@
 /** The limits on connections and their buffers, and the throttles that an operator may set. */
-import { encodeClientMessage, OpCode, type Request } from '@quorate/protocol';
-import { create, login, multi, repeated, setData, times } from './pipeline.ts';
+import { frame, OpCode, type Request } from '@quorate/protocol/internal';
+import { create, frameOf, login, multi, repeated, setData, times } from './pipeline.ts';
 import type { SmallServer, Trial } from './small-server.ts';
 
 const GET = { type: OpCode.getData, path: '/a', watch: false } as const;
 const PING = { type: OpCode.ping } as const;
 const AT_ONCE = 200;
-
-const frameOf = (request: Request): Uint8Array => encodeClientMessage({ kind: 'request', xid: 1, request });
 
 /** Works like `together`, but opens no more connections at once than a port's backlog holds. */
 async function inWaves(server: SmallServer, count: number, work: Parameters<SmallServer['together']>[1]): Promise<string[][]> {
@@ -61,6 +59,14 @@ export const CONNECTION_TRIALS: readonly Trial[] = [
     settings: ['largeRequestThreshold=1000', 'largeRequestMaxBytes=100000'],
     answers: 'closed',
     run: (server) => server.together(60, (client) => client.send([multi(repeated(45_000, setData('/')))])),
+  },
+  {
+    name: 'multis are malformed at their ends',
+    answers: 'MARSHALLING_ERROR',
+    run(server) {
+      const cut = frame(frameOf(multi(repeated(45_000, setData('/')))).subarray(4, -1));
+      return server.together(60, (client) => client.send([cut]));
+    },
   },
   {
     name: 'handshakes meet their throttle',

@@ -7,8 +7,9 @@
  *     --only TEXT    only the trials with this text in their names; may be repeated
  *
  * Exits with 1 if an answer is not the documented one, the server ends, or it computes for a second
- * while another client waits for a read. That time is the processor time of its event loop. Other
- * load lengthens it too where cores share their hardware, so leave the computer idle.
+ * while another client waits for a read. That time is the processor time of its event loop. On a
+ * slow or busy processor, one indivisible request can take that second. Its trial then passes only
+ * if the request's time is in proportion to that of a control on the same server.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
@@ -22,12 +23,14 @@ import { WRITE_TRIALS } from './write-trials.ts';
 
 const WAIT_MS_MAX = 1_000;
 
-async function passes({ name, settings, answers, run }: Trial, program: string, folder: string): Promise<boolean> {
+async function passes({ name, settings, answers, ratioMax = 0, run }: Trial, program: string, folder: string): Promise<boolean> {
   const server = await SmallServer.start(program, folder, settings);
   const got = await run(server).then((all) => [...new Set(all.flat())].sort().join(' '), String);
-  const { waitMs, cpuMs, failure } = await server.finish();
-  const fault = failure ?? (got !== answers ? `expected ${answers}` : waitMs >= WAIT_MS_MAX ? 'the wait is too long' : undefined);
-  console.log(`${name}: ${got}; a read waited for ${waitMs} of ${cpuMs} ms${fault === undefined ? '' : `\n  WRONG: ${fault}`}`);
+  const { waitMs, cpuMs, ratio, failure } = await server.finish();
+  const isTooLong = waitMs >= WAIT_MS_MAX && (ratio === undefined || ratio > ratioMax);
+  const compared = ratio === undefined ? '' : `; the request took ${ratio.toFixed(1)} times as long as its control`;
+  const fault = failure ?? (got !== answers ? `expected ${answers}` : isTooLong ? 'the wait is too long' : undefined);
+  console.log(`${name}: ${got}; a read waited for ${waitMs} of ${cpuMs} ms${compared}${fault === undefined ? '' : `\n  WRONG: ${fault}`}`);
   return fault === undefined;
 }
 

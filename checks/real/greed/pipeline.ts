@@ -22,6 +22,7 @@ const SMALL_BYTES_MAX = 1_000;
 
 export const times = <T>(length: number, make: (index: number) => T): T[] => Array.from({ length }, (_, index) => make(index));
 export const repeated = <const T>(length: number, item: T): T[] => new Array<T>(length).fill(item);
+export const frameOf = (request: Request): Uint8Array => encodeClientMessage({ kind: 'request', xid: 1, request });
 export const multi = (ops: readonly MultiOp[]): Request => ({ type: OpCode.multi, ops });
 export const setData = (path: string, bytes = 0): MultiOp => ({ type: OpCode.setData, path, data: new Uint8Array(bytes), version: -1 });
 export const watch = (path: string): Request => ({ type: OpCode.exists, path, watch: true });
@@ -57,10 +58,10 @@ export class Pipeline {
   }
 
   /** Returns the different answers, with `closed` if the connection ends before the last one. */
-  async send(requests: readonly Request[]): Promise<string[]> {
-    const frames = new Map<Request, Uint8Array>();
+  async send(requests: readonly (Request | Uint8Array)[]): Promise<string[]> {
+    const frames = new Map<Request | Uint8Array, Uint8Array>();
     for (const request of requests)
-      if (!frames.has(request)) frames.set(request, encodeClientMessage({ kind: 'request', xid: 1, request }));
+      if (!frames.has(request)) frames.set(request, request instanceof Uint8Array ? request : frameOf(request));
     // Clients that work together encode first, so that this process is idle while the server works.
     // Otherwise the bystander would see its reply late, and count that work as its own wait.
     if (requests.length > 1 || [...frames.values()].some(({ length }) => length > SMALL_BYTES_MAX)) await nextTurn();

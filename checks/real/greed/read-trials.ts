@@ -201,10 +201,15 @@ export const READ_TRIALS: readonly Trial[] = [
   {
     name: 'a multi fires the watches of many connections',
     answers: 'OK',
+    // The control has one watcher. The ratio is about 2.7. It is 3.8 if each event is copied by
+    // itself, and 7 if it is encoded for each watcher.
+    ratioMax: 3.3,
     async run(server) {
-      await server.together(60, (each) => each.send([{ type: OpCode.addWatch, path: '/', mode: AddWatchMode.persistentRecursive }]));
-      const client = await server.connect();
-      return client.send([create('/a'), multi(repeated(40_000, setData('/a')))]);
+      const watchAll = (path: string): Request => ({ type: OpCode.addWatch, path, mode: AddWatchMode.persistentRecursive });
+      const changes = (path: string): Request => multi(repeated(40_000, setData(path)));
+      await (await server.connect()).send([create('/a'), create('/b'), watchAll('/b')]);
+      await server.together(60, (each) => each.send([watchAll('/a')]));
+      return server.compare({ request: changes('/a'), control: changes('/b') });
     },
   },
 ];

@@ -1,7 +1,7 @@
 /** A server with a small heap, and a bystander that measures how long its reads wait. */
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { OpCode } from '@quorate/protocol';
+import { OpCode, type Request } from '@quorate/protocol';
 import { freePorts } from '../../harness/free-ports.ts';
 import { foundEnsemble } from '../../harness/quorate.ts';
 import type { ServerProcess } from '../../harness/server-process.ts';
@@ -10,6 +10,7 @@ import { Pipeline } from './pipeline.ts';
 const READ_EVERY_MS = 20;
 /** The processor time of one wait after which the server is killed, so that the trial ends. */
 const HANG_MS = 10_000;
+const COMPARISONS = 7;
 
 export interface Trial {
   readonly name: string;
@@ -18,6 +19,8 @@ export interface Trial {
   readonly settings?: readonly string[];
   /** The different answers that `run` must return, sorted. */
   readonly answers: string;
+  /** The result of `compare` up to which one indivisible request may exceed the limit on waits. */
+  readonly ratioMax?: number;
   run(server: SmallServer): Promise<readonly (string | readonly string[])[]>;
 }
 
@@ -28,6 +31,7 @@ export class SmallServer {
   #isFinished = false;
   #longestWaitMs = 0;
   #lastCpuMs = 0;
+  #ratio: number | undefined;
 
   private constructor(process: ServerProcess, adminPort: number, bystander: Pipeline) {
     this.#process = process;
@@ -59,14 +63,29 @@ export class SmallServer {
     return Promise.all(clients.map(work));
   }
 
+  /** Sends two requests in turns, and notes the median ratio of their processor times. */
+  async compare({ request, control }: { request: Request; control: Request }): Promise<string[]> {
+    const client = await this.connect();
+    const answers: string[] = [];
+    const costMs = async (sent: Request): Promise<number> => {
+      const before = this.#cpuMs();
+      answers.push(...(await client.send([sent])));
+      return this.#cpuMs() - before;
+    };
+    const ratios: number[] = [];
+    while (ratios.length < COMPARISONS) ratios.push((await costMs(request)) / (await costMs(control)));
+    this.#ratio = ratios.sort((a, b) => a - b)[COMPARISONS >> 1];
+    return answers;
+  }
+
   /** Reads once more, and kills the server. */
-  async finish(): Promise<{ waitMs: number; cpuMs: number; failure: string | undefined }> {
+  async finish(): Promise<{ waitMs: number; cpuMs: number; ratio: number | undefined; failure: string | undefined }> {
     this.#isFinished = true;
     const fault = await this.#reads;
     await this.#process.kill();
     const { log, logTail } = this.#process;
     const failure = fault && `the bystander got ${fault}: ${/FATAL ERROR.*/.exec(log)?.[0] ?? logTail}`;
-    return { waitMs: this.#longestWaitMs, cpuMs: this.#lastCpuMs, failure };
+    return { waitMs: this.#longestWaitMs, cpuMs: this.#lastCpuMs, ratio: this.#ratio, failure };
   }
 
   /** Returns the first answer that is not OK. Each read sets a watch, which must not be refused. */

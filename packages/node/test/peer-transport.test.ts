@@ -1,4 +1,5 @@
 /** The contract of `Transport` over real sockets, and the rejection of untrusted peers. */
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -8,13 +9,46 @@ import { connect as connectTls } from 'node:tls';
 import { realClock, realRandom } from '@quorate/ports';
 import { transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { unconditional } from '../../../checks/harness/run-suite.ts';
 import { type PeerTls, peerTransport, tlsFiles } from '../src/index.js';
 import { CONFIG, PeerWorld, until, VOTERS } from './support/peer-world.js';
 
 describe('over TCP', () => transportSuite({ test: unconditional(test), runs: 1, world: () => PeerWorld.make() }));
+
+test('messages around the size of the shared read buffer arrive intact, and later reads leave them so', async () => {
+  const readBytes = 256 * 1024;
+  // One of these fills the buffer exactly, together with its header.
+  const around = Array.from({ length: 40 }, (_, index) => readBytes + 1 - index);
+  const sent = [100, 20_000, ...around, 3 * readBytes, 100].map((length) => randomBytes(length));
+  const received: Uint8Array[] = [];
+  const world = await PeerWorld.make();
+  onTestFinished(() => world.close());
+  const [learner, leader] = [await world.transport(1), await world.transport(2)];
+  for (const transport of [learner, leader])
+    transport.start({
+      onNotification() {},
+      onChannel: (_from, channel) => ({
+        onMessage({ type }) {
+          const next = sent[received.length];
+          if (type === 'FOLLOWERINFO') channel.send({ type: 'LEADERINFO', epoch: 1, ensembleId: '' });
+          else if (next !== undefined) channel.send({ type: 'REVALIDATE', payload: new Uint8Array(next) });
+        },
+        onClose() {},
+      }),
+    });
+  const channel = learner.open(2, {
+    onMessage(message) {
+      if (message.type === 'REVALIDATE') received.push(message.payload);
+      channel.send({ type: 'REVALIDATE', payload: new Uint8Array(1) });
+    },
+    onClose() {},
+  });
+  channel.send({ type: 'FOLLOWERINFO', acceptedEpoch: 1, ensembleId: '' });
+  await expect.poll(() => received.length, { timeout: 20_000 }).toBe(sent.length);
+  expect(received.map((bytes, index) => sent[index]?.equals(bytes))).toEqual(sent.map(() => true));
+});
 
 let authority: Authority;
 const certificates = new Map<Sid, PeerTls>();

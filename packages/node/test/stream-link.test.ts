@@ -5,6 +5,7 @@ import { Duplex } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { encodeClientMessage, encodeConnectRequest, NO_ZXID, OpCode, type ServerMessage } from '@quorate/protocol';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { bytesCopiedBy } from '../../../checks/harness/copied-bytes.ts';
 import { ANSWER_BYTES_PER_TURN, REQUESTS_PER_CHECK } from '../src/server/clients/limits.js';
 import { type LinkPort, type LinkShare, originOf, StreamLink } from '../src/server/clients/stream-link.js';
 import { linkShare } from './support/link-share.js';
@@ -51,6 +52,16 @@ test('a destroyed link drops the requests that it has not handled yet', async ()
   client.write(Buffer.concat([HANDSHAKE, REQUEST]));
   await closed;
   expect(kinds).toEqual(['connect']);
+});
+
+test('a link does not copy a request that arrives in one chunk', async () => {
+  const kinds: string[] = [];
+  const { socket } = await openLink(linkShare(MB), ({ kind }) => kinds.push(kind));
+  const data = new Uint8Array(50_000);
+  const chunk = encodeClientMessage({ kind: 'request', xid: 1, request: { type: OpCode.setData, path: '/', data, version: -1 } });
+  socket.emit('data', HANDSHAKE);
+  expect(bytesCopiedBy(() => socket.emit('data', chunk))).toBeLessThan(data.length);
+  expect(kinds).toEqual(['connect', 'request']);
 });
 
 test('a word that waits for its turn is answered, also if its client has ended its side', async () => {

@@ -1,4 +1,5 @@
 /** Libraries that a server's thread borrows. websocket.test.ts covers the borrowed `ws`. */
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
@@ -16,7 +17,7 @@ function newChannel(): MessageChannel {
   return channel;
 }
 
-test("a server's thread gets a small young generation, unless a small container or a flag has sized it", () => {
+function hideFlags(): void {
   const { execArgv } = process;
   onTestFinished(() => {
     process.execArgv = execArgv;
@@ -24,9 +25,27 @@ test("a server's thread gets a small young generation, unless a small container 
   });
   process.execArgv = [];
   vi.stubEnv('NODE_OPTIONS', '');
-  expect([threadLimits(2 ** 33), threadLimits(2 ** 29)]).toEqual([{ maxYoungGenerationSizeMb: 12 }, {}]);
+}
+
+test("a server's thread gets a small young generation, unless a small container or a flag has sized it", () => {
+  hideFlags();
+  expect([threadLimits(2 ** 30 + 1), threadLimits(2 ** 30)]).toEqual([{ maxYoungGenerationSizeMb: 12 }, {}]);
   vi.stubEnv('NODE_OPTIONS', '--max-semi-space-size=64');
   expect(threadLimits(2 ** 33)).toEqual({});
+});
+
+test('a thread with these limits keeps 50 MB of new objects, and its young generation stays small', () => {
+  hideFlags();
+  const thread = `
+    const kept = Array.from({ length: 50_000 }, (_, index) => new Array(128).fill(index));
+    const young = require('node:v8').getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
+    console.log(JSON.stringify({ count: kept.length, youngMib: young.space_size / 2 ** 20 }));`;
+  const options = { eval: true, resourceLimits: threadLimits(2 ** 33) };
+  // The flags of this process would size the thread.
+  const program = `new (require('node:worker_threads').Worker)(...${JSON.stringify([thread, options])})`;
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--eval', program], { encoding: 'utf8' });
+  expect(status, stderr).toBe(0);
+  expect(JSON.parse(stdout)).toEqual({ count: 50_000, youngMib: expect.toSatisfy((mib: number) => mib <= 12) });
 });
 
 describe('a stream between threads', () => {

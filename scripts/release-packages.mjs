@@ -8,8 +8,8 @@ import { join, posix } from 'node:path';
 import { buildPackage } from './build-package.mjs';
 import { declarationOf } from './declarations.mjs';
 import { copyPages, writeFile, writeManifest } from './package-folder.mjs';
+import { linkToRepository, writePages } from './release-pages.mjs';
 import { runTool } from './run-tool.mjs';
-import { writePages } from './scoped-pages.mjs';
 import { entries, folders, manifestIn, publicEntries, ROOT } from './workspace.mjs';
 
 /** @typedef {import('./workspace.mjs').Entry} Entry */
@@ -29,9 +29,10 @@ export async function packRelease(destination, address) {
   const stage = mkdtempSync(join(tmpdir(), 'quorate-packages-'));
   try {
     const ordered = [...new Set([...STANDALONE, 'quorate', ...folders])];
+    const base = address && `${address}/blob/v${manifestIn(ROOT).version}`;
     for (const folder of ordered) {
       const home = join(stage, folder);
-      const manifest = folder === 'quorate' ? await buildQuorate(home) : await buildScoped(folder, home, address);
+      const manifest = folder === 'quorate' ? await buildQuorate(home, base) : await buildScoped(folder, home, base);
       const links = address && { repository: { type: 'git', url: `git+${address}.git` }, homepage: address, bugs: `${address}/issues` };
       writeManifest(home, { ...manifest, ...links });
     }
@@ -49,8 +50,8 @@ export async function packRelease(destination, address) {
   }
 }
 
-/** Returns the manifest. @param {string} home */
-async function buildQuorate(home) {
+/** Returns the manifest. @param {string} home @param {string} [base] */
+async function buildQuorate(home, base) {
   const manifest = manifestIn(ROOT);
   const own = publicEntries.filter(({ folder }) => !STANDALONE.includes(folder));
   await buildPackage(own, join(home, 'dist'));
@@ -59,11 +60,12 @@ async function buildQuorate(home) {
     manifest.dependencies[entry.specifier] = manifest.version;
   }
   copyPages(home);
+  linkToRepository(home, base);
   return manifest;
 }
 
-/** Returns the manifest. @param {string} folder @param {string} home @param {string} [address] */
-async function buildScoped(folder, home, address) {
+/** Returns the manifest. @param {string} folder @param {string} home @param {string} [base] */
+async function buildScoped(folder, home, base) {
   const manifest = manifestIn(join(ROOT, 'packages', folder));
   const { version, dependencies = {} } = manifest;
   const isStandalone = STANDALONE.includes(folder);
@@ -75,7 +77,7 @@ async function buildScoped(folder, home, address) {
     writeFile(join(home, manifest.bin.quorate), COMMAND);
   }
   cpSync(join(ROOT, 'LICENSE'), join(home, 'LICENSE'));
-  writePages(folder, home, { standalone: STANDALONE, base: address && `${address}/blob/v${version}` });
+  writePages(folder, home, { standalone: STANDALONE, base });
 
   const exports = Object.fromEntries(own.map((entry) => [entry.subpath, filesOf(entry)]));
   const subpaths = own.filter(({ subpath }) => subpath !== '.');
@@ -83,7 +85,7 @@ async function buildScoped(folder, home, address) {
   return {
     ...manifest,
     dependencies: isStandalone ? Object.fromEntries(pinned) : { quorate: version },
-    exports,
+    exports: { ...exports, './package.json': './package.json' },
     // For tools that ignore `exports`.
     main: exports['.']?.require.default,
     types: exports['.']?.require.types,

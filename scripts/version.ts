@@ -5,13 +5,21 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { asPublished } from './published-pages.ts';
+import { pagesIn } from './workspace.mjs';
 
 const CHANGELOG = 'CHANGELOG.md';
 const SERVER_VERSION = 'packages/node/src/server/reports/server-version.ts';
 const IN_MANIFEST = /(?<="version": ")[^"]+/;
 
-/** The newest note of the changelog: its version, its mark, and its text. */
-const NEWEST_NOTE = /^## (\S+)( \(unreleased\))?\n([^]*?)(?=^## |(?![^]))/m;
+/** The one source that refers to the notes on upgrading by their version. */
+export const CITES_NOTES = 'checks/simulated/sound-worlds/exceptions.ts';
+
+/** The changelog's note on the next release: its version and its text. */
+const UNRELEASED_NOTE = /^## (\S+) \(unreleased\)\n([^]*?)(?=^## |(?![^]))/m;
+
+/** A piece of code, which only has examples; a link to notes on upgrading; or a dotted number. */
+const CODE_OR_VERSION = /```[^]*?```|`[^`\n]*`|#to-\d+|\d+(?:\.\d+)+/g;
 
 /** Returns each file that names the version, with the pattern that finds the version in it. */
 export function versionPlaces(root: string): ReadonlyMap<string, RegExp> {
@@ -28,6 +36,11 @@ export function versionOf(root: string): string {
   return JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;
 }
 
+/** Returns the versions that the changelog dates, the newest first. */
+export function releasedVersions(root: string): string[] {
+  return read(root, CHANGELOG).match(/(?<=^## )\S+(?= \(\d{4}-\d\d-\d\d\)$)/gm) ?? [];
+}
+
 /** Returns the files whose version is not that of the root's package.json. */
 export function driftedFiles(root: string): string[] {
   const version = versionOf(root);
@@ -40,28 +53,36 @@ export function driftedFiles(root: string): string[] {
  */
 export function setNextVersion(root: string, version: string, now: Date): void {
   if (!/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/.test(version)) throw new RangeError(`give a version like 1.2.0, not "${version}"`);
-  const changelog = read(root, CHANGELOG);
-  const released = /^## (\S+)$/m.exec(changelog)?.[1] ?? '0.0.0';
+  const [released = '0.0.0'] = releasedVersions(root);
   if (version.localeCompare(released, 'en', { numeric: true }) <= 0) throw new RangeError(`${released} is released: give a higher version`);
-  if (NEWEST_NOTE.exec(changelog)?.[2] === undefined) replaceIn(root, CHANGELOG, /^(?=## )/m, `## ${version} (unreleased)\n\n`);
+  const unreleased = UNRELEASED_NOTE.exec(read(root, CHANGELOG))?.[1];
+  if (unreleased !== undefined) renameRelease(root, { from: unreleased, to: version });
+  else replaceIn(root, CHANGELOG, /^(?=## )/m, `## ${version} (unreleased)\n\n`);
   for (const [file, pattern] of versionPlaces(root)) replaceIn(root, file, pattern, version);
   setBuildDate(root, now);
 }
 
 /**
- * Marks the next version as released, and returns it.
+ * Dates the next version, lets the pages say that it is published, and returns it.
  * @throws if its note is missing or empty, or a file names another version.
  */
 export function markReleased(root: string, now: Date): string {
   const [version, drifted] = [versionOf(root), driftedFiles(root)];
   if (drifted.length > 0)
     throw new Error(`${drifted.join(', ')} must name ${version}, as package.json does: npm run next-version ${version}`);
-  const [, , mark, text = ''] = NEWEST_NOTE.exec(read(root, CHANGELOG)) ?? [];
-  if (mark === undefined || text.trim() === '')
-    throw new Error(`there is nothing to release: ${CHANGELOG} has no lines under "## ${version} (unreleased)"`);
-  replaceIn(root, CHANGELOG, / \(unreleased\)$/m, '');
+  const [, , text = ''] = UNRELEASED_NOTE.exec(read(root, CHANGELOG)) ?? [];
+  if (text.trim() === '') throw new Error(`there is nothing to release: ${CHANGELOG} has no lines under "## ${version} (unreleased)"`);
+  replaceIn(root, CHANGELOG, / \(unreleased\)$/m, ` (${now.toISOString().split('T')[0]})`);
+  for (const page of pagesIn(root)) rewrite(root, page, asPublished);
   setBuildDate(root, now);
   return version;
+}
+
+function renameRelease(root: string, { from, to }: { readonly from: string; readonly to: string }): void {
+  const anchorOf = (version: string): string => `#to-${version.replaceAll('.', '')}`;
+  const names = { [from]: to, [anchorOf(from)]: anchorOf(to) };
+  for (const file of [...pagesIn(root), CITES_NOTES])
+    rewrite(root, file, (text) => text.replace(CODE_OR_VERSION, (found) => names[found] ?? found));
 }
 
 function setBuildDate(root: string, now: Date): void {
@@ -74,7 +95,12 @@ function read(root: string, file: string): string {
 }
 
 function replaceIn(root: string, file: string, pattern: RegExp, replacement: string): void {
+  if (!pattern.test(read(root, file))) throw new Error(`${file} has nothing that matches ${pattern}`);
+  rewrite(root, file, (text) => text.replace(pattern, replacement));
+}
+
+function rewrite(root: string, file: string, change: (text: string) => string): void {
   const text = read(root, file);
-  if (!pattern.test(text)) throw new Error(`${file} has nothing that matches ${pattern}`);
-  writeFileSync(join(root, file), text.replace(pattern, replacement));
+  const changed = change(text);
+  if (changed !== text) writeFileSync(join(root, file), changed);
 }

@@ -1,6 +1,6 @@
 /** The packages of the workspace. This file needs nothing installed. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -34,6 +34,9 @@ export const entries = folders.flatMap((folder) => {
 /** The entry points of `quorate`. */
 export const publicEntries = entries.filter(({ subpath }) => subpath !== './internal');
 
+/** The names by which a program imports those: `quorate/zab`. */
+export const publicSpecifiers = publicEntries.map(({ specifier }) => specifier.replace('@', ''));
+
 /**
  * Returns the sources of some packages' entry points, by specifier.
  * @param {readonly string[]} [chosen] their folders.
@@ -47,13 +50,18 @@ export function manifestIn(folder) {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 }
 
+/** Lists the pages below a folder, by relative paths with forward slashes. @param {string} root */
+export function pagesIn(root) {
+  return filesIn(root).flatMap((file) => (file.endsWith('.md') ? [relative(root, file).replaceAll(sep, '/')] : []));
+}
+
 /**
  * Lists a folder's files, without what was installed or built below it.
  * @param {string} folder @returns {string[]}
  */
 export function filesIn(folder) {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    if (entry.name === 'node_modules' || entry.name === 'dist') return [];
+    if (['node_modules', 'dist', '.git'].includes(entry.name)) return [];
     const path = join(folder, entry.name);
     return entry.isDirectory() ? filesIn(path) : [path];
   });

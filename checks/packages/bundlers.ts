@@ -1,11 +1,12 @@
 /** Bundles and minifies programs with esbuild and webpack, and runs them elsewhere. */
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { run } from '../../scripts/run.ts';
+import { publicSpecifiers } from '../../scripts/workspace.mjs';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -55,8 +56,7 @@ export const BUNDLERS: Readonly<Record<string, readonly [Bundler, 'mjs' | 'cjs']
 export async function tryBundler(folder: string, elsewhere: string, bundlerName: string): Promise<void> {
   const [bundler, format] = BUNDLERS[bundlerName] ?? assert.fail(`no such bundler is known: ${bundlerName}`);
   const source = mkdtempSync(join(folder, 'program-'));
-  const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const names = Object.keys(exports).map((subpath) => JSON.stringify(join('quorate', subpath)));
+  const names = publicSpecifiers.map((name) => JSON.stringify(name));
   cpSync(join(import.meta.dirname, 'use-entries.mjs'), join(source, 'use-entries.mjs'));
   const load = {
     mjs: names.map((name, index) => `import * as entry${index} from ${name};`),

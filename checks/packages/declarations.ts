@@ -1,9 +1,10 @@
 /** Checks that the installed `quorate` lacks no declaration. */
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import ts from 'typescript';
+import { publicSpecifiers } from '../../scripts/workspace.mjs';
 
 /** An arbitrary of the test kit must be one of the user's fast-check. */
 const WITH_FAST_CHECK = `import * as fc from 'fast-check';
@@ -22,10 +23,8 @@ export const named = (medium: EnsembleMedium) => ({ ...medium, name: 'shop' });
  * @param folder a project in which `quorate`, `fast-check` and Node's types are installed.
  */
 export function checkDeclarations(folder: string): void {
-  const { exports } = JSON.parse(readFileSync(join(folder, 'node_modules/quorate/package.json'), 'utf8'));
-  const entries = Object.keys(exports).map((subpath) => join('quorate', subpath));
   const files = ['mts', 'cts'].map((extension) => join(folder, `entries.${extension}`));
-  const imports = entries.map((entry, index) => `import * as entry${index} from '${entry}';\n`);
+  const imports = publicSpecifiers.map((entry, index) => `import * as entry${index} from '${entry}';\n`);
   for (const file of files) writeFileSync(file, imports.join('') + WITH_FAST_CHECK + WITH_MEDIUM);
   const options = { strict: true, target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.Node16, lib: ['lib.es2022.d.ts'], types: ['node'] };
   const program = ts.createProgram(files, { ...options, declaration: true, typeRoots: [join(folder, 'node_modules/@types')] });
@@ -40,11 +39,11 @@ export function checkDeclarations(folder: string): void {
   for (const file of files) {
     const statements = (program.getSourceFile(file) as ts.SourceFile).statements.filter(ts.isImportDeclaration);
     const exportOf = (entry: string, name: string): ts.Symbol => {
-      const { moduleSpecifier } = statements[entries.indexOf(entry)] as ts.ImportDeclaration;
+      const { moduleSpecifier } = statements[publicSpecifiers.indexOf(entry)] as ts.ImportDeclaration;
       const symbol = checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(moduleSpecifier) as ts.Symbol);
       return symbol ?? assert.fail(`${name} of ${entry} has no type in ${file}`);
     };
-    for (const entry of entries) for (const name of Object.keys(createRequire(file)(entry))) exportOf(entry, name);
+    for (const entry of publicSpecifiers) for (const name of Object.keys(createRequire(file)(entry))) exportOf(entry, name);
     const documented = checker.getAliasedSymbol(exportOf('quorate/service', 'openCoordinator'));
     assert.notDeepEqual(documented.getDocumentationComment(checker), [], `the comments are lost in ${file}`);
     assert.equal(exportOf('quorate/client', 'ClientMachine').getJsDocTags(checker)[0]?.name, 'deprecated');

@@ -9,9 +9,10 @@
  *
  * A relative import is the file that the page has saved under that name, or else the reader's own.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { basename, join, posix } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import ts from 'typescript';
+import { publicSpecifiers } from '../../scripts/workspace.mjs';
 import type { Block } from './code-blocks.ts';
 
 const USUAL_NAMES = new Map([
@@ -49,8 +50,7 @@ const OPTIONS: ts.CompilerOptions = {
  */
 export function typeErrors(project: string, files: ReadonlyMap<string, Block>): readonly { block: Block; text: string }[] {
   const entries = join(project, 'entries.mts');
-  const { exports } = JSON.parse(readFileSync(join(project, 'node_modules/quorate/package.json'), 'utf8'));
-  const reexports = Object.keys(exports).map((subpath) => `export * from '${posix.join('quorate', subpath)}';`);
+  const reexports = publicSpecifiers.map((name) => `export * from '${name}';`);
   writeFileSync(entries, reexports.join('\n'));
   const compile = () => ts.createProgram([entries, ...files.keys()], { ...OPTIONS, typeRoots: [join(project, 'node_modules/@types')] });
   declareFreeNames(compile(), files, entries);

@@ -1,9 +1,10 @@
 /** Checks the README and the guides of an installed package. */
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
+import { brokenLinksOf } from '../harness/pages.ts';
 import { OWN_HOME } from './project.ts';
 
 const STRICT = ['--strict', '--skipDefaultLibCheck', '--target', 'es2022', '--module', 'node16'];
@@ -38,10 +39,9 @@ export async function tryReadme(
   }
 }
 
-/** Returns the relative links whose files the package lacks. */
+/** Returns the relative links whose file or anchor the package lacks. */
 export function deadLinks(project: string, name = 'quorate', page = 'README.md'): readonly string[] {
-  const links = [...readmeOf(project, name, page).matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, path = '']) => path);
-  return links.filter((path) => !existsSync(join(project, 'node_modules', name, dirname(page), path)));
+  return brokenLinksOf(join(project, 'node_modules', name, page));
 }
 
 /** Returns the paths of a primitive's pages within its package. */

@@ -30,6 +30,9 @@ describe.concurrent('the tarball', () => {
   test('has a command that names its version', async () => {
     checkVersion(join(folder, 'node_modules/quorate'), await run(folder, 'npx', '--no-install', 'quorate', '--version'));
   });
+  test('exports its package.json', async () => {
+    expect(await run(folder, process.execPath, '--print', "require('quorate/package.json').name")).toBe('quorate\n');
+  });
   test('has a key-value store that loses no write', () => tryKeyValue(folder, { kills: 4, changes: 2 }));
   test('has an application that applies each payload to SQLite once', () => tryDatabase(folder, WORK));
   test("runs on a network of one's own, and loses no write there", async () => {

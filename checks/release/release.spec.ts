@@ -1,4 +1,5 @@
-// Releases a clone of the last commit to a registry on loopback, and installs from there.
+// Follows the page on publishing with a clone of the last commit and a registry on loopback, and
+// installs from there.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,9 +9,10 @@ import { connect } from '@quorate/connect';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { npmName } from '../../.config/architecture.js';
 import { type Ended, run, runToEnd } from '../../scripts/run.ts';
-import { versionOf } from '../../scripts/version.ts';
-import { folders, manifestIn, ROOT } from '../../scripts/workspace.mjs';
+import { releasedVersions, versionOf } from '../../scripts/version.ts';
+import { folders, manifestIn, pagesIn, ROOT } from '../../scripts/workspace.mjs';
 import { freePorts } from '../harness/free-ports.ts';
+import { linesMatching, mentionOf, UNPUBLISHED } from '../harness/pages.ts';
 import { WAIT_MS } from '../harness/until.ts';
 import { checkVersion, createProject, packagesIn } from '../packages/project.ts';
 import { deadLinks, readmeOf, tryReadme } from '../packages/readme.ts';
@@ -21,10 +23,24 @@ const ADDRESS = 'https://example.com/quorate';
 const CTRL_C = '\x03';
 const work = mkdtempSync(join(tmpdir(), 'quorate-registry-'));
 const clone = join(work, 'clone');
+const host = join(work, 'host.git');
+const oldVersion = versionOf(ROOT);
+const version = `${Number.parseInt(oldVersion, 10) + 1}.0.0`;
 let registry: Registry;
-let version: string;
 
 const type = (folder: string, line: string): Promise<string> => run(folder, ...registry.shell, line);
+
+/** Returns the command of the page on publishing that begins with these words. */
+function step(start: string, address = ADDRESS): string {
+  const commands = readFileSync(join(clone, 'docs/internals/publishing.md'), 'utf8').split('`');
+  const command = commands.find((each) => each.startsWith(start)) ?? expect.fail(`the page has no command "${start}"`);
+  return command.replace('ADDRESS', address).replace('VERSION', version);
+}
+
+/** Returns the first command of a page that installs something. */
+function installCommandOf(page: string): string {
+  return /^npm install .*/m.exec(readFileSync(join(clone, page), 'utf8'))?.[0] ?? expect.fail(`${page} has no command to install`);
+}
 
 async function projectAfter(line: string): Promise<string> {
   const project = createProject(mkdtempSync(join(work, 'project-')));
@@ -53,14 +69,17 @@ function expectStop({ status, text }: Ended, cause: string): void {
 
 beforeAll(async () => {
   const settings = ['user.name=Check', 'user.email=check@example.com', 'commit.gpgSign=false', 'tag.gpgSign=false'];
-  await run(work, 'git', 'clone', ...settings.map((setting) => `--config=${setting}`), ROOT, clone);
+  await run(work, 'git', 'clone', '--origin=source', ...settings.map((setting) => `--config=${setting}`), ROOT, clone);
+  await run(clone, 'git', 'switch', '--force-create', 'main');
   // Right after a real release, the changelog has nothing to release.
   const changelog = join(clone, 'CHANGELOG.md');
   writeFileSync(changelog, readFileSync(changelog, 'utf8').replace('(unreleased)\n', '$&\n- A change.\n'));
   await run(clone, 'git', 'commit', '--all', '--message', 'Note a change');
   await run(clone, process.execPath, 'scripts/install.mjs');
-  version = versionOf(clone);
   registry = await startRegistry(join(work, 'registry'));
+  await run(work, 'git', 'init', '--bare', host);
+  await run(host, 'git', 'config', 'receive.shallowUpdate', 'true');
+  for (const start of ['git remote add', 'git push', 'npm run next-version', 'git commit']) await type(clone, step(start, host));
 });
 
 beforeAll(async () => {
@@ -70,7 +89,7 @@ beforeAll(async () => {
   const unexplored = await runToEnd(clone, [...registry.shell, `npm run release -- --repository ${ADDRESS}`]);
   expect(unexplored).toMatchObject({ status: 1, text: expect.stringContaining('npm run check explore') });
   await run(clone, 'git', 'tag', '--force', `v${version}`);
-  expectStop(await runToEnd(clone, [...registry.shell, `npm run release -- --repository ${ADDRESS} --explored`]), 'already exists');
+  expectStop(await runToEnd(clone, [...registry.shell, step('npm run release')]), 'already exists');
   await run(clone, 'git', 'tag', '--delete', `v${version}`);
 });
 
@@ -85,6 +104,7 @@ beforeAll(async () => {
   expectStop(await releaseAtTerminal([good, unanswered]), 'E400');
   const { status, text } = await releaseAtTerminal(folders.slice(3).map(() => good));
   expect(status, text).toBe(0);
+  await type(clone, step('git push origin HEAD v'));
 });
 
 afterAll(() => {
@@ -92,8 +112,9 @@ afterAll(() => {
   rmSync(work, { recursive: true, force: true });
 });
 
-test('the release is tagged, and the next version begun', async () => {
-  expect(await run(clone, 'git', 'tag', '--points-at', 'HEAD~')).toBe(`v${version}\n`);
+test('the release is dated, tagged and pushed, and the next version begun', async () => {
+  expect(await run(host, 'git', 'tag', '--points-at', 'main~')).toBe(`v${version}\n`);
+  expect(releasedVersions(clone)[0]).toBe(version);
   expect(versionOf(clone)).not.toBe(version);
   expect(await run(clone, 'git', 'status', '--porcelain')).toBe('');
 });
@@ -101,14 +122,14 @@ test('the release is tagged, and the next version begun', async () => {
 describe('npm install quorate', () => {
   let project: string;
   beforeAll(async () => {
-    project = await projectAfter('npm install quorate fast-check@4');
+    project = await projectAfter(installCommandOf('README.md'));
+    await type(project, 'npm install fast-check@4');
   });
 
   test('has the subpaths, the command and the README of the tarball', () => {
     const { exports, bin } = manifestIn(clone);
     expect(manifestIn(join(project, 'node_modules/quorate'))).toMatchObject({ version, exports, bin });
     expect(readmeOf(project, 'quorate')).toBe(readFileSync(join(clone, 'README.md'), 'utf8'));
-    expect(deadLinks(project)).toEqual([]);
   });
 
   test('runs the README unchanged', () => tryReadme(project));
@@ -135,17 +156,32 @@ test.each([
   ['session', ['protocol', 'session']],
 ])('%s runs its README with only %j', async (folder, cores) => {
   const name = npmName(folder);
-  const readme = readFileSync(join(clone, 'packages', folder, 'README.md'), 'utf8');
-  const project = await projectAfter(/^npm install .*/m.exec(readme)?.[0] ?? expect.fail('the README has no command to install'));
+  const project = await projectAfter(installCommandOf(`packages/${folder}/README.md`));
   expect(packagesIn(project)).toEqual(cores.map(npmName));
   await tryReadme(project, { name });
-  expect(deadLinks(project, name)).toEqual([]);
   expect(readmeOf(project, name, 'docs/installing.md')).toContain(`](${ADDRESS}/blob/v${version}/docs/`);
 });
 
-test('every scoped name installs and loads', async () => {
-  const names = folders.filter((folder) => folder !== 'quorate').map(npmName);
-  const project = await projectAfter(`npm install ${names.join(' ')}`);
-  await run(project, process.execPath, '--eval', `for (const name of ${JSON.stringify(names)}) import(name).then(() => require(name));`);
-  checkVersion(join(project, 'node_modules/@quorate/cli'), await type(project, 'npx quorate --version'));
+describe('all packages together', () => {
+  const names = folders.map(npmName);
+  let project: string;
+  beforeAll(async () => {
+    project = await projectAfter(`npm install ${names.filter((name) => name !== 'quorate').join(' ')}`);
+  });
+
+  test('have the command', async () => {
+    checkVersion(join(project, 'node_modules/@quorate/cli'), await type(project, 'npx quorate --version'));
+  });
+
+  test.each(names)('%s loads, and exports its package.json', async (name) => {
+    const program = `import('${name}').then(() => require('${name}')); require('${name}/package.json').version`;
+    expect(await run(project, process.execPath, '--print', program)).toBe(`${version}\n`);
+  });
+
+  test.each(names)('%s has no outdated page and no broken link', (name) => {
+    const home = join(project, 'node_modules', name);
+    for (const outdated of [UNPUBLISHED, /\(unreleased\)/, mentionOf(oldVersion)]) expect(linesMatching(home, outdated)).toEqual([]);
+    expect(pagesIn(home)).toContain('README.md');
+    for (const page of pagesIn(home)) expect(deadLinks(project, name, page), page).toEqual([]);
+  });
 });

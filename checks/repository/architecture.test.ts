@@ -122,5 +122,5 @@ test('the root package exports every package and depends on all their libraries'
   const entries = folders.flatMap((folder) =>
     Object.keys(manifestOf(folder).exports).map((entry) => (folder === 'quorate' ? entry : `./${folder}${entry.slice(1)}`)),
   );
-  expect(Object.keys(exports).sort()).toEqual(entries.filter((entry) => !entry.endsWith('/internal')).sort());
+  expect(Object.keys(exports).sort()).toEqual([...entries.filter((entry) => !entry.endsWith('/internal')), './package.json'].sort());
 });

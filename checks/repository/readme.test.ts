@@ -6,17 +6,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { pagesIn } from '../../scripts/workspace.mjs';
 
 const root = resolve(import.meta.dirname, '../..');
-const pages = ['README.md', ...['docs', 'examples', 'packages'].flatMap(pagesIn)];
-
-function pagesIn(folder: string): string[] {
-  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
-    const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) return ['node_modules', 'dist'].includes(entry.name) ? [] : pagesIn(path);
-    return entry.name.endsWith('.md') ? [path] : [];
-  });
-}
+const pages = pagesIn(root).filter((page) => /^(README|docs|examples|packages)\b/.test(page));
 
 /** Searches under faults are slow and show only part of their output; checks/packages runs them. */
 const isSearch = (code: string): boolean => code.includes("'quorate/testkit/fast-check'");

@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { releasedVersions } from '../../scripts/version.ts';
+import { ROOT } from '../../scripts/workspace.mjs';
 import { inTemporaryFolder } from '../harness/bundle.ts';
 import { chosenReleases, NEWEST_RELEASE, RELEASES } from '../harness/release-table.ts';
 import { releasedPackages } from '../harness/released.ts';
@@ -15,8 +17,7 @@ function foldersIn(folder: string): Set<string> {
 }
 
 test('the table has the releases of the changelog, in its order', () => {
-  const changelog = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8');
-  expect(versions, ADVICE).toEqual(changelog.match(/(?<=^## )\d\S+$/gm));
+  expect(versions, ADVICE).toEqual(releasedVersions(ROOT));
 });
 
 test('each release has left its programs, its names, and the data that the table lists', () => {

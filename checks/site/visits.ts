@@ -20,6 +20,8 @@ const ANSWERS = {
   'log compaction': 'reference/servers',
   'leadership transfer': 'decisions/hand-over',
   'stale reads': 'reference/guarantees',
+  'known issues': 'status',
+  'exactly once': 'reference/guarantees',
   'degraded node': 'reference/guarantees',
 };
 

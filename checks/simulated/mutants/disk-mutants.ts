@@ -61,7 +61,13 @@ export const DISK_MUTANTS: readonly Mutant[] = [
     title: 'a slow server stands as soon as its writes are done',
     origin: 'this code',
     rule: 49,
-    edits: [{ file: 'packages/zab/src/election/looking.ts', find: 'TIMEOUTS_TO_ABSTAIN = 4', replace: 'TIMEOUTS_TO_ABSTAIN = 0' }],
+    edits: [
+      {
+        file: 'packages/zab/src/election/penalties.ts',
+        find: 'attendance.timeouts >= TIMEOUTS_TO_HEAR',
+        replace: 'attendance.timeouts >= 0',
+      },
+    ],
   },
   {
     id: 'stalled-promise-awaited',

@@ -9,6 +9,7 @@ const CANDIDATES = 'packages/zab/src/election/candidates.ts';
 const LOOKING = 'packages/zab/src/election/looking.ts';
 const REPLICA = 'packages/zab/src/driver/replica.ts';
 const VOTE = 'packages/zab/src/election/vote.ts';
+const PENALTIES = 'packages/zab/src/election/penalties.ts';
 
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,
@@ -240,11 +241,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     origin: 'class FastLeaderElection',
     level: 'zab',
     edits: [
-      {
-        file: LOOKING,
-        find: '    if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();\n',
-        replace: '',
-      },
+      { file: LOOKING, find: '    if (!hasElectionQuorum(this.#peer, vote.leader, supporters)) return this.#unfinalize();\n', replace: '' },
     ],
   },
   {
@@ -255,8 +252,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOOKING,
-        find: '      this.#unfinalize();\n      this.state.vote = notification.vote;\n',
-        replace: '      this.state.vote = notification.vote;\n',
+        find: 'this.#adopt(notification.vote);',
+        replace: '{ this.state.vote = notification.vote; if (this.hasRound) this.#announce(); }',
       },
     ],
   },
@@ -275,8 +272,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOOKING,
-        find: 'if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return this.#unfinalize();',
-        replace: 'if (!hasElectionQuorum(this.#peer, this.state.vote.leader, supporters)) return;',
+        find: 'if (!hasElectionQuorum(this.#peer, vote.leader, supporters)) return this.#unfinalize();',
+        replace: 'if (!hasElectionQuorum(this.#peer, vote.leader, supporters)) return;',
       },
     ],
   },
@@ -288,8 +285,8 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LOOKING,
-        find: 'if (!this.#isLeaderConfirmed(notification)) return this.#decide();',
-        replace: 'if (!this.#isLeaderConfirmed(notification)) return;',
+        find: 'if (!this.#isLeaderConfirmed(notification) || ',
+        replace: 'if (!this.#isLeaderConfirmed(notification)) return;\n    if (',
       },
     ],
   },
@@ -298,22 +295,14 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'a vote of an earlier round counts',
     origin: 'class FastLeaderElection',
     rule: 1,
-    edits: [
-      {
-        file: LOOKING,
-        find: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n      return;\n",
-        replace: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n",
-      },
-    ],
+    edits: [{ file: LOOKING, find: 'return this.sendVote(from);', replace: 'this.sendVote(from);' }],
   },
   {
     id: 'old-round-unanswered',
     title: 'a server of an earlier round is not told of the later one',
     origin: 'class FastLeaderElection',
     rule: 1,
-    edits: [
-      { file: LOOKING, find: "      this.#peer.notify(from, 'LOOKING', this.state.vote);\n      return;\n", replace: '      return;\n' },
-    ],
+    edits: [{ file: LOOKING, find: 'return this.sendVote(from);', replace: 'return;' }],
   },
   {
     id: 'checkLeader',
@@ -399,7 +388,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'a server keeps LOOKING although others already follow it',
     origin: 'found in this code by a busy machine',
     rule: 32,
-    edits: [{ file: LOOKING, find: '    if (this.#isFollowed()) return this.#lead();\n', replace: '' }],
+    edits: [{ file: LOOKING, find: 'this.#early.areQuorum', replace: 'false' }],
   },
   {
     id: 'led-by-ours',
@@ -413,21 +402,21 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'after a crash, a quorum decides without waiting for the other living voters',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 43,
-    edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader ||', replace: 'this.state.lostLeader !== undefined ||' }],
+    edits: [{ file: PENALTIES, find: 'sid === this.#state.lostLeader ||', replace: 'this.#state.lostLeader !== undefined ||' }],
   },
   {
     id: 'waits-for-the-dead',
     title: 'a quorum waits for the vote of the leader that has just crashed',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 43,
-    edits: [{ file: LOOKING, find: 'sid === this.state.lostLeader || ', replace: '' }],
+    edits: [{ file: PENALTIES, find: 'sid === this.#state.lostLeader || ', replace: '' }],
   },
   {
     id: 'depose-in-turn',
     title: 'two voters depose each other for ever, because the last leader is always passed over',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 5,
-    edits: [{ file: 'packages/zab/src/setbacks.ts', find: '(failures.get(leader) ?? 0) > 1', replace: '(failures.get(leader) ?? 0) < 0' }],
+    edits: [{ file: PENALTIES, find: '(failures.get(leader) ?? 0) > 1', replace: '(failures.get(leader) ?? 0) < 0' }],
   },
   {
     id: 'suspects-while-leading',
@@ -441,7 +430,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'the only server that can lead stands back for ever, because new rounds keep restarting its timer',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 56,
-    edits: [{ file: LOOKING, find: '++this.state.ticksSinceTimeout', replace: 'this.state.ticksSinceTimeout' }],
+    edits: [{ file: PENALTIES, find: '++this.#state.ticksSinceTimeout', replace: 'this.#state.ticksSinceTimeout' }],
   },
   {
     id: 'minority-deposes',

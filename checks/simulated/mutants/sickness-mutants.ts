@@ -61,7 +61,7 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     title: 'a server whose flush hangs wins every election, and does not step down',
     rule: 49,
     edits: [
-      { file: 'packages/zab/src/election/candidates.ts', find: 'config.voters.length > 1 &&', replace: 'config.voters.length < 0 &&' },
+      { file: 'packages/zab/src/election/penalties.ts', find: 'config.voters.length > 1 &&', replace: 'config.voters.length < 0 &&' },
       { file: 'packages/zab/src/leader/supervision.ts', find: 'if (age < STALL_CHECKS ||', replace: 'if (age < Infinity ||' },
     ],
   },

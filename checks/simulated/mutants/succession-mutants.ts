@@ -4,7 +4,6 @@
  */
 import type { Mutant } from '../../harness/mutant.ts';
 
-const CANDIDATES = 'packages/zab/src/election/candidates.ts';
 const CONFIG = 'packages/zab/src/membership/config.ts';
 const ESTABLISHMENT = 'packages/zab/src/leader/establishment.ts';
 const FOLLOWING = 'packages/zab/src/learner/following.ts';
@@ -17,6 +16,9 @@ const PEER_STATE = 'packages/zab/src/peer-state.ts';
 const SUCCESSION = 'packages/zab/src/leader/succession.ts';
 const SYNC_PLAN = 'packages/zab/src/leader/sync-plan.ts';
 const TIMING = 'packages/zab/src/timing.ts';
+const PENALTIES = 'packages/zab/src/election/penalties.ts';
+const EARLY_LEARNERS = 'packages/zab/src/election/early-learners.ts';
+const LOOKING_ROLE = 'packages/zab/src/election/looking-role.ts';
 
 export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   // Voters and candidates
@@ -64,7 +66,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'a leader that was elected and stayed silent is elected again',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 5,
-    edits: [{ file: PEER, find: 'of [...suspects.keys(), sid])', replace: 'of [])' }],
+    edits: [{ file: PENALTIES, find: 'of [...suspects.keys(), sid])', replace: 'of [])' }],
   },
   {
     id: 'mute-leader',
@@ -86,7 +88,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 5,
     edits: [
       {
-        file: 'packages/zab/src/setbacks.ts',
+        file: PENALTIES,
         find: '    if (left > 1) suspects.set(sid, left - 1);\n    else suspects.delete(sid);\n',
         replace: '      void sid, left;\n',
       },
@@ -104,35 +106,35 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'a server stands again although a voter has followed it in vain',
     origin: 'this code',
     rule: 56,
-    edits: [{ file: LOOKING, find: "?.info?.type === 'FOLLOWERINFO';", replace: "?.info?.type === 'OBSERVERINFO';" }],
+    edits: [{ file: EARLY_LEARNERS, find: "?.info?.type === 'FOLLOWERINFO';", replace: "?.info?.type === 'OBSERVERINFO';" }],
   },
   {
     id: 'minority-stands',
     title: 'a candidate that hears only a minority keeps its votes',
     origin: 'this code',
     rule: 56,
-    edits: [{ file: CANDIDATES, find: 'heard.size > 0', replace: 'heard.size < 0' }],
+    edits: [{ file: PENALTIES, find: 'heard.size > 0', replace: 'heard.size < 0' }],
   },
   {
     id: 'stands-back-for-ever',
     title: 'the only server with the newest history never stands again',
     origin: 'this code',
     rule: 56,
-    edits: [{ file: 'packages/zab/src/setbacks.ts', find: 'setbacks.standsBackFor--', replace: 'setbacks.standsBackFor++' }],
+    edits: [{ file: PENALTIES, find: 'setbacks.standsBackFor--', replace: 'setbacks.standsBackFor++' }],
   },
   {
     id: 'stands-back-for-anybody',
     title: 'a server that stands back votes for an older history',
     origin: 'this code',
     rule: 56,
-    edits: [{ file: LOOKING, find: 'hasOlderHistory(vote, ownVote(this.#peer))', replace: 'hasOlderHistory(vote, vote)' }],
+    edits: [{ file: PENALTIES, find: 'hasOlderHistory(vote, ownVote(this.#peer))', replace: 'hasOlderHistory(vote, vote)' }],
   },
   {
     id: 'absent-candidate',
     title: 'a voter follows a candidate whose own vote has not arrived',
     origin: 'this code',
     rule: 1,
-    edits: [{ file: LOOKING, find: '!supporters.has(this.state.vote.leader)', replace: 'supporters.size === 0' }],
+    edits: [{ file: PENALTIES, find: 'supporters.has(candidate)', replace: 'supporters.size > 0' }],
   },
   {
     id: 'voters-stay-away',
@@ -146,20 +148,14 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'a server returns at once to a leader that it has followed in vain',
     origin: 'this code',
     rule: 5,
-    edits: [
-      {
-        file: 'packages/zab/src/election/candidates.ts',
-        find: 'state.setbacks.failures.has(leader)',
-        replace: 'state.setbacks.failures.has(0)',
-      },
-    ],
+    edits: [{ file: PENALTIES, find: 'state.setbacks.failures.has(leader)', replace: 'state.setbacks.failures.has(0)' }],
   },
   {
     id: 'shuns-sound-leader',
     title: 'a follower whose port was blocked stays away from a leader that has a quorum',
     origin: 'this code',
     rule: 5,
-    edits: [{ file: 'packages/zab/src/election/looking.ts', find: 'this.#mayReturnTo(vote, supporters)', replace: 'false' }],
+    edits: [{ file: PENALTIES, find: '!hasAwaitedHistory &&', replace: 'false &&' }],
   },
   {
     id: 'trusts-suspect',
@@ -181,7 +177,11 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'this code',
     rule: 56,
     edits: [
-      { file: 'packages/zab/src/setbacks.ts', find: 'suspicionLength(timing, 0)', replace: 'suspicionLength(timing, timing.syncLimit)' },
+      {
+        file: PENALTIES,
+        find: '{ state }: RoleHost): void {\n  state.setbacks.standsBackFor = ',
+        replace: '{ state, timing }: RoleHost): void {\n  state.setbacks.standsBackFor = timing.syncLimit + ',
+      },
     ],
   },
   {
@@ -265,11 +265,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     origin: 'found in this code by the simulator',
     rule: 25,
     edits: [
-      {
-        file: LOOKING,
-        find: '    if (this.#peer.votes !== this.#peer.status.votes) this.#peer.becomeLooking();\n',
-        replace: '',
-      },
+      { file: LOOKING_ROLE, find: '    if (this.#peer.votes !== this.#peer.status.votes) this.#peer.becomeLooking();\n', replace: '' },
     ],
   },
   {

@@ -10,6 +10,7 @@
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import { beginDiskState, type DiskState } from './disk/disk-watch.js';
+import { noSetbacks, type Setbacks } from './election/penalties.js';
 import { beginFounding, type FoundingState, grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
@@ -17,7 +18,6 @@ import type { Sid } from './membership/config.js';
 import type { ConfigHistory } from './membership/config-history.js';
 import type { MembershipState } from './membership/membership.js';
 import type { Notification } from './messages.js';
-import { noSetbacks, type Setbacks } from './setbacks.js';
 import type { Mark, Salvage, Snapshot, StoredImage } from './storage.js';
 
 /** The work that one receiver has caused in this tick (quota.ts), and the last vote sent to it. */
@@ -71,10 +71,7 @@ export interface PeerState {
   hasBadLink: boolean;
   /** The highest acceptedEpoch of any learner, or `afterEpoch`. A new epoch must exceed it. */
   highestEpochSeen: number;
-  /**
-   * Leaders that were silent while this server followed them. It does not vote for them until it
-   * serves, or has resent its vote this many more times (docs/decisions/election-timeouts.md).
-   */
+  /** The resend timeouts that are left of each suspicion (election/penalties.ts). */
   readonly suspects: Map<Sid, number>;
   setbacks: Setbacks;
   /** The votes and dials that this server has sent in the present tick. */

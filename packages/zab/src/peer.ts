@@ -46,7 +46,8 @@ import type { Status } from './application.js';
 import { DiskWatch, isSlowNotice } from './disk/disk-watch.js';
 import { type NoLeaderReasons, withFailedElections } from './election/attendance.js';
 import { ownVote } from './election/candidates.js';
-import { Looking } from './election/looking.js';
+import { LookingRole } from './election/looking-role.js';
+import * as penalties from './election/penalties.js';
 import { empty } from './empty.js';
 import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
 import { FOUNDING_NAMES, type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
@@ -65,9 +66,8 @@ import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
 import { spendDial, spendVote } from './quota.js';
 import type { EarlyLearner, Role, RoleHost } from './role.js';
-import { noSetbacks, noteFailure } from './setbacks.js';
 import type { Mark, Snapshot, StoredImage } from './storage.js';
-import { suspicionLength, type Timing } from './timing.js';
+import type { Timing } from './timing.js';
 
 export interface PeerOptions {
   readonly sid: Sid;
@@ -228,7 +228,7 @@ export class Peer implements RoleHost {
 
   /** The reasons why no leader is found; undefined if one serves or it is too early to say. */
   get noLeaderReasons(): NoLeaderReasons | undefined {
-    return this.#role instanceof Looking ? this.#role.noLeaderReasons : withFailedElections(undefined, this);
+    return this.#role instanceof LookingRole ? this.#role.noLeaderReasons : withFailedElections(undefined, this);
   }
 
   /** @internal The last txn known to have reached this learner, or a quorum of this leader. */
@@ -378,15 +378,12 @@ export class Peer implements RoleHost {
   #onNotification(from: Sid, notification: Notification): void {
     const { configs } = notification;
     apache.noteSender(this.state, from, notification);
-    this.state.setbacks.heardAt.set(from, this.state.failedTries);
+    penalties.noteSender(this, from, notification);
     if (isSlowNotice(from, notification)) {
       if (from !== this.sid && !isForeign(this.state.ensembleId, configs?.ensembleId ?? '')) this.disk.noteSlowPeer(from);
       return;
     }
-    // A suspect that reports FOLLOWING has received the votes of others, and its own vote arrives
-    // here. Its links work in both directions, so the suspicion ends.
-    if (notification.state === 'FOLLOWING') this.state.suspects.delete(from);
-    if (configs !== undefined && this.configReader !== undefined && this.role instanceof Looking) {
+    if (configs !== undefined && this.configReader !== undefined && this.role instanceof LookingRole) {
       if (isForeign(this.state.ensembleId, configs.ensembleId)) return;
       if (this.membership.hear(from, configs)) {
         // The election so far was among the wrong servers.
@@ -414,9 +411,9 @@ export class Peer implements RoleHost {
   /** @param lostLeader the leader whose channel has closed, if it had begun to lead. */
   becomeLooking(lostLeader?: Sid): void {
     const { leader } = this.#status;
-    if (leader !== undefined && !this.#hasServedInRole) noteFailure(this.state.setbacks, leader);
+    if (leader !== undefined && !this.#hasServedInRole) penalties.noteFailure(this, leader);
     if (this.#followsAnyFounding) this.state.ensembleId = nameOf((this.state.mark ?? this.state).ensembleId);
-    this.#become(Looking.begin(this, lostLeader));
+    this.#become(LookingRole.begin(this, lostLeader));
   }
 
   get #hasServedInRole(): boolean {
@@ -461,8 +458,7 @@ export class Peer implements RoleHost {
     if (serving) {
       this.state.failedTries = 0;
       this.state.resignations = 0;
-      this.state.suspects.clear();
-      this.state.setbacks = noSetbacks();
+      penalties.forgetSetbacks(this);
       this.membership.settle();
       if (state === 'LEADING') this.state.hasBadLink = false;
     }
@@ -603,14 +599,9 @@ export class Peer implements RoleHost {
     state.lastDelivered = through;
   }
 
-  /**
-   * Suspects a leader or a candidate that has been silent for too long. For some resend timeouts,
-   * this server adopts no vote for it (see `setbacks.ts`).
-   */
+  /** Suspects a leader or a candidate that has been silent for too long. */
   suspect(sid: Sid): void {
-    const { suspects, failedTries } = this.state;
-    // Renew the other suspicions too, or two faulty servers would be elected in turn.
-    for (const suspect of [...suspects.keys(), sid]) suspects.set(suspect, suspicionLength(this.timing, failedTries));
+    penalties.suspect(this, sid);
   }
 
   // Other effects

@@ -110,14 +110,3 @@ export function safeSessionTimeoutMs(timing: Timing): number {
 export function backOffMs(timing: Timing, tries: number): number {
   return Math.min(timing.tickTimeMs, finalizeWaitMs(timing) * 2 ** Math.min(tries, 10));
 }
-
-/**
- * Returns how many times a server resends its vote before it votes for a suspect again. This is
- * just long enough to elect another server, because the suspect may be the only possible leader. It
- * grows with each failed election, by at most syncLimit: a slower voter counts as gone anyway.
- * The four resends with which it begins usually take a tick and a half, which covers the longest
- * back-off. setbacks.ts has the exception.
- */
-export function suspicionLength({ syncLimit }: Timing, failedTries: number): number {
-  return 4 + Math.min(failedTries, syncLimit);
-}

@@ -19,7 +19,7 @@ import {
   type StoredImage,
   type TimerName,
 } from '@quorate/zab';
-import type { Looking } from '../src/election/looking.js';
+import type { LookingRole } from '../src/election/looking-role.js';
 import { assertState, assertTimers } from './invariants.js';
 
 const MARK: Mark = { ensembleId: 'test' };
@@ -231,7 +231,7 @@ export class TestEnsemble {
   /** Moves a LOOKING server and its counted votes to a later round. It sends nothing. */
   skipToRound(sid: Sid, electionEpoch: number): void {
     const { state, role } = this.peer(sid);
-    const { received } = (role as Looking).state;
+    const { received } = (role as LookingRole).state;
     state.electionEpoch = electionEpoch;
     for (const [from, notification] of received) received.set(from, { ...notification, electionEpoch });
   }

@@ -1,12 +1,12 @@
 /**
- * Checks the invariants that the headers of the peer, its roles and its setbacks state. The test
+ * Checks the invariants that the headers of the peer, its roles and the penalties state. The test
  * ensemble calls this after every step. `Peer.invariants` has only a part of them: it knows no
  * timers, and it is public, so a user's driver may call it in a running server.
  */
 import { assert, counterOf } from '@quorate/protocol';
 import type { Peer, TimerName } from '@quorate/zab';
 import { hasElectionQuorum } from '../src/election/candidates.js';
-import type { Looking } from '../src/election/looking.js';
+import type { LookingRole } from '../src/election/looking-role.js';
 import { sameVote } from '../src/election/vote.js';
 import type { Following } from '../src/learner/following.js';
 
@@ -14,14 +14,14 @@ export function assertState(peer: Peer): void {
   peer.invariants();
   assertLane(peer);
   assertSetbacks(peer);
-  if (peer.role.name === 'LOOKING') assertLooking(peer, peer.role as Looking);
+  if (peer.role.name === 'LOOKING') assertLooking(peer, peer.role as LookingRole);
   else if (peer.role.name !== 'LEADING') assertFollowing(peer, peer.role as Following);
 }
 
 /** Checks the timers that are pending once the effects of a step have been performed. */
 export function assertTimers({ role }: Peer, timers: Pick<ReadonlySet<TimerName>, 'has'>): void {
   const isLooking = role.name === 'LOOKING';
-  const isFinalizing = isLooking && (role as Looking).state.finalizing;
+  const isFinalizing = isLooking && (role as LookingRole).state.finalizing;
   assert(timers.has('election') === isLooking, 'the timer election runs exactly during an election');
   assert(timers.has('finalize') === isFinalizing, 'the timer finalize runs exactly while a server is finalizing');
 }
@@ -42,8 +42,8 @@ function assertSetbacks({ state: { suspects, setbacks }, status, timing }: Peer)
   assert(setbacks.failures.size === 0 && setbacks.standsBackFor === 0, 'a server that serves has no setbacks');
 }
 
-function assertLooking(peer: Peer, looking: Looking): void {
-  const { vote, received, decided, early, finalizing, abstains } = looking.state;
+function assertLooking(peer: Peer, looking: LookingRole): void {
+  const { vote, received, decided, early, finalizing, penalties } = looking.state;
   const supporters = new Set([...received].filter(([, theirs]) => sameVote(theirs.vote, vote)).map(([sid]) => sid));
   if (finalizing && peer.state.apaches.size === 0)
     assert(hasElectionQuorum(peer, vote.leader, supporters), 'a server is finalizing only while a quorum agrees');
@@ -52,7 +52,7 @@ function assertLooking(peer: Peer, looking: Looking): void {
   assert(new Set(introduced).size === introduced.length, 'an early learner has one channel');
   if (!peer.votes) return;
   for (const { electionEpoch } of received.values()) assert(electionEpoch === peer.state.electionEpoch, 'only votes of this round count');
-  assert(abstains || supporters.has(peer.sid), 'a voter counts its own current vote');
+  assert(penalties.abstains || supporters.has(peer.sid), 'a voter counts its own current vote');
 }
 
 function assertFollowing({ state: { durable }, status }: Peer, following: Following): void {

@@ -44,9 +44,6 @@ export interface AttendanceState {
   readonly heard: Map<Sid, { readonly timeout: number; readonly votes: boolean; readonly isEmpty: boolean }>;
 }
 
-/** The number of timeouts, about a tick and a half, within which a connected voter is heard. */
-export const TIMEOUTS_TO_HEAR = 4;
-
 /** The number of timeouts after which a silent voter counts as unreached. */
 const SILENT_TIMEOUTS_MAX = 6;
 

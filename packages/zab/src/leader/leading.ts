@@ -40,6 +40,7 @@
 import { counterOf, epochOf, formatZxid, membersOf, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { DiskCheckContext } from '../disk/disk-watch.js';
+import { ageSetbacks, standBack } from '../election/penalties.js';
 import { callingVote, establishedVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import type { ChannelId, Input, TimerName } from '../io.js';
@@ -48,7 +49,6 @@ import type { Sid } from '../membership/config.js';
 import type { Message, Notification, Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
-import { ageSetbacks, standBack } from '../setbacks.js';
 import { followersWaitMs } from '../timing.js';
 import { Broadcast } from './broadcast.js';
 import { Establishment } from './establishment.js';

@@ -14,8 +14,8 @@
  *   this applies to every server that joins without a mark.
  */
 import { assert, type Zxid } from '@quorate/protocol';
+import { standBackBriefly } from '../election/penalties.js';
 import type { Sid } from '../membership/config.js';
-import { standBackBriefly } from '../setbacks.js';
 import type { Establishment } from './establishment.js';
 import { isJoining, type Learner } from './learners.js';
 import type { Term } from './term.js';

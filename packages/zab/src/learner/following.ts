@@ -42,7 +42,7 @@
 import { assert, epochOf, formatZxid, makeZxid, unreachable, type Zxid } from '@quorate/protocol/internal';
 import * as apache from '../apache-policy.js';
 import type { DiskCheckContext } from '../disk/disk-watch.js';
-import { isFailedSuspect } from '../election/candidates.js';
+import { isFailedSuspect } from '../election/penalties.js';
 import { establishedVote, isCallingVote } from '../election/vote.js';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
 import { grantsVote } from '../founding/founding-plan.js';

@@ -10,6 +10,7 @@ const LOOKING = 'packages/zab/src/election/looking.ts';
 const REPLICA = 'packages/zab/src/driver/replica.ts';
 const VOTE = 'packages/zab/src/election/vote.ts';
 const PENALTIES = 'packages/zab/src/election/penalties.ts';
+const LEADER_WATCH = 'packages/zab/src/learner/leader-watch.ts';
 
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,
@@ -437,13 +438,13 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     title: 'two followers that miss the leader leave it, even if they are no quorum',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 44,
-    edits: [{ file: FOLLOWING, find: 'hasQuorum(this.#peer.config, (sid) => doubters.has(sid))', replace: 'doubters.size > 1' }],
+    edits: [{ file: LEADER_WATCH, find: 'hasQuorum(this.#peer.config, (sid) => doubters.has(sid))', replace: 'doubters.size > 1' }],
   },
   {
     id: 'doubt-outlives-heartbeat',
     title: 'a follower keeps doubting a leader that it hears again',
     origin: 'docs/decisions/election-timeouts.md',
     rule: 44,
-    edits: [{ file: FOLLOWING, find: '    this.state.doubters = undefined;\n', replace: '' }],
+    edits: [{ file: LEADER_WATCH, find: '    this.#state.doubters = undefined;\n', replace: '' }],
   },
 ];

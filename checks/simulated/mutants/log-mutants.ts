@@ -13,6 +13,7 @@ const READ_BARRIER = 'packages/zab/src/leader/read-barrier.ts';
 const REPLICA = 'packages/zab/src/driver/replica.ts';
 const SYNC_PLAN = 'packages/zab/src/leader/sync-plan.ts';
 const CONFIG = 'packages/zab/src/membership/config.ts';
+const LEADER_WATCH = 'packages/zab/src/learner/leader-watch.ts';
 
 /**
  * Removes the learner's check for a hole. With the check, several mistakes of a leader only cause
@@ -39,7 +40,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     origin: 'ZOOKEEPER-4646; a bad fix (PR-1848) has it too',
     level: 'zab',
     rule: 10,
-    edits: [{ file: FOLLOWING, find: 'if (durable.currentEpoch !== current.epoch) return;', replace: '' }],
+    edits: [{ file: FOLLOWING, find: 'if (this.#peer.state.durable.currentEpoch !== this.state.epoch) return;', replace: '' }],
   },
   {
     id: 'ZK-4643',
@@ -183,8 +184,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: FOLLOWING,
-        find: '        if (current.pendingHistoryWrites > 0) return;\n',
-        replace: '        this.#peer.state.durable.lastZxid = this.#peer.state.log.lastZxid;\n',
+        find: 'if (this.state.pendingHistoryWrites > 0) return;',
+        replace: 'this.#peer.state.durable.lastZxid = this.#peer.state.log.lastZxid;',
       },
     ],
   },
@@ -599,13 +600,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     title: 'a follower never leaves a silent leader',
     origin: 'syncLimit',
     rule: 22,
-    edits: [
-      {
-        file: FOLLOWING,
-        find: 'if (silence > this.#silentTicksMax * 2) return this.#leaveSilentLeader();',
-        replace: '',
-      },
-    ],
+    edits: [{ file: LEADER_WATCH, find: 'if (silence > this.#silentTicksMax * 2) return this.#leaveSilentLeader();', replace: '' }],
   },
   {
     id: 'init-limit',
@@ -618,11 +613,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
         find: "    if (name === 'init') this.#onDeadline();\n    else if",
         replace: '    if',
       },
-      {
-        file: FOLLOWING,
-        find: "    if (name === 'init') this.#onNoAnswer();\n    else if",
-        replace: '    if',
-      },
+      { file: FOLLOWING, find: "    if (name === 'init') this.#watch.onNoAnswer();\n    else if", replace: '    if' },
     ],
   },
   {
@@ -663,20 +654,14 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     title: 'a learner leaves its leader in the middle of a long message',
     origin: 'this code',
     rule: 33,
-    edits: [
-      {
-        file: 'packages/zab/src/learner/following.ts',
-        find: '&& !this.state.serving) this.#noteHeard()',
-        replace: '&& false) this.#noteHeard()',
-      },
-    ],
+    edits: [{ file: FOLLOWING, find: '&& !this.state.serving) this.#watch.noteHeard()', replace: '&& false) this.#watch.noteHeard()' }],
   },
   {
     id: 'late-heartbeat-awaited',
     title: 'a learner is silent while heartbeats wait behind its history',
     origin: 'this code',
     rule: 33,
-    edits: [{ file: 'packages/zab/src/learner/following.ts', find: '    this.#answerLateHeartbeat();\n', replace: '' }],
+    edits: [{ file: LEADER_WATCH, find: '    this.#answerLateHeartbeat();\n', replace: '' }],
   },
   {
     id: 'drain-cut-off',

@@ -79,7 +79,7 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     title: 'the election begins only when half of syncLimit is over',
     origin: 'this code',
     rule: 44,
-    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'silenceStepMs(timing, silence)', replace: 'timing.tickTimeMs / 2' }],
+    edits: [{ file: 'packages/zab/src/learner/leader-watch.ts', find: 'silenceStepMs(timing, silence)', replace: 'timing.tickTimeMs / 2' }],
   },
   {
     id: 'relapse-is-forgotten',
@@ -93,14 +93,16 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     title: 'a follower that is cut off serves for all of syncLimit',
     origin: 'this code',
     rule: 54,
-    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'silence >= cutOffHalfTicks(timing)', replace: 'false' }],
+    edits: [
+      { file: 'packages/zab/src/learner/learner-health.ts', find: 'silence >= cutOffHalfTicks(this.#peer.timing)', replace: 'false' },
+    ],
   },
   {
     id: 'narrow-link-serves',
     title: 'a learner behind a narrow link serves old data',
     origin: 'this code',
     rule: 55,
-    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'this.#link.check()', replace: 'false' }],
+    edits: [{ file: 'packages/zab/src/learner/learner-health.ts', find: 'this.link.check()', replace: 'false' }],
   },
   {
     id: 'slow-quorum-blames-link',
@@ -114,7 +116,7 @@ export const SICKNESS_MUTANTS: readonly Mutant[] = [
     title: 'a learner is sick because its SYNC waits behind its own requests',
     origin: 'this code',
     rule: 55,
-    edits: [{ file: 'packages/zab/src/learner/following.ts', find: '    this.#link.onRequest(payload.length);\n', replace: '' }],
+    edits: [{ file: 'packages/zab/src/learner/following.ts', find: '    this.#health.link.onRequest(payload.length);\n', replace: '' }],
   },
   {
     id: 'upload-excuses-link',

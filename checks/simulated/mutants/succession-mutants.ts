@@ -19,6 +19,7 @@ const TIMING = 'packages/zab/src/timing.ts';
 const PENALTIES = 'packages/zab/src/election/penalties.ts';
 const EARLY_LEARNERS = 'packages/zab/src/election/early-learners.ts';
 const LOOKING_ROLE = 'packages/zab/src/election/looking-role.ts';
+const LEADER_WATCH = 'packages/zab/src/learner/leader-watch.ts';
 
 export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   // Voters and candidates
@@ -75,7 +76,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 5,
     edits: [
       {
-        file: 'packages/zab/src/learner/following.ts',
+        file: LEADER_WATCH,
         find: 'this.#silentTicksMax * 2) return this.#leaveSilentLeader();',
         replace: 'this.#silentTicksMax * 2) return this.#peer.becomeLooking();',
       },
@@ -162,7 +163,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'a follower that waits for a suspect misses the election after its death',
     origin: 'this code',
     rule: 5,
-    edits: [{ file: 'packages/zab/src/learner/following.ts', find: 'isFailedSuspect(this.#peer, this.#leader)', replace: 'false' }],
+    edits: [{ file: LEADER_WATCH, find: 'isFailedSuspect(this.#peer, this.#leader)', replace: 'false' }],
   },
   {
     id: 'leaver-stands',

@@ -2,21 +2,11 @@
 import type { Zxid } from '@quorate/protocol';
 import type { ChannelId } from '../io.js';
 import type { Sid } from '../membership/config.js';
-import type { Vote } from '../messages.js';
+import type { Message, Vote } from '../messages.js';
 import { beginLinkState, type LinkState } from './link-watch.js';
 import type { Replacement } from './replacement.js';
 
-/**
- * A learner's progress in the current epoch.
- *
- * - DISCOVERY: it has sent FOLLOWERINFO.
- * - PROMISING: it is saving acceptedEpoch.
- * - SYNCHRONIZATION: it has sent ACKEPOCH and is receiving the history.
- * - HISTORY: it has received NEWLEADER and is saving the history.
- * - EPOCH: it is saving currentEpoch.
- * - ACKED: it has sent ACK(NEWLEADER).
- * - BROADCAST: it has received UPTODATE.
- */
+/** A learner's progress in the current epoch. `following.ts` says what ends each stage. */
 export type Stage = 'DISCOVERY' | 'PROMISING' | 'SYNCHRONIZATION' | 'HISTORY' | 'EPOCH' | 'ACKED' | 'BROADCAST';
 
 export interface FollowingState {
@@ -43,6 +33,15 @@ export interface FollowingState {
   pendingHistoryWrites: number;
   /** The last zxid that was acknowledged. */
   lastAcked: Zxid;
+  /** SYNC replies that wait until the txns committed before them are delivered. */
+  syncs: SyncReply[];
+  readonly watch: LeaderWatchState;
+  readonly link: LinkState;
+  /** The reason for leaving the leader, if this server has rejected one of its messages. */
+  rejection: string | undefined;
+}
+
+export interface LeaderWatchState {
   /** True once a heartbeat from this leader has arrived. */
   hasSeenHeartbeat: boolean;
   /** Half ticks since the leader's last message. */
@@ -51,11 +50,14 @@ export interface FollowingState {
   missesHeartbeat: boolean;
   /** The servers that no longer hear the leader. Undefined while this server still hears it. */
   doubters: Set<Sid> | undefined;
-  /** SYNC replies that wait until the txns committed before them are delivered. */
-  syncs: SyncReply[];
-  readonly link: LinkState;
-  /** The reason for leaving the leader, if this server has rejected one of its messages. */
-  rejection: string | undefined;
+}
+
+/** The part of `Following` that its watchers use. They change none of it. */
+export interface LearnerView {
+  readonly name: 'FOLLOWING' | 'OBSERVING';
+  readonly vote: Vote;
+  readonly state: Readonly<Pick<FollowingState, 'stage' | 'serving' | 'hasSyncPlan' | 'leaderIsApache' | 'joinedAsObserver' | 'members'>>;
+  send(message: Message): void;
 }
 
 /**
@@ -83,11 +85,8 @@ export function beginFollowing(elected: Vote, channel: ChannelId, joinedAsObserv
     replacement: undefined,
     pendingHistoryWrites: 0,
     lastAcked: 0 as Zxid,
-    hasSeenHeartbeat: false,
-    silentHalfTicks: 0,
-    missesHeartbeat: false,
-    doubters: undefined,
     syncs: [],
+    watch: { hasSeenHeartbeat: false, silentHalfTicks: 0, missesHeartbeat: false, doubters: undefined },
     link: beginLinkState(),
     rejection: undefined,
   };

@@ -7,10 +7,10 @@ const LEADING = 'packages/zab/src/leader/leading.ts';
 const LEARNERS = 'packages/zab/src/leader/learners.ts';
 const CANDIDATES = 'packages/zab/src/election/candidates.ts';
 const LOOKING = 'packages/zab/src/election/looking.ts';
-const REPLICA = 'packages/zab/src/driver/replica.ts';
 const VOTE = 'packages/zab/src/election/vote.ts';
 const PENALTIES = 'packages/zab/src/election/penalties.ts';
 const LEADER_WATCH = 'packages/zab/src/learner/leader-watch.ts';
+const PORT_EFFECTS = 'packages/zab/src/driver/port-effects.ts';
 
 const NO_RECENCY_CHECK: Edit = {
   file: ESTABLISHMENT,
@@ -174,9 +174,9 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
     rule: 30,
     edits: [
       {
-        file: REPLICA,
-        find: '    if (error !== undefined) {\n      this.#fail(error);\n      return;\n    }\n    this.#inbox.complete();',
-        replace: '    void error;\n    this.#inbox.complete();',
+        file: PORT_EFFECTS,
+        find: 'if (error === undefined) this.#turns.enqueueCompletion();\n    else this.#fail(error);',
+        replace: 'void error;\n    this.#turns.enqueueCompletion();',
       },
     ],
   },

@@ -14,6 +14,7 @@ const REPLICA = 'packages/zab/src/driver/replica.ts';
 const SYNC_PLAN = 'packages/zab/src/leader/sync-plan.ts';
 const CONFIG = 'packages/zab/src/membership/config.ts';
 const LEADER_WATCH = 'packages/zab/src/learner/leader-watch.ts';
+const HISTORY = 'packages/zab/src/history.ts';
 
 /**
  * Removes the learner's check for a hole. With the check, several mistakes of a leader only cause
@@ -240,7 +241,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
       file: 'packages/zab/test/rules.test.ts',
       name: 'Rule 16: a learner that is ahead gets TRUNC if the leader has txns of its epoch',
     },
-    edits: [{ file: PEER, find: '    this.state.lastDelivered = snapshot.zxid;\n', replace: '' }],
+    edits: [{ file: HISTORY, find: '    this.#state.lastDelivered = snapshot.zxid;\n', replace: '' }],
   },
   {
     id: 'late-snapshot-dropped',
@@ -249,9 +250,9 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     rule: 15,
     edits: [
       {
-        file: PEER,
+        file: HISTORY,
         find: '          this.#restore(order.snapshot);\n',
-        replace: "          if (this.role.name === 'FOLLOWING') this.#restore(order.snapshot);\n",
+        replace: "          if (this.#peer.role.name === 'FOLLOWING') this.#restore(order.snapshot);\n",
       },
     ],
   },
@@ -336,7 +337,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     test: { file: 'packages/zab/test/rules.test.ts', name: 'Rule 16: TRUNC also truncates the storage' },
     edits: [
       {
-        file: PEER,
+        file: HISTORY,
         find: "    this.#order({ type: 'truncate', lastZxid: zxid, check: this.#check }, { type: 'truncate', zxid });\n",
         replace: '',
       },
@@ -432,7 +433,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     rule: 19,
     edits: [
       {
-        file: PEER,
+        file: HISTORY,
         find: 'const through = state.lastCommitted < state.durable.lastZxid ? state.lastCommitted : state.durable.lastZxid;',
         replace: 'const through = state.lastCommitted;',
       },
@@ -445,7 +446,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     rule: 19,
     edits: [
       {
-        file: PEER,
+        file: HISTORY,
         find: 'const through = state.lastCommitted < state.durable.lastZxid ? state.lastCommitted : state.durable.lastZxid;',
         replace: 'const through = state.durable.lastZxid;',
       },

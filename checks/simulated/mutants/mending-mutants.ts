@@ -8,7 +8,7 @@ const ANSWERING = 'packages/zab/src/mending/answering.ts';
 const LOOKING = 'packages/zab/src/election/looking.ts';
 const MENDING = 'packages/zab/src/mending/mending.ts';
 const MENDING_STATE = 'packages/zab/src/mending/gaps.ts';
-const PEER = 'packages/zab/src/peer.ts';
+const HISTORY = 'packages/zab/src/history.ts';
 
 export const MENDING_MUTANTS: readonly Mutant[] = [
   {
@@ -42,9 +42,9 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
     rule: 31,
     edits: [
       {
-        file: PEER,
+        file: HISTORY,
         find: "    this.#order({ type: 'mend', lastZxid",
-        replace: "    this.state.damaged = false;\n    this.#order({ type: 'mend', lastZxid",
+        replace: "    this.#state.damaged = false;\n    this.#order({ type: 'mend', lastZxid",
       },
     ],
   },

@@ -20,6 +20,8 @@ const PENALTIES = 'packages/zab/src/election/penalties.ts';
 const EARLY_LEARNERS = 'packages/zab/src/election/early-learners.ts';
 const LOOKING_ROLE = 'packages/zab/src/election/looking-role.ts';
 const LEADER_WATCH = 'packages/zab/src/learner/leader-watch.ts';
+const HISTORY = 'packages/zab/src/history.ts';
+const MARK = 'packages/zab/src/mark.ts';
 
 export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   // Voters and candidates
@@ -284,8 +286,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     edits: [
       { file: FOLLOWING, find: '    if (state.damaged && state.durable.marked) this.#peer.saveMark(undefined);\n', replace: '' },
       {
-        file: PEER,
-        find: "    assert(!this.state.damaged || !this.state.durable.marked, 'a damaged store loses its mark before it is repaired');\n",
+        file: HISTORY,
+        find: "    assert(!this.#state.damaged || !this.#state.durable.marked, 'a damaged store loses its mark before it is repaired');\n",
         replace: '',
       },
       { file: FOLLOWING, find: 'if (damaged && durable.marked) return;', replace: 'if (damaged && acceptedEpoch < 0) return;' },
@@ -298,8 +300,8 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     rule: 26,
     edits: [
       {
-        file: PEER,
-        find: "    assert(!this.state.damaged || !this.state.durable.marked, 'a damaged store loses its mark before it is repaired');\n",
+        file: HISTORY,
+        find: "    assert(!this.#state.damaged || !this.#state.durable.marked, 'a damaged store loses its mark before it is repaired');\n",
         replace: '',
       },
       { file: FOLLOWING, find: 'if (damaged && durable.marked) return;', replace: 'if (damaged && acceptedEpoch < 0) return;' },
@@ -453,6 +455,6 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
     title: 'every leader of a store without txns chooses another founding id',
     origin: 'this code',
     level: 'zab founding',
-    edits: [{ file: PEER, find: 'isFounded(stored) ? stored :', replace: 'isFounded(stored) && false ? stored :' }],
+    edits: [{ file: MARK, find: 'isFounded(stored) ? stored :', replace: 'isFounded(stored) && false ? stored :' }],
   },
 ];

@@ -2,37 +2,10 @@
  * One server of the ensemble, as a deterministic state machine. `step(input)` updates the state and
  * pushes effects.
  *
- * The peer owns what outlives a role: the epochs, the log, the pending writes and the record of
- * failed elections. It passes inputs to its current role (`Looking`, `Following` or `Leading`),
- * which changes that state through the methods here. A change of role takes effect within the call,
- * so any code after such a call runs for a role that has ended.
- *
- * The stored state exists twice. `state` changes as soon as a write is ordered, and `state.durable`
- * when the storage reports it as completed. Between them lies the *log lane* (`state.lane`): the
- * queue of pending writes, which complete in order. Whatever a server acknowledges or applies must
- * be read from `state.durable`.
- *
- * A store's *mark* names its ensemble, and says that the store has forgotten no promise and no
- * acknowledged txn. Outside the founding of an ensemble, a server votes only with a marked and
- * undamaged store.
- *
- * Invariants, which `invariants()` asserts after each step of a test ensemble and of the model
- * checker:
- *
- * - currentEpoch <= acceptedEpoch: a server adopts a leader's history only after its promise.
- * - Neither durable epoch is ahead of its counterpart in `state`.
- * - lastDelivered <= lastCommitted: the application sees only committed txns.
- * - While the server serves, lastDelivered <= durable.lastZxid: the application sees a txn only
- *   after this server's own storage has completed its write.
- * - While a write is pending, the disk's timer runs, so a hanging disk is noticed.
- *
- * packages/zab/test/invariants.ts adds one more in the tests:
- *
- * - If the lane is empty, the durable epochs and the durable end of the log equal those in `state`.
- *   So nothing changes them without ordering a write.
- *
- * This file has no constants of its own. Times are in `timing.ts`, and sizes in `limits.ts` and
- * `log.ts`.
+ * This file gives each input to the current role (`LookingRole`, `Following` or `Leading`), and
+ * changes the role. A change takes effect within the call, so any code after such a call runs for a
+ * role that has ended. A role reaches what outlives it through the methods here: the stored state
+ * in `history.ts`, and the record of failed elections in `election/penalties.ts`.
  *
  * Sources: Junqueira, Reed, Serafini, "Zab: High-performance broadcast for primary-backup systems"
  * (DSN 2011); ZooKeeper's Zab 1.0 page; and its classes QuorumPeer, FastLeaderElection, Leader,
@@ -48,21 +21,21 @@ import { type NoLeaderReasons, withFailedElections } from './election/attendance
 import { ownVote } from './election/candidates.js';
 import { LookingRole } from './election/looking-role.js';
 import * as penalties from './election/penalties.js';
-import { empty } from './empty.js';
-import { foundedName, isForeign, isFounded, nameOf } from './founding/ensemble-id.js';
-import { FOUNDING_NAMES, type FoundingOptions, grantsVote, markAtStart } from './founding/founding-plan.js';
+import { isForeign } from './founding/ensemble-id.js';
+import { FOUNDING_NAMES, type FoundingOptions, markAtStart } from './founding/founding-plan.js';
+import { History } from './history.js';
 import type { Effect, Input, TimerName } from './io.js';
 import { Leading } from './leader/leading.js';
 import { Following } from './learner/following.js';
-import { COMMITTED_LOG_BYTES_MAX, LIMIT_NAMES, type Limits, recentLogBytesOf } from './limits.js';
-import { lastZxidOf, partOf, RUN_TXNS_MAX, type Run } from './log.js';
+import { LIMIT_NAMES, type Limits } from './limits.js';
+import type { Run } from './log.js';
+import { forgetUnusedId, nameEnsemble, ownMark } from './mark.js';
 import { CONFIG_NAMES, type Config, checkConfig, type Sid } from './membership/config.js';
-import { afterAppend, afterCommit, afterTruncate, type ConfigReader, configsOf, initialConfig } from './membership/config-history.js';
+import { type ConfigReader, configsOf, initialConfig } from './membership/config-history.js';
 import { Membership } from './membership/membership.js';
 import { Answering } from './mending/answering.js';
-import { endOf } from './mending/gaps.js';
 import type { FounderStanding, Notification, Vote } from './messages.js';
-import { type LaneOrder, type PeerState, recoverState } from './peer-state.js';
+import { type PeerState, recoverState } from './peer-state.js';
 import { clonePlain, type Fingerprint } from './plain.js';
 import { spendDial, spendVote } from './quota.js';
 import type { EarlyLearner, Role, RoleHost } from './role.js';
@@ -127,6 +100,7 @@ export class Peer implements RoleHost {
   /** The pending effects. The driver performs them in order and empties the array. */
   readonly effects: Effect[] = [];
   readonly #answering: Answering;
+  readonly #history: History;
   #role: Role | undefined;
   #status: Status;
 
@@ -140,6 +114,10 @@ export class Peer implements RoleHost {
     this.state = state;
     this.disk = new DiskWatch(this);
     this.#answering = new Answering(this);
+    this.#history = new History(this, () => {
+      // No timer may fire before the input `start`.
+      if (this.#role !== undefined) this.disk.wake();
+    });
     this.#status = { state: 'LOOKING', leader: undefined, epoch: state.currentEpoch, serving: false, votes: this.votes };
   }
 
@@ -266,11 +244,9 @@ export class Peer implements RoleHost {
         this.becomeLooking();
         return;
       case 'notification':
-        this.#onNotification(input.from, input.notification);
-        return;
+        return this.#onNotification(input.from, input.notification);
       case 'learnerOpened':
-        this.role.onLearnerOpened(input.from, input.channel);
-        return;
+        return this.role.onLearnerOpened(input.from, input.channel);
       case 'learnerMessage':
         if (input.message.type === 'MEND') {
           // MEND comes from a server that asks for missing txns, and not from a learner.
@@ -285,87 +261,61 @@ export class Peer implements RoleHost {
         this.role.onLearnerClosed(input.channel);
         return;
       case 'leaderMessage':
-        this.role.onLeaderMessage(input.channel, input.message);
-        return;
+        return this.role.onLeaderMessage(input.channel, input.message);
       case 'leaderProgress':
-        this.role.onLeaderProgress(input.channel);
-        return;
+        return this.role.onLeaderProgress(input.channel);
       case 'leaderClosed':
-        this.role.onLeaderClosed(input.channel);
-        return;
+        return this.role.onLeaderClosed(input.channel);
       case 'completed':
-        this.#onCompleted(input.count);
-        return;
+        this.#history.complete(input.count);
+        return this.role.onDurable(input.count);
       case 'timer':
         if (input.name === 'disk') this.#checkDisk();
         if (input.name === 'quota') this.state.quota.clear();
         this.role.onTimer(input.name);
         return;
       case 'propose':
-        this.role.propose(input.payloads);
-        return;
+        return this.role.propose(input.payloads);
       case 'request':
-        this.role.request(input.payload);
-        return;
+        return this.role.request(input.payload);
       case 'revalidate':
-        this.role.revalidate(input.payload);
-        return;
+        return this.role.revalidate(input.payload);
       case 'answerRevalidate':
-        this.role.answerRevalidate(input.to, input.payload);
-        return;
+        return this.role.answerRevalidate(input.to, input.payload);
       case 'heartbeat':
-        this.role.heartbeat(input.round, input.payload);
-        return;
+        return this.role.heartbeat(input.round, input.payload);
       case 'sync':
-        this.role.sync(input.tag);
-        return;
+        return this.role.sync(input.tag);
       case 'renew':
         if (this.role instanceof Following) this.role.renew();
         return;
       case 'room':
-        this.role.onRoom(input.channel);
-        return;
+        return this.role.onRoom(input.channel);
       case 'snapshotRead':
-        this.role.onSnapshotRead(input);
-        return;
+        return this.role.onSnapshotRead(input);
       case 'logRead':
         if (!this.#answering.onLogRead(input.channel, input.runs)) this.role.onLogRead(input.channel, input.runs);
         return;
       case 'snapshotSaved':
-        this.#compact(input.zxid);
-        return;
+        return this.#history.compact(input.zxid);
       case 'snapshotStalled':
         // The storage has the delivered txns, so the log in memory need not grow meanwhile.
-        this.#compact(this.state.lastDelivered);
+        this.#history.compact(this.state.lastDelivered);
         return;
       case 'logGrown':
-        this.#trim();
+        // A learner may need the delivered txns, and not every store can read them back.
+        if (!this.isSendingHistory) this.#history.trim();
         return;
       case 'logOutdated':
         if (input.zxid > this.state.outdatedThrough) this.state.outdatedThrough = input.zxid;
         return;
       case 'paused':
-        this.role.onPaused();
-        return;
+        return this.role.onPaused();
       case 'handOver':
-        this.role.handOver(input.to);
-        return;
+        return this.role.handOver(input.to);
       default:
         return unreachable(input);
     }
-  }
-
-  #compact(zxid: Zxid): void {
-    const { log } = this.state;
-    log.compact(zxid, log.countNewest(this.limits.committedLogTxns, COMMITTED_LOG_BYTES_MAX));
-  }
-
-  /** Drops delivered txns, unless a learner may need them. Not every store can read them back. */
-  #trim(): void {
-    const { log, lastDelivered, lane } = this.state;
-    // The txns above a leader's snapshot are delivered again once it is installed.
-    if (this.isSendingHistory || lane.some(({ type }) => type === 'installSnapshot')) return;
-    log.trim(lastDelivered, log.countNewest(Infinity, recentLogBytesOf(this.limits)));
   }
 
   #checkDisk(): void {
@@ -394,44 +344,19 @@ export class Peer implements RoleHost {
     this.role.onNotification(from, notification);
   }
 
-  /**
-   * Appends a founding id to a new ensemble's name, to tell apart ensembles of the same name. A
-   * leader keeps the id in its mark, because an earlier leader may have proposed txns under it.
-   */
-  nameEnsemble(): void {
-    const { state, founding } = this;
-    if (founding === undefined || !this.isNew || nameOf(state.ensembleId) !== state.ensembleId) return;
-    const stored = state.mark?.ensembleId ?? '';
-    const names = [state.mark, ...(state.founding?.standings.values() ?? [])].map((one) => nameOf(one?.ensembleId ?? ''));
-    state.ensembleId = isFounded(stored) ? stored : foundedName(names.find((name) => name !== '') ?? '', founding.id);
-  }
-
   // Roles
 
   /** @param lostLeader the leader whose channel has closed, if it had begun to lead. */
   becomeLooking(lostLeader?: Sid): void {
     const { leader } = this.#status;
     if (leader !== undefined && !this.#hasServedInRole) penalties.noteFailure(this, leader);
-    if (this.#followsAnyFounding) this.state.ensembleId = nameOf((this.state.mark ?? this.state).ensembleId);
+    forgetUnusedId(this);
     this.#become(LookingRole.begin(this, lostLeader));
   }
 
   get #hasServedInRole(): boolean {
     const role = this.#role;
     return role instanceof Leading ? role.state.established : role instanceof Following && role.state.serving;
-  }
-
-  /**
-   * True if the founding id in the mark may have been abandoned, because no txn was written under
-   * it. A damaged store without any trace of a txn has no more to protect than an empty one.
-   */
-  get #followsAnyFounding(): boolean {
-    const { mark, log, damaged, mending } = this.state;
-    // An observer has no mark, and knows the id only from its last leader.
-    if (!damaged && mark === undefined) return log.lastZxid === 0;
-    if (!damaged) return this.isNew && (this.votes || log.lastZxid === 0);
-    const end = mending === undefined ? log.lastZxid : endOf(mending.salvage, log.lastZxid);
-    return grantsVote(mark) && mark?.begins !== undefined && end <= mark.begins;
   }
 
   becomeFollowing(vote: Vote): void {
@@ -441,6 +366,13 @@ export class Peer implements RoleHost {
 
   becomeLeading(vote: Vote, early: ReadonlyMap<number, EarlyLearner>): void {
     this.#become(Leading.begin(this, vote, early));
+  }
+
+  #become(role: Role): void {
+    this.#role?.leave();
+    this.disk.commits.forget();
+    this.#role = role;
+    role.enter();
   }
 
   /** Leads or follows after a hand-over. If that fails, an election follows. */
@@ -482,121 +414,50 @@ export class Peer implements RoleHost {
     this.effects.push({ type: 'status', status });
   }
 
-  // The log lane
+  // The stored state, which `history.ts` and `mark.ts` describe
 
   append(run: Run): void {
-    this.#cutDamage();
-    this.#appendInMemory(run);
-    this.#order({ type: 'append', lastZxid: lastZxidOf(run), check: this.#check }, { type: 'append', run });
-  }
-
-  #appendInMemory(run: Run): void {
-    this.state.log.append(run);
-    this.membership.update(afterAppend(this.membership.history, this.configReader, run));
+    this.#history.append(run);
   }
 
   truncate(zxid: Zxid): void {
-    assert(zxid >= this.state.lastDelivered, 'what was delivered is never cut off');
-    this.#repair();
-    this.state.log.truncate(zxid);
-    this.membership.update(afterTruncate(this.membership.history, zxid));
-    this.#order({ type: 'truncate', lastZxid: zxid, check: this.#check }, { type: 'truncate', zxid });
+    this.#history.truncate(zxid);
   }
 
-  /**
-   * Replaces the history with a snapshot and the runs above it. This is one atomic write, because
-   * the old history may hold committed txns that are in `runs` but not in the snapshot.
-   */
   replaceHistory(snapshot: Snapshot, runs: readonly Run[]): void {
-    const { log } = this.state;
-    this.#repair();
-    log.reset(snapshot.zxid);
-    for (const run of runs) log.append(run);
-    this.membership.update(configsOf(this.configReader, snapshot, runs));
-    this.#order(
-      { type: 'installSnapshot', snapshot, lastZxid: log.lastZxid, check: this.#check },
-      { type: 'installSnapshot', snapshot, runs },
-    );
+    this.#history.replaceHistory(snapshot, runs);
   }
 
   saveAcceptedEpoch(epoch: number): void {
-    assert(epoch > this.state.acceptedEpoch, 'acceptedEpoch ascends');
-    this.state.acceptedEpoch = epoch;
-    this.#order({ type: 'saveAcceptedEpoch', epoch, check: this.#check }, { type: 'saveAcceptedEpoch', epoch });
+    this.#history.saveAcceptedEpoch(epoch);
   }
 
   saveCurrentEpoch(epoch: number): void {
-    assert(epoch >= this.state.currentEpoch, 'currentEpoch does not descend');
-    assert(epoch <= this.state.durable.acceptedEpoch, 'currentEpoch follows a durable promise');
-    // Save the mark before currentEpoch, so that a store which has joined an epoch always names its
-    // ensemble. This write turns a founder into a regular voter.
-    if (this.participates && (this.founding !== undefined || !grantsVote(this.state.mark))) this.#renewMark();
-    this.state.currentEpoch = epoch;
-    this.#order({ type: 'saveCurrentEpoch', epoch, check: this.#check }, { type: 'saveCurrentEpoch', epoch });
+    this.#history.saveCurrentEpoch(epoch);
   }
 
-  /** Writes back the txns that a damaged store lost. The vote returns once they are durable. */
   mend(runs: readonly Run[]): void {
-    const { log } = this.state;
-    assert(this.state.damaged && this.state.durable.marked, 'only a damaged store that still has its mark is mended');
-    for (const run of runs) this.#appendInMemory(run);
-    this.#order({ type: 'mend', lastZxid: log.lastZxid, check: this.#check }, { type: 'mend', runs });
+    this.#history.mend(runs);
   }
 
-  /** Saves or removes the store's mark, which grants or revokes this server's vote. */
-  saveMark(given: Mark | undefined): void {
-    const mark = given?.ensembleId === this.state.ensembleId && given.voters === undefined ? this.ownMark : given;
-    if (mark === undefined) this.state.mending = undefined;
-    else this.#cutDamage();
-    this.state.mark = mark;
-    this.#order({ type: 'saveMark', mark, check: this.#check }, { type: 'saveMark', mark });
+  saveMark(mark: Mark | undefined): void {
+    this.#history.saveMark(mark);
   }
 
-  /** The mark that this server saves once it has a leader's history. */
   get ownMark(): Mark {
-    const { ensembleId, mark, founding } = this.state;
-    if (this.founding === undefined || this.membership.isDynamic) return { ensembleId };
-    // A joining server contributes no history. A backup in its store is not part of the ensemble's
-    // initial history.
-    const joins = !grantsVote(mark) && founding?.greatest === undefined;
-    const begins = joins && mark?.begins !== undefined ? (0 as Zxid) : mark?.begins;
-    return { ensembleId, voters: this.config.voters, ...(begins !== undefined && { begins }) };
+    return ownMark(this);
   }
 
-  #renewMark(): void {
-    const { mark } = this.state;
-    const { ensembleId, voters } = this.ownMark;
-    const isSame = grantsVote(mark) && mark?.ensembleId === ensembleId && String(mark.voters) === String(voters);
-    if (!isSame) this.saveMark(this.ownMark);
+  nameEnsemble(): void {
+    nameEnsemble(this);
   }
 
-  #repair(): void {
-    assert(!this.state.damaged || !this.state.durable.marked, 'a damaged store loses its mark before it is repaired');
-    this.state.damaged = false;
-  }
-
-  /** Drops the unreadable part of the store. Called only when new data is about to replace it. */
-  #cutDamage(): void {
-    if (this.state.damaged) this.truncate(this.state.log.lastZxid);
-  }
-
-  // Delivery
-
-  /** Notes that everything up to `zxid` is committed. */
   commit(zxid: Zxid): void {
-    assert(zxid <= this.state.log.lastZxid, 'only what is in the log can be committed');
-    if (zxid > this.state.lastCommitted) this.state.lastCommitted = zxid;
-    this.membership.update(afterCommit(this.membership.history, zxid));
+    this.#history.commit(zxid);
   }
 
-  /** Delivers the txns that are committed and locally durable. Only a serving role calls this. */
   deliver(): void {
-    const state = this.state;
-    const through = state.lastCommitted < state.durable.lastZxid ? state.lastCommitted : state.durable.lastZxid;
-    if (through <= state.lastDelivered) return;
-    for (const run of state.log.runs(state.lastDelivered, through))
-      for (let at = 0; at < run.payloads.length; at += RUN_TXNS_MAX) this.effects.push({ type: 'deliver', run: partOf(run, at) });
-    state.lastDelivered = through;
+    this.#history.deliver();
   }
 
   /** Suspects a leader or a candidate that has been silent for too long. */
@@ -622,7 +483,7 @@ export class Peer implements RoleHost {
     this.effects.push({ type: 'cancelTimer', name });
   }
 
-  /** Asserts the invariants. Tests call this after every step. */
+  /** Asserts the invariants of `history.ts` and of a leader. Tests call this after every step. */
   invariants(): void {
     const { state } = this;
     assert(state.currentEpoch <= state.acceptedEpoch, 'currentEpoch <= acceptedEpoch');
@@ -632,76 +493,5 @@ export class Peer implements RoleHost {
     assert(!this.#status.serving || state.lastDelivered <= state.durable.lastZxid, 'applied <= durable');
     assert(state.lane.length === 0 || state.disk.isAwake || this.#role === undefined, 'every unfinished write is watched');
     if (this.#role instanceof Leading) this.#role.invariants();
-  }
-
-  #become(role: Role): void {
-    this.#role?.leave();
-    this.disk.commits.forget();
-    this.#role = role;
-    role.enter();
-  }
-
-  /** The number of disk checks so far. Each write records it, so that its age can be told later. */
-  get #check(): number {
-    return this.state.disk.checks;
-  }
-
-  #order(pending: LaneOrder, effect: Effect): void {
-    this.state.lane.push(pending);
-    this.effects.push(effect);
-    // No timer may fire before the input `start`.
-    if (this.#role !== undefined) this.disk.wake();
-  }
-
-  /** Applies the oldest `count` writes of the lane to `state.durable`, and tells the role. */
-  #onCompleted(count: number): void {
-    const { durable, lane } = this.state;
-    assert(count <= lane.length, 'only what was ordered can complete');
-    for (let i = 0; i < count; i++) {
-      const order = lane[i] as LaneOrder;
-      switch (order.type) {
-        case 'append':
-        case 'truncate':
-          durable.lastZxid = order.lastZxid;
-          break;
-        case 'mend':
-          durable.lastZxid = order.lastZxid;
-          this.state.damaged = false;
-          this.state.mending = undefined;
-          // Reset the back-off: this server had no vote in its earlier elections.
-          this.state.failedTries = 0;
-          break;
-        case 'saveAcceptedEpoch':
-          durable.acceptedEpoch = order.epoch;
-          break;
-        case 'saveCurrentEpoch':
-          durable.currentEpoch = order.epoch;
-          break;
-        case 'installSnapshot':
-          durable.lastZxid = order.lastZxid;
-          this.#restore(order.snapshot);
-          break;
-        case 'saveMark':
-          durable.marked = grantsVote(order.mark);
-          if (durable.marked) this.state.founding = undefined;
-          break;
-        default:
-          unreachable(order);
-      }
-    }
-    if (count < lane.length) lane.splice(0, count);
-    else empty(lane);
-    this.state.disk.hasCompleted = true;
-    this.role.onDurable(count);
-  }
-
-  /**
-   * Hands a durable snapshot to the application. This happens even if the role has changed since,
-   * because the stored history now starts at the snapshot.
-   */
-  #restore(snapshot: Snapshot): void {
-    this.state.lastDelivered = snapshot.zxid;
-    if (snapshot.zxid > this.state.lastCommitted) this.state.lastCommitted = snapshot.zxid;
-    this.effects.push({ type: 'restore', snapshot });
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The driver of one server. It feeds inputs to the state machine, performs the effects in order on
- * the ports, and calls the application. It also batches: the proposals of one turn become one run,
- * and the completions of one turn become one input.
+ * The application's side of one server: it checks and queues the application's calls, and turns the
+ * core's effects into its callbacks. `turns.ts` decides when the core runs, and `port-effects.ts`
+ * performs the other effects.
  *
  * A storage error, or an exception in the core or the application, stops the whole server. A
  * half-working server would still look healthy to its peers. A wrong argument only throws to its
@@ -9,47 +9,38 @@
  */
 
 import { type Clock, knownOf, platformWarning, type Timer, warnOfUnknown } from '@quorate/ports/internal';
-import { checkFunction, counterOf, Fifo, unreachable, type Zxid } from '@quorate/protocol/internal';
+import { checkFunction, counterOf, Fifo, type Zxid } from '@quorate/protocol/internal';
 import { holdsLostTxns } from '../apache-policy.js';
 import type { Application, Status } from '../application.js';
 import { checkMs } from '../disk/checks.js';
 import type { DiskTrouble } from '../disk/disk-trouble.js';
 import type { NoLeaderReasons } from '../election/attendance.js';
-import { empty } from '../empty.js';
 import type { Effect, Input } from '../io.js';
 import { Leading } from '../leader/leading.js';
 import { Following } from '../learner/following.js';
 import { DEFAULT_LIMITS, LIMIT_NAMES } from '../limits.js';
-import { lastZxidOf, RUN_TXNS_MAX, type Run } from '../log.js';
+import { lastZxidOf } from '../log.js';
 import { type Config, hasQuorum, type Sid } from '../membership/config.js';
-import { ANSWER_BYTES_MAX } from '../mending/answering.js';
 import { Peer } from '../peer.js';
 import type { Snapshot, Storage, StoredImage } from '../storage.js';
 import type { Timing } from '../timing.js';
 import { type ApplicationBytes, applicationBytes } from './application-bytes.js';
 import { checkedTiming, checkPayload, checkTag } from './arguments.js';
-import { Channels } from './channels.js';
 import { CheckedStorage } from './checked-storage.js';
 import { GuardedApplication } from './guarded-application.js';
 import { checkChange, GuardedReconfiguration } from './guarded-reconfiguration.js';
-import { Inbox } from './inbox.js';
 import { OpenSyncs } from './open-syncs.js';
 import { PeerPayloads } from './peer-payloads.js';
+import { PortEffects } from './port-effects.js';
 import { REPLICA_OPTION_NAMES, type ReplicaOptions } from './replica-options.js';
 import { SnapshotReader } from './snapshot-reader.js';
 import { SnapshotWatch } from './snapshot-watch.js';
 import { Snapshotter } from './snapshotter.js';
-import { Timers } from './timers.js';
 import { checkArrival, startTransport } from './transport-checks.js';
+import { Turns } from './turns.js';
 import { reasonsWithUnlisted, UnlistedWatch } from './unlisted-watch.js';
 
 const NOTHING = new Uint8Array(0);
-
-/** The size of one read from the stored log for a learner. Each may wait for a slow disk. */
-const LOG_READ_BYTES = 1024 * 1024;
-
-/** The number of txns delivered in a turn before the driver yields to other tasks. */
-const TURN_TXNS_MAX = RUN_TXNS_MAX;
 
 /**
  * One server of Zab, on your own transport, storage and clock. Every server delivers the same
@@ -100,25 +91,16 @@ export class Replica {
   #reportedTrouble: DiskTrouble | undefined;
   /** The last txn that `onTransmitted` was given. */
   #lastTransmitted = 0;
-  #peer: Peer | undefined;
   #status: Status = { state: 'LOOKING', leader: undefined, epoch: 0, serving: false, votes: false };
   /** The leader role, for as long as the application has been told that it leads and serves. */
   #leading: Leading | undefined;
   #started = false;
-  #stopped = false;
-  #scheduled = false;
-  #inTurn = false;
-  readonly #inbox = new Inbox();
-  /** The number of the last input's effects performed so far. A turn may end between two. */
-  #effectsPerformed = 0;
-  /** How many txns may still be delivered in this turn. */
-  #txnsLeft = 0;
   /** The last txn that the application was given. */
   #applied = 0 as Zxid;
-  readonly #timers: Timers;
   /** Undefined if the members can change, so that this server may wait to be added. */
   readonly #unlistedWatch: UnlistedWatch | undefined;
-  readonly #channels: Channels;
+  readonly #turns: Turns;
+  readonly #ports: PortEffects;
 
   /**
    * @throws RangeError if a time is not above 0.
@@ -134,13 +116,14 @@ export class Replica {
     this.#application = options.application;
     this.#bytes = applicationBytes(options);
     this.#reconfiguration = options.reconfiguration && new GuardedReconfiguration(options.reconfiguration, this.#bytes);
-    const failLater = (error: Error): void => this.#clock.defer(() => this.#fail(error));
+    const fail = (error: Error): void => this.#fail(error);
+    const failLater = (error: Error): void => this.#clock.defer(() => fail(error));
     this.#guarded = new GuardedApplication(options, this.#bytes, this.#reconfiguration, failLater);
     this.#payloads = new PeerPayloads(options, this.#bytes);
     this.#onInput = options.onInput;
     this.#onEffect = options.onEffect;
     this.#snapshotWatch = new SnapshotWatch(options.clock, checkMs(this.#timing, options.limits), () => {
-      if (this.#snapshotWatch.trouble !== undefined) this.#enqueue({ type: 'snapshotStalled' });
+      if (this.#snapshotWatch.trouble !== undefined) this.#turns.enqueue({ type: 'snapshotStalled' });
       this.#reportTrouble();
     });
     this.#snapshots = new Snapshotter(options, {
@@ -149,15 +132,31 @@ export class Replica {
       watch: this.#snapshotWatch,
       applied: () => this.#applied,
       peer: () => this.#peer as Peer,
-      onLogGrown: () => this.#enqueue({ type: 'logGrown' }),
-      onSaved: (zxid) => this.#enqueue({ type: 'snapshotSaved', zxid }),
-      onFailure: (error) => this.#fail(error),
+      onLogGrown: () => this.#turns.enqueue({ type: 'logGrown' }),
+      onSaved: (zxid) => this.#turns.enqueue({ type: 'snapshotSaved', zxid }),
+      onFailure: fail,
     });
-    if (options.reconfiguration === undefined) this.#unlistedWatch = new UnlistedWatch(options.clock, (error) => this.#fail(error));
-    const isWriting = (): boolean => this.#peer?.state.lane.length !== 0;
-    const enqueue = (input: Input): void => this.#enqueue(input);
-    this.#timers = new Timers(options.clock, enqueue, isWriting);
-    this.#channels = new Channels(options.transport, enqueue, () => this.#schedule(), options.onRejection);
+    if (options.reconfiguration === undefined) this.#unlistedWatch = new UnlistedWatch(options.clock, fail);
+    this.#turns = new Turns(options.clock, {
+      snapshots: this.#snapshots,
+      step: (peer) => this.#passHeld() || this.#stepNextInput(peer),
+      perform: (effect) => this.#perform(effect),
+      flush: () => this.#ports.channels.flush(),
+      afterTurn: () => {
+        this.#reportTransmitted();
+        this.#reportDrain();
+      },
+      fail,
+    });
+    this.#ports = new PortEffects(options, this.#storage, this.#turns, fail);
+  }
+
+  get #peer(): Peer | undefined {
+    return this.#turns.peer;
+  }
+
+  get #stopped(): boolean {
+    return this.#turns.isStopped;
   }
 
   get sid(): Sid {
@@ -271,7 +270,7 @@ export class Replica {
       throw new TypeError(
         `only a serving leader proposes, and server ${this.sid} is not one: check isServingLeader first, or call request`,
       );
-    return (this.#leading.nextZxid + this.#inbox.proposalCount) as Zxid;
+    return (this.#leading.nextZxid + this.#turns.inbox.proposalCount) as Zxid;
   }
 
   /**
@@ -294,15 +293,14 @@ export class Replica {
   /** Stops at once, like a crash. Only the contents of the storage survive. */
   stop(): void {
     if (this.#stopped) return;
-    this.#stopped = true;
+    this.#turns.stop();
     this.#leading = undefined;
     this.#status = { state: 'LOOKING', leader: undefined, epoch: this.#status.epoch, serving: false, votes: false };
-    this.#inbox.clear();
     this.#endLeadership();
     this.#drainWaiters.clear();
     this.#noOpDeadline?.cancel();
     this.#snapshots.stop();
-    this.#timers.stop();
+    this.#ports.timers.stop();
     this.#unlistedWatch?.stop();
     try {
       if (this.#started) this.#options.transport.stop();
@@ -324,8 +322,8 @@ export class Replica {
     const zxid = this.nextZxid;
     const own = this.#take(payload);
     if (this.#isChange(own)) this.#lastChange = zxid;
-    this.#inbox.propose(zxid, own);
-    this.#schedule();
+    this.#turns.inbox.propose(zxid, own);
+    this.#turns.schedule();
     return zxid;
   }
 
@@ -357,7 +355,7 @@ export class Replica {
    * its channel, and not what waits at its leader.
    */
   get isCongested(): boolean {
-    return this.#inbox.isFull || this.#channels.isBlocked || this.#payloads.isHolding;
+    return this.#turns.inbox.isFull || this.#ports.channels.isBlocked || this.#payloads.isHolding;
   }
 
   /**
@@ -368,7 +366,7 @@ export class Replica {
     checkFunction('ready', ready);
     if (this.#stopped) return;
     this.#drainWaiters.push(ready);
-    this.#schedule();
+    this.#turns.schedule();
   }
 
   /**
@@ -384,8 +382,8 @@ export class Replica {
     const role = this.#servingRole;
     if (role === undefined) return false;
     if (role instanceof Leading) this.#require('onRequest');
-    this.#inbox.request(own);
-    this.#schedule();
+    this.#turns.inbox.request(own);
+    this.#turns.schedule();
     return true;
   }
 
@@ -421,7 +419,7 @@ export class Replica {
     if (role === undefined) return false;
     this.#require('onSynced');
     this.#syncs.add(tag, role);
-    this.#enqueue({ type: 'sync', tag });
+    this.#turns.enqueue({ type: 'sync', tag });
     return true;
   }
 
@@ -444,13 +442,13 @@ export class Replica {
    */
   handOver(to?: Sid): boolean {
     if (this.#leading?.canHandOver(to) !== true) return false;
-    this.#enqueue({ type: 'handOver', to });
+    this.#turns.enqueue({ type: 'handOver', to });
     return true;
   }
 
   /** @internal Sends a snapshot from now on to each learner whose history ends before `zxid`. */
   outdateLog(zxid: Zxid): void {
-    this.#enqueue({ type: 'logOutdated', zxid });
+    this.#turns.enqueue({ type: 'logOutdated', zxid });
   }
 
   /** @internal Saves a snapshot if the store wants one, without waiting for the next txn. */
@@ -464,7 +462,7 @@ export class Replica {
    */
   snapshotIfIdle(): void {
     // Within a turn, the application may have applied only a part of a run.
-    if (this.#inTurn) this.#clock.defer(() => this.snapshotIfIdle());
+    if (this.#turns.isInTurn) this.#clock.defer(() => this.snapshotIfIdle());
     else this.#snapshots.saveIfIdle();
   }
 
@@ -475,7 +473,7 @@ export class Replica {
    * @returns false if no snapshot is worth the wait. `done` is not called then.
    */
   snapshotBeforeStop(done: () => void): boolean {
-    if (!this.#inTurn) return this.#snapshots.saveBeforeStop(done);
+    if (!this.#turns.isInTurn) return this.#snapshots.saveBeforeStop(done);
     this.#clock.defer(() => {
       if (!this.snapshotBeforeStop(done)) done();
     });
@@ -488,7 +486,7 @@ export class Replica {
     try {
       const timing = this.#timing;
       const configReader = this.#reconfiguration;
-      this.#peer = Peer.recover({ sid, config, configReader, timing, limits, image, founding, afterEpoch });
+      this.#turns.peer = Peer.recover({ sid, config, configReader, timing, limits, image, founding, afterEpoch });
       if (image.snapshot === undefined) this.#meetPeers();
       else this.#restore(image.snapshot, this.#meetPeers);
     } catch (error) {
@@ -499,10 +497,10 @@ export class Replica {
   readonly #meetPeers = (): void => {
     if (this.#stopped) return;
     startTransport(this.#options.transport, {
-      onNotification: (from, notification) => this.#enqueue({ type: 'notification', from, notification }),
-      onChannel: (from, channel) => this.#channels.accept(from, channel),
+      onNotification: (from, notification) => this.#turns.enqueue({ type: 'notification', from, notification }),
+      onChannel: (from, channel) => this.#ports.channels.accept(from, channel),
     });
-    this.#enqueue({ type: 'start' });
+    this.#turns.enqueue({ type: 'start' });
   };
 
   /** Restores the application. If that takes several turns, all effects and inputs wait. */
@@ -511,7 +509,7 @@ export class Replica {
       this.#applied = snapshot.zxid;
       done?.();
     });
-    if (this.#snapshots.isRestoring) this.#schedule();
+    if (this.#snapshots.isRestoring) this.#turns.schedule();
   }
 
   /** The role of a server that serves, or of a leader that has only paused. */
@@ -537,47 +535,9 @@ export class Replica {
   }
 
   #submitIf(isPossible: boolean, input: Input): boolean {
-    if (isPossible) this.#enqueue(input);
+    if (isPossible) this.#turns.enqueue(input);
     return isPossible;
   }
-
-  #enqueue(input: Input): void {
-    if (this.#stopped) return;
-    this.#inbox.put(input);
-    this.#schedule();
-  }
-
-  #schedule(): void {
-    if (this.#scheduled || this.#inTurn || this.#stopped) return;
-    this.#scheduled = true;
-    this.#clock.defer(this.#runTurn);
-  }
-
-  /**
-   * Processes the queued inputs, including those that they cause, and then the application's
-   * proposals. Yields after `TURN_TXNS_MAX` delivered txns and continues in another turn.
-   */
-  readonly #runTurn = (): void => {
-    this.#scheduled = false;
-    if (this.#stopped || this.#peer === undefined) return;
-    this.#inTurn = true;
-    this.#txnsLeft = TURN_TXNS_MAX;
-    try {
-      this.#snapshots.continueRestore();
-      while (this.#performEffects()) {
-        if (!this.#passHeld() && !this.#stepNextInput()) break;
-      }
-      if (!this.#stopped) this.#channels.flush();
-      this.#inTurn = false;
-      this.#reportTransmitted();
-      this.#reportDrain();
-    } catch (error) {
-      this.#fail(error as Error);
-    } finally {
-      this.#inTurn = false;
-    }
-    if (this.#isTurnOver) this.#schedule();
-  };
 
   #reportTransmitted(): void {
     const { flowControl } = this.#options;
@@ -597,12 +557,11 @@ export class Replica {
   }
 
   /** Feeds the next input to the core. Returns false if there is none. */
-  #stepNextInput(): boolean {
-    const peer = this.#peer as Peer;
-    const input = this.#inbox.take(peer.state.lastCommitted);
+  #stepNextInput(peer: Peer): boolean {
+    const input = this.#turns.inbox.take(peer.state.lastCommitted);
     if (input === undefined) return false;
     // An earlier input may have cancelled the timer while this one waited in the inbox.
-    if (input.type === 'timer' && this.#timers.isCancelled(input)) return true;
+    if (input.type === 'timer' && this.#ports.timers.isCancelled(input)) return true;
     checkArrival(input);
     this.#onInput?.(input);
     peer.step(input);
@@ -618,123 +577,49 @@ export class Replica {
     this.#options.onDiskTrouble?.(trouble);
   }
 
-  /** Performs the last step's effects in order. Returns false if the turn must end now. */
-  #performEffects(): boolean {
-    const { effects } = this.#peer as Peer;
-    // Performing an effect only queues inputs, so the array does not grow during this loop.
-    while (this.#effectsPerformed < effects.length) {
-      if (this.#stopped || this.#isTurnOver) return false;
-      const effect = effects[this.#effectsPerformed++] as Effect;
-      this.#onEffect?.(effect);
-      // The `onEffect` callback may have stopped the server.
-      if (!this.#stopped) this.#perform(effect);
-    }
-    empty(effects);
-    this.#effectsPerformed = 0;
-    return !this.#stopped && !this.#isTurnOver;
-  }
-
-  /** True if further effects and inputs must wait for another turn. */
-  get #isTurnOver(): boolean {
-    return this.#txnsLeft <= 0 || this.#snapshots.isRestoring;
-  }
-
   #perform(effect: Effect): void {
+    this.#onEffect?.(effect);
+    // That callback may have stopped the server.
+    if (this.#stopped) return;
     switch (effect.type) {
-      // The effects that every txn needs come first.
-      case 'append':
-        this.#storage.append(effect.run, this.#onCompleted, this.#options.isVolatile?.(effect.run));
-        return;
-      case 'sendToLearner':
-        this.#channels.sendToLearner(effect.channel, effect.message);
-        return;
-      case 'sendToLeader':
-        this.#channels.sendToLeader(effect.channel, effect.message);
-        return;
       case 'deliver':
         this.#applied = lastZxidOf(effect.run);
         this.#guarded.deliver(effect.run, this.#peer?.membership.history.committed);
-        this.#txnsLeft -= effect.run.payloads.length;
+        this.#turns.spend(effect.run.payloads.length);
         this.#snapshots.onDelivered(effect.run);
         return;
-      case 'notify':
-        this.#options.transport.notify(effect.to, effect.notification);
-        return;
-      case 'setConfigs':
-        this.#options.transport.setConfigs?.(effect.configs);
-        return;
-      case 'openToLeader':
-        this.#channels.openToLeader(effect.to, effect.channel);
-        return;
-      case 'closeToLeader':
-        this.#channels.closeToLeader(effect.channel, effect.reason);
-        return;
-      case 'closeToLearner':
-        this.#channels.closeToLearner(effect.channel, effect.reason);
-        return;
-      case 'awaitRoom':
-        this.#channels.awaitRoom(effect.channel);
-        return;
-      case 'truncate':
-        this.#storage.truncate(effect.zxid, this.#onCompleted);
-        return;
-      case 'saveAcceptedEpoch':
-        this.#storage.saveAcceptedEpoch(effect.epoch, this.#onCompleted);
-        return;
-      case 'saveCurrentEpoch':
-        this.#storage.saveCurrentEpoch(effect.epoch, this.#onCompleted);
-        return;
-      case 'installSnapshot':
-        this.#snapshots.expectRestore();
-        this.#storage.installSnapshot(effect.snapshot, effect.runs, this.#onCompleted);
-        return;
-      case 'mend':
-        this.#storage.mend(effect.runs, this.#onCompleted);
-        return;
-      case 'saveMark':
-        this.#storage.saveMark(effect.mark, this.#onCompleted);
-        return;
-      case 'setTimer':
-        this.#timers.set(effect.name, effect.ms);
-        return;
-      case 'cancelTimer':
-        this.#timers.cancel(effect.name);
-        return;
       case 'restore':
-        this.#restore(effect.snapshot);
-        return;
+        return this.#restore(effect.snapshot);
       case 'status':
-        this.#setStatus(effect.status);
-        return;
+        return this.#setStatus(effect.status);
       case 'request':
       case 'revalidate':
-        this.#payloads.passOrHold(effect, this.#status);
-        return;
+        return this.#payloads.passOrHold(effect, this.#status);
       case 'heartbeat':
-        this.#enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
-        return;
+        return this.#turns.enqueue({ type: 'heartbeat', round: effect.round, payload: this.#heartbeatReply() });
       case 'heartbeatReceived':
-        this.#application.onHeartbeat?.(effect.from, this.#bytes.copy(effect.payload));
-        return;
+        return this.#application.onHeartbeat?.(effect.from, this.#bytes.copy(effect.payload));
       case 'synced':
         this.#syncs.remove(effect.tag);
         this.#application.onSynced?.(effect.tag);
         return;
       case 'readSnapshot':
-        this.#channels.readSnapshot(effect.channel, () => new SnapshotReader(this.#applied, this.#guarded.snapshot(this.#applied)));
-        return;
-      case 'readLog':
-        this.#readLog(effect.channel, effect.after);
-        return;
+        return this.#ports.channels.readSnapshot(
+          effect.channel,
+          () => new SnapshotReader(this.#applied, this.#guarded.snapshot(this.#applied)),
+        );
+      case 'installSnapshot':
+        this.#snapshots.expectRestore();
+        return this.#ports.perform(effect);
       default:
-        unreachable(effect);
+        this.#ports.perform(effect);
     }
   }
 
   /** Passes on the oldest payload that a pause has held back. Returns false if it cannot. */
   #passHeld(): boolean {
     if (!this.#payloads.isHolding || this.#leading === undefined) return false;
-    this.#txnsLeft--;
+    this.#turns.spend(1);
     this.#payloads.passOldest();
     return true;
   }
@@ -748,7 +633,7 @@ export class Replica {
     this.#status = status;
     const role = this.#peer?.role;
     if (status.state !== 'LEADING') this.#endLeadership();
-    else if (this.#leading !== undefined && !status.serving) this.#inbox.pause();
+    else if (this.#leading !== undefined && !status.serving) this.#turns.inbox.pause();
     this.#noOpDeadline?.cancel();
     this.#leading = status.serving && role instanceof Leading ? role : undefined;
     const lostSyncs = this.#syncs.takeLost(role);
@@ -758,7 +643,7 @@ export class Replica {
   }
 
   #endLeadership(): void {
-    this.#inbox.dropProposals();
+    this.#turns.inbox.dropProposals();
     this.#payloads.dropHeld();
     this.#lastChange = 0 as Zxid;
   }
@@ -773,27 +658,6 @@ export class Replica {
         this.#fail(new TypeError('proposeNoOp has proposed nothing: let it call propose with a payload that deliver ignores'));
     });
   }
-
-  #readLog(channel: number, after: Zxid): void {
-    const bytesMax = this.#peer?.state.questions.has(channel) ? ANSWER_BYTES_MAX : LOG_READ_BYTES;
-    this.#storage.readLog(after, bytesMax, (result) => this.#onLogRead(channel, result));
-  }
-
-  #onLogRead(channel: number, result: readonly Run[] | undefined | Error): void {
-    if (this.#stopped) return;
-    if (result instanceof Error) this.#fail(result);
-    else this.#enqueue({ type: 'logRead', channel, runs: result });
-  }
-
-  readonly #onCompleted = (error?: Error): void => {
-    if (this.#stopped) return;
-    if (error !== undefined) {
-      this.#fail(error);
-      return;
-    }
-    this.#inbox.complete();
-    this.#schedule();
-  };
 
   /** Stops the server and reports the error. */
   #fail(error: Error): void {

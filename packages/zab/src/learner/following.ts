@@ -96,16 +96,13 @@ export class Following implements Role {
     this.#watch.noteHeard();
     switch (message.type) {
       case 'LEADERINFO':
-        this.#onLeaderInfo(message);
-        return;
+        return this.#onLeaderInfo(message);
       case 'DIFF':
       case 'TRUNC':
       case 'SNAP':
-        this.#onPlan(message);
-        return;
+        return this.#onPlan(message);
       case 'PIECE':
-        this.#onPiece(message.bytes, message.last);
-        return;
+        return this.#onPiece(message.bytes, message.last);
       case 'PROPOSAL':
         this.#health.link.onTxns(message.run);
         this.#onProposal(message.run);
@@ -115,26 +112,20 @@ export class Following implements Role {
         this.#onInform(message.run);
         return;
       case 'NEWLEADER':
-        this.#onNewLeader(message.epoch);
-        return;
+        return this.#onNewLeader(message.epoch);
       case 'COMMIT':
-        this.#onCommit(message.zxid);
-        return;
+        return this.#onCommit(message.zxid);
       case 'UPTODATE':
-        this.#onUpToDate();
-        return;
+        return this.#onUpToDate();
       case 'PING':
-        this.#onPing(message.round, message.payload);
-        return;
+        return this.#onPing(message.round, message.payload);
       case 'SYNC':
-        this.#onSync(message.tag);
-        return;
+        return this.#onSync(message.tag);
       case 'REVALIDATE':
         this.#peer.effects.push({ type: 'revalidate', from: this.#leader, payload: message.payload });
         return;
       case 'HANDOVER':
-        this.#onHandOver(message.leader);
-        return;
+        return this.#onHandOver(message.leader);
       case 'FOLLOWERINFO':
       case 'OBSERVERINFO':
       case 'ACKEPOCH':
@@ -142,8 +133,7 @@ export class Following implements Role {
       case 'REQUEST':
       case 'MEND':
       case 'FOUND':
-        this.#reject(`${message.type} is not a message that a leader sends`);
-        return;
+        return this.#reject(`${message.type} is not a message that a leader sends`);
       default:
         unreachable(message);
     }

@@ -10,7 +10,6 @@
  */
 import { epochOf, type Zxid } from '@quorate/protocol';
 import { beginDiskState, type DiskState } from './disk/disk-watch.js';
-import { noSetbacks, type Setbacks } from './election/penalties.js';
 import { beginFounding, type FoundingState, grantsVote } from './founding/founding-plan.js';
 import type { ChannelId } from './io.js';
 import { Log } from './log.js';
@@ -97,6 +96,24 @@ export interface PeerState {
   resignations: number;
   /** The number of channels that this server has opened, which is also the id of the latest. */
   channelsOpened: number;
+}
+
+/** A server's record of the elections that have failed since it last served clients. */
+export interface Setbacks {
+  /** For each server, this one too: the elections that it won without making this one serve. */
+  readonly failures: Map<Sid, number>;
+  /** The winner of the last of those elections. */
+  lastFailed: Sid | undefined;
+  /** True if that server had won the one before too. */
+  hasFailedInARow: boolean;
+  /** The number of resend timeouts for which this server still stands back. */
+  standsBackFor: number;
+  /** For each server: `failedTries` when its last vote arrived. Only diagnostics read it. */
+  readonly heardAt: Map<Sid, number>;
+}
+
+export function noSetbacks(): Setbacks {
+  return { failures: new Map(), lastFailed: undefined, hasFailedInARow: false, standsBackFor: 0, heardAt: new Map() };
 }
 
 /** A request for the txns above `after` and below `before`. */

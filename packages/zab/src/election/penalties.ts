@@ -74,6 +74,7 @@ import * as apache from '../apache-policy.js';
 import { STALL_CHECKS } from '../disk/checks.js';
 import { hasQuorum, type Sid } from '../membership/config.js';
 import { emptyVote, type Notification, type Vote } from '../messages.js';
+import { noSetbacks, type Setbacks } from '../peer-state.js';
 import type { RoleHost } from '../role.js';
 import { type AttendanceState, beginAttendance, hasWithdrawn } from './attendance.js';
 import { hasElectionQuorum, ownVote } from './candidates.js';
@@ -106,24 +107,6 @@ const TICKS_BETWEEN_TIMEOUTS_MAX = 2;
 const VOTERS_FOR_TWO_FAULTS = 5;
 
 // Across elections
-
-/** A server's record of the elections that have failed since it last served clients. */
-export interface Setbacks {
-  /** For each server, this one too: the elections that it won without making this one serve. */
-  readonly failures: Map<Sid, number>;
-  /** The winner of the last of those elections. */
-  lastFailed: Sid | undefined;
-  /** True if that server had won the one before too. */
-  hasFailedInARow: boolean;
-  /** The number of timeouts for which this server still stands back. */
-  standsBackFor: number;
-  /** For each server: `failedTries` when its last vote arrived. Only diagnostics read it. */
-  readonly heardAt: Map<Sid, number>;
-}
-
-export function noSetbacks(): Setbacks {
-  return { failures: new Map(), lastFailed: undefined, hasFailedInARow: false, standsBackFor: 0, heardAt: new Map() };
-}
 
 /** Counts an election whose winner never brought this server into service. */
 export function noteFailure({ state: { setbacks } }: RoleHost, leader: Sid): void {

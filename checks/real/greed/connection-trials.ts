@@ -63,9 +63,13 @@ export const CONNECTION_TRIALS: readonly Trial[] = [
   {
     name: 'multis are malformed at their ends',
     answers: 'MARSHALLING_ERROR',
-    run(server) {
+    async run(server) {
       const cut = frame(frameOf(multi(repeated(45_000, setData('/')))).subarray(4, -1));
-      return server.together(60, (client) => client.send([cut]));
+      const clients = await Promise.all(times(120, async () => (await server.connect()).sendPart(cut.subarray(0, -1))));
+      // The server reads the parts during these round trips. Then all frames end at once.
+      const other = await server.connect();
+      for (const ping of repeated(50, PING)) await other.send([ping]);
+      return Promise.all(clients.map((client) => client.send([cut.subarray(-1)])));
     },
   },
   {

@@ -71,6 +71,11 @@ export class Pipeline {
     return [...this.#answers, ...(this.#unanswered > 0 ? ['closed'] : [])];
   }
 
+  /** Sends the start of a frame. `send` can complete it. */
+  sendPart(bytes: Uint8Array): Promise<this> {
+    return new Promise((resolve) => this.#socket.write(bytes, () => resolve(this)));
+  }
+
   /** Sends any bytes, and resolves when the server has closed the connection. */
   async sendUntilClosed(bytes: Uint8Array): Promise<string[]> {
     this.#socket.write(bytes);

@@ -1,5 +1,6 @@
 /**
- * A server's log, epochs and mark: from the order of a write to the delivery of a txn.
+ * A server's log, epochs and mark: from the order of a write to the delivery of a txn. The roles
+ * reach them through `Peer`, which describes those methods.
  *
  * The stored state exists twice. `state` changes as soon as a write is ordered, and `state.durable`
  * when the storage reports it as completed. Between them lies the *log lane* (`state.lane`): the
@@ -62,10 +63,6 @@ export class History {
     this.#order({ type: 'truncate', lastZxid: zxid, check: this.#check }, { type: 'truncate', zxid });
   }
 
-  /**
-   * Replaces the history with a snapshot and the runs above it. This is one atomic write, because
-   * the old history may hold committed txns that are in `runs` but not in the snapshot.
-   */
   replaceHistory(snapshot: Snapshot, runs: readonly Run[]): void {
     const { log } = this.#state;
     this.#repair();
@@ -94,7 +91,6 @@ export class History {
     this.#order({ type: 'saveCurrentEpoch', epoch, check: this.#check }, { type: 'saveCurrentEpoch', epoch });
   }
 
-  /** Writes back the txns that a damaged store lost. The vote returns once they are durable. */
   mend(runs: readonly Run[]): void {
     const { log } = this.#state;
     assert(this.#state.damaged && this.#state.durable.marked, 'only a damaged store that still has its mark is mended');
@@ -102,7 +98,6 @@ export class History {
     this.#order({ type: 'mend', lastZxid: log.lastZxid, check: this.#check }, { type: 'mend', runs });
   }
 
-  /** Saves or removes the store's mark, which grants or revokes this server's vote. */
   saveMark(given: Mark | undefined): void {
     const mark = given?.ensembleId === this.#state.ensembleId && given.voters === undefined ? this.#peer.ownMark : given;
     if (mark === undefined) this.#state.mending = undefined;
@@ -190,14 +185,12 @@ export class History {
     this.#peer.effects.push({ type: 'restore', snapshot });
   }
 
-  /** Notes that everything up to `zxid` is committed. */
   commit(zxid: Zxid): void {
     assert(zxid <= this.#state.log.lastZxid, 'only what is in the log can be committed');
     if (zxid > this.#state.lastCommitted) this.#state.lastCommitted = zxid;
     this.#peer.membership.update(afterCommit(this.#peer.membership.history, zxid));
   }
 
-  /** Delivers the txns that are committed and locally durable. Only a serving role calls this. */
   deliver(): void {
     const state = this.#state;
     const through = state.lastCommitted < state.durable.lastZxid ? state.lastCommitted : state.durable.lastZxid;

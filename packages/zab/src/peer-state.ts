@@ -70,7 +70,7 @@ export interface PeerState {
   hasBadLink: boolean;
   /** The highest acceptedEpoch of any learner, or `afterEpoch`. A new epoch must exceed it. */
   highestEpochSeen: number;
-  /** The resend timeouts that are left of each suspicion (election/penalties.ts). */
+  /** For each silent leader: the resend timeouts until this server may vote for it again. */
   readonly suspects: Map<Sid, number>;
   setbacks: Setbacks;
   /** The votes and dials that this server has sent in the present tick. */

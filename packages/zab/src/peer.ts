@@ -414,7 +414,7 @@ export class Peer implements RoleHost {
     this.effects.push({ type: 'status', status });
   }
 
-  // The stored state, which `history.ts` and `mark.ts` describe
+  // The stored state
 
   append(run: Run): void {
     this.#history.append(run);
@@ -424,6 +424,10 @@ export class Peer implements RoleHost {
     this.#history.truncate(zxid);
   }
 
+  /**
+   * Replaces the history with a snapshot and the runs above it. This is one atomic write, because
+   * the old history may hold committed txns that are in `runs` but not in the snapshot.
+   */
   replaceHistory(snapshot: Snapshot, runs: readonly Run[]): void {
     this.#history.replaceHistory(snapshot, runs);
   }
@@ -436,31 +440,37 @@ export class Peer implements RoleHost {
     this.#history.saveCurrentEpoch(epoch);
   }
 
+  /** Writes back the txns that a damaged store lost. The vote returns once they are durable. */
   mend(runs: readonly Run[]): void {
     this.#history.mend(runs);
   }
 
+  /** Saves or removes the store's mark, which grants or revokes this server's vote. */
   saveMark(mark: Mark | undefined): void {
     this.#history.saveMark(mark);
   }
 
+  /** The mark that this server saves once it has a leader's history. */
   get ownMark(): Mark {
     return ownMark(this);
   }
 
+  /** Appends a founding id to a new ensemble's name. */
   nameEnsemble(): void {
     nameEnsemble(this);
   }
 
+  /** Notes that everything up to `zxid` is committed. */
   commit(zxid: Zxid): void {
     this.#history.commit(zxid);
   }
 
+  /** Delivers the txns that are committed and locally durable. Only a serving role calls this. */
   deliver(): void {
     this.#history.deliver();
   }
 
-  /** Suspects a leader or a candidate that has been silent for too long. */
+  /** Suspects a silent leader or candidate. For a while, this server adopts no vote for it. */
   suspect(sid: Sid): void {
     penalties.suspect(this, sid);
   }

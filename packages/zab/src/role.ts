@@ -54,7 +54,7 @@ export interface Role {
   clone(peer: RoleHost): Role;
 }
 
-/** The part of a `Peer` that its roles use. `peer.ts` and `history.ts` describe the members. */
+/** The part of a `Peer` that its roles use. `peer.ts` describes each member. */
 export interface RoleHost {
   readonly sid: Sid;
   readonly membership: Membership;

@@ -1,6 +1,6 @@
 /**
  * Fast leader election (class `FastLeaderElection`). One object lives for one election, which ends
- * when this server begins to lead or to follow.
+ * when this server begins to lead or to follow. `looking-role.ts` gives it its votes and timeouts.
  *
  * 1. A server begins a *round* (`electionEpoch`), votes for itself, and tells all voters. It
  *    repeats its vote until the election ends.
@@ -29,7 +29,7 @@
  */
 
 import { assert } from '@quorate/protocol';
-import { isSupportedInAnyRound } from '../apache-policy.js';
+import * as apache from '../apache-policy.js';
 import { isBelowFounders } from '../founding/founding-plan.js';
 import type { Sid } from '../membership/config.js';
 import type { Notification, Vote } from '../messages.js';
@@ -100,16 +100,16 @@ export class Looking implements Election {
 
   /** Sends this server's vote. A non-voter keeps sending its initial vote, which is empty. */
   sendVote(to: Sid): void {
-    this.#peer.notify(to, 'LOOKING', this.#votes ? this.state.vote : this.#penalties.initialVote);
+    this.#peer.notify(to, 'LOOKING', this.#mayVote ? this.state.vote : this.#penalties.initialVote);
   }
 
   #countOwn(): void {
-    if (!this.#votes) return;
+    if (!this.#mayVote) return;
     const { sid, state } = this.#peer;
     this.state.received.set(sid, { state: 'LOOKING', electionEpoch: state.electionEpoch, vote: this.state.vote });
   }
 
-  get #votes(): boolean {
+  get #mayVote(): boolean {
     return this.#penalties.mayVote;
   }
 
@@ -120,7 +120,7 @@ export class Looking implements Election {
     const { state, vote } = notification;
     const hadDecided = state === 'LOOKING' && this.state.decided.delete(from);
     // Others may still vote for this server although it has lost its store.
-    if (vote.leader === sid && !this.#votes) return;
+    if (vote.leader === sid && !this.#mayVote) return;
     if (!this.#penalties.mayCount(from, notification)) this.#forgetVote(from);
     else if (!membership.electors.includes(from) || !canElect(this.#peer, vote)) this.#answerVoteless(from, notification);
     else if (state === 'LOOKING') this.#onLooking(from, notification, hadDecided);
@@ -165,7 +165,7 @@ export class Looking implements Election {
    */
   #hasMissedOwnVote(sid: Sid, vote: Vote, hadDecided: boolean): boolean {
     const { resends, received } = this.state;
-    return this.#votes && (hadDecided || resends > 0) && !received.has(sid) && !sameVote(vote, this.state.vote);
+    return this.#mayVote && (hadDecided || resends > 0) && !received.has(sid) && !sameVote(vote, this.state.vote);
   }
 
   #forgetVote(of: Sid): void {
@@ -180,7 +180,8 @@ export class Looking implements Election {
     const { membership, participates } = this.#peer;
     // Votes can be delayed or lost. A waiting follower's open channel proves its vote just as well.
     if (this.#early.areQuorum && this.#penalties.initialVote.peerEpoch >= 0) return this.#lead();
-    if (participates && !this.#votes) this.#adoptElected();
+    // A pending change may make this server a voter.
+    if (participates && !this.#mayVote) this.#adoptElected();
     const { vote, received, finalizing } = this.state;
     const supporters = this.#supportersOf(vote);
     // The quorum may be gone: a member has chosen another leader, or its older vote arrived late.
@@ -202,7 +203,7 @@ export class Looking implements Election {
     return supporters;
   }
 
-  /** A new ensemble's first election waits longer, but only during the first syncLimit resends. */
+  /** A founding waits longer, because a voter that misses this election has no vote at first. */
   get #finalizeWaitMs(): number {
     const { state, timing } = this.#peer;
     const awaitsFounders = state.founding?.greatest !== undefined && state.failedTries === 1 && this.state.resends <= timing.syncLimit;
@@ -265,9 +266,9 @@ export class Looking implements Election {
     if (!this.#penalties.mayJoin(vote, supporters)) return false;
     // This server's own candidate reports LEADING, so it has counted a quorum. This server need not
     // count that quorum again, and may be unable to hear all of its members.
-    if (leader !== sid && isInRound && this.#votes && leader === this.state.vote.leader) return true;
+    if (leader !== sid && isInRound && this.#mayVote && leader === this.state.vote.leader) return true;
     // This server counts too, if it would vote for that leader in this round.
-    const maySupport = this.#votes && (isInRound || isSupportedInAnyRound(this.#peer, leader));
+    const maySupport = this.#mayVote && (isInRound || apache.isSupportedInAnyRound(this.#peer, leader));
     const own = this.state.vote;
     if (maySupport && (leader === own.leader || this.#isBetter(vote, own))) supporters.add(sid);
     return hasElectionQuorum(this.#peer, leader, supporters);
@@ -282,7 +283,7 @@ export class Looking implements Election {
    */
   get hasRound(): boolean {
     const { founding, currentEpoch, log } = this.#peer.state;
-    return this.#votes && (this.state.vote.peerEpoch >= 0 || !isBelowFounders(founding, { currentEpoch, lastZxid: log.lastZxid }));
+    return this.#mayVote && (this.state.vote.peerEpoch >= 0 || !isBelowFounders(founding, { currentEpoch, lastZxid: log.lastZxid }));
   }
 
   /**
@@ -292,7 +293,7 @@ export class Looking implements Election {
    */
   #answerVoteless(from: Sid, { state, electionEpoch }: Notification): void {
     const { vote } = this.state;
-    if (state !== 'LOOKING' || !this.#votes || vote.peerEpoch < 0) return;
+    if (state !== 'LOOKING' || !this.#mayVote || vote.peerEpoch < 0) return;
     // The round of a voter without weight counts, although its vote does not.
     if (isPowerless(this.#peer, from) && electionEpoch > this.#peer.state.electionEpoch) this.#beginRound(electionEpoch);
     else this.sendVote(from);
@@ -307,10 +308,11 @@ export class Looking implements Election {
     for (const { vote } of this.state.received.values()) if (this.hasQuorumFor(vote)) this.state.vote = vote;
   }
 
-  /** Lets a voter do the same while a change is pending. Returns true if the election has ended. */
+  /** Joins the other voters' choice while a change is pending. Returns true if it has done so. */
   yieldToElected(): boolean {
     const { vote, announced } = this.state;
-    if (!this.#votes || !announced || this.#peer.membership.all.length === 1) return false;
+    const isChangePending = this.#peer.membership.all.length !== 1;
+    if (!this.#mayVote || !announced || !isChangePending) return false;
     this.#adoptElected();
     if (sameVote(vote, this.state.vote)) return false;
     this.#conclude();

@@ -5,64 +5,68 @@
  * cannot lose data (docs/decisions/election-timeouts.md).
  *
  * "We" are this server, and S is another. A *timeout* is a firing of the timer at which we resend
- * our vote. Its delay doubles from a tenth of a tick to one tick, so the first four take 1.5 ticks.
- * A penalty with (Q) does not apply while we know of an Apache server.
+ * our vote. Its delay doubles from a tenth of a tick to one tick, so four usually take 1.5 ticks.
+ * Suspicions and standing back also age by each tick after two without a timeout. What has a (Q)
+ * does not apply while we know of an Apache server. `candidates.ts` says who can be elected at all.
  *
- * ------------+---------+--------------------------------------------------------------------------
- * S is a      | begins  | S was our leader, and never answered or fell silent.
+ * ------------+---------+---
+ * S is a      | begins  | S was our leader, and never answered or fell silent. Or S is unheard.
  * suspect     | changes | We adopt no vote for S, and do not wait for its vote. We ignore its vote
  *             |         | for a candidate that we have not heard. We still join S if it leads a
- *             |         | quorum. During a change of members, we yield to a quorum of votes for S.
- *             | ends    | After 4 timeouts, plus one for each election since we served, up to
- *             |         | syncLimit more. A new suspicion renews all others. It ends at once if S
- *             |         | reports FOLLOWING, or if we serve.
+ *             |         | quorum without us, so that we return soon after a repair. During a change
+ *             |         | of members, we yield to a quorum of votes for S.
+ *             | ends    | If S reports FOLLOWING, or we serve. Otherwise after 4 timeouts, plus one
+ *             |         | for each election since we served, up to syncLimit more. A new suspicion
+ *             |         | renews all others.
  *             | fault   | A leader whose links work in only one direction.
- * ------------+---------+--------------------------------------------------------------------------
+ * ------------+---------+---
  * S is a      | begins  | S is a suspect, and has won an election that did not make us serve.
- * failed      | changes | We join S only if a quorum follows it without us, and we have not waited
- * suspect (Q) |         | for its history in vain. Then we doubt S until it answers.
+ * failed      | changes | We do not join S if we have promised its epoch and never got its history.
+ * suspect (Q) |         | If we do join, we doubt S until it answers (../learner/leader-watch.ts).
  *             | ends    | With the suspicion.
  *             | fault   | Followers that leave and return in turn, and never meet in an election.
- * ------------+---------+--------------------------------------------------------------------------
- * S is        | begins  | S was our leader, and its channel has closed. S is spared if it has failed
- * passed      |         | in turn with another server (`failsInTurn`), unless we see it restart.
- * over (Q)    | changes | We adopt no vote for S. Passed over or not, we do not wait for its vote.
- *             | ends    | When we first resend our vote.
+ * ------------+---------+---
+ * S is passed | begins  | S was our leader, and its channel closed after a heartbeat or UPTODATE.
+ * over        | changes | We do not wait for its vote. Until our first resend, we adopt no vote for
+ *             |         | S (Q). S is spared the latter if it has failed twice, with another's
+ *             |         | failure in between, and we have not seen it restart.
+ *             | ends    | With this election.
  *             | fault   | A leader with a stalled disk or a bad link, or in a crash loop.
- * ------------+---------+--------------------------------------------------------------------------
- * S is        | begins  | After 4 timeouts we vote for S, but know it only from the votes of others.
- * unheard (Q) | changes | S becomes a suspect, and we begin a new round.
+ * ------------+---------+---
+ * S is        | begins  | After 4 timeouts we vote for S, but know it only from others' votes.
+ * unheard (Q) | changes | Outside finalizeWait, S becomes a suspect, and we begin a new round.
  *             | ends    | With the suspicion.
  *             | fault   | A mute candidate, whose vote the others keep passing on.
- * ------------+---------+--------------------------------------------------------------------------
+ * ------------+---------+---
  * S has       | begins  | A quorum votes for S, but S itself does not.
  * withdrawn   | changes | We do not elect S (Q). If S sends empty votes, or has been silent for 6
- *             |         | timeouts, we begin a new round at our next timeout.
+ *             |         | timeouts, our next timeout outside finalizeWait begins a new round.
  *             | ends    | When S votes for itself, or with the round.
  *             | fault   | A candidate that has crashed, lost its store, or chosen another.
- * ------------+---------+--------------------------------------------------------------------------
+ * ------------+---------+---
  * S is stale  | begins  | S is an Apache server with an older history than ours, and we may lead.
- *             | changes | We adopt no vote for S. If there is no other candidate after 3 resends, we
- *             |         | stand ourselves, to pass on our history (../apache-policy.ts).
+ *             | changes | We adopt no vote for S. Whenever Apache servers leave us no candidate for
+ *             |         | 3 resends, we stand to pass on our history (../apache-policy.ts).
  *             | ends    | When S has our history.
  *             | fault   | An Apache leader that stalls for initLimit if a follower is ahead of it.
- * ------------+---------+--------------------------------------------------------------------------
- * We stand    | begins  | (a) We were elected, but no quorum joined us, or a follower gave up before
- * back (Q)    |         | we knew. (b) We have handed over. (c) After 4 timeouts we have heard
- *             |         | somebody, but no quorum. Never while we found an ensemble.
+ * ------------+---------+---
+ * We stand    | begins  | (a) We were elected, but no quorum joined us; or a follower came and left
+ * back (Q)    |         | while we were looking. (b) We have handed over. (c) After 4 timeouts we
+ *             |         | have heard somebody, but no quorum. Never during a founding.
  *             | changes | Our vote for ourselves names no history, so it loses. We adopt only votes
  *             |         | for another server that has our whole history.
- *             | ends    | (a, b) After 4 timeouts, or if we serve. (a) lasts syncLimit more if we
- *             |         | have failed before, or among five or more voters. (c) When we have heard
- *             |         | a quorum. None ends during finalizeWait.
+ *             | ends    | (a, b) After 4 timeouts, or if we serve. (a) lasts syncLimit timeouts
+ *             |         | more among five or more voters, or from our second failure since we
+ *             |         | served. (c) When we have heard a quorum. None ends during finalizeWait.
  *             | fault   | A half connected or stopping server that ties up the voters that hear it.
- * ------------+---------+--------------------------------------------------------------------------
- * We abstain  | begins  | Our disk is slow, and either it is still writing or the others may be a
- *             |         | sound quorum. A sole voter never abstains.
+ * ------------+---------+---
+ * We abstain  | begins  | At the start of an election our disk is slow, and either it is writing or
+ *             |         | the others may be a sound quorum. A write that stalls later restarts the
+ *             |         | election. A sole voter never abstains.
  *             | changes | We neither stand nor vote: like an observer, we send the empty vote.
- *             | ends    | When that no longer holds, or after 4 timeouts once our writes are done.
+ *             | ends    | When that no longer holds. Or when our writes are done, and the election
+ *             |         | is 4 timeouts old.
  *             | fault   | A server with a hung disk, which wins but cannot promise an epoch.
- * ------------+---------+--------------------------------------------------------------------------
  *
  * Suspicions and standing back outlast an election, in `PeerState.suspects` and `.setbacks`. Only
  * this file changes those. Invariants, which packages/zab/test/invariants.ts checks:
@@ -366,7 +370,8 @@ function shouldStandBack(peer: RoleHost, { heard, timeouts }: AttendanceState): 
  * Returns true if `leader` has just failed again, and another server has failed in between. Passing
  * over can be the cause of that. A leader that begins to send its history takes a new currentEpoch.
  * If it is passed over, it joins the next leader with a newer history, and so deposes it. While a
- * third voter needs long to catch up, the two would do that to each other for ever.
+ * third voter needs long to catch up, the two would do that to each other for ever. Two failures in
+ * a row suggest a crash loop instead.
  */
 function failsInTurn({ failures, hasFailedInARow }: Setbacks, leader: Sid): boolean {
   return !hasFailedInARow && (failures.get(leader) ?? 0) > 1;

@@ -24,6 +24,19 @@ export async function* runsOfSeeds([old, now]: Both<Side>, { name, from, count }
   }
 }
 
+/** Pairs the tests by their titles, and names those that only one side has. */
+export async function* runsOfTests([old, now]: Both<Side>): AsyncIterable<Run> {
+  const [left, right] = await Promise.all([old.recordTests(), now.recordTests()]);
+  for (const [title, test] of new Map([...left, ...right])) {
+    const again = async (side: Side, index: number) => (await side.recordTests({ file: test.file, title, index })).get(title) as Recorded;
+    const replay = (index: number) => Promise.all([again(old, index), again(now, index)]);
+    const [before, after] = [left.get(title), right.get(title)];
+    if (before !== undefined && after !== undefined) yield { title, recorded: [before, after], replay };
+    else if (test.failure === undefined) console.log(`Only ${(before ? old : now).name} has ${title}`);
+    else throw new RangeError(`${title} fails: ${test.failure}`);
+  }
+}
+
 export async function compare(runs: AsyncIterable<Run> | Iterable<Run>): Promise<{ holds: boolean; report: string }> {
   let [count, steps, calls] = [0, 0, 0];
   for await (const run of runs) {
@@ -45,7 +58,7 @@ async function faultOf({ recorded: [old, now], replay }: Run): Promise<string | 
   while (index < left.hashes.length && left.hashes[index] === right.hashes[index]) index++;
   const [expected, actual] = await replay(index);
   const isRepeated = left.digest !== right.digest && expected.digest === left.digest && actual.digest === right.digest;
-  if (!isRepeated) return 'the sides differ, but the run is not deterministic';
+  if (!isRepeated) return 'the sides differ, but a replay does not repeat the difference';
   return [
     `event ${index + 1} differs`,
     ...expected.before.map((line) => `  both:         ${line}`),

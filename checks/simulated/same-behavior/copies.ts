@@ -1,4 +1,4 @@
-/** Copies the sources of one side, and adds the probes. The copy borrows the installed libraries. */
+/** Copies the sources of one side, and adds the probes. A copy uses the installed libraries. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -31,7 +31,10 @@ export function copyWorkingTree(mutant: Mutant | undefined, copy: string): void 
 
 function prepare(copy: string): void {
   copyIfPresent(CHECK, copy);
-  symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'));
+  // The caches are not shared, because each run would leave entries in them.
+  mkdirSync(join(copy, 'node_modules'));
+  for (const name of readdirSync(join(ROOT, 'node_modules')).filter((each) => each === '.pnpm' || !each.startsWith('.')))
+    symlinkSync(join(ROOT, 'node_modules', name), join(copy, 'node_modules', name));
   // The links between packages are relative, so their copies lead to the copied packages.
   for (const folder of ['checks', 'examples', ...readdirSync(join(copy, 'packages')).map((name) => join('packages', name))])
     copyIfPresent(join(folder, 'node_modules'), copy);

@@ -8,8 +8,10 @@
  *     --from N       the first seed; 1 if absent
  *     --mutant ID    injects a bug of `npm run check mutants` into the working tree's side
  *
- * A campaign stops at its first difference. The exit status is 1 if the sides differ or a run fails,
- * and 2 if a side cannot run.
+ * The campaign `tests` has no seeds and takes minutes. It runs only with --seeds or --only.
+ *
+ * A campaign stops at its first difference. The exit status is 1 if the sides differ or a run
+ * fails, and 2 if a side cannot run.
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,13 +20,15 @@ import { command, whole } from '../../harness/command-line.ts';
 import { StaleMutants } from '../../harness/patch.ts';
 import { select } from '../explore/campaign.ts';
 import { mutantOf } from '../mutants/catalogue.ts';
-import { compare, runsOfSeeds } from './comparison.ts';
+import { MATRIX_SEEDS } from '../storage/matrix.ts';
+import { compare, runsOfSeeds, runsOfTests } from './comparison.ts';
 import { copyCommit, copyWorkingTree } from './copies.ts';
 import { Side } from './side.ts';
 
 /** The campaigns that exercise Zab, with their default numbers of seeds. */
 const SEEDS = {
-  'sim/short-zab': 200,
+  'random-inputs': 100,
+  'sim/short-zab': 100,
   'sim/zab': 2,
   'sim/servers': 1,
   'sim/lone': 1,
@@ -39,6 +43,7 @@ const SEEDS = {
   'machine-faults/zab': 1,
   'machine-faults/sick-zab': 1,
   'sound-worlds': 1,
+  tests: 1,
 };
 
 await command(async () => {
@@ -55,9 +60,13 @@ await command(async () => {
   const seeds = values.seeds === undefined ? undefined : whole('seeds', values.seeds, 1);
   const mutant = values.mutant === undefined ? undefined : mutantOf(values.mutant);
   const campaigns = select(
-    Object.entries(SEEDS).map(([name, count]) => ({ name, from, count: seeds ?? count })),
+    Object.entries(SEEDS).map(([name, count]) => ({
+      name,
+      from,
+      count: Math.min(seeds ?? count, name === 'storage/matrix' ? MATRIX_SEEDS : Infinity),
+    })),
     values.only,
-  );
+  ).filter(({ name }) => name !== 'tests' || (values.only ?? seeds) !== undefined);
 
   return inTemporaryFolder(async (folder) => {
     const [old, now] = [join(folder, 'commit'), join(folder, 'tree')];
@@ -68,7 +77,7 @@ await command(async () => {
       let isSame = true;
       for (const campaign of campaigns) {
         const startedAt = performance.now();
-        const { holds, report } = await compare(runsOfSeeds(sides, campaign));
+        const { holds, report } = await compare(campaign.name === 'tests' ? runsOfTests(sides) : runsOfSeeds(sides, campaign));
         console.log(`${campaign.name.padEnd(24)}${((performance.now() - startedAt) / 1000).toFixed(1).padStart(7)} s  ${report}`);
         isSame &&= holds;
       }

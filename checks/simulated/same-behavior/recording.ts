@@ -1,9 +1,11 @@
 /** Hashes the events of one run. Unlike the simulator's trace, it leaves out no field. */
 import { inspect } from 'node:util';
-import { checksumOf, TraceHash } from '../../../packages/testkit/src/trace/trace-hash.ts';
+import { TraceHash } from '../../../packages/testkit/src/trace/trace-hash.ts';
 
 /** The number of events that a report shows before a difference. */
 const EVENTS_BEFORE = 6;
+/** The number of bytes read of one payload, at even distances. Some runs move gigabytes. */
+const SAMPLED_BYTES_MAX = 256;
 
 export interface Recorded {
   readonly digest: string;
@@ -66,13 +68,20 @@ function hashOfObject(value: object): number {
     for (const item of value) hash = mix(hash, hashOf(item));
     return hash;
   }
-  if (ArrayBuffer.isView(value)) return checksumOf(value as Uint8Array) | 0;
+  if (ArrayBuffer.isView(value)) return hashOfBytes(value as Uint8Array);
   if (value instanceof Error) return hashOfText(String(value));
   if (value instanceof Map || value instanceof Set) return hashOfObject([...value]);
   for (const key in value) {
     const field = (value as Record<string, unknown>)[key];
     if (field !== undefined && typeof field !== 'function') hash = (hash + mix(hashOfText(key), hashOf(field))) | 0;
   }
+  return hash;
+}
+
+function hashOfBytes(bytes: Uint8Array): number {
+  const stride = Math.ceil(bytes.length / SAMPLED_BYTES_MAX);
+  let hash = bytes.length;
+  for (let i = 0; i < bytes.length; i += stride) hash = mix(hash, bytes[i] as number);
   return hash;
 }
 

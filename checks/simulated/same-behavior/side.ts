@@ -1,9 +1,14 @@
 /** Runs the copy of a commit, or of the working tree. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { text } from 'node:stream/consumers';
 import { Remote } from '../../harness/remote.ts';
 import { bundleWorker } from '../explore/bundle-worker.ts';
 import { CHECK } from './copies.ts';
+import type { RecordedTest, TestsOrder } from './record-tests.ts';
 import type { Recorded } from './recording.ts';
 import type { Served } from './worker.ts';
 
@@ -13,7 +18,6 @@ const ENV = { NODE_OPTIONS: '--no-warnings --max-semi-space-size=32', QUORATE_RE
 export class Side {
   readonly name: string;
   readonly #copy: string;
-  #program: string | undefined;
   #child: Remote<Served> | undefined;
 
   constructor({ name, copy }: { readonly name: string; readonly copy: string }) {
@@ -25,18 +29,38 @@ export class Side {
   async recordSeed(campaign: string, seed: number, focus?: number): Promise<Recorded> {
     const folder = this.#copy;
     try {
-      this.#program ??= await bundleWorker(pathToFileURL(join(folder, CHECK, 'worker.ts')), { folder });
-      // A replay needs a new process, because a campaign may prepare its stores in its first run.
-      if (focus !== undefined) await this.stop();
-      this.#child ??= new Remote(this.#program, ENV);
+      this.#child ??= new Remote(await bundleWorker(pathToFileURL(join(folder, CHECK, 'worker.ts')), { folder }), ENV);
       return await this.#child.call('record', campaign, seed, focus);
     } catch (error) {
       throw new RangeError(`${this.name} cannot play ${campaign}, seed ${seed}: ${(error as Error).message}`);
     }
   }
 
+  /**
+   * Runs the tests of Zab, or only the file of the focus. Returns the recordings by title.
+   * @throws if Vitest fails for another reason than a failed test.
+   */
+  async recordTests(focus?: TestsOrder['focus'] & { readonly file: string }): Promise<Map<string, RecordedTest>> {
+    const output = join(this.#copy, 'tests.jsonl');
+    writeFileSync(output, '');
+    const env = { ...process.env, NO_COLOR: '1', QUORATE_RECORD_TESTS: JSON.stringify({ output, focus } satisfies TestsOrder) };
+    const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', `${CHECK}/vitest.config.ts`, ...(focus ? [focus.file] : [])];
+    // Vitest gets a process group, because a busy worker would outlive it.
+    const vitest = spawn(process.execPath, args, { cwd: this.#copy, env, detached: true, stdio: ['ignore', 'ignore', 'pipe'] });
+    const kill = (): void => void process.kill(-(vitest.pid as number), 'SIGKILL');
+    process.prependListener('exit', kill);
+    vitest.once('exit', () => process.off('exit', kill));
+    const [error] = await Promise.all([text(vitest.stderr), once(vitest, 'exit')]);
+    const tests = readFileSync(output, 'utf8')
+      .split('\n')
+      .slice(0, -1)
+      .map((line): RecordedTest => JSON.parse(line));
+    if (vitest.exitCode !== 0 && tests.every(({ failure }) => failure === undefined))
+      throw new RangeError(`${this.name} cannot run the tests: ${error}`);
+    return new Map(tests.map((test) => [test.title, test]));
+  }
+
   async stop(): Promise<void> {
     await this.#child?.kill();
-    this.#child = undefined;
   }
 }

@@ -4,6 +4,7 @@ import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { serve } from '../../harness/remote.ts';
 import { CAMPAIGNS } from '../explore/campaigns.ts';
 import { beginRecording } from './probes.ts';
+import { RANDOM_INPUTS } from './random-inputs.ts';
 import type { Recorded } from './recording.ts';
 
 export type Served = { record: typeof record };
@@ -15,7 +16,7 @@ const workerData = { seedMsMax: SEED_MS_MAX, parentPid: process.ppid };
 const watchdog = new Worker(new URL('../explore/watchdog.mjs', import.meta.url), { workerData });
 
 async function record(name: string, seed: number, focus: number | undefined): Promise<Recorded> {
-  const campaign = CAMPAIGNS.find((each) => each.name === name);
+  const campaign = [...CAMPAIGNS, RANDOM_INPUTS].find((each) => each.name === name);
   if (campaign === undefined) throw new RangeError('it has no such campaign; choose others with --only');
   using _ = sweepingStorages();
   watchdog.postMessage(`${name}, seed ${seed}`);

@@ -1,5 +1,6 @@
 /** The child process of one side. It plays the campaigns that its own sources have. */
 import { Worker } from 'node:worker_threads';
+import { realRandom, SeededRandom } from '@quorate/ports';
 import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { serve } from '../../harness/remote.ts';
 import { CAMPAIGNS } from '../explore/campaigns.ts';
@@ -11,6 +12,8 @@ export type Served = { record: typeof record };
 
 /** The processor time after which a seed counts as hung. */
 const SEED_MS_MAX = 120_000;
+/** A pid that no process can have. */
+const FIXED_PID = 2 ** 30;
 
 const workerData = { seedMsMax: SEED_MS_MAX, parentPid: process.ppid };
 const watchdog = new Worker(new URL('../explore/watchdog.mjs', import.meta.url), { workerData });
@@ -20,6 +23,9 @@ async function record(name: string, seed: number, focus: number | undefined): Pr
   if (campaign === undefined) throw new RangeError('it has no such campaign; choose others with --only');
   using _ = sweepingStorages();
   watchdog.postMessage(`${name}, seed ${seed}`);
+  // Some campaigns leave the passwords of sessions to chance.
+  const random = new SeededRandom(seed);
+  realRandom.uint32 = () => random.uint32();
   const recording = beginRecording(focus);
   try {
     const verdict = await campaign.play(seed);
@@ -31,6 +37,9 @@ async function record(name: string, seed: number, focus: number | undefined): Pr
   }
 }
 
+// Machines store stack traces, and coordinators their pid. Both would differ between the sides.
+Error.stackTraceLimit = 0;
+Object.defineProperty(process, 'pid', { value: FIXED_PID });
 console.log = () => {};
 console.warn = () => {};
 serve({ record });

@@ -17,6 +17,7 @@ const FIXED_PID = 2 ** 30;
 
 const workerData = { seedMsMax: SEED_MS_MAX, parentPid: process.ppid };
 const watchdog = new Worker(new URL('../explore/watchdog.mjs', import.meta.url), { workerData });
+watchdog.unref();
 
 async function record(name: string, seed: number, focus: number | undefined): Promise<Recorded> {
   const campaign = [...CAMPAIGNS, RANDOM_INPUTS].find((each) => each.name === name);

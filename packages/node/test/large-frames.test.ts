@@ -32,7 +32,7 @@ const large = (xid: number): Uint8Array => write(xid, LARGE_FRAME_BYTES_MIN);
 const malformed = (xid: number): Uint8Array => large(xid).fill(0x7f, 12);
 
 /** Opens links to a server that needs `costMs` for each request, and notes their xids. */
-async function openLinks(count: number, costMs: number) {
+async function openLinks(count: number, costMs: number | ((xid: number) => number)) {
   let nowMs = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   const handled: number[] = [];
@@ -40,7 +40,7 @@ async function openLinks(count: number, costMs: number) {
   const accept = (link: ClientLink): LinkPort => ({
     receive(message) {
       if (message.kind === 'connect') return;
-      nowMs += costMs;
+      nowMs += typeof costMs === 'number' ? costMs : costMs(message.xid);
       handled.push(message.xid);
       server.onRequest(link);
     },
@@ -107,6 +107,15 @@ describe('large requests', () => {
     send(5, large(100));
     await passTurns(10);
     expect(handled.slice(0, 7)).toContain(100);
+  });
+
+  test('pass in one turn if they are quick, although those of other clients are slow', async () => {
+    const { handled, send } = await openLinks(6, (xid) => (xid < 100 ? SLOW_MS : 0));
+    const quick = upTo(10).map((index) => 100 + index);
+    for (const client of upTo(5)) send(client, ...upTo(20).map(large));
+    send(5, ...quick.map(large));
+    await passTurns(20);
+    expect(handled.slice(handled.indexOf(100)).slice(0, 10)).toEqual(quick);
   });
 
   test('take turns if the server has room for only one', async () => {

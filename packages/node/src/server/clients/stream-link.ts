@@ -66,7 +66,7 @@ export interface LinkShare {
   readonly counts: ListenerCounts;
   readonly turns: Pick<ReadTurns, 'isOver' | 'isLate' | 'wait'>;
   /** A further queue for large frames, so that a small one need not wait until all are decoded. */
-  readonly largeTurns: Pick<ReadTurns, 'isOver' | 'wait'>;
+  readonly largeTurns: Pick<ReadTurns, 'isOver' | 'isLate' | 'wait'>;
   /** A separate queue for four-letter words, so that their long answers delay no session. */
   readonly wordTurns: Pick<ReadTurns, 'isOver' | 'wait'>;
   /** Returns the reply to a four-letter word, or undefined for an unknown word. */
@@ -266,19 +266,23 @@ export class StreamLink implements ClientLink {
     else this.#handleFrames();
   }
 
-  /** Handles complete frames until the link is paused. A turn among large frames admits one. */
+  /** Handles complete frames until the link is paused. */
   #handleFrames(isLargeTurn = false): void {
-    const { turns } = this.#share;
+    const { turns, largeTurns } = this.#share;
+    // A turn among the large frames admits one, and more while it has time.
+    let hasLargeTurn = isLargeTurn;
     const retry = this.#retry;
     this.#retry = undefined;
     retry?.();
     try {
-      for (let taken = 1; !this.#ended && !this.#paused && this.#handleNextFrame(isLargeTurn && taken === 1); taken++)
+      for (let taken = 1; !this.#ended && !this.#paused && this.#handleNextFrame(hasLargeTurn); taken++) {
+        hasLargeTurn &&= !largeTurns.isLate;
         if (
           this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN ||
           (taken % REQUESTS_PER_CHECK === 0 ? turns.isOver : this.#splitter.length > 0 && turns.isLate)
         )
           this.#waitForTurn();
+      }
     } catch (error) {
       // The framing of the rest of the stream cannot be trusted.
       this.destroy();

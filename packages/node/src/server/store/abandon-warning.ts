@@ -10,7 +10,7 @@ export function leavingWarning(voters: readonly Sid[]): string {
   return (
     `${OPTION} founds a new ensemble with the voters ${voters.join(', ')}. Writes that only the abandoned voters have are lost. ` +
     'This server cannot check that those are gone for ever. If they still run or come back, two ensembles take different writes: ' +
-    'then keep all directories, and go on with only one, which loses the writes that only the other has. ' +
+    'then stop both, keep all directories, and go on with only one ensemble, which loses the writes that only the other has. ' +
     'Remove the option before the next start'
   );
 }

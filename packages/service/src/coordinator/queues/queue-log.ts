@@ -73,17 +73,17 @@ export class QueueLog {
   }
 
   awaitsIsolation(run: LoggedRun, other: string): void {
-    const step = 'If that lasts for minutes, see whether that task waits for this one, and then cancel it, which drops it';
+    const step = 'If that lasts for minutes, see whether that task waits for this one, and then cancel that task, which drops it';
     this.#ofTask('warn', run, `is isolated, and waits for the end of an isolated task of the queue ${quoted(other)}. ${step}`, {});
   }
 
   awaitsEarlierRun(run: LoggedRun, earlier: LoggedRun): void {
-    const step = 'If that task hangs, or waits for a task of this queue, cancel it, which drops it';
+    const step = 'If that task hangs, or waits for a task of this queue, cancel that task, which drops it';
     this.#ofTask('warn', run, `is isolated, so its worker starts nothing until the task ${quoted(earlier.id)} has ended. ${step}`, {});
   }
 
   holdsUpQueue(run: LoggedRun): void {
-    const step = 'If it waits for one, start another worker, or cancel it, which drops it';
+    const step = 'If it waits for one, start another worker, or cancel this task, which drops it';
     this.#ofTask('warn', run, `is isolated, and no worker is free for the other tasks of its queue. ${step}`, {});
   }
 

@@ -19,3 +19,14 @@ test('only `serve` raises the growth of the heap, unless it is given', () =>
     expect(tagOf(program, 'serve', '--help')).not.toBe(tagOf(program, 'version'));
     expect(tagOf(given, program, 'serve', '--help')).toBe(tagOf(given, program, 'version'));
   }));
+
+test('the heap grows less in a container below 512 MiB, unless the growth is given', () =>
+  inTemporaryFolder(async (folder) => {
+    const program = await bundle(PROGRAM, { folder });
+    const [less, raised] = ['--heap-growing-percent=100', '--heap-growing-percent=300'];
+    const servingIn = (mib: number, ...flags: string[]) =>
+      tagOf(...flags, `--import=data:text/javascript,process.constrainedMemory=()=>${mib * 2 ** 20}`, program, 'serve', '--help');
+    expect(servingIn(511)).toBe(tagOf(less, program, 'version'));
+    expect(servingIn(512)).toBe(tagOf(raised, program, 'version'));
+    expect(servingIn(511, raised)).toBe(servingIn(512));
+  }));

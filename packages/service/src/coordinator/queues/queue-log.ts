@@ -73,7 +73,7 @@ export class QueueLog {
   }
 
   awaitsIsolation(run: LoggedRun, other: string): void {
-    const step = 'If that lasts for minutes, see whether that task waits for this one, and then cancel that task, which drops it';
+    const step = 'If that lasts for minutes, see whether that task waits for this one, and if so, cancel that task, which drops it';
     this.#ofTask('warn', run, `is isolated, and waits for the end of an isolated task of the queue ${quoted(other)}. ${step}`, {});
   }
 

@@ -329,7 +329,8 @@ export class Ensemble {
     const { epoch } = place.status;
     const ended = this.#group.until(() => place.status.epoch > epoch || !place.status.serving, signal);
     const successor = ended.then(() => this.ready({ signal }));
-    return this.#followers.after(successor, options);
+    const found = await this.#followers.after(successor, options);
+    return this.leader ?? found;
   }
 
   /**

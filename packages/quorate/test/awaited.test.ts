@@ -137,6 +137,17 @@ test.each<[string, (ensemble: Ensemble) => unknown]>([
   expect(clock.now() - beganMs).toBeLessThan(TICK_MS);
 });
 
+test.each([false, true])('a hand-over that waits for a slow follower returns the leader (its successor crashes: %s)', async (crashes) => {
+  const { clock, ensemble, until } = await start(() => ({ servers: 5 }));
+  ensemble.stallDisk(1, { flushMs: 3 * TICK_MS });
+  const handed = ensemble.handOver({ to: 3 });
+  await until(new Promise<void>((resolve) => clock.setTimer(TICK_MS, resolve)));
+  expect(ensemble.leader).toBe(3);
+  if (crashes) ensemble.crash(3);
+  expect(await until(handed)).toBe(ensemble.leader);
+  expect(ensemble.leader === 3).toBe(!crashes);
+});
+
 test('a leader that is cut off is ready, unless leaderNot names it', async () => {
   const { ensemble, until } = await start();
   ensemble.partition([1, 2]);

@@ -307,7 +307,7 @@ export class Ensemble {
    * is committed, clients keep their connections, and the new leader handles the requests made
    * meanwhile. Resolves when the new leader and its followers serve.
    *
-   * @returns the sid of the new leader; not `to` if that server has failed meanwhile.
+   * @returns the sid of the new leader; not `to` if the leadership has moved on meanwhile.
    * @throws the reason of the signal; EnsembleError UNKNOWN_SERVER, NO_LEADER, NO_SUCCESSOR,
    * CLOSED.
    */

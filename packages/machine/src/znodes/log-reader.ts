@@ -45,6 +45,8 @@ export class LogReader {
   #last: { readonly position: Position; readonly stat: Stat } | undefined;
   /** The txn that began the open segment, as of `head`. */
   #opening: Creation | undefined;
+  /** True if the delivered entries may be of another history, until a snapshot is restored. */
+  #isUnproven = false;
   /** The reads that were sent behind appends, by the number of their entry in this segment. */
   readonly #early = new Map<number, Promise<Znode | undefined>>();
   /** The head as it was last read. */
@@ -119,7 +121,7 @@ export class LogReader {
       if (missing !== undefined && head.generation === before && isOvertaken === wasOvertaken)
         throw damage(access, `${missing} is missing`);
       wasOvertaken = isOvertaken;
-      if (head.snapshot !== undefined && (isOvertaken || mustRestore(head, this.#position))) {
+      if (head.snapshot !== undefined && (isOvertaken || this.#isUnproven || mustRestore(head, this.#position))) {
         missing = await this.#restore(access, head.generation, head.snapshot);
         continue;
       }
@@ -158,7 +160,8 @@ export class LogReader {
   /**
    * Checks that the log still has the last entry that was delivered, and the segment that was open.
    * On each new connection, the servers may have been restored from a backup, and have another
-   * history.
+   * history. If replicas have deleted that entry, it proves nothing, so `catchUp` takes the
+   * snapshot.
    *
    * @throws MachineError if it has not.
    */
@@ -170,20 +173,23 @@ export class LogReader {
     this.#known = position.entry;
     this.#early.clear();
     if (head === undefined) return;
-    const landmarks = [{ segment: head.generation, path: layout.segment(head.id, head.generation), creation: this.#opening as Creation }];
-    if (last !== undefined)
-      landmarks.push({ segment: last.position.segment, path: layout.entry(head.id, last.position), creation: last.stat });
-    const stats = await Promise.all(landmarks.map(({ path }) => client.exists(path, once)));
-    const { generation } = (await this.#look(access)).head;
-    const wasEmptied = async (segment: number): Promise<boolean> => isEmptied(await client.exists(layout.segment(head.id, segment), once));
-    for (const [at, { segment, creation }] of landmarks.entries()) {
-      const now = stats[at];
-      // Only the last two segments are kept. A missing name there may soon be given to other data.
-      if (now === undefined && segment >= generation - 1 && !(await wasEmptied(segment)))
-        throw damage(access, 'the log is shorter than it was');
-      if (now !== undefined && (now.czxid !== creation.czxid || now.ctime !== creation.ctime))
-        throw damage(access, 'the log has another history');
-    }
+    const opening = this.#opening as Creation;
+    const [segment, entry] = await Promise.all([
+      client.exists(layout.segment(head.id, head.generation), once),
+      last && client.exists(layout.entry(head.id, last.position), once),
+    ]);
+    // Whatever explains a deletion has happened before it, and so is read after it.
+    const isGone = last !== undefined && entry === undefined;
+    const wasEmptied = isGone && isEmptied(await client.exists(layout.segment(head.id, last.position.segment), once));
+    const now = (await this.#look(access)).head;
+    // Only the last two segments are kept. A missing name there may soon be given to other data.
+    const oldest = now.generation - 1;
+    checkLandmark(access, { was: opening, is: segment, mayBeGone: head.generation < oldest });
+    if (last === undefined) return;
+    const mayBeGone = last.position.segment < oldest || (wasEmptied && isCovered(now, last.position));
+    checkLandmark(access, { was: last.stat, is: entry, mayBeGone });
+    // A later segment would vouch for all entries before it.
+    if (isGone && last.position.segment === head.generation) this.#isUnproven = true;
   }
 
   /** Reads the head, and then the current segment. */
@@ -218,6 +224,7 @@ export class LogReader {
     this.#moveTo({ segment: generation - 1, entry: snapshot.entries });
     this.weight = snapshot.weight ?? (snapshot.entries > 0 ? access.segmentBytes : 0);
     this.#last = undefined;
+    this.#isUnproven = false;
     this.#handler.restore(pieces);
     return undefined;
   }
@@ -260,6 +267,19 @@ export class LogReader {
     this.#known = this.weight = this.peakBytes = 0;
     this.#early.clear();
   }
+}
+
+/** A znode by which a reader recognises its history. */
+interface Landmark {
+  readonly was: Creation;
+  readonly is: Creation | undefined;
+  /** True if replicas may have deleted it since. */
+  readonly mayBeGone: boolean;
+}
+
+function checkLandmark(access: Access, { was, is, mayBeGone }: Landmark): void {
+  if (is === undefined && !mayBeGone) throw damage(access, 'the log is shorter than it was');
+  if (is !== undefined && (is.czxid !== was.czxid || is.ctime !== was.ctime)) throw damage(access, 'the log has another history');
 }
 
 function damage({ layout, replica }: Access, fact: string): MachineError {

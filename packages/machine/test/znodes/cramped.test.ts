@@ -120,7 +120,7 @@ test('a refusal to delete entries is not taken for a lost race', () =>
 describe('a reader', () => {
   test.each([
     [1, ['snapshot', 'kept']],
-    [2, ['kept']],
+    [2, ['snapshot', 'kept']],
   ])('that has read %i of two deleted entries sees no damage, and goes on with %j', (count, expected) =>
     atSite(async (site) => {
       const { reader, read } = readerAt(site);

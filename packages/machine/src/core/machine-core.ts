@@ -25,6 +25,7 @@ import { type MemoryOptions, StateMemory } from './replica/state-memory.js';
 import { warnOfClock, warnOfForgetting, warnOfLag, warnOfMismatch, warnOfReplay, warnOfSilence, warnOfTimer } from './replica/troubles.js';
 import { Warnings } from './replica/warnings.js';
 import { WorkQueue } from './replica/work-queue.js';
+import { noEffects } from './state/effects.js';
 import { formatOf, idLifetimeOf, type Ledger } from './state/ledger.js';
 import { Type } from './state/records.js';
 import { CROWDED_LIFETIME_MS } from './state/used-ids.js';
@@ -323,7 +324,7 @@ export class MachineCore implements LogHandler {
     return {
       onApplied: (timeMs, header) => {
         if (timeMs !== undefined) this.lag.onApplied();
-        if (header === undefined) this.#answerer.onRestored();
+        if (header === undefined) this.#onRestored();
         else this.#answerer.onApplied(header);
         this.#sender.collect({ hasSkipped: timeMs === undefined });
         if (timeMs !== undefined && isNews()) this.#checkClock(timeMs);
@@ -350,6 +351,11 @@ export class MachineCore implements LogHandler {
         },
       },
     };
+  }
+
+  #onRestored(): void {
+    this.dispatcher.onRestored(this.#copies.live.ledger?.effects ?? noEffects());
+    this.#answerer.onRestored();
   }
 
   #checkClock(entryMs: number): void {
@@ -435,7 +441,7 @@ export class MachineCore implements LogHandler {
     if (this.#queue.live.isIdle) this.#planner.planTimer(ledger, rank);
     if (this.#planner.planForgetting(ledger, this.stateBytes) && idLifetimeOf(ledger) > CROWDED_LIFETIME_MS)
       warnOfForgetting(this.#warnings);
-    dispatcher.report(ledger);
+    if (!this.#copies.isRestoring) dispatcher.report(ledger);
     if (this.#stage === 'OPEN' && !this.#copies.isMending) this.#answerer.answer(this.stateBytes);
     if (this.#leaving !== undefined && dispatcher.isIdle) return proposals.propose('leave', [Type.GONE, session, null]);
     if (ledger.timers.monitors.size + ledger.effects.queues.size > 0) this.#presence.beat(ledger, session, dispatcher.names);

@@ -1,7 +1,17 @@
 /** Gives the effects that this replica owns to its handlers: one at a time, and in order. */
 import type { Clock } from '@quorate/ports';
 import { MachineError, messageOf } from '../machine-error.js';
-import { countThrough, type Effect, effectAt, idOfEffect, isEarlier, lengthOf, type Position } from '../state/effects.js';
+import {
+  countThrough,
+  type Effect,
+  type Effects,
+  effectAt,
+  idOfEffect,
+  isEarlier,
+  isWaiting,
+  lengthOf,
+  type Position,
+} from '../state/effects.js';
 import type { Ledger } from '../state/ledger.js';
 import { Type } from '../state/records.js';
 import { assemble } from '../values/assembler.js';
@@ -52,7 +62,7 @@ export class Dispatcher {
   readonly #parts: DispatcherParts;
   readonly #handlers = new Map<string, Handler>();
   /** For each name, the last effect that was handled, and the one that the log is being told of. */
-  readonly #handled = new Map<string, { last: Position; reported: Position }>();
+  readonly #handled = new Map<string, { last: Effect; reported: Position }>();
   #running: Running | undefined;
   #failing: { readonly id: string; readonly attempts: number; readonly retryAtMs: number } | undefined;
   /** The names whose effects nobody handles, and since when. */
@@ -87,6 +97,17 @@ export class Dispatcher {
     if (this.#running === undefined || this.#running.isAborted) return;
     this.#running.isAborted = true;
     this.#running.abort(reason);
+  }
+
+  /**
+   * Forgets the effects that a restored snapshot lacks. If the log has gone back, other effects
+   * have their positions, and a report would drop those unhandled.
+   */
+  onRestored(effects: Effects): void {
+    for (const [name, { last }] of this.#handled) if (!isWaiting(effects, last)) this.#handled.delete(name);
+    const running = this.#running?.effect;
+    if (running !== undefined && !isWaiting(effects, running))
+      this.abort(new MachineError('ABORTED', `this replica has caught up by a snapshot, in which effect ${running.name} does not wait`));
   }
 
   /** Looks after the running attempt, or begins the next if `mayBegin`. */

@@ -129,6 +129,8 @@ export class StateCopies {
   isMending = false;
   /** The state in the newest version's form, while an older version is in force. */
   #preview: { readonly revision: number; readonly state: unknown } | undefined;
+  /** The number of snapshots that the live copy has got, and has not yet restored. */
+  #restores = 0;
   #snapshotBytes = 0;
   /**
    * The size of the entries since the last snapshot, with their overhead. A new version sets it to
@@ -242,7 +244,13 @@ export class StateCopies {
   restore(pieces: readonly Uint8Array[]): void {
     this.#logBytes = 0;
     this.#snapshotBytes = sizeOfPieces(pieces);
+    this.#restores++;
     this.#queue.live.add(this.#restore(pieces));
+  }
+
+  /** True while the live copy is still to be replaced by a snapshot. */
+  get isRestoring(): boolean {
+    return this.#restores > 0;
   }
 
   /** Runs a job on the trailing copy, once that has all entries so far. */
@@ -362,6 +370,7 @@ export class StateCopies {
     yield* this.live.restore(pieces);
     this.memory.onRestored({ isLast: this.isSingle || sizeOfPieces(pieces) <= SMALL_BYTES_MAX });
     this.memory.onChanged(this.live);
+    this.#restores--;
     this.#events.onApplied(undefined);
     if (this.#dormant === undefined) return this.#queue.trailing.add(this.#restoreTrailing(pieces));
     if (!this.isSingle) this.#dormant = new DormantCopy(pieces);

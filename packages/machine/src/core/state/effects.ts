@@ -107,6 +107,13 @@ export function countThrough(queue: EffectQueue, through: Position): number {
   return count;
 }
 
+/** Returns true if this very effect waits, and not one of another history at its position. */
+export function isWaiting({ queues }: Effects, effect: Effect): boolean {
+  const queue = queues.get(effect.name);
+  const found = queue && effectAt(queue, countThrough(queue, effect) - 1);
+  return found !== undefined && !isEarlier(found, effect) && found.timeMs === effect.timeMs;
+}
+
 /** Returns the number of waiting effects. */
 export function lengthOf({ list, handled }: EffectQueue): number {
   return list.length - handled;

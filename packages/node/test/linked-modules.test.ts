@@ -2,7 +2,7 @@
  * After a `statSync` of a socket without `bigint`, Node 20 resolves no symbolic link in the path of
  * the next module. A package that pnpm has installed then misses its dependencies.
  */
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,6 +29,8 @@ test.each<[string, (folder: string) => Promise<unknown>]>([
   writeFileSync(join(folder, 'real/a.js'), '');
   symlinkSync(join(folder, 'real'), join(folder, 'link'), 'junction');
   const real = resolve('./real/a.js');
+  // The last stat of an earlier test in this process may have been that of a socket, in `rmSync`.
+  statSync(folder);
   await use(folder);
   expect(resolve('./link/a.js')).toBe(real);
 });

@@ -52,7 +52,10 @@ export class ChangingEnsemble {
     return server;
   }
 
-  /** Changes the members, and waits until every running server serves under the change. */
+  /**
+   * Changes the members, and waits until every running server has applied the change, and so has
+   * stored it. A server's `config` shows the change earlier, as soon as a quorum has stored it.
+   */
   async change(servers: readonly ServerAddress[]): Promise<void> {
     let version = 0;
     await until(() => {
@@ -60,7 +63,9 @@ export class ChangingEnsemble {
       version = leader?.config.version ?? 0;
       return leader?.reconfigure({ ...ensembleConfigOf({ servers }), version }) === ErrorCode.OK;
     });
-    await until(() => [...this.#servers].every(({ config, status }) => config.version > version && status.serving));
+    const hasApplied = ({ config, lastZxid, status }: RunningServer) =>
+      config.version > version && lastZxid >= config.version && status.serving;
+    await until(() => [...this.#servers].every(hasApplied));
   }
 
   async stopAll(): Promise<void> {

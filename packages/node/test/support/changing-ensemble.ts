@@ -54,7 +54,7 @@ export class ChangingEnsemble {
 
   /**
    * Changes the members, and waits until every running server has applied the change, and so has
-   * stored it. A server's `config` shows the change earlier, as soon as a quorum has stored it.
+   * stored it. A server's `config` may show the change before its own disk has it.
    */
   async change(servers: readonly ServerAddress[]): Promise<void> {
     let version = 0;

@@ -26,6 +26,13 @@ async function started(config: Partial<ServerConfig> = {}): Promise<RunningServe
   return server;
 }
 
+/** Returns the address of a new server once it serves. Its port opens earlier. */
+async function servingAddress(config: Partial<ServerConfig>): Promise<string> {
+  const server = await started(config);
+  await server.ready();
+  return server.clientAddress as string;
+}
+
 /**
  * Recreates the recorded setup: a client with an ephemeral, a watch on it, and a child watch on the
  * root.
@@ -154,22 +161,21 @@ describe('texts', () => {
 
 describe('the server answers', () => {
   test('srvr even if it is not listed, because zkServer.sh status needs it', async () => {
-    const { clientAddress } = await started({ words: ['ruok'] });
-    expect(await ask(clientAddress as string, 'srvr')).toContain('Mode: standalone');
-    expect(await ask(clientAddress as string, 'mntr')).toContain('not in the whitelist');
+    const address = await servingAddress({ words: ['ruok'] });
+    expect(await ask(address, 'srvr')).toContain('Mode: standalone');
+    expect(await ask(address, 'mntr')).toContain('not in the whitelist');
   });
 
   test('only srvr by default, and refuses other words as Apache does', async () => {
-    const { clientAddress } = await started({ words: undefined });
-    const address = clientAddress as string;
+    const address = await servingAddress({ words: undefined });
     expect(await ask(address, 'srvr')).toContain('Mode: ');
     expect(await ask(address, 'mntr')).toBe(recorded.get('mntr, not in the whitelist')?.trimStart());
     expect(await ask(address, 'isro')).toBe('isro is not executed because it is not in the whitelist.\n');
   });
 
   test('isro too in read-only mode', async () => {
-    const { clientAddress } = await started({ words: undefined, readOnlyMode: true });
-    expect(await ask(clientAddress as string, 'isro')).toMatch(/^(rw|null)$/);
+    const address = await servingAddress({ words: undefined, readOnlyMode: true });
+    expect(await ask(address, 'isro')).toBe('rw');
   });
 
   test('a word followed by a newline, but no unknown word', async () => {

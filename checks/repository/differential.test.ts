@@ -2,7 +2,7 @@
  * Tests the differential test without Java: it compares two Quorate ensembles, and the answers of
  * one are tampered with.
  */
-import { type ReplyMessage, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
+import { ErrorCode, NO_ZXID, OpCode, type ReplyMessage, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
 import { VirtualClock } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import type { Accept } from '../harness/way.ts';
@@ -11,6 +11,7 @@ import { compare, ZxidPairs } from '../peers/differential/compare.ts';
 import { differential, type Result } from '../peers/differential/differential.ts';
 import { KNOWN } from '../peers/differential/known-differences.ts';
 import { startVirtual } from '../peers/differential/ours.ts';
+import { Side } from '../peers/differential/side.ts';
 
 /** Returns the message to send instead, or undefined to withhold it. */
 type Tamper = (message: ServerMessage) => ServerMessage | undefined;
@@ -126,6 +127,49 @@ describe('a run', () => {
   test('reports a listed difference if the sides are swapped', async () => {
     const { found } = await between(untouched, older, { runs: 50, stepsMax: 40, shrinksMax: 0 });
     expect(found?.again.differs).toBe(true);
+  });
+});
+
+describe('a side', () => {
+  /** Closes as a busy Apache server does: the replies that queue up behind a close still go out. */
+  function closingLate(clock: VirtualClock): (accept: Accept) => Accept {
+    return (accept) => (link) => {
+      let queued: ReplyMessage[] | undefined;
+      const close = (): void => {
+        queued = [];
+        clock.setTimer(1, () => {
+          for (const reply of queued ?? []) link.send(reply);
+          clock.setTimer(1, () => link.close());
+        });
+      };
+      const port = accept({ send: (message) => link.send(message), close });
+      return {
+        receive(message) {
+          if (queued === undefined || message.kind !== 'request') return port.receive(message);
+          const { xid, request } = message;
+          const response = request.type === OpCode.sync ? request : undefined;
+          queued.push({ kind: 'reply', xid, zxid: NO_ZXID, err: ErrorCode.OK, response });
+        },
+        heard: () => port.heard(),
+        closed: () => port.closed(),
+      };
+    };
+  }
+
+  test.each([
+    ['sees the end of a connection on which the server answers until it closes', { type: 99, err: 'UNIMPLEMENTED', ended: true }],
+    ['sees no end after a request that only fails', { type: OpCode.getData, err: 'MARSHALLING_ERROR', ended: false }],
+  ])('%s', async (_, { type, err, ended }) => {
+    const clock = new VirtualClock();
+    const server = await startVirtual(1, clock, closingLate(clock));
+    try {
+      const side = await Side.open(server.ways, '/h/t');
+      const seen = await side.run({ kind: 'bytes', slot: 0, type, body: new Uint8Array(0) });
+      expect(seen).toMatchObject({ 'slot 0': { messages: [{ kind: 'connected' }, { err }], ended } });
+      expect(side.wasLate).toBe(false);
+    } finally {
+      await server.close();
+    }
   });
 });
 

@@ -389,19 +389,22 @@ function xidOf(step: RequestStep | BytesStep): number | undefined {
   return type === OpCode.setWatches || type === OpCode.setWatches2 ? Xid.setWatches : undefined;
 }
 
-/** Drains a connection: after the replies to a sync and a ping, nothing is in flight. */
+/**
+ * Drains a connection: after the replies to a sync and a ping, nothing is in flight.
+ *
+ * The ping waits for the reply to the sync. Apache queues a close among its replies, and closes only
+ * after it has written the whole queue. So one round trip can succeed on a connection that is ending.
+ */
 async function quiesce(connection: RawConnection): Promise<Received[]> {
   const received = connection.take();
-  if (!connection.ended) {
-    connection.send(
-      encodeClientMessage({ kind: 'request', xid: QUIESCE_XID, request: { type: OpCode.sync, path: '/' } }),
-      QUIESCE_XID,
-      OpCode.sync,
-    );
-    connection.send(encodeClientMessage({ kind: 'request', xid: Xid.ping, request: { type: OpCode.ping } }), Xid.ping, OpCode.ping);
-    const isOurs = (message: Received): boolean => message.kind === 'reply' && (message.xid === QUIESCE_XID || message.xid === Xid.ping);
-    await connection.until(() => connection.received.filter(isOurs).length === 2, ANSWER_TIMEOUT_MS);
-    received.push(...connection.take().filter((message) => !isOurs(message)));
-  }
-  return received;
+  if (await roundTrip(connection, QUIESCE_XID, { type: OpCode.sync, path: '/' }))
+    await roundTrip(connection, Xid.ping, { type: OpCode.ping });
+  return [...received, ...connection.take()];
+}
+
+/** Sends a request and discards its reply. Returns false if no reply comes. */
+async function roundTrip(connection: RawConnection, xid: number, request: Request): Promise<boolean> {
+  connection.send(encodeClientMessage({ kind: 'request', xid, request }), xid, request.type);
+  await connection.until(() => connection.has(xid), ANSWER_TIMEOUT_MS);
+  return connection.pick(xid) !== undefined;
 }

@@ -157,8 +157,8 @@ describe('a side', () => {
   }
 
   test.each([
-    ['sees the end of a connection on which the server answers until it closes', { type: 99, err: 'UNIMPLEMENTED', ended: true }],
-    ['sees no end after a request that only fails', { type: OpCode.getData, err: 'MARSHALLING_ERROR', ended: false }],
+    ['sees a close even if replies follow the failed request', { type: 99, err: 'UNIMPLEMENTED', ended: true }],
+    ['sees no close after a request that only fails', { type: OpCode.getData, err: 'MARSHALLING_ERROR', ended: false }],
   ])('%s', async (_, { type, err, ended }) => {
     const clock = new VirtualClock();
     const server = await startVirtual(1, clock, closingLate(clock));

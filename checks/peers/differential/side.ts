@@ -392,19 +392,23 @@ function xidOf(step: RequestStep | BytesStep): number | undefined {
 /**
  * Drains a connection: after the replies to a sync and a ping, nothing is in flight.
  *
- * The ping waits for the reply to the sync. Apache queues a close among its replies, and closes only
- * after it has written the whole queue. So one round trip can succeed on a connection that is ending.
+ * Apache queues a close among its replies, and closes only after it has written the whole queue. So
+ * one round trip can succeed on a connection that is ending. A second one cannot.
  */
 async function quiesce(connection: RawConnection): Promise<Received[]> {
   const received = connection.take();
-  if (await roundTrip(connection, QUIESCE_XID, { type: OpCode.sync, path: '/' }))
-    await roundTrip(connection, Xid.ping, { type: OpCode.ping });
+  if (await syncAndPing(connection)) await syncAndPing(connection);
   return [...received, ...connection.take()];
 }
 
-/** Sends a request and discards its reply. Returns false if no reply comes. */
-async function roundTrip(connection: RawConnection, xid: number, request: Request): Promise<boolean> {
-  connection.send(encodeClientMessage({ kind: 'request', xid, request }), xid, request.type);
-  await connection.until(() => connection.has(xid), ANSWER_TIMEOUT_MS);
-  return connection.pick(xid) !== undefined;
+/** Sends both together, and discards their replies. Returns false if one is missing. */
+async function syncAndPing(connection: RawConnection): Promise<boolean> {
+  const send = (xid: number, request: Request): void =>
+    connection.send(encodeClientMessage({ kind: 'request', xid, request }), xid, request.type);
+  send(QUIESCE_XID, { type: OpCode.sync, path: '/' });
+  send(Xid.ping, { type: OpCode.ping });
+  const isAnswered = await connection.until(() => connection.has(QUIESCE_XID) && connection.has(Xid.ping), ANSWER_TIMEOUT_MS);
+  connection.pick(QUIESCE_XID);
+  connection.pick(Xid.ping);
+  return isAnswered;
 }

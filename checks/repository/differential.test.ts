@@ -5,6 +5,7 @@
 import { ErrorCode, NO_ZXID, OpCode, type ReplyMessage, type ServerMessage, Xid, type Zxid } from '@quorate/protocol';
 import { VirtualClock } from 'quorate';
 import { describe, expect, test } from 'vitest';
+import { SESSION_TIMEOUT_MAX_MS } from '../harness/settings.ts';
 import type { Accept } from '../harness/way.ts';
 import { columns } from '../peers/differential/columns.ts';
 import { compare, ZxidPairs } from '../peers/differential/compare.ts';
@@ -167,6 +168,28 @@ describe('a side', () => {
       const seen = await side.run({ kind: 'bytes', slot: 0, type, body: new Uint8Array(0) });
       expect(seen).toMatchObject({ 'slot 0': { messages: [{ kind: 'connected' }, { err }], ended } });
       expect(side.wasLate).toBe(false);
+    } finally {
+      await server.close();
+    }
+  });
+
+  // Apache never answers such a handshake, so its client goes on with the session.
+  test.each([
+    ['keeps an ended session that is refused with a zxid from the future', { seen: 'future', timeOuts: [0, SESSION_TIMEOUT_MAX_MS] }],
+    ['forgets an ended session after any other refusal', { seen: 'now', timeOuts: [SESSION_TIMEOUT_MAX_MS] }],
+  ] as const)('%s', async (_, { seen, timeOuts }) => {
+    const server = await startVirtual(1, new VirtualClock());
+    try {
+      const side = await Side.open(server.ways, '/h/t');
+      const connect = { kind: 'connect', server: 0, timeOut: SESSION_TIMEOUT_MAX_MS, seen: 'now', withReadOnly: true } as const;
+      await side.run({ ...connect, slot: 1, session: 'new' });
+      await side.run({ ...connect, slot: 0, session: 'other' });
+      await side.run({ kind: 'request', slot: 0, request: { type: OpCode.closeSession } });
+      const refused = await side.run({ ...connect, slot: 1, session: 'own', seen });
+      expect(refused).toMatchObject({ 'slot 1': { messages: [{ kind: 'connected', timeOut: 0 }] } });
+      const next = await side.run({ kind: 'request', slot: 1, request: { type: OpCode.ping } });
+      const handshakes = next['slot 1']?.messages.filter(({ kind }) => kind === 'connected');
+      expect(handshakes?.map(({ timeOut }) => timeOut)).toEqual(timeOuts);
     } finally {
       await server.close();
     }

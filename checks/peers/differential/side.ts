@@ -215,8 +215,11 @@ export class Side {
     await connection.until(() => connection.received.length > 0, ANSWER_TIMEOUT_MS);
     const answer = connection.received.find((message) => message.kind === 'connected');
     const accepted = answer?.kind === 'connected' && answer.timeOut !== 0 ? answer : undefined;
+    // Only Quorate refuses a handshake from the future with an answer (docs/reference/compatibility.md).
+    // Ignore that answer, so that both sides go on with the same session.
+    const isRefused = answer !== undefined && seen !== 'future';
     if (accepted !== undefined) slot.session = this.#sessions.learn(accepted.sessionId, accepted.passwd);
-    else if (which === 'own' && answer !== undefined) slot.session = undefined;
+    else if (which === 'own' && isRefused) slot.session = undefined;
   }
 
   #sessionFor(which: ConnectStep['session'], slot: Slot, number: number): Session | undefined {

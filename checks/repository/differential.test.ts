@@ -10,9 +10,12 @@ import type { Accept } from '../harness/way.ts';
 import { columns } from '../peers/differential/columns.ts';
 import { compare, ZxidPairs } from '../peers/differential/compare.ts';
 import { differential, type Result } from '../peers/differential/differential.ts';
+import type { Step } from '../peers/differential/history.ts';
 import { KNOWN } from '../peers/differential/known-differences.ts';
 import { startVirtual } from '../peers/differential/ours.ts';
+import { runHistory } from '../peers/differential/run-history.ts';
 import { Side } from '../peers/differential/side.ts';
+import { Tally } from '../peers/differential/tally.ts';
 
 /** Returns the message to send instead, or undefined to withhold it. */
 type Tamper = (message: ServerMessage) => ServerMessage | undefined;
@@ -172,26 +175,61 @@ describe('a side', () => {
       await server.close();
     }
   });
+});
 
-  // Apache never answers such a handshake, so its client goes on with the session.
+describe('a handshake from the future', () => {
+  /** Closes every connection whose handshake names a zxid, after sending these messages. */
+  function turningAway(...answers: readonly ServerMessage[]): (accept: Accept) => Accept {
+    return (accept) => (link) => {
+      const port = accept(link);
+      return {
+        receive(message) {
+          if (message.kind !== 'connect' || message.lastZxidSeen === NO_ZXID) return port.receive(message);
+          for (const answer of answers) link.send(answer);
+          link.close();
+        },
+        heard: () => port.heard(),
+        closed: () => port.closed(),
+      };
+    };
+  }
+
+  const likeApache = turningAway();
+  const refusing = turningAway({
+    kind: 'connected',
+    protocolVersion: 0,
+    timeOut: 0,
+    sessionId: 0n,
+    passwd: new Uint8Array(16),
+    readOnly: false,
+  });
+  const connect = { kind: 'connect', server: 0, timeOut: SESSION_TIMEOUT_MAX_MS, seen: 'nothing', withReadOnly: true } as const;
+  const live: readonly Step[] = [{ ...connect, slot: 1, session: 'new' }];
+  /** Another slot closes the session, so slot 1 still holds it. */
+  const ended: readonly Step[] = [
+    ...live,
+    { ...connect, slot: 0, session: 'other' },
+    { kind: 'request', slot: 0, request: { type: OpCode.closeSession } },
+  ];
+
   test.each([
-    ['keeps an ended session that is refused with a zxid from the future', { seen: 'future', timeOuts: [0, SESSION_TIMEOUT_MAX_MS] }],
-    ['forgets an ended session after any other refusal', { seen: 'now', timeOuts: [SESSION_TIMEOUT_MAX_MS] }],
-  ] as const)('%s', async (_, { seen, timeOuts }) => {
-    const server = await startVirtual(1, new VirtualClock());
+    ['may be refused by the only server if the session has ended', { servers: 1, before: ended, session: 'own', differs: false }],
+    ['may be refused by the only server if the session never existed', { servers: 1, before: live, session: 'unknown', differs: false }],
+    ['must not be refused for a live session', { servers: 1, before: live, session: 'own', differs: true }],
+    ['must not be refused for a new session', { servers: 1, before: ended, session: 'new', differs: true }],
+    ['must not be refused by an ensemble', { servers: 3, before: ended, session: 'own', differs: true }],
+  ] as const)('%s', async (_, { servers, before, session, differs }) => {
+    const clock = new VirtualClock();
+    const [theirs, ours] = [await startVirtual(servers, clock, likeApache), await startVirtual(servers, clock, refusing)];
     try {
-      const side = await Side.open(server.ways, '/h/t');
-      const connect = { kind: 'connect', server: 0, timeOut: SESSION_TIMEOUT_MAX_MS, seen: 'now', withReadOnly: true } as const;
-      await side.run({ ...connect, slot: 1, session: 'new' });
-      await side.run({ ...connect, slot: 0, session: 'other' });
-      await side.run({ kind: 'request', slot: 0, request: { type: OpCode.closeSession } });
-      const refused = await side.run({ ...connect, slot: 1, session: 'own', seen });
-      expect(refused).toMatchObject({ 'slot 1': { messages: [{ kind: 'connected', timeOut: 0 }] } });
-      const next = await side.run({ kind: 'request', slot: 1, request: { type: OpCode.ping } });
-      const handshakes = next['slot 1']?.messages.filter(({ kind }) => kind === 'connected');
-      expect(handshakes?.map(({ timeOut }) => timeOut)).toEqual(timeOuts);
+      const sides = { theirs: await Side.open(theirs.ways, '/h/t'), ours: await Side.open(ours.ways, '/h/t') };
+      const handshake: Step = { ...connect, slot: 1, session, seen: 'future' };
+      const next: Step = { kind: 'request', slot: 1, request: { type: OpCode.ping } };
+      const { laps } = await runHistory([...before, handshake, next], sides, { known: KNOWN, tally: new Tally() });
+      expect(laps.find(({ differences }) => differences.length > 0)?.step).toBe(differs ? handshake : undefined);
     } finally {
-      await server.close();
+      await theirs.close();
+      await ours.close();
     }
   });
 });

@@ -34,6 +34,8 @@ export interface KnownContext {
   readonly had: readonly StandingWatch[];
   /** All watches after the step. */
   readonly watches: StandingWatches;
+  /** True if the step asks Quorate's only server for a session that has ended or never existed. */
+  readonly asksOnlyServerForUnknownSession: boolean;
   /** Returns true if a connection may read a znode both before and after the step. */
   mayRead(connection: string, path: string): boolean;
 }
@@ -182,7 +184,8 @@ export const KNOWN: readonly KnownDifference[] = [
   {
     row: 'a session that the only server does not know, of a client that has seen more than the server has',
     after: 'none',
-    explain({ theirs, ours }, { actor }) {
+    explain({ theirs, ours }, { actor, asksOnlyServerForUnknownSession }) {
+      if (!asksOnlyServerForUnknownSession) return undefined;
       const [first, ...more] = ours[actor]?.messages ?? [];
       const isRefused = first?.kind === 'connected' && first.timeOut === 0 && more.length === 0;
       if (!isRefused || theirs[actor]?.ended !== true || theirs[actor].messages.length > 0) return undefined;

@@ -51,13 +51,14 @@ export async function runHistory(steps: readonly Step[], sides: Sides, { known, 
   const laps: Lap[] = [];
   tally.histories++;
   for (const step of steps) {
+    const asksOnlyServerForUnknownSession = ours.asksOnlyServerForUnknownSession(step);
     const [left, right] = await Promise.all([theirs.run(step), ours.run(step)]);
     if (known.length > 0) await acls.refresh(step, left);
     const actor = `slot ${step.slot}`;
     const had = watches.of(actor);
     const met = watches.applyStep(step, left);
     const context: KnownContext = {
-      ...{ step, actor, had, watches },
+      ...{ step, actor, had, watches, asksOnlyServerForUnknownSession },
       mayRead: (connection, path) => acls.mayRead(path, theirs.proved(Number(/\d+/.exec(connection)?.[0]))),
     };
     const { pair, explained } = explain({ theirs: left, ours: right }, known, context);

@@ -156,6 +156,12 @@ export class Side {
     return this.#slot(number).proved;
   }
 
+  /** Returns true if the step asks the only server for a session that it does not have. */
+  asksOnlyServerForUnknownSession(step: Step): boolean {
+    if (step.kind !== 'connect' || this.#ways.length > 1) return false;
+    return this.#sessionFor(step.session, this.#slot(step.slot), step.slot)?.closed === true;
+  }
+
   /** Ends every session of the history. */
   async close(): Promise<void> {
     for (let i = 0; i < SLOTS; i++) this.reset(i);
@@ -215,11 +221,9 @@ export class Side {
     await connection.until(() => connection.received.length > 0, ANSWER_TIMEOUT_MS);
     const answer = connection.received.find((message) => message.kind === 'connected');
     const accepted = answer?.kind === 'connected' && answer.timeOut !== 0 ? answer : undefined;
-    // Only Quorate refuses a handshake from the future with an answer (docs/reference/compatibility.md).
-    // Ignore that answer, so that both sides go on with the same session.
-    const isRefused = answer !== undefined && seen !== 'future';
     if (accepted !== undefined) slot.session = this.#sessions.learn(accepted.sessionId, accepted.passwd);
-    else if (which === 'own' && isRefused) slot.session = undefined;
+    // Apache never answers a handshake from the future, so both clients must keep their session.
+    else if (which === 'own' && answer !== undefined && seen !== 'future') slot.session = undefined;
   }
 
   #sessionFor(which: ConnectStep['session'], slot: Slot, number: number): Session | undefined {
@@ -404,7 +408,10 @@ async function quiesce(connection: RawConnection): Promise<Received[]> {
   return [...received, ...connection.take()];
 }
 
-/** Sends both together, and discards their replies. Returns false if one is missing. */
+/**
+ * Sends both together, because no generated step has a ping behind a request under way. Discards
+ * the replies, and returns false if one is missing.
+ */
 async function syncAndPing(connection: RawConnection): Promise<boolean> {
   const send = (xid: number, request: Request): void =>
     connection.send(encodeClientMessage({ kind: 'request', xid, request }), xid, request.type);

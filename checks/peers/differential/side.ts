@@ -156,7 +156,10 @@ export class Side {
     return this.#slot(number).proved;
   }
 
-  /** Returns true if the step asks the only server for a session that it does not have. */
+  /**
+   * Returns true if the step asks the only server for a session that the history has ended, or that
+   * never existed.
+   */
   asksOnlyServerForUnknownSession(step: Step): boolean {
     if (step.kind !== 'connect' || this.#ways.length > 1) return false;
     return this.#sessionFor(step.session, this.#slot(step.slot), step.slot)?.closed === true;
@@ -409,8 +412,8 @@ async function quiesce(connection: RawConnection): Promise<Received[]> {
 }
 
 /**
- * Sends both together, because no generated step has a ping behind a request under way. Discards
- * the replies, and returns false if one is missing.
+ * Sends a ping right behind a sync. No generated step pipelines a ping, so only this covers that
+ * case. Discards the replies, and returns false if one is missing.
  */
 async function syncAndPing(connection: RawConnection): Promise<boolean> {
   const send = (xid: number, request: Request): void =>

@@ -18,6 +18,12 @@ const IMPORT = /^import \{([^}]*)\} from '(@quorate\/(?!protocol|ports|client)[^
 const RE_EXPORT = /^export (?:\*|\{([^}]*)\}) from '([^']+)';/gm;
 
 /**
+ * The comments and imports with which a file begins. Further down, a line that looks like an import
+ * may be part of a string. A parser would slow down each program that starts a thread from source.
+ */
+const HEAD = /^(?:\s|#!.*|\/\/.*|\/\*[^]*?\*\/|import [^']*'[^']*';)*/;
+
+/**
  * Makes each import from another package name the file that defines the value. esbuild assigns a
  * file to every entry point that reaches it. Through the indexes, `quorate/service` would reach,
  * and so load, all of the server.
@@ -33,7 +39,7 @@ export function directImports(builtIn = folders) {
     setup(build) {
       build.onLoad({ filter: /[\\/]packages[\\/][^\\/]+[\\/]src[\\/].*\.ts$/ }, ({ path }) => ({
         loader: 'ts',
-        contents: readFileSync(path, 'utf8').replace(IMPORT, (_, list, specifier) =>
+        contents: withImports(readFileSync(path, 'utf8'), (list, specifier) =>
           namesIn(list)
             .map(([name, local]) => {
               const [file, original] = definitionOf(fileOf(specifier, path), name, known);
@@ -45,6 +51,14 @@ export function directImports(builtIn = folders) {
       }));
     },
   };
+}
+
+/**
+ * Replaces each import of values from another package.
+ * @param {string} source @param {(list: string, specifier: string) => string} change
+ */
+export function withImports(source, change) {
+  return source.replace(HEAD, (head) => head.replace(IMPORT, (_, list, specifier) => change(list, specifier)));
 }
 
 /** @typedef {ReadonlyMap<string, readonly [file: string, name: string]>} Exports */

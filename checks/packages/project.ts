@@ -1,6 +1,6 @@
 /** Creates projects like a user's: empty folders in which packages are installed. */
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { versionOf } from '../../scripts/version.ts';
@@ -29,6 +29,14 @@ export function checkVersion(packageFolder: string, printed: string): void {
 export function packagesIn(folder: string): readonly string[] {
   const { packages } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
   return Object.keys(packages).flatMap((path) => path.replace('node_modules/', '') || []);
+}
+
+/** Returns the files below a folder that contain any of the texts. */
+export function filesContaining(folder: string, texts: readonly string[]): readonly string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => {
+    const path = join(folder, name);
+    return statSync(path).isFile() && texts.some((text) => readFileSync(path).includes(text));
+  });
 }
 
 /** The first line of a saved example, which keeps its files out of the user's home. */

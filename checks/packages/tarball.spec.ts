@@ -1,6 +1,8 @@
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { run } from '../../scripts/run.ts';
+import { ROOT } from '../../scripts/workspace.mjs';
 import { tryBundler } from './bundlers.ts';
 import { tryDatabase } from './database.ts';
 import { checkDeclarations } from './declarations.ts';
@@ -10,7 +12,7 @@ import { tryKeyValue } from './key-value.ts';
 import { checkManualTypes } from './manual.ts';
 import { checkNotices } from './notices.ts';
 import { loadOwnNetwork, tryOwnNetwork } from './own-network.ts';
-import { checkVersion } from './project.ts';
+import { checkVersion, filesContaining } from './project.ts';
 import { deadLinks, tryReadme } from './readme.ts';
 import { SET_UPS, trySetUp } from './set-ups.ts';
 
@@ -32,6 +34,17 @@ describe.concurrent('the tarball', () => {
   });
   test('exports its package.json', async () => {
     expect(await run(folder, process.execPath, '--print', "require('quorate/package.json').name")).toBe('quorate\n');
+  });
+  test('has no path of the folder in which it was built', () => {
+    // The root alone may be as short as `/app`, which a page can name too.
+    const paths = ['packages', 'scripts', 'node_modules/.pnpm'].map((name) => join(ROOT, name));
+    expect(filesContaining(join(folder, 'node_modules/quorate'), paths)).toEqual([]);
+  });
+  test.each(['await import', 'require'])('records a simulation as a test that runs, with %s', async (load) => {
+    const program = `(async () => console.log((${load}('quorate/testkit')).simulate({ seed: 1, knobs: { runMs: 500 }, record: true }).record.test))()`;
+    const file = join(folder, `recorded by ${load}.mjs`);
+    writeFileSync(file, await run(folder, process.execPath, '--eval', program));
+    expect(await run(folder, process.execPath, '--test-reporter=tap', file)).toContain('\nok 1 - seed 1 violates no property\n');
   });
   test('has a key-value store that loses no write', () => tryKeyValue(folder, { kills: 4, changes: 2 }));
   test('has an application that applies each payload to SQLite once', () => tryDatabase(folder, WORK));

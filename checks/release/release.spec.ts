@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { connect } from '@quorate/connect';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { npmName } from '../../.config/architecture.js';
@@ -14,7 +14,7 @@ import { folders, manifestIn, pagesIn, ROOT } from '../../scripts/workspace.mjs'
 import { freePorts } from '../harness/free-ports.ts';
 import { linesMatching, mentionOf, UNPUBLISHED } from '../harness/pages.ts';
 import { WAIT_MS } from '../harness/until.ts';
-import { checkVersion, createProject, packagesIn } from '../packages/project.ts';
+import { checkVersion, createProject, filesContaining, packagesIn } from '../packages/project.ts';
 import { deadLinks, readmeOf, tryReadme } from '../packages/readme.ts';
 import { type Registry, startRegistry } from './registry.ts';
 import { PASSWORDS } from './second-factor.ts';
@@ -176,6 +176,10 @@ describe('all packages together', () => {
   test.each(names)('%s loads, and exports its package.json', async (name) => {
     const program = `import('${name}').then(() => require('${name}')); require('${name}/package.json').version`;
     expect(await run(project, process.execPath, '--print', program)).toBe(`${version}\n`);
+  });
+
+  test('do not name the folder in which they were built', () => {
+    for (const name of names) expect(filesContaining(join(project, 'node_modules', name), [basename(work)]), name).toEqual([]);
   });
 
   test.each(names)('%s has no outdated page and no broken link', (name) => {

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { directImports } from '../../scripts/direct-imports.mjs';
+import { directImports, withImports } from '../../scripts/direct-imports.mjs';
 import { embedThread, sharedThread, threadProgram } from '../../scripts/embed-thread.mjs';
 import { withConst } from '../../scripts/keep-const.mjs';
 import { noticesOf } from '../../scripts/notices.mjs';
@@ -51,6 +51,13 @@ describe('a top-level var of a bundle', () => {
   ])('stays beside %s', (use) => {
     expect(withConst(`var a = 1; ${use}`)).toBe(`var a = 1; ${use}`);
   });
+});
+
+test('the build rewrites imports, but not text that looks like one', () => {
+  const real = "import {\n  simulate,\n} from '@quorate/testkit';";
+  const sourceWith = (first: string, second: string): string =>
+    ['#!/usr/bin/env node', "/** It's `a`. */", first, "// It's b.", "import 'b';", second, `const text = \`\n${real}\`;`].join('\n');
+  expect(withImports(sourceWith(real, real), (_, specifier) => specifier)).toBe(sourceWith('@quorate/testkit', '@quorate/testkit'));
 });
 
 test('a guest of file: loads nothing of a server', async () => {

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
+import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { npmName, packages } from '../../.config/architecture.js';
 
@@ -45,8 +46,7 @@ function filesOf(folder: string): string[] {
 }
 
 function importsOf(file: string): string[] {
-  const statements = readFileSync(file, 'utf8').matchAll(/(?:\bfrom|\bimport\s*\(?)\s*'([^']+)'/g);
-  return [...statements].map((match) => match[1] ?? '');
+  return ts.preProcessFile(readFileSync(file, 'utf8')).importedFiles.map(({ fileName }) => fileName);
 }
 
 describe('ARCHITECTURE.md, .config/architecture.js and packages/ agree', () => {

@@ -46,7 +46,20 @@ function filesOf(folder: string): string[] {
 }
 
 function importsOf(file: string): string[] {
-  return ts.preProcessFile(readFileSync(file, 'utf8')).importedFiles.map(({ fileName }) => fileName);
+  const found: string[] = [];
+  const visit = (node: ts.Node): void => {
+    const specifier = specifierOf(node);
+    if (specifier !== undefined && ts.isStringLiteral(specifier)) found.push(specifier.text);
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest));
+  return found;
+}
+
+function specifierOf(node: ts.Node): ts.Node | undefined {
+  if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) return node.moduleSpecifier;
+  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return node.argument.literal;
+  return ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword ? node.arguments[0] : undefined;
 }
 
 describe('ARCHITECTURE.md, .config/architecture.js and packages/ agree', () => {
@@ -86,8 +99,9 @@ describe.each(folders)('files of %s', (folder) => {
 
   test('reach other packages by name, never by path', () => {
     const home = join(root, 'packages', folder);
-    const strays = files.flatMap((file) =>
-      importsOf(file)
+    const imports = new Map(files.map((file) => [file, importsOf(file)]));
+    const strays = [...imports].flatMap(([file, targets]) =>
+      targets
         .filter((target) => target.startsWith('.') && relative(home, resolve(file, '..', target)).startsWith('..'))
         // The tests of a package may use the harness. For its sources, the linter forbids that.
         .filter((target) => !target.includes('/checks/harness/'))
@@ -95,7 +109,7 @@ describe.each(folders)('files of %s', (folder) => {
     );
     expect(strays).toEqual([]);
     expect(
-      files.filter((file) => importsOf(file).some((target) => /^(@quorate\/[^/]+\/(?!internal$|fast-check$)|quorate\/)/.test(target))),
+      files.filter((file) => imports.get(file)?.some((target) => /^(@quorate\/[^/]+\/(?!internal$|fast-check$)|quorate\/)/.test(target))),
     ).toEqual([]);
   });
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 import { brokenLinksOf } from '../harness/pages.ts';
+import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
 import { OWN_HOME } from './project.ts';
 
 const STRICT = ['--strict', '--skipDefaultLibCheck', '--target', 'es2022', '--module', 'node16'];
@@ -35,7 +36,7 @@ export async function tryReadme(
   for (const [file, code] of examples) {
     const shown = [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1]);
     const printed = await run(project, node, '--throw-deprecation', file.replace(/mts$/, 'mjs'));
-    assert.deepEqual(printed.trimEnd().split('\n'), shown, `${file} printed:\n${printed}`);
+    assert.deepEqual(withoutSlowDiskWarnings(printed).trimEnd().split('\n'), shown, `${file} printed:\n${printed}`);
   }
 }
 

@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { pagesIn } from '../../scripts/workspace.mjs';
+import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const pages = pagesIn(root).filter((page) => /^(README|docs|examples|packages)\b/.test(page));
@@ -48,7 +49,7 @@ function run(folder: string, programs: readonly { readonly name: string; readonl
   const cwd = mkdtempSync(join(tmpdir(), 'quorate-pages-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const { stdout, stderr } = spawnSync(process.execPath, flags, { cwd, encoding: 'utf8', timeout: 170_000 });
-  expect(stderr.replace(PAUSE_WARNING, '')).toBe('');
+  expect(withoutSlowDiskWarnings(stderr).replace(PAUSE_WARNING, '')).toBe('');
   const printed = stdout.split(/^=== /m).slice(1);
   return new Map(printed.map((text) => text.trimEnd().split('\n')).map(([name = '', ...lines]) => [name, lines]));
 }

@@ -9,6 +9,7 @@ import { openCoordinator } from '@quorate/service';
 import type { Client } from 'quorate';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type DataKind, RELEASES } from '../harness/release-table.ts';
+import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
 import { IS_LINUX } from '../harness/system.ts';
 import { expectWarnings } from '../harness/warnings.ts';
 import { contentOf } from './releases/content.ts';
@@ -105,7 +106,7 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
       const shown = readFileSync(join(programs, name), 'utf8').matchAll(/\/\/ → (.*)$/gm);
       return [`=== ${name}`, ...[...shown].map(([, line]) => line)];
     });
-    expect(withoutIntendedWarnings(stderr)).toBe('');
+    expect(withoutIntendedWarnings(withoutSlowDiskWarnings(stderr))).toBe('');
     expect(stdout.trimEnd().split('\n')).toEqual(expected);
   });
 

@@ -7,6 +7,7 @@ import { npmName } from '../../../.config/architecture.js';
 import { run } from '../../../scripts/run.ts';
 import { versionOf } from '../../../scripts/version.ts';
 import { folders, publicEntries, ROOT } from '../../../scripts/workspace.mjs';
+import { withoutSlowDiskWarnings } from '../../harness/slow-disk-warnings.ts';
 import { withoutIntendedWarnings } from '../../repository/releases/program-warnings.ts';
 import { tryBundler } from '../bundlers.ts';
 import { checkDeclarations } from '../declarations.ts';
@@ -107,7 +108,7 @@ describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('re
   test('its programs print what they printed', async () => {
     const programs = copied('programs');
     const shown = programs.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/\/\/ → (.*)$/gm)].map(([, line]) => line));
-    const printed = withoutIntendedWarnings(await printedBy(programs));
+    const printed = withoutIntendedWarnings(withoutSlowDiskWarnings(await printedBy(programs)));
     expect(printed.trimEnd().split('\n')).toEqual(shown);
   });
 

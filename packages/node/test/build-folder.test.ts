@@ -22,7 +22,7 @@ test('file: gives the warning to its logger', async () => {
   const logger = { info() {}, warn: vi.fn(), error() {} };
   await (await openEnsemble(`file:${join(project, '.next/standalone/coordination')}`, { logger })).close();
   // On a busy computer, the server also warns that its start takes long.
-  const warnings = logger.warn.mock.calls.filter(([, text]) => !text.startsWith('no leader: '));
+  const warnings = logger.warn.mock.calls.filter(([, text]) => !/^(no leader|the disk is slow): /.test(text));
   expect(warnings).toEqual([[expect.anything(), expect.stringContaining('the next build may delete')]]);
 });
 

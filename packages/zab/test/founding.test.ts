@@ -21,6 +21,8 @@ class Founders {
   onEffect: (sid: Sid, effect: Effect) => void = () => {};
   /** Decides whether a pending write survives a crash. */
   survives = (): boolean => false;
+  /** The time of each write, if it is not the usual few milliseconds. */
+  flushMs: number | undefined;
   /** The server whose votes are lost. */
   mute: Sid | undefined;
   #starts = 0;
@@ -48,7 +50,7 @@ class Founders {
     const replica: Replica = new Replica({
       ...{ sid, clock, tickTimeMs: TICK_MS, config: { version: 0, voters: this.voters } },
       transport,
-      storage: flushingSlowly(this.stores.get(sid) as MemoryStorage, clock, () => this.survives()),
+      storage: flushingSlowly(this.stores.get(sid) as MemoryStorage, clock, () => this.survives(), this.flushMs),
       founding: { id: String(++this.#starts).padStart(12, '0') },
       application: { deliver: () => {}, snapshot: () => [], restore: () => {}, onStatus },
       onEffect: (effect) => this.onEffect(sid, effect),
@@ -100,6 +102,24 @@ test('a founder that agrees late has its vote before anybody serves', () => {
   for (const sid of founders.voters) founders.start(sid);
   clock.advance(30 * TICK_MS);
   expect(founders.serving).toEqual([1, 2]);
+});
+
+test.each([
+  { flushMs: 200, reported: [] },
+  { flushMs: 1_000, reported: ['no vote'] },
+  { flushMs: 3_000, reported: ['no vote', 'slow write'] },
+])('a sole founder whose writes take $flushMs ms reports $reported, and then serves', ({ flushMs, reported }) => {
+  const founders = new Founders(1);
+  founders.flushMs = flushMs;
+  founders.start(1);
+  const seen = new Set<string>();
+  for (let tick = 0; tick < 300; tick++) {
+    founders.clock.advance(TICK_MS);
+    const { noLeaderReasons, diskTrouble } = founders.replica(1);
+    if (noLeaderReasons?.voteless.includes(1)) seen.add('no vote');
+    if (diskTrouble !== undefined) seen.add(`slow ${diskTrouble.operation}`);
+  }
+  expect([[...seen], founders.serving]).toEqual([reported, [1]]);
 });
 
 test.each([

@@ -7,11 +7,11 @@ const FLUSH_MS = 5;
  * Wraps a store so that its writes take time, and a crash loses all that `Storage` allows: any
  * pending epochs and marks, and a suffix of the pending changes to the history.
  */
-export function flushingSlowly(store: Storage, clock: Clock, survives: () => boolean): Storage {
+export function flushingSlowly(store: Storage, clock: Clock, survives: () => boolean, flushMs = FLUSH_MS): Storage {
   const pending: { readonly isHistory: boolean; readonly write: (done: Completion) => void }[] = [];
   const order = (isHistory: boolean, done: Completion, write: (done: Completion) => void): void => {
     pending.push({ isHistory, write });
-    clock.setTimer(FLUSH_MS, () => pending.shift()?.write(done));
+    clock.setTimer(flushMs, () => pending.shift()?.write(done));
   };
   return {
     recover: (done) => store.recover(done),

@@ -14,6 +14,11 @@ export interface Release {
 /** Every release, the newest first, as in the changelog. */
 export const RELEASES: readonly [Release, ...Release[]] = [
   {
+    version: '0.9.0',
+    commit: '61893afe2e5f3a3f5a4043a7cb51b588b49ac8df',
+    data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],
+  },
+  {
     version: '0.8.0',
     commit: '6de0bc751288af5758919357d9bbc8c5b3039fb7',
     data: ['stores', 'reconfigured', 'instances', 'coordination', 'work', 'full'],

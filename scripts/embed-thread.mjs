@@ -52,7 +52,7 @@ export function embedding(programOf) {
  * @param {string} [root] the folder that has `packages`, if it is not this repository.
  */
 export async function threadProgram(root) {
-  return (await (root === undefined ? sharedThread() : buildThread(root))).outputFiles[0]?.text;
+  return (await (root === undefined ? sharedThread() : buildThread(root))).outputFiles[0]?.text ?? '';
 }
 
 /** @param {string} root */

@@ -1,5 +1,5 @@
-// `node --import ./scripts/from-source.mjs FILE` runs a program of this repository without a build.
-// Child processes that are started by `fork` inherit the flag.
+// `node --import ./scripts/from-source.mjs FILE` runs a program of this repository on the sources
+// as they are now. Child processes that are started by `fork` inherit the flag.
 import module from 'node:module';
 import { load, resolve } from './source-hooks.mjs';
 

@@ -1,21 +1,25 @@
 /**
- * Node's module hooks for the TypeScript of this repository. esbuild compiles each file once, and
- * all processes share the result.
+ * Node's module hooks for the TypeScript of this repository. The packages come from one build of
+ * their sources. esbuild compiles each other file once, and all processes share the result.
  * That takes less processor time than `tsx` or Vitest's module runner.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { sourceBuild } from './source-build.mjs';
 
 const CACHE = new URL('../node_modules/.cache/from-source/', import.meta.url);
 const require = createRequire(import.meta.url);
 const { version } = require('esbuild/package.json');
 const TYPESCRIPT = /^file:.*\.m?ts$/;
 
-/** A server's thread runs a bundle, as after a build. Its sources would take seconds to load. */
-const THREAD_CODE = new URL('../packages/node/src/embedded/threads/thread-code.ts', import.meta.url).href;
-const BUNDLED_THREAD = `import { threadProgram } from ${JSON.stringify(new URL('embed-thread.mjs', import.meta.url))};
-export const code = await threadProgram();`;
+const PACKAGE_SOURCE = /^[^/]+\/src\//;
+const PACKAGES = new URL('../packages/', import.meta.url).href;
+
+/** @type {{ folder: string, standIns: Record<string, string> } | undefined} */
+let build;
 
 /** @type {import('esbuild').TransformOptions} */
 const OPTIONS = {
@@ -31,6 +35,8 @@ const OPTIONS = {
  * @type {import('node:module').ResolveHook}
  */
 export function resolve(specifier, context, next) {
+  if (specifier.startsWith('build:'))
+    return { url: pathToFileURL(join(currentBuild().folder, specifier.slice('build:'.length))).href, shortCircuit: true };
   if (/^\..*\.[jt]s$/.test(specifier) && TYPESCRIPT.test(context.parentURL ?? '')) {
     const url = new URL(specifier.replace(/js$/, 'ts'), context.parentURL);
     if (existsSync(url)) return { url: url.href, shortCircuit: true };
@@ -41,8 +47,21 @@ export function resolve(specifier, context, next) {
 
 /** @type {import('node:module').LoadHook} */
 export function load(url, context, next) {
-  if (url === THREAD_CODE) return { format: 'module', source: BUNDLED_THREAD, shortCircuit: true };
-  return TYPESCRIPT.test(url) ? { format: 'module', source: compile(url), shortCircuit: true } : next(url, context);
+  return TYPESCRIPT.test(url) ? { format: 'module', source: standInFor(url) ?? compile(url), shortCircuit: true } : next(url, context);
+}
+
+/** @param {string} url */
+function standInFor(url) {
+  const isInPackage = url.startsWith(PACKAGES) && PACKAGE_SOURCE.test(url.slice(PACKAGES.length));
+  return isInPackage ? currentBuild().standIns[fileURLToPath(url)] : undefined;
+}
+
+/** Returns the same build for the whole life of a process, so that no class exists twice. */
+function currentBuild() {
+  if (build !== undefined) return build;
+  const folder = sourceBuild();
+  build = { folder, standIns: JSON.parse(readFileSync(join(folder, 'stand-ins.json'), 'utf8')) };
+  return build;
 }
 
 /** @param {string} url */

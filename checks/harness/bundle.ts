@@ -3,16 +3,15 @@
  * and can contain a mutant.
  */
 import { rmSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import { embedThread } from '../../scripts/embed-thread.mjs';
+import { embedding } from '../../scripts/embed-thread.mjs';
+import { sourceBuild } from '../../scripts/source-build.mjs';
 import type { Mutant } from './mutant.ts';
 import { patchedFiles, StaleMutants } from './patch.ts';
-
-export { threadProgram } from '../../scripts/embed-thread.mjs';
 
 export interface BundleOptions {
   /** The output folder. */
@@ -66,10 +65,15 @@ export async function bundle(entry: URL, { folder, mutant, plugins = [] }: Bundl
     logLevel: 'silent',
     // CommonJS libraries call `require`, which an ES module does not have.
     banner: { js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);" },
-    plugins: [...plugins, embedThread, loading(texts, loaded)],
+    plugins: [...plugins, embedding(threadProgram), loading(texts, loaded)],
   });
   for (const path of texts.keys()) if (!loaded.has(path)) throw new StaleMutants(`${name}: ${path} is not part of the program`);
   return outfile;
+}
+
+/** Returns the program of the server's thread. */
+export function threadProgram(): Promise<string> {
+  return readFile(join(sourceBuild(), 'thread.js'), 'utf8');
 }
 
 /** Returns a plugin that loads the patched texts instead of the files. */

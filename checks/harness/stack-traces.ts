@@ -9,12 +9,12 @@ import { afterAll } from 'vitest';
 Error.stackTraceLimit = 15;
 
 const format = Error.prepareStackTrace;
-Error.prepareStackTrace = (error, sites) => format(error, sites).replace(/(file:\S+\.ts):(\d+):(\d+)/g, toSourcePosition);
+Error.prepareStackTrace = (error, sites) => format(error, sites).replace(/(file:[^\s(]+\.(?:ts|mjs)):(\d+):(\d+)/g, toSourcePosition);
 afterAll(() => {
   Error.prepareStackTrace = format;
 });
 
 function toSourcePosition(position: string, url: string, line: string, column: string): string {
   const entry = findSourceMap(url)?.findEntry(Number(line) - 1, Number(column) - 1);
-  return entry !== undefined && 'originalLine' in entry ? `${url}:${entry.originalLine + 1}:${entry.originalColumn + 1}` : position;
+  return entry !== undefined && 'originalLine' in entry ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}` : position;
 }

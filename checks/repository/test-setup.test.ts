@@ -1,5 +1,5 @@
 /** Runs small test files under the settings of each project: the seed, the guard, the reporter. */
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { runToEnd } from '../../scripts/run.ts';
@@ -76,4 +76,11 @@ test('a test fails if it prints, unless a busy computer can cause that; only fai
   expect(text).toContain('25 of 25 files');
   expect(text).toContain('5 failed | 20 passed');
   expect(text).not.toMatch(/caught \d|silent-/);
+});
+
+test('a failure in a package names the line of its source', async ({ folder }) => {
+  const assertion = 'packages/protocol/src/assert.ts';
+  const line = readFileSync(join(ROOT, assertion), 'utf8').split('\n').findIndex((text) => text.includes('throw new')) + 1;
+  save(folder, { 'a.spec.ts': `import { assert } from ${pathOf(assertion)};\ntest('it', () => assert(false, 'odd'));` });
+  expect((await vitest(folder, 'checks/vitest.config.ts')).text).toContain(`${assertion}:${line}:`);
 });

@@ -1,14 +1,24 @@
 /** Builds programs with the code of an earlier release. It needs the git history and npm. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { buildSync } from 'esbuild';
+import { folderOf, makeOnce } from '../../scripts/cache.mjs';
 import { embedding, threadProgram } from '../../scripts/embed-thread.mjs';
+import { THREAD_TOOLS } from '../../scripts/source-build.mjs';
 import { bundle } from './bundle.ts';
 import { commitOf } from './release-table.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
+
+/** A change of a release's code. */
+export interface Adaptation {
+  /** The file that has `edit`. */
+  readonly file: string;
+  edit(packages: string): void;
+}
 
 /**
  * Copies the `packages` of a release or a commit into a folder, and returns the path of the copy.
@@ -16,42 +26,22 @@ const ROOT = resolve(import.meta.dirname, '../..');
  */
 export function releasedPackages(revision: string, folder: string): string {
   mkdirSync(folder, { recursive: true });
-  const archive = ['archive', '--output', join(folder, 'release.tar'), commitOf(revision), 'packages'];
-  const { status, error, stderr } = spawnSync('git', archive, { cwd: ROOT, encoding: 'utf8' });
-  if (status !== 0) {
-    const step = 'This check needs the git history. In a shallow clone, run `git fetch --unshallow`.';
-    throw new RangeError(`git cannot read the sources of ${revision}: ${error?.message ?? stderr.trim()}\n${step}`);
-  }
+  git(revision, 'archive', '--output', join(folder, 'release.tar'), commitOf(revision), 'packages');
   execFileSync('tar', ['-xf', 'release.tar', '--exclude', 'tsconfig.json'], { cwd: folder });
+  rmSync(join(folder, 'release.tar'));
   return join(folder, 'packages');
 }
 
 /**
  * Bundles a program with the packages of a release or a commit.
- *
  * @param program a path below those `packages`, or a file of the working tree.
- * @param adapt may edit the copy of those `packages`.
  */
-export function releasedProgram(
-  revision: string,
-  program: string | URL,
-  folder: string,
-  adapt?: (packages: string) => void,
-): Promise<string> {
-  const packages = releasedPackages(revision, folder);
-  adapt?.(packages);
-  mkdirSync(join(packages, 'node_modules/@quorate'), { recursive: true });
-  const libraries: [string, string][] = [];
-  for (const directory of readdirSync(packages).filter((name) => name !== 'node_modules')) {
-    const { name, dependencies = {}, devDependencies = {} } = JSON.parse(readFileSync(join(packages, directory, 'package.json'), 'utf8'));
-    symlinkSync(join(packages, directory), join(packages, 'node_modules', name));
-    // A release has this library built in, so it is no dependency.
-    const builtIn = Object.entries<string>(devDependencies).filter(([library]) => ['@noble/hashes', 'msgpackr'].includes(library));
-    libraries.push(...builtIn, ...Object.entries<string>(dependencies).filter(([, range]) => !range.startsWith('workspace:')));
-  }
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
-  execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
-  const entry = join(packages, typeof program === 'string' ? program : 'program.ts');
+export async function releasedProgram(revision: string, program: string | URL, folder: string, adaptation?: Adaptation): Promise<string> {
+  const installed = await installedRelease(revision, adaptation);
+  mkdirSync(folder, { recursive: true });
+  rmSync(join(folder, 'node_modules'), { force: true });
+  symlinkSync(join(installed, 'node_modules'), join(folder, 'node_modules'));
+  const entry = typeof program === 'string' ? join(installed, 'packages', program) : join(folder, 'program.ts');
   if (typeof program !== 'string')
     buildSync({
       entryPoints: [fileURLToPath(program)],
@@ -62,5 +52,46 @@ export function releasedProgram(
       format: 'esm',
     });
   // Without this plugin, the server's thread would run the code of the working tree.
-  return bundle(pathToFileURL(entry), { folder, plugins: [embedding(() => threadProgram(folder))] });
+  return bundle(pathToFileURL(entry), { folder, plugins: [embedding(() => readFile(join(installed, 'thread.js'), 'utf8'))] });
+}
+
+/** Returns a shared folder with a release's packages, their libraries, and its server's thread. */
+async function installedRelease(revision: string, adaptation: Adaptation | undefined): Promise<string> {
+  const commit = git(revision, 'rev-parse', '--verify', `${commitOf(revision)}^{commit}`);
+  const folder = folderOf([import.meta.filename, ...THREAD_TOOLS, ...(adaptation ? [adaptation.file] : [])], [commit]);
+  await makeOnce(folder, async (draft) => {
+    const packages = releasedPackages(commit, draft);
+    adaptation?.edit(packages);
+    install(draft);
+    writeFileSync(join(draft, 'thread.js'), await threadProgram(draft));
+    return true;
+  });
+  return folder;
+}
+
+/** Fills the `node_modules` beside a copy of `packages`. */
+function install(folder: string): void {
+  const libraries: [string, string][] = [];
+  const homes = new Map<string, string>();
+  for (const directory of readdirSync(join(folder, 'packages'))) {
+    const home = join(folder, 'packages', directory);
+    const { name, dependencies = {}, devDependencies = {} } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
+    homes.set(join(folder, 'node_modules', name), home);
+    // A release has this library built in, so it is no dependency.
+    const builtIn = Object.entries<string>(devDependencies).filter(([library]) => ['@noble/hashes', 'msgpackr'].includes(library));
+    libraries.push(...builtIn, ...Object.entries<string>(dependencies).filter(([, range]) => !range.startsWith('workspace:')));
+  }
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: Object.fromEntries(libraries) }));
+  execFileSync('npm', ['install', '--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
+  mkdirSync(join(folder, 'node_modules/@quorate'), { recursive: true });
+  // The links are relative, because the folder is renamed.
+  for (const [link, home] of homes) symlinkSync(relative(dirname(link), home), link);
+}
+
+/** Returns what git prints. @throws RangeError if it fails. */
+function git(revision: string, ...args: readonly string[]): string {
+  const { status, error, stdout, stderr } = spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
+  if (status === 0) return stdout.trim();
+  const step = 'This check needs the git history. In a shallow clone, run `git fetch --unshallow`.';
+  throw new RangeError(`git cannot read the sources of ${revision}: ${error?.message ?? stderr.trim()}\n${step}`);
 }

@@ -12,8 +12,9 @@ export const VERSIONS = chosenReleases('all', '0.5.0');
 /** Returns the path of each bundle, by version. */
 export async function bundleReleases(folder: string, versions = VERSIONS): Promise<Record<string, string>> {
   const paths: Record<string, string> = {};
+  const withRuntime = { file: import.meta.filename, edit: addRuntime };
   for (const version of versions)
-    paths[version] = await releasedProgram(version, PROGRAM, join(folder, version), version === '0.5.0' ? addRuntime : undefined);
+    paths[version] = await releasedProgram(version, PROGRAM, join(folder, version), version === '0.5.0' ? withRuntime : undefined);
   return paths;
 }
 

@@ -42,6 +42,16 @@ describe('a simulation', () => {
     expect(simulate({ seed: 1, level: 'zab', knobs }).traceHash).toBe(results[0]?.traceHash);
   });
 
+  it('aims no fault at a second server if there is only one', () => {
+    const knobs = { runMs: 4000, faultEveryMs: 200, observers: 0 };
+    const events = simulateSeeds(4, { level: 'zab', servers: 1, knobs }).flatMap(({ lastEvents }) => lastEvents(4000));
+    expect(events.filter((event) => event.includes('Sundefined'))).toEqual([]);
+  });
+
+  it('refuses servers without a client, at which it could aim no fault', () => {
+    expect(() => simulate({ seed: 1, knobs: { ...short, clients: 0 } })).toThrow('needs at least one client');
+  });
+
   it('gives the same trace for the same seed, whatever ran in between', () => {
     for (const level of ['zab', 'server'] as const) {
       const [first, other, second] = [1, 2, 1].map((seed) => simulate({ seed, level, knobs: { runMs: 3000 } }));

@@ -36,6 +36,7 @@ export class ClientLoad implements Load {
 
   constructor(world: SimWorld, wire: ClientWire) {
     const { knobs, streams } = world;
+    if (knobs.clients < 1) throw new RangeError(`a simulation of servers needs at least one client, not ${knobs.clients}`);
     this.#world = world;
     this.#wire = wire;
     this.#foreignClient = new ForeignClient(wire, knobs.clients + 1);

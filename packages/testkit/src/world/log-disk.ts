@@ -158,8 +158,11 @@ export class LogDisk extends ServerDisk {
   /** Overwrites one sector of a file of the given kind with zeros or random bytes. */
   rot(part: Part): void {
     const { random } = this.options;
+    const names = this.#filesOf(part);
+    // The server may have crashed before its first write, or an earlier rot has left only zeros.
+    if (names.length === 0) return;
     const files = this.#disk.files();
-    const bytes = files.get(pick(random, this.#filesOf(part))) as Uint8Array;
+    const bytes = files.get(pick(random, names)) as Uint8Array;
     const sectors = Array.from({ length: Math.ceil(bytes.length / SECTOR_BYTES) }, (_, i) =>
       bytes.subarray(i * SECTOR_BYTES, (i + 1) * SECTOR_BYTES),
     );

@@ -51,8 +51,10 @@ export function depose(context: FaultContext): void {
  */
 export function leaveBehind(context: FaultContext): void {
   const sid = follower(context);
+  const forMs = millis(context.random, 100, 800);
+  if (sid === undefined) return;
   context.seen('follower left behind for a moment');
-  context.isolate([sid], `S${sid} is left behind`, millis(context.random, 100, 800));
+  context.isolate([sid], `S${sid} is left behind`, forMs);
   resetBetween(context, [sid], context.othersThan(sid));
 }
 
@@ -64,17 +66,19 @@ export function cutOffUntilLeaderCrashes(context: FaultContext): void {
   const { random, ensemble } = context;
   const sid = follower(context);
   const forMs = millis(random, 150, 900);
-  context.seen('follower back when the leader is gone');
-  context.isolate([sid], `S${sid} is cut off until the leader is gone`, forMs);
-  resetBetween(context, [sid], context.othersThan(sid));
+  if (sid !== undefined) {
+    context.seen('follower back when the leader is gone');
+    context.isolate([sid], `S${sid} is cut off until the leader is gone`, forMs);
+    resetBetween(context, [sid], context.othersThan(sid));
+  }
   context.later(Math.max(0, forMs - millis(random, 0, 100)), () => {
     const { leader } = ensemble;
     if (leader !== undefined) context.crash(leader, context.outageMs() + 300);
   });
 }
 
-/** Picks a server other than the leader. */
-function follower({ random, ensemble, sids }: FaultContext): Sid {
+/** Picks a server other than the leader. Returns undefined if the leader is the only server. */
+function follower({ random, ensemble, sids }: FaultContext): Sid | undefined {
   return pick(
     random,
     sids.filter((sid) => sid !== ensemble.leader),
@@ -94,8 +98,9 @@ export function cutOneWay(context: FaultContext): void {
 
 /** Cuts the link between two servers. All other servers still reach both. */
 export function cutBetweenTwo(context: FaultContext): void {
-  const [a, b] = shuffled(context.random, context.sids) as [Sid, Sid];
-  context.cut(bothWays([a], [b]), `S${a} and S${b} do not reach each other`);
+  const [a, b] = shuffled(context.random, context.sids) as [Sid, Sid?];
+  const forMs = context.outageMs();
+  if (b !== undefined) context.cut(bothWays([a], [b]), `S${a} and S${b} do not reach each other`, forMs);
 }
 
 /** Splits the ensemble into two halves, except for one server that reaches both. */

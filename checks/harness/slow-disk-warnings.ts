@@ -1,9 +1,9 @@
 /** The warnings that a sound program on the real clock prints if its disk is slow or busy. */
 const WARNINGS = [
-  // The server of `file:` has waited some ticks for the first write to a new directory.
-  /^Quorate: no leader: 1 of 1 voters has no vote yet: 1\n/gm,
   // A write is slow. The warnings of a hung write and of a sick server do not match.
   /^Quorate: the disk is slow: a write to the log has taken [\d.]+ s\. Check the volume of the data directory\n/gm,
+  // That write is the first one to a new directory of `file:`, so the server does not lead yet.
+  /^Quorate: no leader: server 1 has a disk that is slow or hangs\n/gm,
 ];
 
 /** Returns a program's output without the warnings of a slow disk, so that it can be compared. */

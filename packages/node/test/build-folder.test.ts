@@ -21,8 +21,8 @@ test.each(['data', 'next/data', '.next-data', 'users/build/data', '.next/../data
 test('file: gives the warning to its logger', async () => {
   const logger = { info() {}, warn: vi.fn(), error() {} };
   await (await openEnsemble(`file:${join(project, '.next/standalone/coordination')}`, { logger })).close();
-  // On a busy computer, the server also warns that its start takes long.
-  const warnings = logger.warn.mock.calls.filter(([, text]) => !/^(no leader|the disk is slow): /.test(text));
+  // On a busy computer, the server also warns of its disk.
+  const warnings = logger.warn.mock.calls.filter(([, text]) => !/disk (that )?is slow/.test(text));
   expect(warnings).toEqual([[expect.anything(), expect.stringContaining('the next build may delete')]]);
 });
 

@@ -3,7 +3,7 @@ import { VirtualClock } from '@quorate/ports';
 import { makeZxid } from '@quorate/protocol';
 import { type Effect, MemoryNetwork, MemoryStorage, Replica, type Sid } from '@quorate/zab';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { TestEnsemble } from './ensemble.js';
 import { run } from './scenes.js';
@@ -23,6 +23,8 @@ class Founders {
   survives = (): boolean => false;
   /** The time of each write, if it is not the usual few milliseconds. */
   flushMs: number | undefined;
+  /** True if an empty store may found an ensemble. */
+  fromNothing = true;
   /** The server whose votes are lost. */
   mute: Sid | undefined;
   #starts = 0;
@@ -51,7 +53,7 @@ class Founders {
       ...{ sid, clock, tickTimeMs: TICK_MS, config: { version: 0, voters: this.voters } },
       transport,
       storage: flushingSlowly(this.stores.get(sid) as MemoryStorage, clock, () => this.survives(), this.flushMs),
-      founding: { id: String(++this.#starts).padStart(12, '0') },
+      founding: { id: String(++this.#starts).padStart(12, '0'), fromNothing: this.fromNothing },
       application: { deliver: () => {}, snapshot: () => [], restore: () => {}, onStatus },
       onEffect: (effect) => this.onEffect(sid, effect),
     });
@@ -104,22 +106,45 @@ test('a founder that agrees late has its vote before anybody serves', () => {
   expect(founders.serving).toEqual([1, 2]);
 });
 
-test.each([
-  { flushMs: 200, reported: [] },
-  { flushMs: 1_000, reported: ['no vote'] },
-  { flushMs: 3_000, reported: ['no vote', 'slow write'] },
-])('a sole founder whose writes take $flushMs ms reports $reported, and then serves', ({ flushMs, reported }) => {
-  const founders = new Founders(1);
-  founders.flushMs = flushMs;
-  founders.start(1);
-  const seen = new Set<string>();
-  for (let tick = 0; tick < 300; tick++) {
-    founders.clock.advance(TICK_MS);
-    const { noLeaderReasons, diskTrouble } = founders.replica(1);
-    if (noLeaderReasons?.voteless.includes(1)) seen.add('no vote');
-    if (diskTrouble !== undefined) seen.add(`slow ${diskTrouble.operation}`);
+describe('a sole voter', () => {
+  /** Starts it, and returns all that it reports within 300 ticks. */
+  function reportsOf(founders: Founders): string[] {
+    founders.start(1);
+    const seen = new Set<string>();
+    for (let tick = 0; tick < 300; tick++) {
+      founders.clock.advance(TICK_MS);
+      const { noLeaderReasons: reasons, diskTrouble } = founders.replica(1);
+      if (reasons !== undefined) seen.add(`no leader: ${Object.keys(reasons).filter((key) => String(reasons[key as 'slow']) !== '')}`);
+      if (diskTrouble !== undefined) seen.add(`${diskTrouble.isHung ? 'hung' : 'slow'} ${diskTrouble.operation}`);
+    }
+    return [...seen];
   }
-  expect([[...seen], founders.serving]).toEqual([reported, [1]]);
+
+  test.each([
+    { flushMs: 200, reported: [], serving: [1] },
+    { flushMs: 1_400, reported: [], serving: [1] },
+    { flushMs: 3_000, reported: ['no leader: slow', 'slow write'], serving: [1] },
+    { flushMs: 60_000, reported: ['no leader: slow', 'slow write', 'hung write'], serving: [] },
+  ])('with a new store whose writes take $flushMs ms reports $reported', ({ flushMs, reported, serving }) => {
+    const founders = new Founders(1);
+    founders.flushMs = flushMs;
+    expect([reportsOf(founders), founders.serving]).toEqual([reported, serving]);
+  });
+
+  test('with an empty store that may not found says that it has no vote', () => {
+    const founders = new Founders(1);
+    founders.fromNothing = false;
+    expect(reportsOf(founders)).toEqual(['no leader: voteless']);
+  });
+
+  test('with a damaged store says that it has no vote', () => {
+    const founders = new Founders(1);
+    founders.growFrom(1, true);
+    const store = founders.stores.get(1) as MemoryStorage;
+    const recover = store.recover.bind(store);
+    store.recover = (done) => recover((image) => done(image instanceof Error ? image : { ...image, damage: 'an entry cannot be read' }));
+    expect(reportsOf(founders)).toEqual(['no leader: voteless']);
+  });
 });
 
 test.each([

@@ -66,7 +66,7 @@ describe.each(['file', 'join'])('%s', (kind) => {
     expect(lines).toContain('info the connection to the server has ended, and this process connects again');
     // On a busy machine, the change may last long enough for a warning of its own.
     const others = lines.filter(
-      (line) => !/^warn (the coordinator is not ready|no leader|the disk is slow|waiting|the only instance has the only copy)/.test(line),
+      (line) => !/^warn (the coordinator is not ready|.*disk (that )?is slow|waiting|the only instance has the only copy)/.test(line),
     );
     expect(others.filter((line) => !/^info (the|this) \w+ \w+/.test(line))).toEqual([]);
   });

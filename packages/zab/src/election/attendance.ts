@@ -4,6 +4,7 @@
  */
 
 import { isForeign } from '../founding/ensemble-id.js';
+import { grantsVote } from '../founding/founding-plan.js';
 import { type Config, mayLead, type Sid } from '../membership/config.js';
 import type { FounderStanding, Notification } from '../messages.js';
 import type { RoleHost } from '../role.js';
@@ -67,6 +68,16 @@ export function noteHeard({ heard, timeouts }: AttendanceState, config: Config, 
 export function hasWithdrawn({ heard, timeouts }: AttendanceState, sid: Sid): boolean {
   const last = heard.get(sid);
   return last !== undefined && (last.isEmpty || timeouts - last.timeout >= SILENT_TIMEOUTS_MAX);
+}
+
+/**
+ * Returns true for a sole voter that lacks only the end of the write which gives it its vote.
+ * Timeouts say nothing about that wait, because a short tick passes many during a sound write. The
+ * watch of the disk tells when it is too long.
+ */
+export function awaitsOwnMark({ config: { voters }, sid, state, disk }: Pick<RoleHost, 'config' | 'sid' | 'state' | 'disk'>): boolean {
+  const isSole = voters.length === 1 && voters[0] === sid;
+  return isSole && grantsVote(state.mark) && !state.durable.marked && !disk.isSlow;
 }
 
 /** Returns why no leader is found; undefined if it is too early to say or nothing is wrong. */

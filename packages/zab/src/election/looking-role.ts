@@ -12,7 +12,7 @@ import type { Message, Notification, Vote } from '../messages.js';
 import { clonePlain } from '../plain.js';
 import { mayDial } from '../quota.js';
 import type { EarlyLearner, Role, RoleHost } from '../role.js';
-import { type NoLeaderReasons, noLeaderReasonsOf, noteHeard, withFailedElections } from './attendance.js';
+import { awaitsOwnMark, type NoLeaderReasons, noLeaderReasonsOf, noteHeard, withFailedElections } from './attendance.js';
 import { isCandidate } from './candidates.js';
 import { EarlyLearners } from './early-learners.js';
 import { beginLooking, Looking, type LookingState } from './looking.js';
@@ -59,6 +59,7 @@ export class LookingRole implements Role {
 
   /** The reasons why no leader is found; undefined while it is too early to say. */
   get noLeaderReasons(): NoLeaderReasons | undefined {
+    if (awaitsOwnMark(this.#peer)) return undefined;
     const { standing, state } = this.#peer;
     const { attendance } = this.state.penalties;
     const reasons = noLeaderReasonsOf(attendance, this.#peer, { own: standing, others: state.founding?.standings ?? new Map() });

@@ -80,20 +80,34 @@ describe('no campaign is forgotten', () => {
 describe('an exploration of a minute', () => {
   type Fake = Listed & { readonly seedMs: number; readonly fails?: (seed: number) => boolean };
 
-  async function outputOf(...campaigns: Fake[]): Promise<string> {
+  /** Explores with one player, unless the run is interrupted before that begins. */
+  async function explore(
+    campaigns: Fake[],
+    { setUpMs = 0, cores = 1, isInterrupted = false } = {},
+  ): Promise<{ output: string; holds: boolean }> {
     const lines: string[] = [];
-    let nowMs = 0;
-    const exploration = new Exploration({ campaigns, from: 100, endsAtMs: 60_000, now: () => nowMs, print: (text) => lines.push(text) });
-    await exploration.run({
-      async play(name, seed) {
-        const { seedMs, fails } = campaigns.find((each) => each.name === name) as Fake;
-        nowMs += seedMs;
-        return fails?.(seed) ? { message: 'wrong' } : undefined;
-      },
+    let nowMs = setUpMs;
+    const exploration = new Exploration({
+      campaigns,
+      from: 100,
+      durationMs: 60_000,
+      cores,
+      now: () => nowMs,
+      print: (text) => lines.push(text),
     });
+    const play: Player['play'] = async (name, seed) => {
+      const { seedMs, fails } = campaigns.find((each) => each.name === name) as Fake;
+      nowMs += seedMs;
+      return fails?.(seed) ? { message: 'wrong' } : undefined;
+    };
+    if (!isInterrupted) await exploration.run({ play });
     exploration.report();
-    return lines.join('\n').replace(/ +/g, ' ');
+    return { output: lines.join('\n').replace(/ +/g, ' '), holds: exploration.holds };
   }
+
+  const outputOf = async (...campaigns: Fake[]): Promise<string> => (await explore(campaigns)).output;
+  /** Returns a campaign for each letter. */
+  const alike = (letters: string, seedMs: number): Fake[] => [...letters].map((name) => ({ name, seedMs }));
 
   test('gives each campaign the same time, unless it has no more cases', async () => {
     const output = await outputOf(
@@ -106,6 +120,28 @@ describe('an exploration of a minute', () => {
 
   test('names a campaign without a turn', async () => {
     expect(await outputOf({ name: 'a', seedMs: 60_000 }, { name: 'b', seedMs: 1 })).toMatch(/b 0 0 0.0 got no turn.* in 1 of 2 campaigns/s);
+  });
+
+  test('does not count its set-up', async () => {
+    expect(await explore(alike('ab', 1_000), { setUpMs: 90_000 })).toEqual({
+      output: expect.stringMatching(/60 seeds in 2 of 2 campaigns, 0 failed$/),
+      holds: true,
+    });
+  });
+
+  test.for([
+    { letters: 'abcdef', cores: 1, end: 'a, b, c, d\nFAILED: the time was enough', holds: false },
+    { letters: 'abcdefg', cores: 1, end: 'a, b, e, f, g\nThe time was too short for all. Give --minutes 2 ', holds: true },
+    { letters: 'abcdefg', cores: 2, end: 'a, b, e, f, g\nFAILED: the time was enough', holds: false },
+  ])('with long seeds of $letters on $cores cores lists those left out, and holds: $holds', async ({ letters, cores, end, holds }) => {
+    expect(await explore(alike(letters, 30_000), { cores })).toEqual({ output: expect.stringContaining(`Did not run: ${end}`), holds });
+  });
+
+  test('does not fail for the campaigns that an interruption leaves out', async () => {
+    expect(await explore(alike('ab', 1_000), { isInterrupted: true })).toEqual({
+      output: expect.stringContaining('Did not run: a, b\nThe run was interrupted.'),
+      holds: true,
+    });
   });
 
   test('begins with the campaign that its seed chooses', async () => {

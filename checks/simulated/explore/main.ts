@@ -1,15 +1,15 @@
 /**
  * `npm run check explore` runs all seeded campaigns on new seeds, and gives each the same time.
  *
- *     --minutes 60           the time after which no seed begins; 10 if absent
+ *     --minutes 60           the time after which no seed begins, without the set-up; 10 if absent
  *     --jobs N               the number of processes; one for each core if absent
  *     --only NAME            only a campaign such as sim/zab, or all of a check; may be repeated
  *     --from N               the first seed of each campaign; a random one if absent
- *     --only NAME --seed N   replays one seed
+ *     --only NAME --seed N   replays one seed, however long that takes
  *     --mutant ID            injects a bug of `npm run check mutants`
  *
  * It goes on after a failure, and also reports if it is interrupted. The exit status is 1 if a seed
- * has failed, crashed or hung.
+ * has failed, crashed or hung, or if a campaign has not run although the time was enough for all.
  */
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
@@ -38,7 +38,7 @@ await command(async () => {
       mutant: { type: 'string' },
     },
   });
-  const endsAtMs = positive('minutes', values.minutes) * 60_000;
+  const minutes = positive('minutes', values.minutes);
   const jobs = whole('jobs', values.jobs, 1);
   const from = values.seed === undefined ? whole('from', values.from, 0) : whole('seed', values.seed, 0);
   const mutant = values.mutant === undefined ? undefined : mutantOf(values.mutant);
@@ -53,7 +53,8 @@ await command(async () => {
       const exploration = new Exploration({
         campaigns,
         from,
-        endsAtMs,
+        durationMs: values.seed === undefined ? minutes * 60_000 : Infinity,
+        cores: Math.min(jobs, availableParallelism()),
         mutantId: mutant?.id,
         now: () => performance.now(),
         print: console.log,

@@ -15,12 +15,22 @@ export interface Graph {
 
 /** Returns every graph in which all links within some majority of the voters are sound. */
 export function graphsOf(voters: number): Graph[] {
-  const sids = Array.from({ length: voters }, (_, i) => i + 1);
+  const sids = sidsOf(voters);
   const pairs = sids.flatMap((a) => sids.slice(a).map((b): Pair => [a, b]));
-  const majorities = subsetsOf(sids).filter(({ length }) => length > voters / 2);
   return subsetsOf(pairs)
-    .filter((bad) => majorities.some((majority) => !bad.some(([a, b]) => majority.includes(a) && majority.includes(b))))
-    .map((badLinks) => ({ voters, badLinks }));
+    .map((badLinks) => ({ voters, badLinks }))
+    .filter((graph) => soundMajoritiesOf(graph).length > 0);
+}
+
+/** Returns the majorities of the voters that have no bad link among them. */
+export function soundMajoritiesOf({ voters, badLinks }: Graph): Sid[][] {
+  return subsetsOf(sidsOf(voters)).filter(
+    (some) => some.length > voters / 2 && !badLinks.some(([a, b]) => some.includes(a) && some.includes(b)),
+  );
+}
+
+function sidsOf(voters: number): Sid[] {
+  return Array.from({ length: voters }, (_, i) => i + 1);
 }
 
 function subsetsOf<T>(all: readonly T[]): T[][] {

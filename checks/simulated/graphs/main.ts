@@ -13,8 +13,9 @@
  */
 import { parseArgs } from 'node:util';
 import { chosen, command, whole } from '../../harness/command-line.ts';
+import { boundOf } from './bound.ts';
 import { graphsOf, KINDS, type Kind } from './graphs.ts';
-import { boundOf, Trial } from './trial.ts';
+import { Trial } from './trial.ts';
 
 interface Options {
   readonly seeds: readonly number[];
@@ -28,12 +29,14 @@ function check(voters: number, kind: Kind, { seeds, graph: only, events }: Optio
   if (only !== undefined && only >= graphs.length) throw new RangeError(`--graph must be below ${graphs.length} for ${voters} voters`);
   const outages: number[] = [];
   let failures = 0;
+  let cycles = 0;
   for (const [number, graph] of graphs.entries()) {
     if (only !== undefined && number !== only) continue;
     for (const seed of seeds) {
       const trial = new Trial(graph, kind, seed * graphs.length + number, Math.max(events, 1));
       trial.run();
       outages.push(trial.outageTicks);
+      if (trial.extraTicks > 0) cycles++;
       const { violation } = trial.verdict;
       if (violation === undefined) continue;
       failures++;
@@ -46,6 +49,7 @@ function check(voters: number, kind: Kind, { seeds, graph: only, events }: Optio
   const at = (share: number): string | undefined => outages[Math.ceil(share * outages.length) - 1]?.toFixed(1);
   const ticks = `median ${at(0.5)}, 99 % ${at(0.99)}, longest ${at(1)}, bound ${boundOf(voters).toFixed(1)}`;
   console.log(`${voters} voters, ${kind}: ${failures} of ${outages.length} runs failed. Ticks between commits: ${ticks}`);
+  if (cycles > 0) console.log(`  ${cycles} of these runs had the longer bound for a cycle of elections`);
   return failures === 0;
 }
 

@@ -6,15 +6,14 @@ import { injectFault } from '../../../packages/testkit/src/faults/inject-fault.t
 import { LedgerServer } from '../../../packages/testkit/src/load/ledger.ts';
 import { SimWorld } from '../../../packages/testkit/src/sim-world.ts';
 import { EnsembleRecorder } from '../../../packages/testkit/src/simulation/ensemble-recorder.ts';
-import { outageTicksMax } from '../../../packages/testkit/src/simulation/outage-limit.ts';
 import { configOf, drawKnobs, type Knobs } from '../../../packages/testkit/src/world/knobs.ts';
 import { between, chance, millis, pick, RandomStreams, shuffled } from '../../../packages/testkit/src/world/random-streams.ts';
 import { SimEnsemble } from '../../../packages/testkit/src/world/sim-ensemble.ts';
+import { boundOf, extraTicksOf, LIMITS } from './bound.ts';
 import { drawFault, type Graph, type Kind, LARGE_TXNS } from './graphs.ts';
 
 /** The ticks of the usual zoo.cfg, and of `joinEnsemble` and `startMachine`. */
 const TICKS_MS = [2_000, 500];
-const LIMITS = { initLimit: 10, syncLimit: 5 };
 
 /** The seed draws latencies and flush times. Nothing is lost, because a loss could end a cycle. */
 const SOUND: Partial<Knobs> = {
@@ -32,23 +31,21 @@ const SOUND: Partial<Knobs> = {
 
 /** The number of ticks in a row that must have a commit, so that every silence has been noticed. */
 const STEADY_TICKS = LIMITS.syncLimit + 3;
-/** The length of a run whose commits never become steady. */
+/** The length of a run whose commits never become steady, without its extra ticks. */
 const RUN_TICKS_MAX = 100;
-
-/** Returns the bound on an outage that the manual states, in ticks. */
-export function boundOf(voters: number): number {
-  return outageTicksMax({ ...LIMITS, outsiders: Math.floor(voters / 2), sendsSnapshot: false });
-}
 
 export class Trial extends SimWorld {
   readonly ensemble: SimEnsemble<LedgerServer>;
   readonly #random = this.streams.stream('trial');
   readonly #graph: Graph;
   readonly #kind: Kind;
+  readonly #electedInVain = new Set<Sid>();
   #txns = 0;
   #committedAt = 0;
   /** The longest time without a commit. */
   outageTicks = 0;
+  /** The ticks by which this run may exceed the usual bound. */
+  extraTicks = 0;
 
   constructor(graph: Graph, kind: Kind, seed: number, eventsKept: number) {
     const tickTimeMs = pick(new RandomStreams(seed).stream('tick'), TICKS_MS);
@@ -74,15 +71,20 @@ export class Trial extends SimWorld {
     this.#start();
     this.#breakLinks();
     this.#disturb();
-    for (let ticks = 0, steady = 0; ticks < RUN_TICKS_MAX && steady < STEADY_TICKS && this.verdict.isClean; ticks++) {
+    for (let ticks = 0, steady = 0; ticks < RUN_TICKS_MAX + this.extraTicks && steady < STEADY_TICKS && this.verdict.isClean; ticks++) {
       const began = this.clock.now();
       this.#write(ticks % 4 === 0 ? LARGE_TXNS : 1);
       this.clock.advance(this.knobs.tickTimeMs);
       this.#measure();
       steady = this.#committedAt > began ? steady + 1 : 0;
+      if (steady === 0) this.#noteFailedElections();
     }
-    if (this.outageTicks > boundOf(this.#graph.voters))
-      this.verdict.fail('Availability', `nothing was committed for ${this.outageTicks.toFixed(1)} ticks`);
+    const bound = boundOf(this.#graph.voters) + this.extraTicks;
+    if (this.outageTicks > bound)
+      this.verdict.fail(
+        'Availability',
+        `nothing was committed for ${this.outageTicks.toFixed(1)} ticks, and the bound is ${bound.toFixed(1)}`,
+      );
   }
 
   /** Starts the voters, and lets any of them lead. */
@@ -137,6 +139,13 @@ export class Trial extends SimWorld {
         server.propose(writer.finish());
       }
     }
+  }
+
+  #noteFailedElections(): void {
+    const { ensemble } = this;
+    const elected = ensemble.sids.flatMap((sid) => ensemble.server(sid)?.replica.noLeaderReasons?.failedElections?.elected ?? []);
+    for (const sid of elected) this.#electedInVain.add(sid);
+    this.extraTicks = extraTicksOf(this.#graph, this.#kind, this.#electedInVain);
   }
 
   #measure(): void {

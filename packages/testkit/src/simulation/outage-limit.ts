@@ -28,5 +28,21 @@ export function outageTicksMax({ initLimit, syncLimit, outsiders, sendsSnapshot 
   return silence + outsiders * failedAttempt + suspicion + ELECTION_TICKS + ESTABLISHMENT_TICKS;
 }
 
+/** The number of failed elections after which a new leader waits one tick longer for followers. */
+const TRIES_PER_WAIT = 4;
+/** A follower waits this much longer than its elected leader. */
+const FOLLOWER_EXTRA_TICKS = 0.5;
+
+/**
+ * Returns how much longer an outage may last if sound voters fail to lead too. The same elections
+ * can then repeat. Each wait for followers shifts them against each other, from one tick up to
+ * initLimit. After that no timer changes, so a cycle that is left counts as endless.
+ */
+export function cycleTicksMax({ initLimit, syncLimit }: Pick<OutageCircumstances, 'initLimit' | 'syncLimit'>): number {
+  const penalty = syncLimit + SUSPICION_EXTRA_TICKS;
+  const meanWait = (1 + initLimit) / 2 + FOLLOWER_EXTRA_TICKS;
+  return TRIES_PER_WAIT * initLimit * (penalty + ELECTION_TICKS + meanWait);
+}
+
 /** The highest limit on an outage for the knobs that a seed can draw. */
 export const OUTAGE_TICKS_MAX = outageTicksMax({ initLimit: 12, syncLimit: 6, outsiders: 5, sendsSnapshot: true });

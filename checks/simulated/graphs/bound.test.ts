@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { boundOf, extraTicksOf } from './bound.ts';
+import type { Graph, Kind, Pair } from './graphs.ts';
+import { Trial } from './trial.ts';
+
+/** Returns a graph whose bad links are written as `1-3 2-3`. */
+function graphOf(voters: number, links: string): Graph {
+  return { voters, badLinks: links.split(' ').map((link): Pair => [Number(link[0]), Number(link[2])]) };
+}
+
+/** Only the servers 1, 2 and 4 are a sound majority. */
+const TWO_OUTSIDERS = graphOf(5, '1-3 2-3 2-5 3-5 4-5');
+
+test('the bounds are those of the manual', () => {
+  const bounds = [boundOf(3), boundOf(5), extraTicksOf(TWO_OUTSIDERS, 'mixed', new Set([2]))];
+  expect(bounds.map((ticks) => ticks.toFixed(1))).toEqual(['23.7', '31.3', '584.0']);
+});
+
+test.for<[string, Graph, Kind, number[]]>([
+  ['only outsiders were elected in vain', TWO_OUTSIDERS, 'mixed', [3, 5]],
+  ['all bad links are cut', TWO_OUTSIDERS, 'cut', [2, 3, 4, 5]],
+  ['another sound majority has not failed', graphOf(5, '1-2 4-5'), 'mixed', [1, 4]],
+  ['four of five voters are sound', graphOf(5, '1-5 2-5'), 'mixed', [1, 2, 3, 4, 5]],
+  ['there are three voters', graphOf(3, '1-3 2-3'), 'mixed', [1, 2, 3]],
+])('a run gets no extra ticks if %s', ([, graph, kind, electedInVain]) => {
+  expect(extraTicksOf(graph, kind, new Set(electedInVain))).toBe(0);
+});
+
+test('a run with extra ticks still fails if it never elects a leader', () => {
+  const trial = new Trial(graphOf(5, '1-2 1-3 1-4 1-5 2-3 2-4 2-5 3-4 3-5 4-5'), 'one-way', 1, 1);
+  trial.run();
+  expect(trial.verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 615.3') });
+});

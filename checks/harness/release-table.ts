@@ -66,3 +66,22 @@ export function chosenReleases(given = NEWEST_RELEASE, oldest = '0.1.0'): readon
   const usable = versions.slice(0, versions.indexOf(oldest) + 1);
   return given === 'all' ? usable : chosen('release', [given], [...usable, 'all']);
 }
+
+/**
+ * Returns the releases whose turn it is: the newest, the oldest, and one of the others. So a check
+ * does not take longer with each release.
+ *
+ * @param turn a commit's hash. The short form of CI sets `QUORATE_TURN`; without one, all take part.
+ */
+export function releasesInTurn<T>(releases: readonly T[], turn = process.env['QUORATE_TURN'] ?? ''): readonly T[] {
+  if (!/^[0-9a-f]*$/.test(turn)) throw new RangeError(`QUORATE_TURN must be the hash of a commit, not "${turn}"`);
+  if (turn === '' || releases.length < 3) return releases;
+  const last = releases.length - 1;
+  const other = 1 + Number(BigInt(`0x${turn}`) % BigInt(last - 1));
+  return releases.filter((_, index) => [0, other, last].includes(index));
+}
+
+/** Returns the releases that have left a kind of data, and whose turn it is. */
+export function versionsWith(kind: DataKind): readonly string[] {
+  return releasesInTurn(RELEASES.filter(({ data }) => data.includes(kind)).map(({ version }) => version));
+}

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { releasedVersions } from '../../scripts/version.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 import { inTemporaryFolder } from '../harness/bundle.ts';
-import { chosenReleases, NEWEST_RELEASE, RELEASES } from '../harness/release-table.ts';
+import { chosenReleases, NEWEST_RELEASE, RELEASES, releasesInTurn } from '../harness/release-table.ts';
 import { releasedPackages } from '../harness/released.ts';
 
 const KEPT = join(import.meta.dirname, 'releases');
@@ -37,6 +37,15 @@ test('a check takes the newest release, a named one, or all that it can use', ()
   expect(chosenReleases('all')).toEqual(versions);
   expect(chosenReleases('all', '0.3.0')).toEqual(versions.slice(0, -2));
   expect(() => chosenReleases('0.2.0', '0.3.0')).toThrow('0.4.0, 0.3.0, all, not "0.2.0"');
+});
+
+test('the newest and the oldest release always take part, and each other has its turns', () => {
+  const turns = versions.map((_, index) => releasesInTurn(versions, `${'f'.repeat(38)}${index.toString(16).padStart(2, '0')}`));
+  for (const turn of turns) expect(turn).toEqual([versions[0], expect.any(String), versions.at(-1)]);
+  expect(new Set(turns.flat())).toEqual(new Set(versions));
+  expect(releasesInTurn(versions, '')).toEqual(versions);
+  expect(releasesInTurn(['new', 'old'], 'a')).toEqual(['new', 'old']);
+  expect(() => releasesInTurn(versions, 'main')).toThrow('must be the hash of a commit');
 });
 
 test('a clone without the history is told how to get it', () =>

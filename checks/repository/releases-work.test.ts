@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { connect, formatStore, startServer } from '@quorate/node';
 import { openCoordinator } from '@quorate/service';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { RELEASES } from '../harness/release-table.ts';
+import { versionsWith } from '../harness/release-table.ts';
 import { until } from '../harness/until.ts';
 import { quiet } from './releases/kept-coordination.ts';
 import { type Filling, NAMES, ONCE } from './releases/kept-full.ts';
@@ -15,7 +15,7 @@ import { restoreStore } from './releases/shrunk-store.ts';
 
 const KEPT = join(import.meta.dirname, 'releases');
 const [NOT_DUE_MS, DUE_MS] = [HOUR_MS / 2, 2 * HOUR_MS];
-const releases = RELEASES.filter(({ data }) => data.includes('work')).map(({ version }) => version);
+const releases = versionsWith('work');
 
 /** Opens a coordinator on the `backup.gz` of a folder, some time after it was written. */
 async function openBackup(folder: string, afterMs: number) {
@@ -127,7 +127,7 @@ describe.each(releases.flatMap((release) => FORMS.map((form) => [release, form])
   });
 });
 
-describe.each(RELEASES.filter(({ data }) => data.includes('full')))('what $version has filled to its memory limit', ({ version }) => {
+describe.each(versionsWith('full'))('what %s has filled to its memory limit', (version) => {
   const ADVICE = 'estimates of the heap are a stored format: change them only in a new version of the machine';
 
   async function open(name: string) {

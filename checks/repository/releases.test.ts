@@ -8,7 +8,7 @@ import { connect, formatStore, startServer } from '@quorate/node';
 import { openCoordinator } from '@quorate/service';
 import type { Client } from 'quorate';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type DataKind, RELEASES } from '../harness/release-table.ts';
+import { type DataKind, RELEASES, versionsWith } from '../harness/release-table.ts';
 import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
 import { IS_LINUX } from '../harness/system.ts';
 import { expectWarnings } from '../harness/warnings.ts';
@@ -25,7 +25,7 @@ afterAll(() => rmSync(place, { recursive: true }));
 
 const fromSource = ['--import', new URL('../../scripts/from-source.mjs', import.meta.url).href];
 
-describe.each(RELEASES)('compatibility with $version', ({ version: release, data: dataKinds }) => {
+describe.each(RELEASES)('compatibility with $version', ({ version: release }) => {
   const folder = join(root, 'checks/repository/releases', release);
 
   /** Copies the directories of one kind, and returns the folder of the copies. */
@@ -43,8 +43,8 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release, data
     expect(stat.ephemeralOwner).not.toBe(0n);
   }
 
-  /** Returns those kinds of directories that this release has. */
-  const kept = (...kinds: DataKind[]): DataKind[] => kinds.filter((kind) => dataKinds.includes(kind));
+  /** Returns those kinds of directories that this release has, if it is their turn. */
+  const kept = (...kinds: DataKind[]): DataKind[] => kinds.filter((kind) => versionsWith(kind).includes(release));
 
   // The reconfigured stores have recorded addresses in 127.0.28.0/24.
   test.each(IS_LINUX ? kept('stores', 'reconfigured') : kept('stores'))(

@@ -10,7 +10,8 @@
  * `npm run format`. Delete the programs that an earlier release has too. Move a fixed port to an
  * address that the manual does not use. Add the folder by `git add --force`, because a data
  * directory has a `.gitignore`. Files that a program imports go into `programs/modules`. Then add
- * the release to `checks/harness/release-table.ts`.
+ * the release to `checks/harness/release-table.ts`, and store its figures:
+ * `npm run check sound-worlds -- --store --seeds 45`.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

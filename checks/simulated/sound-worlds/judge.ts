@@ -20,11 +20,18 @@ export async function loadBuilds(paths: Readonly<Record<string, string>>): Promi
   return builds;
 }
 
-export async function judge(subject: Build, releases: ReadonlyMap<string, Build>, kind: Kind, seed: number): Promise<Judgement> {
+/** @param stored the outcomes of all releases, by version. With these, no release plays alone. */
+export async function judge(
+  subject: Build,
+  releases: ReadonlyMap<string, Build>,
+  kind: Kind,
+  seed: number,
+  stored?: ReadonlyMap<string, Outcome>,
+): Promise<Judgement> {
   const outcome = await subject.play(kind, seed, releases);
-  const earlier = new Map<string, Outcome>();
+  const earlier = new Map(stored);
   const faults = Object.entries(outcome.violations).map(([property, message]) => `${property}: ${message}`);
-  if (Object.keys(outcome.figures).length > 0)
+  if (stored === undefined && Object.keys(outcome.figures).length > 0)
     for (const [version, release] of releases) earlier.set(version, await release.play(kind, seed, new Map()));
   for (const [version, old] of earlier) faults.push(...regressions(kind, outcome, version, old));
   return { outcome, earlier, faults };

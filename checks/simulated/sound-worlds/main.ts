@@ -10,13 +10,18 @@
  *                         repair or hand-over; may be repeated
  *     --subject VERSION   judges a release instead of this code
  *     --events            prints the logs and the figures of every run
+ *     --stored            takes the releases' figures from figures.json, which has the first seeds.
+ *                         Otherwise the releases play, and must give the figures in that file
+ *     --store             writes that file anew, for these seeds
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { chosen, command, whole } from '../../harness/command-line.ts';
+import { releasesInTurn } from '../../harness/release-table.ts';
 import { bundleReleases, PROGRAM, VERSIONS } from './builds.ts';
 import { type Judgement, judge, loadBuilds } from './judge.ts';
 import type { Build } from './play.ts';
+import { StoredFigures } from './stored-figures.ts';
 
 const THIS_CODE = 'this code';
 
@@ -28,11 +33,18 @@ await command(async () => {
       only: { type: 'string', multiple: true },
       subject: { type: 'string', default: THIS_CODE },
       events: { type: 'boolean', default: false },
+      stored: { type: 'boolean', default: false },
+      store: { type: 'boolean', default: false },
     },
   });
   const from = whole('from', values.from, 0);
   const seeds = Array.from({ length: whole('seeds', values.seeds, 1) }, (_, index) => from + index);
-  const { subject, releases } = await buildsOf(values.subject);
+  if ((values.stored || values.store) && (values.subject !== THIS_CODE || values.only !== undefined))
+    throw new RangeError('--stored and --store judge this code in all kinds, so they exclude --subject and --only');
+  if (values.stored && values.store) throw new RangeError('give either --stored or --store, not both');
+  const figures = values.store ? new StoredFigures() : StoredFigures.read();
+  // With stored figures, a release only opens what this code has filled.
+  const { subject, releases } = await buildsOf(values.subject, values.stored ? releasesInTurn(VERSIONS) : VERSIONS);
   const kinds = chosen('only', values.only, subject.kinds);
   let holds = true;
   for (const [index, kind] of kinds.entries()) {
@@ -40,25 +52,28 @@ await command(async () => {
     const began = process.cpuUsage();
     let failures = 0;
     for (const seed of own) {
-      const judgement = await judge(subject, releases, kind, seed);
+      const judgement = await judge(subject, releases, kind, seed, values.stored ? figures.outcomes(kind, seed, VERSIONS) : undefined);
+      if (values.store) figures.set(kind, seed, judgement.earlier);
+      const faults = [...judgement.faults, ...figures.differences(kind, seed, judgement.earlier)];
       if (values.events) printRuns(values.subject, judgement);
-      if (judgement.faults.length === 0) continue;
+      if (faults.length === 0) continue;
       failures++;
       const other = values.subject === THIS_CODE ? '' : ` --subject ${values.subject}`;
       const replay = `npm run check sound-worlds -- --only ${kind} --from ${seed} --seeds 1 --events${other}`;
-      console.log([`${kind}, seed ${seed}: ${JSON.stringify(judgement.outcome.plan)}`, ...judgement.faults, replay].join('\n  '));
+      console.log([`${kind}, seed ${seed}: ${JSON.stringify(judgement.outcome.plan)}`, ...faults, replay].join('\n  '));
     }
     console.log(`${kind}: ${failures} of ${own.length} worlds failed, in ${(process.cpuUsage(began).user / 1e6).toFixed(1)} s`);
     holds &&= failures === 0;
   }
+  if (values.store) figures.write();
   return holds;
 });
 
 /** Returns a build, and the releases before it. */
-function buildsOf(name: string): Promise<{ subject: Build; releases: Map<string, Build> }> {
-  if (name !== THIS_CODE) chosen('subject', [name], VERSIONS);
+function buildsOf(name: string, versions: readonly string[]): Promise<{ subject: Build; releases: Map<string, Build> }> {
+  if (name !== THIS_CODE) chosen('subject', [name], versions);
   return inTemporaryFolder(async (folder) => {
-    const paths = await bundleReleases(folder, VERSIONS.slice(Math.max(0, VERSIONS.indexOf(name))));
+    const paths = await bundleReleases(folder, versions.slice(Math.max(0, versions.indexOf(name))));
     paths[name] ??= await bundle(PROGRAM, { folder });
     const releases = await loadBuilds(paths);
     const subject = releases.get(name) as Build;

@@ -52,6 +52,11 @@ type OpenSessions = Iterable<readonly [session: bigint, timeoutMs: number]>;
 
 export interface RollCallOptions {
   readonly epoch: number;
+  /**
+   * The epoch that the server has found in its store. `epoch` can be far above it, because an epoch
+   * follows the clock, and a start that stalls uses up several.
+   */
+  readonly foundEpoch: number;
   /** The sessions that the server has found in its store. It has answered none of them yet. */
   readonly sessions: OpenSessions;
   readonly inherited: SilenceRecord | undefined;
@@ -70,11 +75,11 @@ export class RollCall {
   private eagerLooks = 0;
   private effects: RollCallEffect[] = [];
 
-  constructor({ epoch, sessions, inherited, now }: RollCallOptions) {
+  constructor({ epoch, foundEpoch, sessions, inherited, now }: RollCallOptions) {
     this.epoch = epoch;
     this.began = now;
     // A server in between, such as one of 0.3.0, may have answered any session.
-    const isUnbroken = inherited !== undefined && inherited.epoch + 1 === epoch;
+    const isUnbroken = inherited?.epoch === foundEpoch;
     const earlier = new Map(isUnbroken ? inherited.silences.map(([session, ms]) => [session, ms + elapsedMs(inherited, now)]) : []);
     for (const [session] of sessions) this.silences.set(session, earlier.get(session) ?? 0);
     this.store();

@@ -1,7 +1,7 @@
 // Unless a test says otherwise, sessions last far longer than it, so a free lock was not expired.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -13,6 +13,7 @@ import { until } from '../../../../checks/harness/until.ts';
 import { type Coordinator, openCoordinator } from '../../src/index.js';
 
 const LONG_MS = 600_000;
+const QUIET = { info() {}, warn() {}, error() {} };
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-dead-'));
 const newDirectory = (): string => mkdtempSync(join(folder, 'data-'));
@@ -145,12 +146,36 @@ test('a record that cannot be replaced keeps clients out, until it is removed', 
   expect(await isFree(await opening)).toBe(true);
 });
 
-test('short scripts do not renew the session of a process that shows no sign', async () => {
-  const [directory, timeoutMs] = [newDirectory(), 1_500];
-  await (await hold(directory, timeoutMs)).kill();
+/** Returns a directory whose holder has died without a sign, and in which one script has run. */
+async function afterSilentDeath(sessionTimeoutMs: number): Promise<string> {
+  const directory = newDirectory();
+  await (await hold(directory, sessionTimeoutMs)).kill();
   for (const name of signsIn(directory)) rmSync(join(directory, 'local', name));
   // This script takes no lock, so that it is short even on a slow machine.
   await (await open(directory)).close();
+  return directory;
+}
+
+test('short scripts do not renew the session of a process that shows no sign', async () => {
+  const timeoutMs = 1_500;
+  const directory = await afterSilentDeath(timeoutMs);
   await pause(timeoutMs + 100);
   expect(await isFreeForScript(directory)).toBe(true);
+});
+
+test.each([
+  ['goes on in a start that skips epochs', false],
+  ['begins anew after a server that has left no record', true],
+])('the silence of a session %s', async (_, hasServerBetween) => {
+  const directory = await afterSilentDeath(LONG_MS);
+  const path = join(directory, 'local/silent.json.new');
+  const record = JSON.parse(readFileSync(path, 'utf8'));
+  record.silences[0].silentMs = LONG_MS;
+  if (hasServerBetween) await (await open(directory)).close();
+  writeFileSync(path, JSON.stringify(record));
+  // The epoch follows this floor as it follows the clock. It jumps as if a day had passed.
+  const minFencingToken = (Date.now() + 86_400_000) * 1_000;
+  await using script = await openCoordinator(`file:${directory}`, { sessionTimeoutMs: LONG_MS, minFencingToken, logger: QUIET });
+  expect(await isFree(script)).toBe(!hasServerBetween);
+  expect(JSON.parse(readFileSync(path, 'utf8')).epoch).toBeGreaterThan(record.epoch + 2);
 });

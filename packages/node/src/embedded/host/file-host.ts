@@ -18,14 +18,19 @@ export async function hostFile(
   options: Pick<FileServerOptions, 'minFencingToken' | 'memoryBytes'> = {},
 ): Promise<HostedServer> {
   let core!: Server;
+  let foundEpoch = 0;
   let hasPlainUsers = false;
   const server = await startFileServer(directory, log, signal, {
     ...options,
     hasPlainUsers: () => hasPlainUsers,
-    watch: (it) => (core = it),
+    watch(it) {
+      core = it;
+      // The status has the epoch 0 until the store is read, and then that of the store.
+      foundEpoch ||= it.status.epoch;
+    },
   });
   try {
-    const reaper = new SessionReaper(core, directory, log);
+    const reaper = new SessionReaper(core, foundEpoch, directory, log);
     await reaper.answered();
     return {
       ...screening(core, ({ sessionId }) => reaper.admit(sessionId)),

@@ -24,11 +24,15 @@ const journal = new Journal(join(String(process.argv[4]), 'journal'));
 process.on('disconnect', () => process.exit(1));
 process.on('SIGTERM', () => process.exit());
 
-const logger = { info() {}, warn() {}, error: (_: object, message: string) => console.error(`${process.pid}: ${message}`) };
+const print = (_: object, message: string): void => console.error(`${process.pid} at ${process.argv[3]}: ${message}`);
+let isReady = false;
+// The warnings of a start that does not end say what it waits for.
+const logger = { info() {}, warn: (fields: object, message: string) => void (isReady || print(fields, message)), error: print };
 const coordinator = await openCoordinator({ join: joinOptions(process.argv.slice(2)) }, { logger, sessionTimeoutMs: SESSION_TIMEOUT_MS });
 process.on('SIGINT', () => void coordinator.close().then(() => process.exit()));
 const counts = await coordinator.value('counts', COUNTS, { initial: {} });
 process.on('message', () => void counts.get().then((stored) => process.send?.(stored)));
+isReady = true;
 process.send?.('ready');
 
 let holds = 0;

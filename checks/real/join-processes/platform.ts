@@ -45,7 +45,7 @@ export class Platform {
     this.pods.push(pod);
     this.#publish();
     await until(`${address} is ready`, () => {
-      assert.equal(child.exitCode, null, `${address} has exited`);
+      assert.equal(child.exitCode ?? child.signalCode, null, `${address} has exited`);
       return pod.isReady;
     });
   }

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 import { tryBundler } from './bundlers.ts';
@@ -12,12 +12,13 @@ import { tryKeyValue } from './key-value.ts';
 import { checkManualTypes } from './manual.ts';
 import { checkNotices } from './notices.ts';
 import { loadOwnNetwork, tryOwnNetwork } from './own-network.ts';
+import { prepare } from './prepare.ts';
 import { checkVersion, filesContaining } from './project.ts';
 import { deadLinks, tryReadme } from './readme.ts';
 import { SET_UPS, trySetUp } from './set-ups.ts';
 
 let folder: string;
-beforeAll(async () => {
+prepare(async () => {
   folder = await project();
 });
 

@@ -1,9 +1,10 @@
-import { beforeAll, describe, test } from 'vitest';
+import { describe, test } from 'vitest';
 import { codeBlocks } from '../code-blocks.ts';
 import { project } from '../installed.ts';
 import { tryKeyValue } from '../key-value.ts';
 import { tryMachineGuide } from '../machine-guide.ts';
 import { isRunnable, runBlock, saveBlocks } from '../manual.ts';
+import { prepare } from '../prepare.ts';
 import { tryReadme } from '../readme.ts';
 import { tryServices } from '../services.ts';
 import { tryShop } from '../shop.ts';
@@ -11,7 +12,7 @@ import { tryShop } from '../shop.ts';
 const blocks = await codeBlocks();
 
 let folder: string;
-beforeAll(async () => {
+prepare(async () => {
   folder = await project();
   saveBlocks(`${folder}/run`, blocks);
 });

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { buildSync } from 'esbuild';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { npmName } from '../../../.config/architecture.js';
 import { run } from '../../../scripts/run.ts';
 import { versionOf } from '../../../scripts/version.ts';
@@ -13,6 +13,7 @@ import { tryBundler } from '../bundlers.ts';
 import { checkDeclarations } from '../declarations.ts';
 import { tarballs, WORK } from '../installed.ts';
 import { checkNotices } from '../notices.ts';
+import { prepare } from '../prepare.ts';
 import { checkVersion, createProject, install, packagesIn } from '../project.ts';
 import { deadLinks, tryReadme } from '../readme.ts';
 import { tryTypes } from '../types.ts';
@@ -21,7 +22,7 @@ const RELEASES = join(ROOT, 'checks/repository/releases');
 const names = folders.map(npmName);
 const project = join(WORK, 'scoped');
 
-beforeAll(async () => {
+prepare(async () => {
   const packed = await tarballs();
   const ours = names.map((name) => [name, `file:${packed}/${name.replace('@quorate/', 'quorate-')}-${versionOf(ROOT)}.tgz`]);
   const compilers = { typescript5: 'npm:typescript@5', typescript6: 'npm:typescript@6', typescript7: 'npm:typescript@7' };

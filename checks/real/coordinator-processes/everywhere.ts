@@ -55,6 +55,6 @@ async function tryService(setting: Setting, title: string, wheres: (fleet: Fleet
   const resignations = journal.all('resigns');
   for (const [term, { atMs }] of journal.all('leads').slice(1).entries())
     assert((resignations[term]?.atMs ?? Infinity) <= atMs, 'two instances have led at once');
-  assert.deepEqual(journal.all('complains'), []);
+  assert.deepEqual(fleet.complaints(), []);
   console.log(`The service passes with ${title} (processes: ${instances.length}, runs of the job: ${countRuns(journal).ran}).`);
 }

@@ -4,9 +4,11 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '../../harness/free-ports.ts';
+import { StallMeter } from '../../harness/stall-meter.ts';
 import { until } from '../../harness/until.ts';
+import { isAboutStalledHost } from './complaints.ts';
 import type { Orders } from './instance.ts';
-import { Journal, nowMs } from './journal.ts';
+import { type Entry, Journal, nowMs } from './journal.ts';
 
 type OrderTable = Readonly<Record<string, (...args: never[]) => unknown>>;
 
@@ -34,6 +36,7 @@ export class Fleet implements Disposable {
   /** The `where` of a directory that all processes of this fleet can share. */
   readonly file: string;
   readonly #children: ChildProcess[] = [];
+  readonly #stalls: StallMeter;
   readonly #killAll = (): void => {
     for (const child of this.#children) child.kill('SIGKILL');
   };
@@ -43,7 +46,15 @@ export class Fleet implements Disposable {
     this.program = program;
     this.journal = new Journal(join(this.folder, 'journal'));
     this.file = `file:${join(this.folder, 'coordination')}`;
+    // The workers of a process manager are not among the children.
+    this.#stalls = new StallMeter(() => this.journal.all('started').map(({ pid }) => pid));
     process.on('exit', this.#killAll);
+  }
+
+  /** Returns the errors that instances have logged, except true reports of a stalled host. */
+  complaints(): Entry<'complains'>[] {
+    const hosts = this.journal.all('hosts');
+    return this.journal.all('complains').filter((complaint) => !isAboutStalledHost(complaint, hosts, this.#stalls));
   }
 
   /** Returns the `where` of each of three machines. */
@@ -69,7 +80,7 @@ export class Fleet implements Disposable {
         const child = fork(program, { env: { ...this.environment(where), ...env }, execPath, execArgv, serialization: 'advanced' });
         this.#children.push(child);
         await until(`process ${child.pid} is open`, () => {
-          assert.equal(child.exitCode, null, `process ${child.pid} has exited`);
+          assert.equal(child.exitCode ?? child.signalCode, null, `process ${child.pid} has exited`);
           return this.journal.all('opened', startedMs).some(({ pid }) => pid === (through.length > 0 ? 1 : child.pid));
         });
         return new Instance<Known>(child);
@@ -79,6 +90,7 @@ export class Fleet implements Disposable {
 
   [Symbol.dispose](): void {
     process.off('exit', this.#killAll);
+    this.#stalls[Symbol.dispose]();
     this.#killAll();
   }
 }

@@ -27,7 +27,7 @@ async function terminateMember(setting: Setting): Promise<void> {
   assert.equal(await leader?.end('SIGTERM'), SIGTERM_STATUS);
   assert.equal(journal.lastPid('resigns'), leader?.pid);
   await until('another instance leads', () => journal.all('leads', signalledMs).length > 0);
-  assert.deepEqual(journal.all('complains'), []);
+  assert.deepEqual(fleet.complaints(), []);
   const tookMs = Math.round((journal.all('leads', signalledMs)[0]?.atMs ?? 0) - signalledMs);
   console.log(`After SIGTERM to a leader with join and no listener, another led in ${tookMs} ms.`);
 }

@@ -14,15 +14,12 @@ const LOCK_PAUSE_MS = 20;
 const NUMBER = { '~standard': { version: 1, vendor: 'check', validate: (value: unknown) => ({ value: Number(value) }) } } as const;
 
 const journal = new Journal(String(process.env.JOURNAL));
+journal.note({ type: 'started' });
 const where = JSON.parse(String(process.env.WHERE));
 const ensemble = where === 'an Ensemble' ? await Ensemble.start() : undefined;
 const coordinator = await openCoordinator(ensemble ?? where, {
   sessionTimeoutMs: Number(process.env.SESSION_TIMEOUT_MS) || undefined,
-  logger: {
-    info: (_, message) => message === 'this process runs the server' && journal.note({ type: 'hosts' }),
-    warn() {},
-    error: (_, message) => journal.note({ type: 'complains', message }),
-  },
+  logger: journal.logger,
 });
 const closing = new AbortController();
 

@@ -1,8 +1,11 @@
 /** The file in which all instances note what they do. It outlives `kill -9` and needs no parent. */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { nowMs } from '../../harness/stall-meter.ts';
+
+export { nowMs };
 
 export type Fact =
-  | { readonly type: 'opened' | 'hosts' | 'leads' | 'resigns' | 'closing' | 'closed' | 'blocks' }
+  | { readonly type: 'started' | 'opened' | 'hosts' | 'leads' | 'resigns' | 'closing' | 'closed' | 'blocks' }
   | { readonly type: 'unblocked'; readonly wasAborted: boolean }
   | { readonly type: 'ran'; readonly scheduledAtMs: number }
   | { readonly type: 'counted'; readonly scheduledAtMs: number; readonly skipped: number }
@@ -14,14 +17,23 @@ export type Fact =
 
 export type Entry<T = Fact['type']> = Fact & { readonly type: T; readonly pid: number; readonly atMs: number };
 
-/** Returns the time of a monotonic clock that all processes of the machine share. */
-export const nowMs = (): number => Number(process.hrtime.bigint()) / 1e6;
-
 export class Journal {
   readonly path: string;
+  /** The entries that are parsed, and their bytes. Checks poll, and must not load the computer. */
+  readonly #entries: Entry[] = [];
+  #parsedBytes = 0;
 
   constructor(path: string) {
     this.path = path;
+  }
+
+  /** A logger that notes errors, and that this process has become the host. */
+  get logger() {
+    return {
+      info: (_: object, message: string) => void (message === 'this process runs the server' && this.note({ type: 'hosts' })),
+      warn() {},
+      error: (_: object, message: string) => this.note({ type: 'complains', message }),
+    };
   }
 
   note(fact: Fact): void {
@@ -30,9 +42,12 @@ export class Journal {
 
   /** Returns the entries of one type, or only those after a time. */
   all<T extends Fact['type']>(type: T, afterMs = 0): Entry<T>[] {
+    const bytes = existsSync(this.path) ? readFileSync(this.path) : Buffer.alloc(0);
     // The last line may be incomplete.
-    const lines = existsSync(this.path) ? readFileSync(this.path, 'utf8').split('\n').slice(0, -1) : [];
-    return lines.map((line): Entry<T> => JSON.parse(line)).filter((entry) => entry.type === type && entry.atMs > afterMs);
+    const end = bytes.lastIndexOf('\n') + 1;
+    for (const line of bytes.toString('utf8', this.#parsedBytes, end).split('\n').slice(0, -1)) this.#entries.push(JSON.parse(line));
+    this.#parsedBytes = end;
+    return this.#entries.filter((entry) => entry.type === type && entry.atMs > afterMs) as Entry<T>[];
   }
 
   /** Returns the process that was the last to note a fact. */

@@ -38,7 +38,7 @@ export async function tryPm2(setting: Setting): Promise<void> {
     await nextRun(journal);
     await pm2('reload', 'shop');
     await opened(journal, 2 * WORKERS);
-    await judge(journal, 'pm2, with a reload', await killEach(journal));
+    await judge(fleet, 'pm2, with a reload', await killEach(journal));
   } catch (error) {
     // pm2 keeps a process alive whose start has rejected, and only its log has the reason.
     console.error((await pm2('logs', 'shop', '--err', '--nostream')).stdout);
@@ -54,7 +54,7 @@ export async function tryCluster(setting: Setting): Promise<void> {
   writeFileSync(join(fleet.folder, 'primary.cjs'), PRIMARY);
   await withNode(fleet, ['primary.cjs', fleet.program], PATIENT_SESSIONS, async () => {
     await opened(fleet.journal, WORKERS);
-    await judge(fleet.journal, 'node:cluster', await killEach(fleet.journal));
+    await judge(fleet, 'node:cluster', await killEach(fleet.journal));
   });
 }
 
@@ -72,7 +72,7 @@ export async function tryWatch(setting: Setting): Promise<void> {
       await until('the new process leads', () => journal.lastPid('leads') === journal.lastPid('opened'));
       await nextRun(journal);
     }
-    await judge(journal, 'node --watch', WORKERS - 1);
+    await judge(fleet, 'node --watch', WORKERS - 1);
   });
 }
 
@@ -123,7 +123,8 @@ async function killEach(journal: Journal): Promise<number> {
 }
 
 /** Compares the times that are missing in the journal with the job's own count. */
-async function judge(journal: Journal, title: string, kills: number): Promise<void> {
+async function judge(fleet: Fleet, title: string, kills: number): Promise<void> {
+  const { journal } = fleet;
   const sinceMs = nowMs();
   await until('the job reads its count', () => journal.all('counted', sinceMs).length > 0);
   const counts = journal.all('counted');
@@ -133,7 +134,7 @@ async function judge(journal: Journal, title: string, kills: number): Promise<vo
   const skipped = last.skipped - first.skipped;
   // A process may die between its claim and its first note. That run is interrupted, not skipped.
   assert(skipped <= missing && missing <= skipped + kills, `${missing} times are missing, but ${skipped} are counted as skipped`);
-  assert.deepEqual(journal.all('complains'), []);
+  assert.deepEqual(fleet.complaints(), []);
   console.log(
     `${title} (${kills} kills): ${ran} times ran once, none twice, ${missing} not at all, and ${skipped} are counted as skipped.`,
   );

@@ -16,11 +16,12 @@ const KEYS = 200;
 const NUMBER = { '~standard': { version: 1, vendor: 'check', validate: (value: unknown) => ({ value: Number(value) }) } } as const;
 
 const journal = new Journal(String(process.env.JOURNAL));
+journal.note({ type: 'started' });
 const marks = openSync(`${journal.path}.${process.pid}`, 'a');
 const coordinator = await openCoordinator(JSON.parse(String(process.env.WHERE)), {
   sessionTimeoutMs: Number(process.env.SESSION_TIMEOUT_MS ?? SESSION_MS),
   closeTimeoutMs: 30_000,
-  logger: { info() {}, warn() {}, error: (_, message) => journal.note({ type: 'complains', message }) },
+  logger: journal.logger,
 });
 const queue = await coordinator.queue('tasks', NUMBER);
 const limiter = coordinator.limiter('calls', LIMIT);

@@ -57,7 +57,7 @@ class Campaign {
       await this.#worker(round + 1).order('add', numbers);
       if (length > 1) await this.#replace(round % length, { kills: round % 2 === 0 });
       await until('the queue is shorter', async () => (await this.#worker(0).order('counts')).waiting < ROUND);
-      assert.deepEqual(journal.all('complains'), []);
+      assert.deepEqual(this.#fleet.complaints(), []);
     }
     await this.#drain();
     const total = count + (length > 1 ? await this.#poison(count) : 0);
@@ -69,7 +69,7 @@ class Campaign {
     const all = [...this.#faults, ...suicides.map(({ pid, atMs }) => ({ pid, atMs, isKill: true }))];
     const { killed, aborted } = judgeRuns(marks, total, all);
     judgePermits(marks);
-    const complaints = journal.all('complains').filter((complaint) => !isAboutKiller(complaint));
+    const complaints = this.#fleet.complaints().filter((complaint) => !isAboutKiller(complaint));
     assert.deepEqual(complaints, []);
     const kills = all.filter(({ isKill }) => isKill).length;
     const faults = `${kills} kills and ${all.length - kills} restarts`;

@@ -6,7 +6,11 @@
  *     --moments 10      the moments between two heartbeats at which each fault begins
  *     --sync-limit 5    the servers' syncLimit; the image has 2
  *     --only frozen     one of silenced, frozen, cut-off; may be repeated
- *     --short           one moment and one follower, for a busy computer: a trial may be repeated
+ *     --short           one moment and one follower
+ *
+ * The promise needs an election and a new connection to fit into a margin of the lease. A trial is
+ * repeated once if the computer has stalled the clients and the sound servers for that long before
+ * each loss.
  *
  * Exits with 1 if a lock or a session is lost, or if the doctor takes a cut-off server for one that
  * is down. Exits with 2 if the command line is invalid.
@@ -21,8 +25,6 @@ import { runTrial, VICTIMS, type Victim } from './trial.ts';
 
 interface Plan extends SiteOptions {
   readonly moments: number;
-  /** True to repeat a failed trial once. Overload can use up the margin of a lease. */
-  readonly mayRepeat: boolean;
   readonly victims: readonly Victim[];
 }
 
@@ -34,11 +36,10 @@ async function tryFault(fault: Fault, plan: Plan): Promise<number> {
   for (let moment = 0; moment < plan.moments; moment++)
     for (const victim of plan.victims) {
       const trial = { fault, victim, phase: moment / plan.moments };
-      let problems = await runTrial(site, trial);
-      if (problems.length > 0 && plan.mayRepeat) {
-        console.log(`${victim} ${fault} is repeated: ${problems.join('; ')}`);
-        problems = await runTrial(site, trial);
-      }
+      const first = await runTrial(site, trial);
+      // Further runs would let a fault pass that costs a lock only in some of them.
+      if (first.isSpoiled) console.log(`${victim} ${fault} is repeated: ${first.problems.join('; ')}`);
+      const { problems } = first.isSpoiled ? await runTrial(site, trial) : first;
       console.log(`${victim} ${fault}, moment ${moment}: ${problems.length === 0 ? 'nothing lost' : `WRONG: ${problems.join('; ')}`}`);
       if (problems.length > 0) wrong++;
     }
@@ -60,7 +61,7 @@ await command(async () => {
   const victims = values.short ? VICTIMS.slice(0, 2) : VICTIMS;
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(PROGRAM, { folder });
-    const plan = { program, folder, syncLimit, moments, victims, mayRepeat: values.short };
+    const plan = { program, folder, syncLimit, moments, victims };
     const counts = await Promise.all(faults.map((fault) => tryFault(fault, plan)));
     const wrong = counts.reduce((sum, count) => sum + count);
     console.log(`${wrong} of ${faults.length * victims.length * moments} trials went wrong`);

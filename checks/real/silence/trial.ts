@@ -1,11 +1,11 @@
 /** One fault at one moment, with clients of its own, so that every server has some. */
 import { once } from 'node:events';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from '@quorate/connect';
 import { type Coordinator, openCoordinator } from '@quorate/service';
 import { QUIET } from '../../harness/machine-site.ts';
 import type { ServerProcess } from '../../harness/server-process.ts';
+import { nowMs, StallMeter } from '../../harness/stall-meter.ts';
 import { type Fault, type Site, TICK_TIME_MS } from './site.ts';
 
 export const VICTIMS = ['leader', 'first follower', 'second follower'] as const;
@@ -20,6 +20,25 @@ const SPREAD_MS = 140;
 /** The length of a fault. It exceeds a session timeout and a tick, and the usual syncLimit. */
 const FAULT_MS = 13_000;
 
+/** The length of a lease, which is two thirds of the default session timeout. */
+const LEASE_MS = 6_667;
+
+/** The time that a lease leaves for the election (docs/reference/guarantees.md). */
+const MARGIN_MS = 600;
+
+interface Outcome {
+  /** The things that have gone wrong. */
+  readonly problems: readonly string[];
+  /** True if only locks are lost, and measured stalls have used up the margin of each. */
+  readonly isSpoiled: boolean;
+}
+
+interface Holder {
+  readonly coordinator: Coordinator;
+  /** The time at which its lock was lost, if it was. */
+  lostAtMs?: number;
+}
+
 interface Trial {
   readonly fault: Fault;
   readonly victim: Victim;
@@ -27,9 +46,12 @@ interface Trial {
   readonly phase: number;
 }
 
-/** Returns what has gone wrong. */
-export async function runTrial(site: Site, { fault, victim, phase }: Trial): Promise<string[]> {
-  const server = (await site.settled())[VICTIMS.indexOf(victim)] as ServerProcess;
+export async function runTrial(site: Site, { fault, victim, phase }: Trial): Promise<Outcome> {
+  const servers = await site.settled();
+  const server = servers[VICTIMS.indexOf(victim)] as ServerProcess;
+  // This process runs the clients and the relays.
+  const needed = [process.pid, ...servers.filter((other) => other !== server).map(({ pid }) => Number(pid))];
+  using meter = new StallMeter(() => needed);
   const idlers = await startMany(IDLERS, (index) => connect(site.hosts, { firstServer: index % 3 }));
   const holders = await startMany(HOLDERS, (index) => startHolder(site, index));
   const heartbeatMs = TICK_TIME_MS / 2;
@@ -38,14 +60,13 @@ export async function runTrial(site: Site, { fault, victim, phase }: Trial): Pro
   // A write whose leader is lost costs its connection, and the next server may be the silent one.
   for (const [index, { coordinator }] of holders.entries())
     if (index % 2 === 0) coordinator.locks.request(`brief-${index}`, () => {}).catch(() => {});
-  const delays = monitorEventLoopDelay();
-  delays.enable();
   await pause(FAULT_MS);
-  delays.disable();
 
   const problems: string[] = [];
-  const locks = holders.filter(({ signal }) => signal.aborted).length;
-  if (locks > 0) problems.push(`${locks} of ${HOLDERS} locks are lost`);
+  const stallsMs = holders
+    .flatMap(({ lostAtMs }) => lostAtMs ?? [])
+    .map((toMs) => needed.reduce((sum, pid) => sum + meter.stalledMs(pid, { fromMs: toMs - LEASE_MS, toMs }), 0));
+  if (stallsMs.length > 0) problems.push(`${stallsMs.length} of ${HOLDERS} locks are lost, after stalls of ${stallsMs.join(', ')} ms`);
   const syncs = await Promise.allSettled(idlers.map((client) => client.sync('/')));
   const sessions = syncs.filter(({ status }) => status === 'rejected').length;
   if (sessions > 0) problems.push(`${sessions} of ${IDLERS} idle sessions are lost`);
@@ -55,8 +76,7 @@ export async function runTrial(site: Site, { fault, victim, phase }: Trial): Pro
     if (!new RegExp(`server ${server.sid} +looking`).test(report)) problems.push(`the doctor says:\n${report}`);
   }
   await site.heal();
-  if (problems.length > 0) problems.push(`the clients and relays stood still for up to ${Math.round(delays.max / 1e6)} ms`);
-  return problems;
+  return { problems, isSpoiled: problems.length === 1 && stallsMs.length > 0 && Math.min(...stallsMs) >= MARGIN_MS };
 }
 
 function startMany<T>(count: number, start: (index: number) => Promise<T>): Promise<T[]> {
@@ -64,12 +84,14 @@ function startMany<T>(count: number, start: (index: number) => Promise<T>): Prom
 }
 
 /** Opens a coordinator that holds a lock until it is closed. Every third one seeks the leader. */
-async function startHolder({ hosts }: Site, index: number): Promise<{ coordinator: Coordinator; signal: AbortSignal }> {
+async function startHolder({ hosts }: Site, index: number): Promise<Holder> {
   const coordinator = await openCoordinator({ connect: `${hosts}/shop`, preferLeader: index % 3 === 0 }, { logger: QUIET });
   return new Promise((resolve, reject) => {
-    const held = coordinator.locks.request(`lock-${index}`, ({ signal }) => {
-      resolve({ coordinator, signal });
-      return once(signal, 'abort');
+    const held = coordinator.locks.request(`lock-${index}`, async ({ signal }) => {
+      const holder: Holder = { coordinator };
+      resolve(holder);
+      if (!signal.aborted) await once(signal, 'abort');
+      holder.lostAtMs = nowMs();
     });
     held.catch(reject);
   });

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { ShortReporter } from './.config/short-reporter.ts';
-import { ISOLATED, LONG, PROSE } from './.config/test-kinds.js';
+import { ISOLATED, LONG, PROSE, SIMULATED } from './.config/test-kinds.js';
 
 const conditions = ['@quorate/source'];
 
@@ -55,8 +55,9 @@ export default defineConfig({
     // A project that inherits `maxWorkers` by `extends` ignores the command line's value.
     projects: [
       project('isolated', LONG_MS, ISOLATED),
-      project('long', LONG_MS, LONG, [...ISOLATED, ...PROSE]),
-      project('short', SHORT_MS, ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...PROSE]),
+      project('long', LONG_MS, LONG, [...ISOLATED, ...SIMULATED, ...PROSE]),
+      project('simulated', LONG_MS, SIMULATED),
+      project('short', SHORT_MS, ['packages/*/test/**/*.test.ts'], [...ISOLATED, ...LONG, ...SIMULATED, ...PROSE]),
       // CI runs these at the lowest priority, so they have no limit.
       project('prose', 0, PROSE),
     ],

@@ -6,6 +6,7 @@ form=short
 size() { if [[ $form == short ]]; then echo "$1"; else echo "$2"; fi; }
 short() { if [[ $form == short ]]; then "$@"; fi; }
 full() { if [[ $form == full ]]; then "$@"; fi; }
+quickly() { if [[ $form == short ]]; then on_node 24 "$@"; else "$@"; fi; }
 check() { step npm run check "$1" -- "${@:2}"; }
 
 # Runs a command. Its output appears in one piece at its end, because other lanes print too.
@@ -15,6 +16,7 @@ step() {
   echo "... $* > $output"
   { time "$@" </dev/null >"$output" 2>&1; } 2>"$output.time" || verdict=FAILED
   printf '\n=== %s\n%s\n--- %s in %s: %s\n' "$*" "$(<"$output")" "$verdict" "$(<"$output.time")" "$*"
+  awk -v step="$*" '{ printf "%6d s  %s\n", $4 + $7, step }' "$output.time" >>"$work/times"
   if [[ $verdict == FAILED ]]; then
     stage_verdict=FAILED
     printf '\nFAILED: %s\n%s\n' "$*" "$(tail -n 40 "$output")" >>"$work/failures"
@@ -37,17 +39,55 @@ lane() {
   set +m
 }
 
+# The process groups of the lanes that run at the lowest priority.
+idle_lanes=()
+
+# Starts a lane that only uses the time which the others leave.
+idle_lane() {
+  lane when_idle "$@"
+  idle_lanes+=("$!")
+}
+
 when_idle() {
   renice -n 19 -p "$BASHPID" >/dev/null
   "$@"
 }
 
-# Runs a command on the oldest Node that `engines` allows.
-on_oldest_node() {
-  local oldest folder
-  oldest=$(node -p "require('./package.json').engines.node.replace('>=', '') + '.0'") &&
-    folder=$(npx -y -p "node@$oldest" node -p 'path.dirname(process.execPath)') &&
-    PATH=$folder:$PATH "$@"
+# Waits until only idle lanes are left.
+await_others() {
+  local group
+  for group in $(jobs -p); do
+    if [[ " ${idle_lanes[*]} " != *" $group "* ]]; then wait "$group" || true; fi
+  done
+}
+
+# Waits for all lanes. On a busy computer the idle ones would starve, so they get the usual priority
+# once they are alone. Only root may do that.
+await_all() {
+  await_others
+  renice -n "$(nice)" -g "${idle_lanes[@]}" >/dev/null 2>&1 || true
+  wait
+}
+
+# Runs a command on a version of Node from the npm registry. `oldest` is that of `engines`.
+on_node() {
+  local version=$1 link=$work/node-$1
+  if [[ ! -e $link ]]; then
+    if [[ $version == oldest ]]; then version=$(node -p "require('./package.json').engines.node.replace('>=', '') + '.0'"); fi
+    step link_node "$version" "$link"
+  fi
+  if [[ -e $link ]]; then PATH=$link:$PATH "${@:2}"; fi
+}
+
+# Two lanes must not install one version at once.
+link_node() {
+  local folder
+  folder=$(flock "$work" npx -y -p "node@$1" node -p 'path.dirname(process.execPath)') && ln -sfn "$folder" "$2"
+}
+
+# Packs the package, unless this run has done so. Checks take it from QUORATE_TARBALL.
+tarball() {
+  if [[ ! -e $QUORATE_TARBALL ]]; then step npm run tarball -- "$QUORATE_TARBALL"; fi
 }
 
 # A container without privileges cannot make namespaces.
@@ -91,6 +131,8 @@ report() {
   for stage; do
     grep -q "^$stage " "$work/stages" || echo "The stage $stage has not ended." >>"$work/failures"
   done
+  printf '\nProcessor time:\n'
+  sort -rn "$work/times" | awk '{ print; sum += $1 } END { printf "%6d s  in all\n", sum }'
   printf '%s\n\n%s\nin all %17d s\n' "$(<"$work/failures")" "$(<"$work/stages")" "$SECONDS"
   [[ ! -s $work/failures ]]
 }
@@ -110,7 +152,12 @@ main() {
   done
   work=$(mktemp -d)
   trap clean_up EXIT
-  touch "$work/stages" "$work/failures"
+  touch "$work/stages" "$work/failures" "$work/times"
+  export QUORATE_TARBALL=$work/quorate.tgz QUORATE_TURN=
+  if [[ $form == short ]]; then
+    QUORATE_TURN=$(git rev-parse HEAD)
+    echo "QUORATE_TURN=$QUORATE_TURN chooses the earlier releases that take part."
+  fi
   node scripts/install.mjs
   if ((${#chosen[@]} > 0)); then
     stages "${chosen[@]}"

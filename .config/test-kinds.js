@@ -1,6 +1,6 @@
 /**
  * The kinds of test files, for vitest.config.ts. A file is short unless it is listed here.
- * `npm test` runs the short files, and `npm run test:long` the isolated and the long ones.
+ * `npm test` runs the short files, and `npm run test:long` all others but those of pages.
  */
 
 /** Tests of the repository's pages, tables and settings. `npm run lint` runs them. */
@@ -24,37 +24,48 @@ export const ISOLATED = [
 ];
 
 /**
- * Files that take more than about two seconds: they start programs, wait for real ensembles, move
- * many megabytes or simulate many runs. The basic tests of a package stay short all the same.
+ * Files that take more than about two seconds, and run in memory: they simulate many runs, or move
+ * many megabytes. The short form of CI runs them on Node 24, which is faster at that.
+ */
+export const SIMULATED = [
+  'checks/simulated/**/*.test.ts',
+  'checks/repository/{instance-faults,join-faults,model-twin}.test.ts',
+  'packages/log/test/{small-volume,snapshot-pace}.test.ts',
+  'packages/machine/test/{callers,dropping-previous,members,recovery,timers,znodes}.test.ts',
+  'packages/machine/test/znodes/{growth,log-sessions}.test.ts',
+  'packages/protocol/test/totality.test.ts',
+  'packages/recipes/test/{herd,long-running,scenarios,values}.test.ts',
+  'packages/server/test/{advisories,heap-limits,long-lists,prepare,random-faults,sizes}.test.ts',
+  'packages/service/test/{calls-during-close,deleting-queues,job-clocks,job-history,job-releases,job-retries,jobs}.test.ts',
+  'packages/service/test/{limiters,many-jobs,memory,memory-account,outages,queue-instances,queues,schedules,stand-ins}.test.ts',
+  'packages/service/test/limits/{rates,stages}.test.ts',
+  'packages/service/test/queues/{backlog,calls,every-state,holds,late-returns,whole-work}.test.ts',
+  'packages/service/test/races/members.test.ts',
+  'packages/session/test/{session-tracker,watch-table}.test.ts',
+  'packages/testkit/test/{*-suite,*under-faults,check-medium,check-transport,model,monitors,own-bytes,silent-server}.test.ts',
+  'packages/testkit/test/{sim-byte-transport,simulation,stalled-disks,uploads,virtual-ensemble}.test.ts',
+  'packages/tree/test/{blob-arena,page-snapshot,replay,shapes,snapshot-while-changing}.test.ts',
+  'packages/zab/test/{crash-between-effects,founding,sick-disks,sick-links,wrong-arguments}.test.ts',
+  'packages/zab/test/wire/multiplexed.test.ts',
+];
+
+/**
+ * The other files that take so long: they start programs, wait for real ensembles, or depend on the
+ * version of Node. The basic tests of a package stay short all the same.
  */
 export const LONG = [
   'checks/**/*.test.ts',
   'packages/cli/test/{cli,heap-growth,lazy-loading,log-reader,slow-disks,stopping}.test.ts',
   'packages/dashboard/test/{coordination,handler}.test.ts',
-  'packages/log/test/{small-volume,snapshot-pace}.test.ts',
-  'packages/machine/test/{callers,codec,copies,dropping-previous,members,recovery,timers,znodes}.test.ts',
-  'packages/machine/test/znodes/{growth,log-sessions}.test.ts',
+  'packages/machine/test/{codec,copies}.test.ts',
   'packages/node/test/{abandon-voters,damage-reports,ensemble-faults,large-values}.test.ts',
   'packages/node/test/{admin,admin-access,admin-dashboard,apache-files,backup,client-tls,connection-suite,disk-threads}.test.ts',
   'packages/node/test/{early-peers,file-disk,following-clients,host-names,http-port,join-ensemble,join-plans,join-sick-disk}.test.ts',
   'packages/node/test/{join-signals,link-memory,machine-backup,medium,operators,own-network,peer-ensemble,peer-sasl}.test.ts',
   'packages/node/test/{peer-transport,raw-opcodes,reconfig,replaced-directory,replica-restarts,start-machine,stock-zoo-cfg}.test.ts',
   'packages/node/test/{stream-link,tcp,tls-renewal,tls-trust,udp,websocket}.test.ts',
-  'packages/protocol/test/totality.test.ts',
   'packages/quorate/test/{awaited,busy-process,catch-up,leader-seeker,medium,process-end,reconfiguration,subtree-cache}.test.ts',
-  'packages/recipes/test/{herd,long-running,scenarios,values}.test.ts',
-  'packages/server/test/{advisories,heap-limits,long-lists,prepare,random-faults,sizes}.test.ts',
-  'packages/service/test/{calls-during-close,dashboard,dashboard-queues,deleting-queues,job-clocks,job-history,job-releases}.test.ts',
-  'packages/service/test/{job-retries,jobs,limiters,many-jobs,memory,memory-account,outages,queue-instances,queues,schedules}.test.ts',
-  'packages/service/test/{sharing-the-process,stand-ins,telemetry}.test.ts',
-  'packages/service/test/limits/{rates,stages}.test.ts',
+  'packages/service/test/{dashboard,dashboard-queues,queues/ends,sharing-the-process,telemetry}.test.ts',
   'packages/service/test/places/{dead-holders,exit,fencing,libraries,log-memory,permissions,servers}.test.ts',
-  'packages/service/test/queues/{backlog,calls,ends,every-state,holds,late-returns,whole-work}.test.ts',
-  'packages/service/test/races/members.test.ts',
-  'packages/session/test/{session-tracker,watch-table}.test.ts',
-  'packages/testkit/test/{*-suite,*under-faults,check-medium,check-transport,model,monitors,own-bytes,silent-server}.test.ts',
-  'packages/testkit/test/{sim-byte-transport,simulation,stalled-disks,suite-reports,uploads,virtual-ensemble}.test.ts',
-  'packages/tree/test/{blob-arena,page-snapshot,replay,shapes,snapshot-while-changing}.test.ts',
-  'packages/zab/test/{crash-between-effects,founding,sick-disks,sick-links,wrong-arguments}.test.ts',
-  'packages/zab/test/wire/multiplexed.test.ts',
+  'packages/testkit/test/suite-reports.test.ts',
 ];

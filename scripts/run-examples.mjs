@@ -1,5 +1,5 @@
 // Runs every example in its own process. Each must exit by itself, in time and with status 0.
-// `--one NAME ARGS…` runs a single example.
+// `--one NAME ARGS…` runs a single example, and `--without NAME` all others.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -26,16 +26,17 @@ function run(name, args, timeout) {
   return status === 0 ? undefined : (signal ?? `status ${status}`);
 }
 
-function runAll() {
+/** @param {readonly string[]} names */
+function runAll(names) {
   let failed = 0;
-  for (const name of examples) {
+  for (const name of names) {
     console.log(`\n--- examples/src/${name}.ts`);
     const failure = run(name, argumentsOf[name] ?? [], EXAMPLE_MS_MAX);
     if (failure === undefined) continue;
     failed++;
     console.error(`examples/src/${name}.ts ended with ${failure}`);
   }
-  console.log(`\n${examples.length - failed} examples passed, ${failed} failed`);
+  console.log(`\n${names.length - failed} examples passed, ${failed} failed`);
   return failed === 0;
 }
 
@@ -49,5 +50,6 @@ function runOne(name, args) {
   return false;
 }
 
-const [, , one, name, ...args] = process.argv;
-process.exitCode = (one === '--one' ? runOne(name, args) : runAll()) ? 0 : 1;
+const [, , option, name, ...args] = process.argv;
+const chosen = examples.filter((each) => option !== '--without' || each !== name);
+process.exitCode = (option === '--one' ? runOne(name, args) : runAll(chosen)) ? 0 : 1;

@@ -1,8 +1,7 @@
 /** Uses a coordinator from the tarball with the tools of a developer. */
 import { join } from 'node:path';
-import { run } from '../../scripts/run.ts';
 import { test as base } from '../harness/fixtures.ts';
-import { install } from '../packages/project.ts';
+import { install, packInto } from '../packages/project.ts';
 import { tryDeno } from './deno.ts';
 import { tryFakeTimers } from './fake-timers.ts';
 import { tryPathLengths } from './path-lengths.ts';
@@ -13,11 +12,7 @@ delete process.env.QUORATE;
 // The tools must not believe that they run in a test.
 for (const name of Object.keys(process.env)) if (/^(NODE_ENV|TEST|VITEST.*)$/.test(name)) delete process.env[name];
 
-const test = base.extend('tarball', { scope: 'file' }, async ({ sharedFolder }) => {
-  const tarball = join(sharedFolder, 'quorate.tgz');
-  await run(join(import.meta.dirname, '../..'), process.execPath, 'scripts/tarball.mjs', tarball);
-  return tarball;
-});
+const test = base.extend('tarball', { scope: 'file' }, ({ sharedFolder }) => packInto(sharedFolder));
 
 const NEXT = { next: '16', react: '19', 'react-dom': '19', tailwindcss: '4', '@tailwindcss/postcss': '4' };
 

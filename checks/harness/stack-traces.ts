@@ -16,5 +16,7 @@ afterAll(() => {
 
 function toSourcePosition(position: string, url: string, line: string, column: string): string {
   const entry = findSourceMap(url)?.findEntry(Number(line) - 1, Number(column) - 1);
-  return entry !== undefined && 'originalLine' in entry ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}` : position;
+  return entry !== undefined && 'originalLine' in entry
+    ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`
+    : position;
 }

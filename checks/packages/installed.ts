@@ -3,16 +3,12 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
-import { type Dependencies, install } from './project.ts';
+import { type Dependencies, install, packInto } from './project.ts';
 import { SERVICE_DEPENDENCIES } from './services.ts';
 
 export const WORK = process.env.QUORATE_WORK ?? assert.fail('run these tests with: npm run check packages');
 
-export const tarball = once(async () => {
-  const file = join(WORK, 'quorate.tgz');
-  await run(ROOT, process.execPath, 'scripts/tarball.mjs', file);
-  return file;
-});
+export const tarball = once(() => packInto(WORK));
 
 /** The folder with all packages of a release. */
 export const tarballs = once(async () => {

@@ -4,8 +4,18 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { versionOf } from '../../scripts/version.ts';
+import { ROOT } from '../../scripts/workspace.mjs';
 
 export type Dependencies = Readonly<Record<string, string>>;
+
+/** Returns the path of a tarball of the working tree: that of this run of CI, or else a new one. */
+export async function packInto(folder: string): Promise<string> {
+  const packed = process.env['QUORATE_TARBALL'];
+  if (packed) return packed;
+  const file = join(folder, 'quorate.tgz');
+  await run(ROOT, process.execPath, 'scripts/tarball.mjs', file);
+  return file;
+}
 
 /** Installs dependencies in a new folder, and returns that. */
 export async function install(folder: string, dependencies: Dependencies): Promise<string> {

@@ -15,7 +15,7 @@ const stages = namesIn(script, /^stage_(\w+)\(\)/gm);
 
 test('--full runs every check', () => {
   const checks = namesIn(execFileSync(process.execPath, ['scripts/check.mjs'], { cwd: root, encoding: 'utf8' }), /^ {2}(\S+)/gm);
-  const run = namesIn(script, /^ {2}(?:full )?(?:with_namespaces )?check (\S+)/gm);
+  const run = namesIn(script, /^ {2}(?:full )?(?:with_namespaces |quickly )?check (\S+)/gm);
   // Two are tools for a person, and `mutants --all` runs `rules`. The seeds of CI are fixed.
   expect(checks.filter((name) => !run.includes(name))).toEqual(['changed', 'explore', 'rules', 'playground']);
 });
@@ -37,11 +37,12 @@ describe.runIf(IS_LINUX)('the runner', () => {
     source .ci/runner.sh
     stage_a() { step echo first; full step false; step echo last; }
     stage_b() { $B; }
-    all_stages() { lane stages a; lane stages b; wait; }
+    all_stages() { idle_lane stages a; lane stages b; await_all; }
     main "$@"`;
 
   test.each([
     ['passes if all lanes do', [], 'step true', 0, /a +passed/],
+    ['lists the processor time', [], 'step true', 0, /Processor time:.* 0 s {2}echo last.*s {2}in all/s],
     ['fails if a step of a lane fails', [], 'step false', 1, /b +FAILED/],
     ['fails if a lane dies', [], 'exit', 1, /b has not ended/],
     ['runs only the named stages', ['a'], 'step false', 0, /a +passed/],

@@ -8,7 +8,7 @@ import { connect, formatStore, startServer } from '@quorate/node';
 import { openCoordinator } from '@quorate/service';
 import type { Client } from 'quorate';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type DataKind, RELEASES, versionsWith } from '../harness/release-table.ts';
+import { type DataKind, RELEASES, releasesInTurn, versionsWith } from '../harness/release-table.ts';
 import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
 import { IS_LINUX } from '../harness/system.ts';
 import { expectWarnings } from '../harness/warnings.ts';
@@ -88,7 +88,7 @@ describe.each(RELEASES)('compatibility with $version', ({ version: release }) =>
       for (const each of [path, path.replace('/shop', '/copy')]) expect(String((await client.getData(each)).data)).toBe(data);
   });
 
-  test('programs print what they printed', () => {
+  test.each(releasesInTurn(RELEASES).filter(({ version }) => version === release))('programs print what they printed', () => {
     const programs = join(folder, 'programs');
     const names = readdirSync(programs)
       .filter((name) => name !== 'modules')

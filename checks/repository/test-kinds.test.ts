@@ -26,6 +26,12 @@ test.each(readdirSync(join(root, 'packages')))('npm test has tests of %s', (name
   expect(short).toContainEqual(expect.stringMatching(`^packages/${name}/`));
 });
 
-test.each(['npm test', 'npm run test:long', 'npm run lint'])('both forms of CI call %s', (command) => {
-  expect(read('.ci/run')).toMatch(new RegExp(`^  step (on_oldest_node )?${command}$`, 'm'));
+test.each(['npm test', 'npm run lint'])('both forms of CI call %s', (command) => {
+  expect(read('.ci/run')).toMatch(new RegExp(`^  (on_node oldest|quickly) step ${command}$`, 'm'));
+});
+
+test('the short form of CI runs each project of test:long once, and the full form that command', () => {
+  const projectsIn = (text: string): string[] => [...text.matchAll(/--project=(\w+)/g)].map(([, name = '']) => name).sort();
+  expect(projectsIn(read('.ci/run'))).toEqual(projectsIn(JSON.parse(read('package.json')).scripts['test:long']));
+  expect(read('.ci/run')).toMatch(/^ {2}full on_node oldest step npm run test:long$/m);
 });

@@ -80,7 +80,10 @@ test('a test fails if it prints, unless a busy computer can cause that; only fai
 
 test('a failure in a package names the line of its source', async ({ folder }) => {
   const assertion = 'packages/protocol/src/assert.ts';
-  const line = readFileSync(join(ROOT, assertion), 'utf8').split('\n').findIndex((text) => text.includes('throw new')) + 1;
+  const line =
+    readFileSync(join(ROOT, assertion), 'utf8')
+      .split('\n')
+      .findIndex((text) => text.includes('throw new')) + 1;
   save(folder, { 'a.spec.ts': `import { assert } from ${pathOf(assertion)};\ntest('it', () => assert(false, 'odd'));` });
   expect((await vitest(folder, 'checks/vitest.config.ts')).text).toContain(`${assertion}:${line}:`);
 });

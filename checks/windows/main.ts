@@ -13,10 +13,9 @@ import assert from 'node:assert/strict';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { run } from '../../scripts/run.ts';
 import { chosen, command } from '../harness/command-line.ts';
 import { codeBlocks } from '../packages/code-blocks.ts';
-import { install } from '../packages/project.ts';
+import { install, packInto } from '../packages/project.ts';
 import { tryCommands } from './commands.ts';
 import { tryMachine, tryServers } from './servers.ts';
 import { tryFile, tryHolders, tryJoin } from './services.ts';
@@ -66,8 +65,7 @@ async function timed(name: string, work: () => Promise<string>): Promise<void> {
 }
 
 async function installProject(project: string, given: string | undefined): Promise<void> {
-  const tarball = resolve(given ?? join(project, '../quorate.tgz'));
-  if (given === undefined) await run(join(import.meta.dirname, '../..'), process.execPath, 'scripts/tarball.mjs', tarball);
+  const tarball = resolve(given ?? (await packInto(join(project, '..'))));
   await install(project, { quorate: `file:${tarball}`, 'fast-check': '4' });
   cpSync(join(import.meta.dirname, 'programs'), project, { recursive: true });
 }

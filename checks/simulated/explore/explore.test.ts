@@ -41,7 +41,7 @@ describe('no campaign is forgotten', () => {
     'same-behavior': 'repeats campaigns on another commit',
   };
   /** The options that choose the amount of work, or among cases that the seeds go through. */
-  const AMOUNTS = /^(seeds?|runs|schedules|enough|leaks|every|kind) /;
+  const AMOUNTS = /^(seeds?|runs|schedules|enough|leaks|every|kind|jobs) |^stored$/;
   const variants = CAMPAIGNS.map(({ check }) => check.split(' --'));
 
   test('among the checks that are simulated or take a seed', () => {
@@ -54,8 +54,8 @@ describe('no campaign is forgotten', () => {
     expect(seeded.filter((name) => !variants.some(([check]) => check === name)).sort()).toEqual(Object.keys(LEFT_OUT));
   });
 
-  test.for(['simulator', 'storage'])('among the variants in the stage %s', (stage) => {
-    const [body = ''] = new RegExp(`^stage_${stage}[^]*?^}`, 'm').exec(readFileSync(join(root, '.ci/run'), 'utf8')) ?? [];
+  test.for(['simulations', 'stores'])('among the %s of CI', (list) => {
+    const [body = ''] = new RegExp(`^${list}[^]*?^}`, 'm').exec(readFileSync(join(root, '.ci/run'), 'utf8')) ?? [];
     const lines = [...body.matchAll(/(?<=\bcheck ).*/g)].map(([line]) => line.split(' --').filter((part) => !AMOUNTS.test(part)));
     const missing = lines.filter((parts) => !variants.some((variant) => parts.every((part) => variant.includes(part))));
     expect(lines).not.toEqual([]);

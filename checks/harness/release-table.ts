@@ -71,7 +71,7 @@ export function chosenReleases(given = NEWEST_RELEASE, oldest = '0.1.0'): readon
  * Returns the releases whose turn it is: the newest, the oldest, and one of the others. So a check
  * does not take longer with each release.
  *
- * @param turn a commit's hash. The short form of CI sets `QUORATE_TURN`; without one, all take part.
+ * @param turn a commit's hash, which the short form of CI sets. Without one, all take part.
  */
 export function releasesInTurn<T>(releases: readonly T[], turn = process.env['QUORATE_TURN'] ?? ''): readonly T[] {
   if (!/^[0-9a-f]*$/.test(turn)) throw new RangeError(`QUORATE_TURN must be the hash of a commit, not "${turn}"`);

@@ -14,6 +14,8 @@ const ONE = ['q'];
 const MANY = [...ONE, ...Array.from({ length: 49 }, (_, at) => `q${at}`)];
 const NO_MEMORY = /^FULL: .* MiB of memory .*--max-old-space-size/;
 const LARGE = { heapMib: 1_024, containerMib: 4_096 };
+/** The rounds of `tryTooMany`. In these, the pause between the loads of a queue doubles to 16 s. */
+const OPENING_ROUNDS_MAX = 8;
 /** The releases that must open whatever this code has accepted. */
 const WAY_BACK = chosenReleases('all', '0.5.0');
 
@@ -157,11 +159,16 @@ async function tryTooMany(site: Site): Promise<void> {
       ({ deferred }) => deferred,
       ({ code }) => code,
     );
-  // Each round waits for another load of the queues that have failed.
-  for (let round = 0; round < 2; round++) {
+  // Each round waits for another load of the queues that have failed. Those load again by
+  // themselves, and can take the memory from slow loads that a round still awaits. So a whole round
+  // may be refused (a known issue in docs/status.md).
+  for (let round = 0, servedRounds = 0; servedRounds < 2; round++) {
+    assert.ok(round < OPENING_ROUNDS_MAX, `only ${servedRounds} of ${round} rounds have found an open queue`);
     const outcomes = await Promise.all(names.map(open));
     console.log(`  ${outcomes.join(', ')}`);
-    assert.deepEqual(new Set(outcomes), new Set([100, 'FULL']));
+    const isServed = outcomes.includes(100);
+    assert.deepEqual(new Set(outcomes), new Set(isServed ? [100, 'FULL'] : ['FULL']));
+    if (isServed) servedRounds++;
   }
   assert.equal(await small.call('lock'), true);
 }

@@ -9,12 +9,13 @@ const PORTS = ['storage', 'transport', 'clock', 'application', 'reconfiguration'
 /** The calls that return a further port. */
 const RETURNED: Readonly<Record<string, string>> = { 'transport.open': 'channel', 'clock.setTimer': 'timer' };
 
-let recording: Recording | undefined;
+/** The build of the packages has a copy of this file, so both copies share their state. */
+const shared = globalThis as { quorateRecording?: Recording };
 
 /** Begins the recording that receives all further events of this process. */
 export function beginRecording(focus: number | undefined): Recording {
-  recording = new Recording(focus);
-  return recording;
+  shared.quorateRecording = new Recording(focus);
+  return shared.quorateRecording;
 }
 
 export function probePeer(original: typeof Peer): typeof Peer {
@@ -25,7 +26,7 @@ export function probePeer(original: typeof Peer): typeof Peer {
     } finally {
       // No effect carries the reasons, but logs and errors show them.
       const { sid, effects, noLeaderReasons, members } = this;
-      recording?.add('Peer', sid, 'step', { input, effects, noLeaderReasons, members });
+      shared.quorateRecording?.add('Peer', sid, 'step', { input, effects, noLeaderReasons, members });
     }
   };
   return original;
@@ -36,7 +37,7 @@ export function probeReplica(original: typeof Replica): typeof Replica {
     construct(target, [options]: [ReplicaOptions]) {
       // The steps of the peer already have the inputs and effects.
       const note: Note = (name, args) =>
-        recording?.add('Replica', options.sid, name, name === 'onInput' || name === 'onEffect' ? [] : args);
+        shared.quorateRecording?.add('Replica', options.sid, name, name === 'onInput' || name === 'onEffect' ? [] : args);
       const probed = Object.entries(options).map(([name, value]) => {
         if (typeof value === 'function') return [name, probeMethod(value, options, name, note)];
         return [name, PORTS.includes(name) ? probePort(value, name, note) : value];

@@ -60,3 +60,12 @@ test.skipIf(process.platform === 'win32')('a changed effect of a peer, and a fur
     }
   }),
 );
+
+test.skipIf(process.platform === 'win32')('the tests of Zab are recorded too', () =>
+  inTemporaryFolder(async (folder) => {
+    const copy = join(folder, 'copy');
+    copyWorkingTree(undefined, copy);
+    const tests = await new Side({ name: 'copy', copy }).recordTests({ file: 'packages/zab/test/latecomers.test.ts', title: '', index: 0 });
+    expect([...tests.values()].filter(({ steps }) => steps > 0)).not.toEqual([]);
+  }),
+);

@@ -1,6 +1,7 @@
 /**
  * Measures how long the computer keeps processes from working: a thread waits for a processor or a
- * disk, or is stopped. A thread that sleeps or computes has no stall, so a bug causes none.
+ * disk, or is stopped. A thread that sleeps or computes has no stall. But the worst thread of a
+ * process counts, so a stall of any one can excuse a bug that strikes at the same time.
  */
 import { isHeld, threadsOf } from './thread-times.ts';
 

@@ -53,10 +53,10 @@ type OpenSessions = Iterable<readonly [session: bigint, timeoutMs: number]>;
 export interface RollCallOptions {
   readonly epoch: number;
   /**
-   * The epoch that the server has found in its store. `epoch` can be far above it, because an epoch
-   * follows the clock, and a start that stalls uses up several.
+   * The epoch after which the server has begun: that of its store, or that of the clock if it is
+   * higher. `epoch` need not be the next one, because a start that stalls uses up several.
    */
-  readonly foundEpoch: number;
+  readonly afterEpoch: number;
   /** The sessions that the server has found in its store. It has answered none of them yet. */
   readonly sessions: OpenSessions;
   readonly inherited: SilenceRecord | undefined;
@@ -75,11 +75,12 @@ export class RollCall {
   private eagerLooks = 0;
   private effects: RollCallEffect[] = [];
 
-  constructor({ epoch, foundEpoch, sessions, inherited, now }: RollCallOptions) {
+  constructor({ epoch, afterEpoch, sessions, inherited, now }: RollCallOptions) {
     this.epoch = epoch;
     this.began = now;
-    // A server in between, such as one of 0.3.0, may have answered any session.
-    const isUnbroken = inherited?.epoch === foundEpoch;
+    // A server in between, such as one of 0.3.0, may have answered any session. And a store that is
+    // behind the clock may be an old copy, whose record says nothing about the time since.
+    const isUnbroken = inherited?.epoch === afterEpoch;
     const earlier = new Map(isUnbroken ? inherited.silences.map(([session, ms]) => [session, ms + elapsedMs(inherited, now)]) : []);
     for (const [session] of sessions) this.silences.set(session, earlier.get(session) ?? 0);
     this.store();

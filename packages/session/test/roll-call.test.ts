@@ -9,7 +9,7 @@ const LOST: ProbeEnd = { wasRefused: false, isOriginal: true, mayBeBusy: false }
 const typesOf = (rollCall: RollCall): string[] => rollCall.drain().map(({ type }) => type);
 
 function probing(): RollCall {
-  const rollCall = new RollCall({ epoch: 1, foundEpoch: 0, sessions: SESSIONS, inherited: undefined, now: at(0) });
+  const rollCall = new RollCall({ epoch: 1, afterEpoch: 0, sessions: SESSIONS, inherited: undefined, now: at(0) });
   rollCall.look(SESSIONS, at(0));
   expect(typesOf(rollCall)).toEqual(['store', 'probe']);
   return rollCall;
@@ -76,12 +76,12 @@ function play(runs: readonly Run[]): number | undefined {
     return effects.some(({ type }) => type === 'expire');
   };
   for (const { pauseMs, lengthMs, answers, epochStep, isOld, jumpsMs } of runs) {
-    const foundEpoch = epoch;
+    const afterEpoch = epoch;
     epoch += epochStep;
     trueMs += pauseMs;
     wallOffMs += jumpsMs[0];
     uptimeOffMs += jumpsMs[1];
-    const rollCall = isOld ? undefined : new RollCall({ epoch, foundEpoch, sessions: SESSIONS, inherited: stored, now: now() });
+    const rollCall = isOld ? undefined : new RollCall({ epoch, afterEpoch, sessions: SESSIONS, inherited: stored, now: now() });
     if (rollCall !== undefined && hasExpired(rollCall)) return trueMs - answeredAtMs;
     trueMs += lengthMs;
     if (answers) {

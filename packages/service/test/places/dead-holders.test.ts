@@ -163,19 +163,19 @@ test('short scripts do not renew the session of a process that shows no sign', a
   expect(await isFreeForScript(directory)).toBe(true);
 });
 
+// The epoch follows `minFencingToken` as it follows the clock, so that stands for a day's pause.
 test.each([
-  ['goes on in a start that skips epochs', false],
-  ['begins anew after a server that has left no record', true],
-])('the silence of a session %s', async (_, hasServerBetween) => {
+  ['goes on in the next start', { hasServerBetween: false, laterMs: 0 }, true],
+  ['begins anew after a server that has left no record', { hasServerBetween: true, laterMs: 0 }, false],
+  ['begins anew a day later, because the directory may be an old copy', { hasServerBetween: false, laterMs: 86_400_000 }, false],
+])('the silence of a session %s', async (_, { hasServerBetween, laterMs }, isEnded) => {
   const directory = await afterSilentDeath(LONG_MS);
   const path = join(directory, 'local/silent.json.new');
   const record = JSON.parse(readFileSync(path, 'utf8'));
   record.silences[0].silentMs = LONG_MS;
   if (hasServerBetween) await (await open(directory)).close();
   writeFileSync(path, JSON.stringify(record));
-  // The epoch follows this floor as it follows the clock. It jumps as if a day had passed.
-  const minFencingToken = (Date.now() + 86_400_000) * 1_000;
+  const minFencingToken = (Date.now() + laterMs) * 1_000;
   await using script = await openCoordinator(`file:${directory}`, { sessionTimeoutMs: LONG_MS, minFencingToken, logger: QUIET });
-  expect(await isFree(script)).toBe(!hasServerBetween);
-  expect(JSON.parse(readFileSync(path, 'utf8')).epoch).toBeGreaterThan(record.epoch + 2);
+  expect(await isFree(script)).toBe(isEnded);
 });

@@ -1,5 +1,5 @@
 /** The server of `file:` as its host runs it: with the reaper between it and its clients. */
-import type { Server } from '@quorate/server';
+import { floorEpoch, type Server } from '@quorate/server/internal';
 import type { Logger } from '../../logging/logger.js';
 import { type FileServerOptions, startFileServer } from './file-server.js';
 import { type HostedServer, screening } from './hosted-server.js';
@@ -30,7 +30,8 @@ export async function hostFile(
     },
   });
   try {
-    const reaper = new SessionReaper(core, foundEpoch, directory, log);
+    const afterEpoch = Math.max(foundEpoch, floorEpoch(options.minFencingToken ?? 0, Date.now()));
+    const reaper = new SessionReaper(core, afterEpoch, directory, log);
     await reaper.answered();
     return {
       ...screening(core, ({ sessionId }) => reaper.admit(sessionId)),

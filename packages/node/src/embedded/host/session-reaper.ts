@@ -35,15 +35,15 @@ export class SessionReaper implements Disposable {
 
   /**
    * @param server a server that is ready, and has answered nobody.
-   * @param foundEpoch the epoch that its store had before this start.
+   * @param afterEpoch the epoch after which it has begun: that of its store, or of the clock.
    */
-  constructor(server: Server, foundEpoch: number, directory: string, log: Logger) {
+  constructor(server: Server, afterEpoch: number, directory: string, log: Logger) {
     this.#server = server;
     this.#directory = directory;
     this.#log = log;
     this.#sockets = new SocketDirectory(directory);
     const inherited = readSilences(this.#sockets.pathOf(SILENCE_FILE));
-    this.#rollCall = new RollCall({ epoch: server.status.epoch, foundEpoch, sessions: server.sessions, inherited, now: this.#now });
+    this.#rollCall = new RollCall({ epoch: server.status.epoch, afterEpoch, sessions: server.sessions, inherited, now: this.#now });
     this.#tidying = setInterval(() => {
       this.#look();
       this.#tidy();

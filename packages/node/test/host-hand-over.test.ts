@@ -115,7 +115,7 @@ test('a host answers no session while its record would tell the next host that t
   const record = join(directory, 'local/silent.json.new');
   mkdirSync(record, { recursive: true });
   const server = { status: { epoch: 1 }, sessions: [[1n, 5_000]] } as unknown as Server;
-  using reaper = new SessionReaper(server, 0, directory, silent);
+  using reaper = new SessionReaper(server, directory, silent);
   expect(reaper.admit(1n)).toBe(false);
   rmSync(record, { recursive: true });
   expect(reaper.admit(1n)).toBe(true);

@@ -29,7 +29,7 @@ export { authenticate } from './access/authentication.js';
 export { AUTH_SCHEMES } from './access/sasl-options.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
-export { epochAfterLoss, floorEpoch } from './fencing/first-epoch.js';
+export { epochAfterLoss } from './fencing/first-epoch.js';
 export { lastTokenIn, spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
 export * from './index.js';

@@ -30,7 +30,7 @@ import { SASL_OPTION_NAMES } from './access/sasl-options.js';
 import type { ClientPort } from './connections/client-port.js';
 import type { ConnectionThrottle, ConnectionThrottling } from './connections/connection-throttle.js';
 import type { ClientLink } from './connections/port-host.js';
-import { floorEpoch } from './fencing/first-epoch.js';
+import { clockToken } from './fencing/first-epoch.js';
 import { TokenKeeper, type TokenPolicy } from './fencing/token-keeper.js';
 import { CONTAINER_CHECK_INTERVAL_MS, CONTAINER_NEVER_USED_MAX_MS, CONTAINERS_PER_MINUTE_MAX } from './leader/container-sweep.js';
 import { Member } from './member.js';
@@ -293,7 +293,7 @@ export class Server {
       copyBytes: false,
       trustsSnapshots: true,
       isVolatile: hasVolatileTxns ? (run) => this.#member.isVolatile(run) : undefined,
-      afterEpoch: floorEpoch(minFencingToken, tokens?.beginsAtClock === true ? clock.wallNow() : 0),
+      afterEpoch: epochOf(Math.max(minFencingToken, tokens?.beginsAtClock === true ? clockToken(clock.wallNow()) : 0) as Zxid),
       reconfiguration: { ...configReader(reconfigEnabled), proposeNoOp: () => this.#member.reconfigurer?.proposeNoOp() },
       tickTimeMs: this.#tickTimeMs,
       initLimit,

@@ -52,11 +52,6 @@ type OpenSessions = Iterable<readonly [session: bigint, timeoutMs: number]>;
 
 export interface RollCallOptions {
   readonly epoch: number;
-  /**
-   * The epoch after which the server has begun: that of its store, or that of the clock if it is
-   * higher. `epoch` need not be the next one, because a start that stalls uses up several.
-   */
-  readonly afterEpoch: number;
   /** The sessions that the server has found in its store. It has answered none of them yet. */
   readonly sessions: OpenSessions;
   readonly inherited: SilenceRecord | undefined;
@@ -75,12 +70,11 @@ export class RollCall {
   private eagerLooks = 0;
   private effects: RollCallEffect[] = [];
 
-  constructor({ epoch, afterEpoch, sessions, inherited, now }: RollCallOptions) {
+  constructor({ epoch, sessions, inherited, now }: RollCallOptions) {
     this.epoch = epoch;
     this.began = now;
-    // A server in between, such as one of 0.3.0, may have answered any session. And a store that is
-    // behind the clock may be an old copy, whose record says nothing about the time since.
-    const isUnbroken = inherited?.epoch === afterEpoch;
+    // A server in between, such as one of 0.3.0, may have answered any session.
+    const isUnbroken = inherited !== undefined && inherited.epoch + 1 === epoch;
     const earlier = new Map(isUnbroken ? inherited.silences.map(([session, ms]) => [session, ms + elapsedMs(inherited, now)]) : []);
     for (const [session] of sessions) this.silences.set(session, earlier.get(session) ?? 0);
     this.store();

@@ -9,7 +9,7 @@ const LOST: ProbeEnd = { wasRefused: false, isOriginal: true, mayBeBusy: false }
 const typesOf = (rollCall: RollCall): string[] => rollCall.drain().map(({ type }) => type);
 
 function probing(): RollCall {
-  const rollCall = new RollCall({ epoch: 1, afterEpoch: 0, sessions: SESSIONS, inherited: undefined, now: at(0) });
+  const rollCall = new RollCall({ epoch: 1, sessions: SESSIONS, inherited: undefined, now: at(0) });
   rollCall.look(SESSIONS, at(0));
   expect(typesOf(rollCall)).toEqual(['store', 'probe']);
   return rollCall;
@@ -56,8 +56,6 @@ interface Run {
   readonly pauseMs: number;
   readonly lengthMs: number;
   readonly answers: boolean;
-  /** The distance of its epoch from that of the server before it. */
-  readonly epochStep: number;
   /** True for a server that knows no record, and leaves the stored one as it is. */
   readonly isOld: boolean;
   /** The jumps of the two clocks during the pause. At most one of them jumps forward. */
@@ -66,7 +64,7 @@ interface Run {
 
 /** Returns for how long the session had truly been silent when it was ended, if it was. */
 function play(runs: readonly Run[]): number | undefined {
-  let [trueMs, answeredAtMs, wallOffMs, uptimeOffMs, epoch] = [0, 0, 0, 0, 0];
+  let [trueMs, answeredAtMs, wallOffMs, uptimeOffMs] = [0, 0, 0, 0];
   let stored: SilenceRecord | undefined;
   const now = (): MachineTime => ({ wallMs: trueMs + wallOffMs, uptimeMs: trueMs + uptimeOffMs });
   const hasExpired = (rollCall: RollCall): boolean => {
@@ -75,13 +73,11 @@ function play(runs: readonly Run[]): number | undefined {
     for (const effect of effects) if (effect.type === 'store') stored = effect.record;
     return effects.some(({ type }) => type === 'expire');
   };
-  for (const { pauseMs, lengthMs, answers, epochStep, isOld, jumpsMs } of runs) {
-    const afterEpoch = epoch;
-    epoch += epochStep;
+  for (const [epoch, { pauseMs, lengthMs, answers, isOld, jumpsMs }] of runs.entries()) {
     trueMs += pauseMs;
     wallOffMs += jumpsMs[0];
     uptimeOffMs += jumpsMs[1];
-    const rollCall = isOld ? undefined : new RollCall({ epoch, afterEpoch, sessions: SESSIONS, inherited: stored, now: now() });
+    const rollCall = isOld ? undefined : new RollCall({ epoch, sessions: SESSIONS, inherited: stored, now: now() });
     if (rollCall !== undefined && hasExpired(rollCall)) return trueMs - answeredAtMs;
     trueMs += lengthMs;
     if (answers) {
@@ -94,7 +90,7 @@ function play(runs: readonly Run[]): number | undefined {
 }
 
 describe('a silence across several servers', () => {
-  const times = { pauseMs: fc.integer({ min: 1, max: 4_000 }), lengthMs: fc.nat(3_000), epochStep: fc.integer({ min: 1, max: 3 }) };
+  const times = { pauseMs: fc.integer({ min: 1, max: 4_000 }), lengthMs: fc.nat(3_000) };
 
   it('never ends a session before its timeout, whatever servers and clocks do', () => {
     const jumpsMs = fc.constantFrom<Run['jumpsMs']>([0, 0], [0, 0], [9e6, 0], [-9e6, 0], [0, 9e6], [0, -9e6]);

@@ -28,11 +28,6 @@ export function clockToken(wallMs: number): number {
   return Math.min(Math.max(0, Math.floor(wallMs * 1_000)), TOKEN_FLOOR_MAX);
 }
 
-/** Returns the epoch that a start must exceed, for a least token and for the token of a time. */
-export function floorEpoch(minFencingToken: number, wallMs: number): number {
-  return epochOf(Math.max(minFencingToken, clockToken(wallMs)) as Zxid);
-}
-
 /**
  * Returns the epoch after which a store continues if its history was cut short. The lost part may
  * have had many elections, and the same data may have been restored before. So the gap grows with

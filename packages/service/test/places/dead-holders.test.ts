@@ -146,6 +146,10 @@ test('a record that cannot be replaced keeps clients out, until it is removed', 
   expect(await isFree(await opening)).toBe(true);
 });
 
+const RECORD = 'local/silent.json.new';
+const recordIn = (directory: string): { epoch: number; silences: { silentMs: number }[] } =>
+  JSON.parse(readFileSync(join(directory, RECORD), 'utf8'));
+
 /** Returns a directory whose holder has died without a sign, and in which one script has run. */
 async function afterSilentDeath(sessionTimeoutMs: number): Promise<string> {
   const directory = newDirectory();
@@ -159,23 +163,29 @@ async function afterSilentDeath(sessionTimeoutMs: number): Promise<string> {
 test('short scripts do not renew the session of a process that shows no sign', async () => {
   const timeoutMs = 1_500;
   const directory = await afterSilentDeath(timeoutMs);
-  await pause(timeoutMs + 100);
-  expect(await isFreeForScript(directory)).toBe(true);
+  // A start that stalls skips an epoch, and the silence then begins anew. Only that is repeated.
+  let [isEnded, hasSkipped] = [false, true];
+  for (let script = 0; script < 5 && hasSkipped; script++) {
+    const { epoch } = recordIn(directory);
+    await pause(timeoutMs + 100);
+    isEnded = await isFreeForScript(directory);
+    hasSkipped = !isEnded && recordIn(directory).epoch > epoch + 1;
+  }
+  expect(isEnded).toBe(true);
 });
 
 // The epoch follows `minFencingToken` as it follows the clock, so that stands for a day's pause.
 test.each([
-  ['goes on in the next start', { hasServerBetween: false, laterMs: 0 }, true],
-  ['begins anew after a server that has left no record', { hasServerBetween: true, laterMs: 0 }, false],
-  ['begins anew a day later, because the directory may be an old copy', { hasServerBetween: false, laterMs: 86_400_000 }, false],
-])('the silence of a session %s', async (_, { hasServerBetween, laterMs }, isEnded) => {
+  ['after a server that has left no record', { hasServerBetween: true, laterMs: 0 }],
+  ['a day later, because the directory may be an old copy', { hasServerBetween: false, laterMs: 86_400_000 }],
+])('the silence of a session begins anew %s', async (_, { hasServerBetween, laterMs }) => {
   const directory = await afterSilentDeath(LONG_MS);
-  const path = join(directory, 'local/silent.json.new');
-  const record = JSON.parse(readFileSync(path, 'utf8'));
-  record.silences[0].silentMs = LONG_MS;
+  const record = recordIn(directory);
+  expect(record.silences).toHaveLength(1);
+  for (const silence of record.silences) silence.silentMs = LONG_MS;
   if (hasServerBetween) await (await open(directory)).close();
-  writeFileSync(path, JSON.stringify(record));
+  writeFileSync(join(directory, RECORD), JSON.stringify(record));
   const minFencingToken = (Date.now() + laterMs) * 1_000;
   await using script = await openCoordinator(`file:${directory}`, { sessionTimeoutMs: LONG_MS, minFencingToken, logger: QUIET });
-  expect(await isFree(script)).toBe(isEnded);
+  expect(await isFree(script)).toBe(false);
 });

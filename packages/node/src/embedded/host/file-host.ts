@@ -1,5 +1,5 @@
 /** The server of `file:` as its host runs it: with the reaper between it and its clients. */
-import { floorEpoch, type Server } from '@quorate/server/internal';
+import type { Server } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
 import { type FileServerOptions, startFileServer } from './file-server.js';
 import { type HostedServer, screening } from './hosted-server.js';
@@ -18,20 +18,14 @@ export async function hostFile(
   options: Pick<FileServerOptions, 'minFencingToken' | 'memoryBytes'> = {},
 ): Promise<HostedServer> {
   let core!: Server;
-  let foundEpoch = 0;
   let hasPlainUsers = false;
   const server = await startFileServer(directory, log, signal, {
     ...options,
     hasPlainUsers: () => hasPlainUsers,
-    watch(it) {
-      core = it;
-      // The status has the epoch 0 until the store is read, and then that of the store.
-      foundEpoch ||= it.status.epoch;
-    },
+    watch: (it) => (core = it),
   });
   try {
-    const afterEpoch = Math.max(foundEpoch, floorEpoch(options.minFencingToken ?? 0, Date.now()));
-    const reaper = new SessionReaper(core, afterEpoch, directory, log);
+    const reaper = new SessionReaper(core, directory, log);
     await reaper.answered();
     return {
       ...screening(core, ({ sessionId }) => reaper.admit(sessionId)),

@@ -33,17 +33,14 @@ export class SessionReaper implements Disposable {
   #hasComplained = false;
   #isDisposed = false;
 
-  /**
-   * @param server a server that is ready, and has answered nobody.
-   * @param afterEpoch the epoch after which it has begun: that of its store, or of the clock.
-   */
-  constructor(server: Server, afterEpoch: number, directory: string, log: Logger) {
+  /** @param server a server that is ready, and has answered nobody. */
+  constructor(server: Server, directory: string, log: Logger) {
     this.#server = server;
     this.#directory = directory;
     this.#log = log;
     this.#sockets = new SocketDirectory(directory);
     const inherited = readSilences(this.#sockets.pathOf(SILENCE_FILE));
-    this.#rollCall = new RollCall({ epoch: server.status.epoch, afterEpoch, sessions: server.sessions, inherited, now: this.#now });
+    this.#rollCall = new RollCall({ epoch: server.status.epoch, sessions: server.sessions, inherited, now: this.#now });
     this.#tidying = setInterval(() => {
       this.#look();
       this.#tidy();

@@ -160,14 +160,22 @@ async function afterSilentDeath(sessionTimeoutMs: number): Promise<string> {
   return directory;
 }
 
-test('short scripts do not renew the session of a process that shows no sign', async () => {
-  const timeoutMs = 1_500;
+/** Returns a record which says that the dead holder has been silent for its whole timeout. */
+function overdueRecord(directory: string): string {
+  const record = recordIn(directory);
+  return JSON.stringify({ ...record, silences: record.silences.map((silence) => ({ ...silence, silentMs: LONG_MS })) });
+}
+
+test.each([
+  ['time has passed', 1_500, () => pause(1_600)],
+  ['the record says so', LONG_MS, (directory: string) => writeFileSync(join(directory, RECORD), overdueRecord(directory))],
+])('short scripts do not renew the session of a process that shows no sign: it ends if %s', async (_, timeoutMs, age) => {
   const directory = await afterSilentDeath(timeoutMs);
   // A start that stalls skips an epoch, and the silence then begins anew. Only that is repeated.
   let [isEnded, hasSkipped] = [false, true];
   for (let script = 0; script < 5 && hasSkipped; script++) {
     const { epoch } = recordIn(directory);
-    await pause(timeoutMs + 100);
+    await age(directory);
     isEnded = await isFreeForScript(directory);
     hasSkipped = !isEnded && recordIn(directory).epoch > epoch + 1;
   }
@@ -180,11 +188,9 @@ test.each([
   ['a day later, because the directory may be an old copy', { hasServerBetween: false, laterMs: 86_400_000 }],
 ])('the silence of a session begins anew %s', async (_, { hasServerBetween, laterMs }) => {
   const directory = await afterSilentDeath(LONG_MS);
-  const record = recordIn(directory);
-  expect(record.silences).toHaveLength(1);
-  for (const silence of record.silences) silence.silentMs = LONG_MS;
+  const record = overdueRecord(directory);
   if (hasServerBetween) await (await open(directory)).close();
-  writeFileSync(join(directory, RECORD), JSON.stringify(record));
+  writeFileSync(join(directory, RECORD), record);
   const minFencingToken = (Date.now() + laterMs) * 1_000;
   await using script = await openCoordinator(`file:${directory}`, { sessionTimeoutMs: LONG_MS, minFencingToken, logger: QUIET });
   expect(await isFree(script)).toBe(false);

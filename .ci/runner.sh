@@ -79,10 +79,9 @@ on_node() {
   if [[ -e $link ]]; then PATH=$link:$PATH "${@:2}"; fi
 }
 
-# Two lanes must not install one version at once.
 link_node() {
   local folder
-  folder=$(flock "$work" npx -y -p "node@$1" node -p 'path.dirname(process.execPath)') && ln -sfn "$folder" "$2"
+  folder=$(npx -y -p "node@$1" node -p 'path.dirname(process.execPath)') && ln -sfn "$folder" "$2"
 }
 
 # Packs the package, unless this run has done so. Checks take it from QUORATE_TARBALL.

@@ -242,6 +242,20 @@ test('a coordinator prints no line that its logger has refused', async () => {
   expect(warnings.join()).not.toContain('secret');
 });
 
+test.each(['throws', 'rejects'])("a logger that %s at a job's error still gets the text", async (way) => {
+  const warnings = recordWarnings();
+  const lines: string[] = [];
+  const write = (fields: object, message: string): unknown => lines.push(`${message} ${JSON.stringify(fields)}`);
+  const error = way === 'throws' ? write : async (fields: object, message: string) => write(fields, message);
+  await using ensemble = await virtualEnsemble({ servers: 1 });
+  const coordinator = await openCoordinator(ensemble, { logger: { info() {}, warn() {}, error } });
+  coordinator.job('report', { everyMs: 1_000 }, () => Promise.reject(Object.assign(new Error('the secret is wrong'), { cents: 1n })));
+  await ensemble.advance(1_500);
+  await ensemble.settle(coordinator.close());
+  expect([...new Set(lines)]).toEqual(['the job "report" has failed (without its fields, because your logger.error has thrown) {}']);
+  expect(warnings).toEqual([]);
+});
+
 test('a server survives a logger that rejects', async () => {
   expectWarnings('Quorate has dropped a line');
   const reject = (): unknown => Promise.reject(new Error('no log service'));

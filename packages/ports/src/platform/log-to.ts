@@ -7,8 +7,9 @@ import { platformWarning } from './platform-warning.js';
  * timer or in the event of a socket. Nothing else gets the line, because the logger may mask it.
  */
 export function logTo(logger: Partial<Logger> | undefined, level: Level, fields: object, message: string): void {
-  callOrElse(
-    () => logger && adaptLogger(logger as Logger)[level](fields, message),
-    () => platformWarning(droppedLine(level)),
-  );
+  const write = (given: object, text: string) => () => logger && adaptLogger(logger as Logger)[level](given, text);
+  const drop = (): void => platformWarning(droppedLine(level));
+  // The fields may hold a user's error with a cycle or a bigint, at which `JSON.stringify` throws.
+  const writeText = (): void => callOrElse(write({}, `${message} (without its fields, because your logger.${level} has thrown)`), drop);
+  callOrElse(write(fields, message), writeText);
 }

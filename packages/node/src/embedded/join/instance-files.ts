@@ -8,7 +8,7 @@ import { detachedImage } from '../../server/store/recorded-config.js';
 import { removeFolder } from '../../store/directory-entries.js';
 import { DiskCalls } from '../../store/disk-calls.js';
 import { tampered } from '../../store/disk-errors.js';
-import { ignoreInGit } from '../../store/git-ignore.js';
+import { ignoreInGit, isLostWrites } from '../../store/git-ignore.js';
 import { LockedDirectory, sync } from '../../store/locked-directory.js';
 import { completed, fillStore, recovered, withStore } from '../../store/store-calls.js';
 import { system } from '../../system.js';
@@ -69,8 +69,13 @@ export class InstanceFiles {
     this.#stored.delete(TERMS_FILE);
   }
 
+  /** A store with a backup of lost writes is set aside instead. That may be their last copy. */
   deleteStore(): Promise<void> {
-    return this.#change((directory) => this.#remove(join(directory, STORE)));
+    return this.#change(async (directory) => {
+      const store = join(directory, STORE);
+      const names = existsSync(store) ? await this.#calls.promise('readdir', [store]) : [];
+      await (names.some(isLostWrites) ? this.#move(store, join(directory, OUTDATED_STORE + this.#identity.id)) : this.#remove(store));
+    });
   }
 
   setStoreAside(id: string): Promise<void> {

@@ -91,6 +91,9 @@ export class LossChecker {
       case 'sendToLeader':
         if (effect.message.type === 'MEND') view.isUnanswered = true;
         return;
+      case 'sendToLearner':
+        if (effect.message.type === 'HANDOVER') view.peers.add(effect.message.leader);
+        return;
       case 'deliver':
         view.known = this.#lineage.endOf(undefined, [effect.run]);
         return;

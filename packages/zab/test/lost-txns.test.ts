@@ -1,5 +1,5 @@
 /** Two of three servers come back on old copies of their stores, and meet the intact one. */
-import { makeZxid } from '@quorate/protocol';
+import { counterOf, epochOf, makeZxid } from '@quorate/protocol';
 import {
   type Effect,
   type KnownCommit,
@@ -290,6 +290,22 @@ describe('Rule 61', () => {
     scene.stop(1);
     scene.start(1);
     expect([reads > 0, scene.backups, scene.served]).toEqual([true, [], OLD]);
+  });
+
+  test.each([true, false])('Rule 61: damage below a snapshot looks like a loss, and costs only a backup: %s', (isDamaged) => {
+    const scene = new Scene({ snapshotEvery: 1 });
+    scene.write('last');
+    const texts = [...OLD, 'last'];
+    const readable = texts.slice(0, isDamaged ? -1 : undefined).map((text) => encode({ text }));
+    scene.readLog = (after, _, done) => {
+      const payloads = readable.slice(counterOf(after));
+      const runs = [{ zxid: makeZxid(1, counterOf(after) + 1), payloads }];
+      scene.ensemble.clock.defer(() => done(epochOf(after) === 1 && payloads.length > 0 ? runs : undefined));
+    };
+    scene.note = scene.ensemble.at(1).replica.knownCommit;
+    scene.stop(1, 2, 3);
+    scene.start(1, 3);
+    expect([scene.backups, scene.served]).toEqual([isDamaged ? [texts] : [], texts]);
   });
 
   test('Rule 61: a question stops a server whose store has failed for good', () => {

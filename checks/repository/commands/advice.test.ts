@@ -162,7 +162,7 @@ describe('separate servers', () => {
   });
 });
 
-describe.concurrent('the instances of a service', () => {
+describe('the instances of a service', () => {
   /** A short syncLimit, because a recovery waits for twice that. */
   const server = { tickTimeMs: 250, syncLimit: 10, initLimit: 60, maxSessionTimeoutMs: 60_000 };
 

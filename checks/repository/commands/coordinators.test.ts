@@ -145,12 +145,12 @@ async function healthOf(place: readonly string[]) {
   };
 }
 
-describe.concurrent.each([
+describe.each([
   ['file:', fileSite],
   ['instances', instanceSite],
   ['separate servers', serverSite],
 ])('%s', (_, makeSite) => {
-  test('a backup under writes brings back the data after the loss of every directory, with greater tokens', async ({ expect }) => {
+  test('a backup under writes brings back the data after the loss of every directory, with greater tokens', async () => {
     await using site = await makeSite();
     const names = { 'shop.backup': join(newDirectory(), 'shop.backup'), ...site.names };
     const [before, after] = await backUpUnderWrites(await site.start(), typed('operating/backup.md', site.backup, names));

@@ -10,10 +10,7 @@ const ACCESS = ['--name', 'shop'];
 /** A short syncLimit, because a recovery waits for twice that. */
 const SERVER = { tickTimeMs: 250, syncLimit: 16, initLimit: 60, maxSessionTimeoutMs: 60_000 };
 
-/**
- * Only one test gives a secret. With it, each probe of another instance is a TLS handshake. On a
- * busy computer, the handshakes of all these instances would take the whole of their one thread.
- */
+/** Only one test gives a secret, because it makes a costly TLS handshake of each probe. */
 async function founded(secret?: string): Promise<Service> {
   const service = await Service.create({ secret, server: SERVER });
   await service.start([1, 2, 3]);
@@ -27,7 +24,7 @@ async function childrenAt(service: Service, host: number): Promise<readonly stri
   return (await client.getChildren('/')).children.toSorted();
 }
 
-describe.concurrent('the commands for an ensemble inside a service', () => {
+describe('the commands for an ensemble inside a service', () => {
   test('recover takes the most complete history, and an abandoned voter joins it', async () => {
     await using service = await founded();
     await service.stop(1);

@@ -18,7 +18,7 @@ async function run(...args: string[]): Promise<{ readonly code: number; readonly
 const balanceAt = (replica: { read(query: (state: { balance: number }) => number): Promise<number> }) =>
   replica.read(({ balance }) => balance);
 
-describe.concurrent('the doctor', () => {
+describe('the doctor', () => {
   test.each([{}, { snapshotEvery: 2 }])('finds a machine sound, running or not: %j', async (more) => {
     await using site = new MachineSite();
     const { replica, options } = await site.alone(bank, more);

@@ -31,7 +31,7 @@ async function expectData(service: Service, host: number): Promise<void> {
   expect(service.logged(FOUNDING)).toHaveLength(1);
 }
 
-describe.concurrent('founding', () => {
+describe('founding', () => {
   test('does not happen while the name fails to resolve', async () => {
     await using service = await Service.create({ founders: 1, resolve: () => Promise.reject(new Error('SERVFAIL')) });
     void service.start([1]);
@@ -57,7 +57,7 @@ describe.concurrent('founding', () => {
   });
 });
 
-describe.concurrent('scaling', () => {
+describe('scaling', () => {
   test('after all have stopped at once, any two continue at new addresses', async () => {
     await using service = await founded([1, 2, 3], { votersMin: 3 });
     await service.stop(1, 2, 3);
@@ -76,7 +76,7 @@ describe.concurrent('scaling', () => {
   });
 });
 
-describe.concurrent('an instance returns', () => {
+describe('an instance returns', () => {
   test('without the only store, and is advised no option of a separate server', async () => {
     await using service = await founded([1], { founders: 1, sees: [1] });
     await service.stop(1);
@@ -95,7 +95,7 @@ describe.concurrent('an instance returns', () => {
   });
 });
 
-describe.concurrent('readiness', () => {
+describe('readiness', () => {
   test('follows the quorum, and the log says what is missing', async () => {
     await using service = await founded([1, 2, 3]);
     const { member } = service.at(1);
@@ -142,7 +142,7 @@ describe.concurrent('readiness', () => {
   });
 });
 
-describe.concurrent('admission', () => {
+describe('admission', () => {
   async function expectOnlyInsiders(inside: Partial<JoinOptions>, outsiders: readonly Partial<JoinOptions>[]): Promise<void> {
     await using service = await Service.create({ founders: 1, sees: [1] });
     await service.start([1], inside);
@@ -216,7 +216,7 @@ test.each<[object, string]>([
   expect(() => settingsOf({ name: 'shop', dataDir: 'data', listen: '127.0.0.1:2888', members: 'shop.test', ...options })).toThrow(message);
 });
 
-if (process.env.QUORATE_THOROUGH === '1') describe.concurrent('long scenarios', longScenarios);
+if (process.env.QUORATE_THOROUGH === '1') describe('long scenarios', longScenarios);
 
 function longScenarios(): void {
   test('founding waits for enough instances, and for every address of the name', async () => {

@@ -40,7 +40,7 @@ async function backupOf(site: MachineSite, sold: number): Promise<string> {
 
 const filesOf = (directory: string) => readdirSync(directory).map((name) => [name, readFileSync(join(directory, name)).toString('base64')]);
 
-describe.concurrent('a backup', () => {
+describe('a backup', () => {
   const places = {
     'on Zab': async (site: MachineSite, _ensemble: Ensemble, restore?: string): Promise<Shop[]> => {
       const group = await (restore === undefined ? site.group(1, 2) : site.group(2, 7, 9));
@@ -136,7 +136,7 @@ test('a platform without files refuses a backup and a restore', async () => {
   await expect(openMachine(client, '/other', shop, { restore: 'shop.backup' })).rejects.toMatchObject(refusal);
 });
 
-describe.concurrent('the option restore', () => {
+describe('the option restore', () => {
   test('changes nothing on Zab after a restart or a lost disk, even if the file has changed', async () => {
     await using site = new MachineSite();
     const [restore, other] = await Promise.all([backupOf(site, 1), backupOf(site, 50)]);
@@ -260,7 +260,7 @@ describe.concurrent('the option restore', () => {
   });
 });
 
-describe.concurrent('readMachine', () => {
+describe('readMachine', () => {
   test.each([{}, { snapshotEvery: 3 }])('reads a stopped directory and changes nothing: %j', async (more) => {
     await using site = new MachineSite();
     const { replica, options } = await site.alone(shop, more);

@@ -23,7 +23,7 @@ const alarm = defineMachine({
 
 const linesOf = async (registry: Pick<Registry, 'metrics'>) => (await registry.metrics()).split('\n');
 
-describe.concurrent('a registry', () => {
+describe('a registry', () => {
   test('shows several machines, until each is closed', async () => {
     await using site = new MachineSite();
     await using ensemble = await Ensemble.start({ servers: 1 });
@@ -84,7 +84,7 @@ describe.concurrent('a registry', () => {
   });
 });
 
-describe.concurrent('onStatus', () => {
+describe('onStatus', () => {
   test('tells a member of each leader and of its end, whatever another listener throws', async () => {
     await using site = new MachineSite();
     const warn = vi.fn();

@@ -70,7 +70,7 @@ test('a single replica that is deployed again with three peers goes on, and can 
   expect(await third.submit('add')).toBe(2);
 });
 
-describe.concurrent('three replicas', () => {
+describe('three replicas', () => {
   const protections = {
     plain: async () => ({}),
     secret: async () => ({ secret: SECRET }),
@@ -139,7 +139,7 @@ describe.concurrent('three replicas', () => {
   });
 });
 
-describe.concurrent('a start is refused, and leaves nothing open,', () => {
+describe('a start is refused, and leaves nothing open,', () => {
   test('if the port or the directory is in use', async () => {
     await using place = await site();
     await place.start(1);

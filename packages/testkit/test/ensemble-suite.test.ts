@@ -1,4 +1,5 @@
 /** The last tests of each suite, in which real servers or clients run on the part. */
+import { AsyncResource } from 'node:async_hooks';
 import { realClock, VirtualClock } from '@quorate/ports';
 import { storageSuite } from '@quorate/testkit';
 import { MemoryStorage, type Storage } from '@quorate/zab';
@@ -94,6 +95,18 @@ describe('timers in real time', () => {
       keep(setTimeout(again, 5, keep));
     });
     expect(failure?.rule).toBe('no timer outlives stop or close');
+  });
+
+  test('a timer of another user of the real clock is blamed on the part', async () => {
+    // A bound function runs outside the suite, as the code of another server does.
+    const inBystander = AsyncResource.bind((task: () => void) => task());
+    const failureBeside = (call: (task: () => void) => void) =>
+      failureWith((keep) => {
+        realClock.defer(() => {});
+        inBystander(() => call(() => keep(setInterval(() => {}, 600_000))));
+      });
+    expect(await failureBeside(queueMicrotask)).toBeUndefined();
+    expect((await failureBeside(realClock.defer))?.rule).toBe('no timer outlives stop or close');
   });
 
   test('a timer that fires once is only a warning', async () => {

@@ -117,7 +117,7 @@ test.concurrent.each<[string, Partial<Plan>, string[], boolean]>([
   expect(await (await open(where)).isFree()).toBe(isFree);
 });
 
-test.runIf(IS_POSIX).concurrent('two of three voters exit in one process, and the third goes on without their locks', async () => {
+test.runIf(IS_POSIX)('two of three voters exit in one process, and the third goes on without their locks', async () => {
   const [staying, ...leaving] = await memberOptions(3);
   const service = start({ wheres: leaving.map((join) => ({ join })), ending: 'an exit at SIGTERM' });
   const { client, member } = await joined(staying as JoinOptions);
@@ -139,14 +139,14 @@ async function startNeeded(plan: Omit<Plan, 'wheres'>) {
   return service;
 }
 
-test.runIf(IS_POSIX).concurrent('an exit gives up after exitTimeoutMs, and says so', async () => {
+test.runIf(IS_POSIX)('an exit gives up after exitTimeoutMs, and says so', async () => {
   const { child, ended } = await startNeeded({ ending: 'an exit at SIGTERM', options: { exitTimeoutMs: 300 } });
   child.kill('SIGTERM');
   const gaveUp = expect.stringMatching(/exits after 300 ms/);
   expect(await ended).toEqual({ code: 7, lines: ['holds', ABORTED, ABORTED, gaveUp, gaveUp] });
 });
 
-test.runIf(IS_POSIX).concurrent('a second Ctrl-C does not wait for the hand-over', async () => {
+test.runIf(IS_POSIX)('a second Ctrl-C does not wait for the hand-over', async () => {
   const { child, ended } = await startNeeded({ ending: 'the default action of a signal', options: { closeTimeoutMs: 600_000 } });
   const presses = setInterval(() => child.kill('SIGINT'), 100);
   child.on('exit', () => clearInterval(presses));

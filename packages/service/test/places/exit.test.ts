@@ -153,7 +153,7 @@ test.runIf(IS_POSIX)('a second Ctrl-C does not wait for the hand-over', async ()
   expect(await ended).toEqual({ code: 130, lines: ['holds'] });
 });
 
-test.concurrent('an exit during the opening waits for nobody', async () => {
+test('an exit during the opening waits for nobody', async () => {
   const [join] = await memberOptions(3);
   expect(await start({ wheres: [{ join: join as JoinOptions }], ending: 'an exit during the opening' }).ended).toEqual({
     code: 7,

@@ -3,13 +3,15 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from '@quorate/client';
 import { FileDisk, type RunningServer, startServer } from '@quorate/node';
 import { DiskError, type DiskFile } from '@quorate/ports';
 import { inProcessConnector } from 'quorate';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { InstanceFiles } from '../src/embedded/join/instance-files.ts';
+import { DiskCalls } from '../src/store/disk-calls.ts';
 
 function newDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-replaced-'));
@@ -41,8 +43,7 @@ const REPLACEMENTS: readonly [string, (directory: string, copy: string) => void,
   [
     'rm and cp',
     (directory, copy) => {
-      // `rm` fails if a disk thread creates a snapshot's file after the directory was listed.
-      execFileSync('sh', ['-c', 'until rm -rf "$0"; do :; done', directory]);
+      execFileSync('rm', ['-rf', directory]);
       cpSync(copy, directory, { recursive: true });
     },
     /was removed or replaced/,
@@ -68,9 +69,40 @@ async function serve(dataDir: string): Promise<{ server: RunningServer; client: 
   return { server, client };
 }
 
+/**
+ * Returns a function that runs a task between two disk calls, even in the middle of a snapshot.
+ * A call that is under way has passed its checks, so it could still change a copy.
+ */
+function pausableDisks(): (task: () => void) => Promise<void> {
+  const { run } = DiskCalls.prototype;
+  const heldAnswers: (() => void)[] = [];
+  let callsUnderWay = 0;
+  let isPaused = false;
+  const spy = vi.spyOn(DiskCalls.prototype, 'run').mockImplementation(function (this: DiskCalls, plan, done) {
+    callsUnderWay++;
+    run.call(this, plan, (...answer) => {
+      callsUnderWay--;
+      if (isPaused) heldAnswers.push(() => done(...answer));
+      else done(...answer);
+    });
+  });
+  onTestFinished(() => spy.mockRestore());
+  return async (task) => {
+    isPaused = true;
+    while (callsUnderWay > 0) await sleep(1);
+    isPaused = false;
+    try {
+      task();
+    } finally {
+      for (const answer of heldAnswers.splice(0)) answer();
+    }
+  };
+}
+
 describe('a server', () => {
   test.runIf(IS_POSIX).each(REPLACEMENTS)('acknowledges nothing after %s, and leaves the copy whole', async (_, replace, words) => {
     const [directory, copy] = [newDirectory(), newDirectory()];
+    const betweenDiskCalls = pausableDisks();
     const first = await serve(directory);
     await first.client.create('/flag', 'of the copy');
     await first.server.close();
@@ -78,7 +110,7 @@ describe('a server', () => {
     const { server, client } = await serve(directory);
     for (let write = 0; write < 3; write++) await client.setData('/flag', 'later');
 
-    replace(directory, copy);
+    await betweenDiskCalls(() => replace(directory, copy));
     await expect(client.setData('/flag', 'lost')).rejects.toMatchObject({ code: 'CONNECTION_LOSS' });
     expect((await server.ended)?.message).toMatch(words);
     expect(filesOf(directory)).toMatchObject(filesOf(copy));
@@ -137,6 +169,20 @@ describe('a FileDisk', () => {
     for (const untilMs = performance.now() + 100; performance.now() < untilMs; ) await call((done) => file.flush(done));
     rmSync(join(directory, 'a'));
     await expect(call((done) => file.flush(done))).rejects.toThrow('a was removed or overwritten');
+  });
+
+  test('lets no write rely on a check that is still under way', async () => {
+    const directory = newDirectory();
+    const disk = await locked(directory);
+    const files = await Promise.all(['a', 'b'].map((name) => call<DiskFile>((done) => disk.create(name, done))));
+    const writeAll = (byte: number) => Promise.allSettled(files.map((file) => call((done) => file.write(0, Uint8Array.of(byte), done))));
+    await writeAll(1);
+    for (const name of ['a', 'b']) writeFileSync(join(directory, name), 'copy');
+    const copy = filesOf(directory);
+    const laterMs = performance.now() + 1_000;
+    using _ = vi.spyOn(performance, 'now').mockReturnValue(laterMs);
+    expect((await writeAll(2)).map(({ status }) => status)).toEqual(['rejected', 'rejected']);
+    expect(filesOf(directory)).toEqual(copy);
   });
 
   test('goes on after it has removed a file that it was just opening', async () => {

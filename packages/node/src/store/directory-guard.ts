@@ -17,11 +17,18 @@ const TRUST_MS = 1;
 /** The longest time in which two changes get one ctime: with fractions of a second, and without. */
 const GRAIN_MS = { fine: 20, coarse: 2_000 };
 
+/** A look at the contents: the samples that the files must contain, and the time of its start. */
+export interface Look {
+  readonly samples: readonly Sample[];
+  readonly beganMs: number;
+}
+
 export class DirectoryGuard {
   readonly #directory: LockedDirectory;
   readonly #written: WrittenFiles;
   /** The first change that was found. Every later look reports it. */
   #tampering: DiskError | undefined;
+  /** The start of the latest look that has found its samples. */
   #readAtMs = Number.NEGATIVE_INFINITY;
   #seen: Stats | undefined;
   /** The time after which a further change of an entry must give another ctime. */
@@ -58,14 +65,18 @@ export class DirectoryGuard {
   }
 
   /**
-   * Returns the samples that a change must find first; undefined if a write can trust the last
-   * look. The thread that makes the change reads them, because a read may hang.
+   * Returns the look that must precede a change; undefined if a write can trust the last one. The
+   * thread that makes the change reads the samples, because a read may hang.
    */
-  samplesBefore(change: 'write' | 'entry'): readonly Sample[] | undefined {
-    const nowMs = performance.now();
-    if (change === 'write' && nowMs - this.#readAtMs < TRUST_MS) return undefined;
-    this.#readAtMs = nowMs;
-    return this.#written.samples();
+  lookBefore(change: 'write' | 'entry'): Look | undefined {
+    const beganMs = performance.now();
+    if (change === 'write' && beganMs - this.#readAtMs < TRUST_MS) return undefined;
+    return { samples: this.#written.samples(), beganMs };
+  }
+
+  /** Lets writes trust a look. One that is still under way may yet find a change. */
+  onFound({ beganMs }: Look): void {
+    this.#readAtMs = Math.max(this.#readAtMs, beganMs);
   }
 
   /** @param path the file that lacks its sample; undefined if the store itself has changed it. */

@@ -185,6 +185,21 @@ describe('a FileDisk', () => {
     expect(filesOf(directory)).toEqual(copy);
   });
 
+  test('misses a copy if a write lands in it without a new check', async () => {
+    const directory = newDirectory();
+    const disk = await locked(directory);
+    const file = await call<DiskFile>((done) => disk.create('a', done));
+    const writeAt = (offset: number) => call((done) => file.write(offset, Uint8Array.of(1), done));
+    const laterMs = performance.now() + 1_000;
+    // While the time stands still, the second write is one that has just passed its check.
+    using now = vi.spyOn(performance, 'now').mockReturnValue(laterMs);
+    await writeAt(0);
+    writeFileSync(join(directory, 'a'), 'copy');
+    await writeAt(1);
+    now.mockReturnValue(laterMs + 1_000);
+    await expect(writeAt(2)).resolves.toBeUndefined();
+  });
+
   test('goes on after it has removed a file that it was just opening', async () => {
     const disk = await locked(newDirectory());
     for (let round = 0; round < 20; round++) {

@@ -171,17 +171,17 @@ describe('a FileDisk', () => {
     await expect(call((done) => file.flush(done))).rejects.toThrow('a was removed or overwritten');
   });
 
-  test('lets no write rely on a check that is still under way', async () => {
+  test.each([0, 1])('lets no write rely on a check that is still under way, if file %i was written first', async (first) => {
     const directory = newDirectory();
     const disk = await locked(directory);
     const files = await Promise.all(['a', 'b'].map((name) => call<DiskFile>((done) => disk.create(name, done))));
-    const writeAll = (byte: number) => Promise.allSettled(files.map((file) => call((done) => file.write(0, Uint8Array.of(byte), done))));
-    await writeAll(1);
+    const write = (file: DiskFile) => call((done) => file.write(0, Uint8Array.of(1), done));
+    for (const file of first === 0 ? files : files.toReversed()) await write(file);
     for (const name of ['a', 'b']) writeFileSync(join(directory, name), 'copy');
     const copy = filesOf(directory);
     const laterMs = performance.now() + 1_000;
     using _ = vi.spyOn(performance, 'now').mockReturnValue(laterMs);
-    expect((await writeAll(2)).map(({ status }) => status)).toEqual(['rejected', 'rejected']);
+    expect((await Promise.allSettled(files.map(write))).map(({ status }) => status)).toEqual(['rejected', 'rejected']);
     expect(filesOf(directory)).toEqual(copy);
   });
 
@@ -191,7 +191,7 @@ describe('a FileDisk', () => {
     const file = await call<DiskFile>((done) => disk.create('a', done));
     const writeAt = (offset: number) => call((done) => file.write(offset, Uint8Array.of(1), done));
     const laterMs = performance.now() + 1_000;
-    // While the time stands still, the second write is one that has just passed its check.
+    // While the time stands still, the second write trusts the check of the first.
     using now = vi.spyOn(performance, 'now').mockReturnValue(laterMs);
     await writeAt(0);
     writeFileSync(join(directory, 'a'), 'copy');

@@ -9,7 +9,7 @@ import { tampered } from './disk-errors.js';
 import type { Sample } from './file-call.js';
 import { LOCK_TRUST_MS } from './lock/shut-out.js';
 import type { LockedDirectory } from './locked-directory.js';
-import type { WrittenFiles } from './written-files.js';
+import type { OpenFile, WrittenFiles } from './written-files.js';
 
 /** The time for which a look at the contents is trusted. No copy of a store is made faster. */
 const TRUST_MS = 1;
@@ -67,11 +67,12 @@ export class DirectoryGuard {
   /**
    * Returns the look that must precede a change; undefined if a write can trust the last one. The
    * thread that makes the change reads the samples, because a read may hang.
+   * @param target the file of a write; undefined for a change of the directory's entries.
    */
-  lookBefore(change: 'write' | 'entry'): Look | undefined {
+  lookBefore(target: OpenFile | undefined): Look | undefined {
     const beganMs = performance.now();
-    if (change === 'write' && beganMs - this.#readAtMs < TRUST_MS) return undefined;
-    return { samples: this.#written.samples(), beganMs };
+    if (target !== undefined && beganMs - this.#readAtMs < TRUST_MS) return undefined;
+    return { samples: this.#written.samples(target), beganMs };
   }
 
   /** Lets writes trust a look. One that is still under way may yet find a change. */

@@ -51,9 +51,13 @@ export class WrittenFiles {
     return undefined;
   }
 
-  /** Returns what the files must contain now. */
-  samples(): readonly Sample[] {
-    return [...this.#samples.values()];
+  /**
+   * Returns what the files must contain now. The sample of a write's target comes first, because a
+   * look ends at its first miss, and a second try no longer has that sample.
+   */
+  samples(target: OpenFile | undefined): readonly Sample[] {
+    const rank = ({ descriptor }: Sample): number => (descriptor === target?.descriptor ? 0 : 1);
+    return [...this.#samples.values()].sort((a, b) => rank(a) - rank(b));
   }
 
   /** Returns the path of a sample; undefined if the store has since changed or closed that file. */

@@ -137,14 +137,14 @@ describe.runIf(IS_POSIX).each(MODES.map((mode) => [mode.mode, mode] as const))('
           // The first write now looks for the old bytes, but those of the second have arrived.
           const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 10);
           writeFileSync(join(trial.folder, STORE, 'other'), 'new');
-          const writes = [
-            trial.change([{ text: 'x' }], () =>
-              answer<boolean>((done) => file.writeDurably?.({ offset: 0, bytes: Buffer.from('x') }, done)),
-            ),
-            answer((done) => other.write(0, Buffer.from('new'), done)),
-          ];
+          const first = trial.change([{ text: 'x' }], () =>
+            answer<boolean>((done) => file.writeDurably?.({ offset: 0, bytes: Buffer.from('x') }, done)),
+          );
+          // The second must not find its own bytes there, so it gets a time that needs no look.
+          now.mockReturnValue(0);
+          const second = answer((done) => other.write(0, Buffer.from('new'), done));
           now.mockRestore();
-          await Promise.all(writes);
+          await Promise.all([first, second]);
         });
       await Trial.run({ stateOf: (image) => ({ text: image.get(`${STORE}/file`)?.includes('x') ? 'x' : '' }), run });
     });

@@ -8,8 +8,11 @@ export class Visit {
     this.page = page;
   }
 
-  view(name: string): Promise<void> {
-    return this.page.getByRole('navigation').getByRole('link', { name }).click();
+  /** Opens a view, and waits for it. A busy browser may take the next input before that. */
+  async view(name: string): Promise<void> {
+    const link = this.page.getByRole('navigation').getByRole('link', { name });
+    await link.click();
+    await link.and(this.page.locator('[aria-current=page]')).waitFor();
   }
 
   press(name: string, within: Page | Locator = this.page): Promise<void> {
@@ -18,6 +21,8 @@ export class Visit {
 
   async goTo(path: string): Promise<void> {
     await this.view('Tree');
+    // The tree may have been open at another znode. The change to the root overwrites the field.
+    await this.page.getByRole('heading', { name: 'root', exact: true }).waitFor();
     await this.page.getByLabel('Path', { exact: true }).fill(path);
     await this.page.keyboard.press('Enter');
   }

@@ -1,24 +1,27 @@
 /** The races and the failures of a take-over. Time is virtual where the code pauses. */
 import * as fs from 'node:fs';
+import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { realClock } from '@quorate/ports';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { IS_LINUX } from '../../../checks/harness/system.ts';
+import { IS_LINUX, IS_POSIX } from '../../../checks/harness/system.ts';
 import { until } from '../../../checks/harness/until.ts';
 import { catchWarnings } from '../../../checks/harness/warnings.ts';
-import { listenLocal } from '../src/net/local/local-socket.js';
+import { connectLocal, listenLocal } from '../src/net/local/local-socket.js';
 import { DirectoryGuard } from '../src/store/directory-guard.js';
 import { type DirectoryLock, lockDirectory } from '../src/store/directory-lock.js';
 import { DiskCalls } from '../src/store/disk-calls.js';
 import { diskThreads } from '../src/store/disk-threads.js';
-import { answerQuestions, holderState, probe, SILENCE_MS } from '../src/store/lock/holder-state.js';
+import { answerQuestions, holderState, SILENCE_MS } from '../src/store/lock/holder-state.js';
 import { LockFiles } from '../src/store/lock/lock-files.js';
 import { askedName, newName, noteName, TAKEN } from '../src/store/lock/lock-names.js';
 import { refresh, viewOf } from '../src/store/lock/own-view.js';
+import { probe } from '../src/store/lock/probe.js';
 import { LOCK_TRUST_MS } from '../src/store/lock/shut-out.js';
 import { LockedDirectory } from '../src/store/locked-directory.js';
 import { WrittenFiles } from '../src/store/written-files.js';
+import { pretendBun } from './support/pretend-bun.js';
 
 vi.mock('../src/net/local/local-socket.js', { spy: true });
 vi.mock('../src/store/lock/own-view.js', { spy: true });
@@ -203,6 +206,23 @@ describe('a holder on another side', () => {
     create(noteName('lock-1', { ...THERE, pid: 2 }));
     await expect(lock()).rejects.toThrow('unlink');
     expect(has(TAKEN)).toBe(true);
+  });
+});
+
+describe.runIf(IS_POSIX)('a probe on Bun', () => {
+  test.each([
+    { others: 'ENOENT', name: 'manifest-a', code: 'ECONNREFUSED', result: 'accepted' },
+    { others: 'ENOENT', name: 'manifest-a', code: 'ENOENT', result: 'refused' },
+    { others: 'ENOENT', name: 'lock-1', code: 'ENOENT', result: 'missing' },
+    { others: 'ECONNREFUSED', name: 'manifest-a', code: 'ECONNREFUSED', result: 'refused' },
+    { others: 'EACCES', name: 'manifest-a', code: 'ECONNREFUSED', result: 'refused' },
+    { others: 'ECONNREFUSED', name: 'manifest-a', code: 'ECONNRESET', result: 'accepted' },
+  ])('takes $code for $result, if a folder gives $others', async ({ others, name, code, result }) => {
+    pretendBun('1');
+    vi.mocked(connectLocal).mockImplementation((path) =>
+      new Socket().destroy(Object.assign(new Error(path), { code: path === pathOf(name) ? code : others })),
+    );
+    expect(await probe(pathOf(name))).toBe(result);
   });
 });
 

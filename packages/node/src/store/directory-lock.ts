@@ -17,10 +17,11 @@ import { DiskError } from '@quorate/ports';
 import { ignoringErrors } from '../ignoring-errors.js';
 import { listenLocal, type OwnSocket } from '../net/local/local-socket.js';
 import { anchorOf } from '../system.js';
-import { answerQuestions, holderState, probe, SILENCE_MS } from './lock/holder-state.js';
+import { answerQuestions, holderState, SILENCE_MS } from './lock/holder-state.js';
 import { LockFiles } from './lock/lock-files.js';
 import { noteName, numberOf, parseNote, TAKEN } from './lock/lock-names.js';
 import { existsNow, refresh, unknown } from './lock/own-view.js';
+import { probe } from './lock/probe.js';
 import { shutOut } from './lock/shut-out.js';
 import { needsNote } from './lock/verdict.js';
 

@@ -8,12 +8,13 @@ import { pause } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { REST_MS } from '@quorate/server/internal';
 import { ignoringErrors } from '../../ignoring-errors.js';
-import { connectLocal, type OwnSocket } from '../../net/local/local-socket.js';
+import type { OwnSocket } from '../../net/local/local-socket.js';
 import { processExists, system } from '../../system.js';
 import type { LockFiles } from './lock-files.js';
 import { askedName, type HolderNote, isQuestion, newName, parseNote } from './lock-names.js';
 import { refresh } from './own-view.js';
-import { type Connection, verdictOf } from './verdict.js';
+import { probe } from './probe.js';
+import { verdictOf } from './verdict.js';
 
 /** The time without an answer after which a holder counts as silent. It looks once in `REST_MS`. */
 export const SILENCE_MS = 4_000;
@@ -60,21 +61,6 @@ export function answerQuestions(files: LockFiles, lock: string, socket: OwnSocke
   };
   let timer = schedule();
   return () => clearTimeout(timer);
-}
-
-/** Connects to a lock. An error that does not say that nothing listens counts as an acceptance. */
-export function probe(path: string): Promise<Connection> {
-  return new Promise((resolve) => {
-    const socket = connectLocal(path);
-    socket.once('connect', () => {
-      socket.destroy();
-      resolve('accepted');
-    });
-    socket.once('error', ({ code = '' }: NodeJS.ErrnoException) => {
-      if (code === 'ENOENT') resolve('missing');
-      else resolve(['ECONNREFUSED', 'ENOTSOCK', 'ENOTSUP'].includes(code) ? 'refused' : 'accepted');
-    });
-  });
 }
 
 interface Asked {

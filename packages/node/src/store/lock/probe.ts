@@ -1,0 +1,38 @@
+/** Connects to a lock, to learn whether something listens on it. */
+import { existsSync } from 'node:fs';
+import { connectLocal } from '../../net/local/local-socket.js';
+import { system } from '../../system.js';
+import type { Connection } from './verdict.js';
+
+/** Connects once. An error that does not say that nothing listens counts as an acceptance. */
+export async function probe(path: string): Promise<Connection> {
+  const code = await errorOf(path);
+  if (code === undefined) return 'accepted';
+  if (await hidesRefusals()) {
+    if (code !== 'ENOENT') return 'accepted';
+    return existsSync(path) ? 'refused' : 'missing';
+  }
+  if (code === 'ENOENT') return 'missing';
+  return ['ECONNREFUSED', 'ENOTSOCK', 'ENOTSUP'].includes(code) ? 'refused' : 'accepted';
+}
+
+/**
+ * Returns true if the runtime reports ENOENT for each connection that fails, even to the root
+ * directory, as Bun 1.3 does. Its ECONNREFUSED then means that a listener has accepted the
+ * connection and closed it at once, as a living holder does.
+ */
+async function hidesRefusals(): Promise<boolean> {
+  return process.versions.bun !== undefined && system().hasSocketFiles && (await errorOf('/')) === 'ENOENT';
+}
+
+/** Returns the code with which a connection fails; undefined if it succeeds. */
+function errorOf(path: string): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    const socket = connectLocal(path);
+    socket.once('connect', () => {
+      socket.destroy();
+      resolve(undefined);
+    });
+    socket.once('error', ({ code = '' }: NodeJS.ErrnoException) => resolve(code));
+  });
+}

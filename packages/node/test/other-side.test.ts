@@ -18,11 +18,13 @@ import { LockFiles } from '../src/store/lock/lock-files.ts';
 import { newName, TAKEN } from '../src/store/lock/lock-names.ts';
 import { viewOf } from '../src/store/lock/own-view.ts';
 import { LOCK_TRUST_MS } from '../src/store/lock/shut-out.ts';
+import { processExists } from '../src/system.ts';
 
 vi.mock('../src/net/local/local-socket.ts', { spy: true });
 vi.mock('../src/store/file-call.ts', { spy: true });
 vi.mock('../src/store/lock/holder-state.ts', { spy: true });
 vi.mock('../src/store/lock/own-view.ts', { spy: true });
+vi.mock('../src/system.ts', { spy: true });
 
 const SEGMENT = 'segment-0000000001';
 const REFUSAL = { code: 'LOCKED', message: expect.stringContaining('from the other side of a mount') };
@@ -162,4 +164,14 @@ test.each([
   const sockets = new SocketDirectory(directory);
   onTestFinished(() => sockets.close());
   expect(await new LivenessProbe(sockets, 1n, viewOf(sockets.path)).ended).toMatchObject({ wasRefused: true, isOriginal });
+});
+
+test.each([true, false])('a session whose socket seems to be missing counts as refused if its pid is gone: %s', async (isGone) => {
+  const socket = await openLivenessSocket(directory, 1n);
+  onTestFinished(() => socket.close());
+  vi.mocked(connectLocal).mockReturnValue(new Socket().destroy(Object.assign(new Error('as on Bun 1.3'), { code: 'ENOENT' })));
+  if (isGone) vi.mocked(processExists).mockReturnValue(false);
+  const sockets = new SocketDirectory(directory);
+  onTestFinished(() => sockets.close());
+  expect(await new LivenessProbe(sockets, 1n, viewOf(sockets.path)).ended).toMatchObject({ wasRefused: isGone, isOriginal: true });
 });

@@ -2,6 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { type Connection, type ConnectionHandler, type Connector, RESPONSE_BYTES_MAX, ServerMessageReader } from '@quorate/client/internal';
 import { borrowing, type ClientMessage, encodeClientMessage, writeClientMessage } from '@quorate/protocol/internal';
+import { closeAtEnd } from './close-at-end.js';
 import { FrameWriter } from './frame-writer.js';
 
 export class SocketConnection implements Connection {
@@ -44,6 +45,7 @@ export class SocketConnection implements Connection {
       reason = error;
     });
     socket.on('close', () => this.fail(reason));
+    closeAtEnd(socket);
   }
 
   /** Notifies the client that the connection has closed or could not be opened. */

@@ -4,6 +4,7 @@
  */
 import { createServer, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { closeAtEnd } from '@quorate/connect/internal';
 import { system } from '../../system.js';
 import { listenOnPipe } from './own-pipe.js';
 import { type CloseOptions, listenOwned, type OwnSocket } from './own-socket.js';
@@ -20,7 +21,7 @@ export { type CloseOptions, FOREIGN_PIPE, type OwnSocket };
  */
 export function listenLocal(path: string, onSocket: (socket: Socket) => void, { keepsAlive = true } = {}): Promise<OwnSocket> {
   if (!system().hasSocketFiles) return listenOnPipe(path, onSocket, keepsAlive);
-  const server = createServer(onSocket);
+  const server = createServer(onSocket).on('connection', closeAtEnd);
   return listenOwned(keepsAlive ? server : server.unref(), path);
 }
 

@@ -8,6 +8,7 @@
 
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { closeAtEnd } from '@quorate/connect/internal';
 import { macrotask, nextTick } from '@quorate/ports/internal';
 import { LENT_BYTES_MIN } from '@quorate/protocol/internal';
 import type { ByteChannel, ByteChannelHandler } from '@quorate/zab';
@@ -56,6 +57,7 @@ export class PeerSocket implements ByteChannel {
     // Errors need no handling, because 'close' follows.
     socket.on('error', () => {});
     socket.once('close', () => this.#finishClose());
+    closeAtEnd(socket);
     this.#flush();
     if (this.#closed) this.#linger(socket);
     else this.#notifyRoom();

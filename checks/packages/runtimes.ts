@@ -38,6 +38,9 @@ const WRITES_PER_PHASE = 100;
 /** A size that takes a peer several reads. */
 const LARGE_BYTES = 900_000;
 
+/** The connections that can wait for a listener of Node: the default of `backlog`. */
+const QUEUE_LENGTH = 511;
+
 /** Declares the tests of one version. */
 export function testRuntime(name: keyof typeof RUNTIMES, version: string): void {
   const { from, executable, args } = RUNTIMES[name];
@@ -53,6 +56,20 @@ export function testRuntime(name: keyof typeof RUNTIMES, version: string): void 
     await tryServers(await installed(), () => authority.issue('127.0.0.1'));
   });
   test('two processes share file:, and close it without a warning', async () => tryFile(await installed()));
+  test('a guest of file: goes on at once if it writes to a host that was killed', async () => tryKilledHost(await installed()));
+  test('a living holder keeps its lock, and a killed one loses it at once', async () => {
+    const { holder, ask } = await lockedOnNode(await installed());
+    expect(await ask(QUEUE_LENGTH - 1)).toBe('result LOCKED\n');
+    holder.child.kill('SIGKILL');
+    await holder.stop();
+    expect(await ask(1)).toBe('result taken\n');
+  });
+  test('a frozen holder whose queue is full keeps its lock, except before Bun 1.5', async () => {
+    const { holder, ask } = await lockedOnNode(await installed());
+    holder.child.kill('SIGSTOP');
+    const isOldBun = name === 'Bun' && /^1\.[34]\./.test(version);
+    expect(await ask(2 * QUEUE_LENGTH)).toBe(isOldBun ? 'result taken\n' : 'result LOCKED\n');
+  });
   test('the README runs', async () => {
     const { project, runtime } = await installed();
     await tryReadme(project, { runtime });
@@ -118,27 +135,55 @@ function emptyStore(home: string): void {
 
 /** The first process hosts the server. When it closes, the second takes over. */
 async function tryFile({ project, runtime }: Installed): Promise<void> {
-  const program = join(project, 'counting-instance.mjs');
-  cpSync(join(import.meta.dirname, 'counting-instance.mjs'), program);
+  const program = copyInto(project, 'counting-instance.mjs');
   const folder = mkdtempSync(join(WORK, 'file-'));
-  const stopHost = await startInstance([...runtime, program], folder);
-  const stopGuest = await startInstance([...runtime, program], folder);
-  expect(await stopHost()).toEqual({ status: 0, printed: 'count 1\ncount 3\n' });
-  expect(await stopGuest()).toEqual({ status: 0, printed: 'count 2\ncount 4\n' });
+  const host = await startProgram([...runtime, program], folder, 'count');
+  const guest = await startProgram([...runtime, program], folder, 'count');
+  expect(await host.stop()).toEqual({ status: 0, printed: 'count 1\ncount 3\n' });
+  expect(await guest.stop()).toEqual({ status: 0, printed: 'count 2\ncount 4\n' });
 }
 
-/** Waits for the first count. Returns a function that asks the instance to end, and awaits that. */
-async function startInstance([file = '', ...args]: readonly string[], cwd: string) {
+async function tryKilledHost({ project, runtime }: Installed): Promise<void> {
+  const program = copyInto(project, 'counting-instance.mjs');
+  const folder = mkdtempSync(join(WORK, 'file-'));
+  const host = await startProgram([...runtime, program], folder, 'count');
+  const guest = await startProgram([...runtime, program, String(host.child.pid)], folder, 'count');
+  expect(await guest.stop()).toEqual({ status: 0, printed: 'count 2\ncount 3\n' });
+}
+
+/** Locks a new directory. `ask` tries for it on the other runtime, and returns what that prints. */
+async function lockedOnNode({ project, runtime }: Installed) {
+  const program = copyInto(project, 'lock-taker.mjs');
+  const folder = mkdtempSync(join(WORK, 'lock-'));
+  const holder = await startProgram([process.execPath, program, folder], folder, 'result');
+  const ask = async (attempts: number): Promise<string> => {
+    const asker = await startProgram([...runtime, program, folder, String(attempts)], folder, 'result');
+    return (await asker.stop()).printed;
+  };
+  return { holder, ask };
+}
+
+/** Returns the path of the copy, from which the program finds the installed package. */
+function copyInto(project: string, program: string): string {
+  cpSync(join(import.meta.dirname, program), join(project, program));
+  return join(project, program);
+}
+
+/** Waits until the program has printed a word. `stop` ends its input, and awaits its end. */
+async function startProgram([file = '', ...args]: readonly string[], cwd: string, word: string) {
   const child = spawn(file, args, { cwd });
   onTestFinished(() => void child.kill('SIGKILL'));
   let printed = '';
   let hasEnded = false;
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (printed += chunk));
   child.once('close', () => (hasEnded = true));
-  await until('an instance has counted', () => hasEnded || printed.includes('count'));
-  return async () => {
-    child.stdin.destroy();
-    await until('an instance has ended', () => hasEnded);
-    return { status: child.exitCode, printed: withoutSlowDiskWarnings(printed) };
+  await until(`a program has printed "${word}"`, () => hasEnded || printed.includes(word));
+  return {
+    child,
+    async stop() {
+      child.stdin.destroy();
+      await until('a program has ended', () => hasEnded);
+      return { status: child.exitCode, printed: withoutSlowDiskWarnings(printed) };
+    },
   };
 }

@@ -214,6 +214,8 @@ describe.runIf(IS_POSIX)('a probe on Bun', () => {
     { others: 'ENOENT', name: 'manifest-a', code: 'ECONNREFUSED', result: 'accepted' },
     { others: 'ENOENT', name: 'manifest-a', code: 'ENOENT', result: 'refused' },
     { others: 'ENOENT', name: 'lock-1', code: 'ENOENT', result: 'missing' },
+    // Even root has no access to this path, which leads through a file.
+    { others: 'ENOENT', name: 'manifest-a/lock-1', code: 'ENOENT', result: 'accepted' },
     { others: 'ECONNREFUSED', name: 'manifest-a', code: 'ECONNREFUSED', result: 'refused' },
     { others: 'EACCES', name: 'manifest-a', code: 'ECONNREFUSED', result: 'refused' },
     { others: 'ECONNREFUSED', name: 'manifest-a', code: 'ECONNRESET', result: 'accepted' },

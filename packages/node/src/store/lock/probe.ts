@@ -1,19 +1,15 @@
 /** Connects to a lock, to learn whether something listens on it. */
-import { existsSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { connectLocal } from '../../net/local/local-socket.js';
 import { system } from '../../system.js';
 import type { Connection } from './verdict.js';
 
 /** Connects once. An error that does not say that nothing listens counts as an acceptance. */
 export async function probe(path: string): Promise<Connection> {
-  const code = await errorOf(path);
-  if (code === undefined) return 'accepted';
-  if (await hidesRefusals()) {
-    if (code !== 'ENOENT') return 'accepted';
-    return existsSync(path) ? 'refused' : 'missing';
-  }
+  let code = await errorOf(path);
+  if (code !== undefined && (await hidesCauses())) code = code === 'ENOENT' ? hiddenCause(path) : undefined;
   if (code === 'ENOENT') return 'missing';
-  return ['ECONNREFUSED', 'ENOTSOCK', 'ENOTSUP'].includes(code) ? 'refused' : 'accepted';
+  return ['ECONNREFUSED', 'ENOTSOCK', 'ENOTSUP'].includes(code ?? '') ? 'refused' : 'accepted';
 }
 
 /**
@@ -21,8 +17,18 @@ export async function probe(path: string): Promise<Connection> {
  * directory, as Bun 1.3 does. Its ECONNREFUSED then means that a listener has accepted the
  * connection and closed it at once, as a living holder does.
  */
-async function hidesRefusals(): Promise<boolean> {
+async function hidesCauses(): Promise<boolean> {
   return process.versions.bun !== undefined && system().hasSocketFiles && (await errorOf('/')) === 'ENOENT';
+}
+
+/** Returns the likely code of a failed connection, which needs the right to write (unix(7)). */
+function hiddenCause(path: string): string | undefined {
+  try {
+    accessSync(path, constants.W_OK);
+    return 'ECONNREFUSED';
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code;
+  }
 }
 
 /** Returns the code with which a connection fails; undefined if it succeeds. */

@@ -6,7 +6,8 @@ import { once } from 'node:events';
 import { openCoordinator } from 'quorate/service';
 
 const anything = /** @type {const} */ ({ version: 1, vendor: 'check', validate: (/** @type {any} */ value) => ({ value }) });
-const coordinator = await openCoordinator('file:./coordination');
+// With such a session, no timer of the client ends a stuck connection while the check waits.
+const coordinator = await openCoordinator('file:./coordination', { sessionTimeoutMs: 300_000 });
 const counter = await coordinator.value('counter', { '~standard': anything }, { initial: 0 });
 
 await count();

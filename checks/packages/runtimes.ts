@@ -10,6 +10,7 @@ import { run } from '../../scripts/run.ts';
 import { Authority } from '../harness/certificates.ts';
 import { agreement, type EnsembleOptions, foundEnsemble } from '../harness/quorate.ts';
 import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
+import { IS_LINUX } from '../harness/system.ts';
 import { until, WAIT_MS } from '../harness/until.ts';
 import { Load, SESSION_TIMEOUT_MS } from '../real/crash/load.ts';
 import { Reader } from '../real/crash/read-back.ts';
@@ -57,14 +58,14 @@ export function testRuntime(name: keyof typeof RUNTIMES, version: string): void 
   });
   test('two processes share file:, and close it without a warning', async () => tryFile(await installed()));
   test('a guest of file: goes on at once if it writes to a host that was killed', async () => tryKilledHost(await installed()));
-  test('a living holder keeps its lock, and a killed one loses it at once', async () => {
+  test.runIf(IS_LINUX)('a living holder keeps its lock, and a killed one loses it at once', async () => {
     const { holder, ask } = await lockedOnNode(await installed());
     expect(await ask(QUEUE_LENGTH - 1)).toBe('result LOCKED\n');
     holder.child.kill('SIGKILL');
-    await holder.stop();
+    expect((await holder.stop()).printed).toBe('result taken\n');
     expect(await ask(1)).toBe('result taken\n');
   });
-  test('a frozen holder whose queue is full keeps its lock, except before Bun 1.5', async () => {
+  test.runIf(IS_LINUX)('a frozen holder whose queue is full keeps its lock, except before Bun 1.5', async () => {
     const { holder, ask } = await lockedOnNode(await installed());
     holder.child.kill('SIGSTOP');
     const isOldBun = name === 'Bun' && /^1\.[34]\./.test(version);

@@ -210,6 +210,11 @@ describe('a holder on another side', () => {
 });
 
 describe.runIf(IS_POSIX)('a probe on Bun', () => {
+  function failConnections(codeOf: (path: string) => string): void {
+    pretendBun('1');
+    vi.mocked(connectLocal).mockImplementation((path) => new Socket().destroy(Object.assign(new Error(path), { code: codeOf(path) })));
+  }
+
   test.each([
     { others: 'ENOENT', name: 'manifest-a', code: 'ECONNREFUSED', result: 'accepted' },
     { others: 'ENOENT', name: 'manifest-a', code: 'ENOENT', result: 'refused' },
@@ -220,11 +225,26 @@ describe.runIf(IS_POSIX)('a probe on Bun', () => {
     { others: 'EACCES', name: 'manifest-a', code: 'ECONNREFUSED', result: 'refused' },
     { others: 'ECONNREFUSED', name: 'manifest-a', code: 'ECONNRESET', result: 'accepted' },
   ])('takes $code for $result, if a folder gives $others', async ({ others, name, code, result }) => {
-    pretendBun('1');
-    vi.mocked(connectLocal).mockImplementation((path) =>
-      new Socket().destroy(Object.assign(new Error(path), { code: path === pathOf(name) ? code : others })),
-    );
+    failConnections((path) => (path === pathOf(name) ? code : others));
     expect(await probe(pathOf(name))).toBe(result);
+  });
+
+  test('takes ENOENT for refused, if the lock is a folder', async () => {
+    failConnections(() => 'ENOENT');
+    expect(await probe(directory)).toBe('refused');
+  });
+
+  test.runIf(IS_LINUX).each([
+    { mode: '777', result: 'refused' },
+    { mode: '555', result: 'accepted' },
+  ])('takes ENOENT for $result at a socket of mode $mode, also while root acts as a user', async ({ mode, result }) => {
+    await listenAt(pathOf('lock-1'));
+    fs.chmodSync(pathOf('lock-1'), mode);
+    fs.chmodSync(directory, '755');
+    failConnections(() => 'ENOENT');
+    const uid = process.getuid?.() ?? 0;
+    process.seteuid?.(uid || 4321);
+    expect(await probe(pathOf('lock-1')).finally(() => process.seteuid?.(uid))).toBe(result);
   });
 });
 

@@ -1,8 +1,11 @@
 /** Connects to a lock, to learn whether something listens on it. */
-import { accessSync, constants } from 'node:fs';
+import { closeSync, constants, openSync } from 'node:fs';
 import { connectLocal } from '../../net/local/local-socket.js';
 import { system } from '../../system.js';
 import type { Connection } from './verdict.js';
+
+/** How `open` fails for a socket on Linux, for a socket on macOS, and for a folder. */
+const NO_PLAIN_FILE = ['ENXIO', 'EOPNOTSUPP', 'EISDIR'];
 
 /** Connects once. An error that does not say that nothing listens counts as an acceptance. */
 export async function probe(path: string): Promise<Connection> {
@@ -21,14 +24,18 @@ async function hidesCauses(): Promise<boolean> {
   return process.versions.bun !== undefined && system().hasSocketFiles && (await errorOf('/')) === 'ENOENT';
 }
 
-/** Returns the likely code of a failed connection, which needs the right to write (unix(7)). */
-function hiddenCause(path: string): string | undefined {
+/**
+ * Returns the likely code of a failed connection. A connection needs a descriptor and the right to
+ * write (unix(7)), as this `open` does. `access` would ignore the effective user and capabilities.
+ */
+function hiddenCause(path: string): string {
   try {
-    accessSync(path, constants.W_OK);
-    return 'ECONNREFUSED';
+    closeSync(openSync(path, constants.O_WRONLY | constants.O_NONBLOCK));
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code;
+    const { code = '' } = error as NodeJS.ErrnoException;
+    if (!NO_PLAIN_FILE.includes(code)) return code;
   }
+  return 'ECONNREFUSED';
 }
 
 /** Returns the code with which a connection fails; undefined if it succeeds. */

@@ -77,6 +77,14 @@ async function listenAt(path: string): Promise<void> {
   onTestFinished(() => socket.close());
 }
 
+/** Runs a task without the rights of root, who may write to every file. */
+function asUser<T>(task: () => Promise<T>): Promise<T> {
+  const uid = process.getuid?.() ?? 0;
+  fs.chmodSync(directory, 0o777);
+  process.seteuid?.(uid || 4321);
+  return task().finally(() => process.seteuid?.(uid));
+}
+
 describe('a process that has begun to listen', () => {
   test.each<[string, () => unknown]>([
     ['another listens too', () => listenAt(pathOf('lock-2'))],
@@ -229,22 +237,26 @@ describe.runIf(IS_POSIX)('a probe on Bun', () => {
     expect(await probe(pathOf(name))).toBe(result);
   });
 
-  test('takes ENOENT for refused, if the lock is a folder', async () => {
+  test('takes ENOENT for refused at a socket or a folder', async () => {
+    await listenAt(pathOf('lock-1'));
     failConnections(() => 'ENOENT');
-    expect(await probe(directory)).toBe('refused');
+    expect([await probe(pathOf('lock-1')), await probe(directory)]).toEqual(['refused', 'refused']);
   });
 
-  test.runIf(IS_LINUX).each([
-    { mode: '777', result: 'refused' },
-    { mode: '555', result: 'accepted' },
-  ])('takes ENOENT for $result at a socket of mode $mode, also while root acts as a user', async ({ mode, result }) => {
+  test.runIf(IS_LINUX)('takes ENOENT for accepted at a socket that the effective user may not write to', async () => {
     await listenAt(pathOf('lock-1'));
-    fs.chmodSync(pathOf('lock-1'), mode);
-    fs.chmodSync(directory, '755');
+    fs.chmodSync(pathOf('lock-1'), 0o555);
     failConnections(() => 'ENOENT');
-    const uid = process.getuid?.() ?? 0;
-    process.seteuid?.(uid || 4321);
-    expect(await probe(pathOf('lock-1')).finally(() => process.seteuid?.(uid))).toBe(result);
+    expect(await asUser(() => probe(pathOf('lock-1')))).toBe('accepted');
+  });
+});
+
+test.runIf(IS_LINUX)("another user's dead lock keeps a process out until it is deleted", async () => {
+  fs.writeFileSync(pathOf('lock-1'), '', { mode: 0o555 });
+  await asUser(async () => {
+    await expect(lock()).rejects.toMatchObject({ ...LOCKED, message: expect.stringContaining(pathOf('lock-1')) });
+    remove(/^lock-1$/);
+    expect((await lock()).isIn(directory)).toBe(true);
   });
 });
 

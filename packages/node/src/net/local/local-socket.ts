@@ -28,7 +28,7 @@ export function listenLocal(path: string, onSocket: (socket: Socket) => void, { 
 /**
  * Connects to a path. The stream emits `connect` even if the listener's event loop is blocked. It
  * fails with ENOENT if the file is missing, and with ECONNREFUSED if the file is a copy or this
- * system knows of no listener. Bun 1.3 reports both as ENOENT (store/lock/probe.ts).
+ * system knows of no listener. Bun 1.3 reports both as ENOENT.
  */
 export function connectLocal(path: string): Duplex {
   return system().hasSocketFiles ? connectUnix(path) : new PipeConnection(path);

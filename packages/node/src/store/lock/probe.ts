@@ -1,11 +1,8 @@
 /** Connects to a lock, to learn whether something listens on it. */
-import { closeSync, constants, openSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync } from 'node:fs';
 import { connectLocal } from '../../net/local/local-socket.js';
 import { system } from '../../system.js';
 import type { Connection } from './verdict.js';
-
-/** How `open` fails for a socket on Linux, for a socket on macOS, and for a folder. */
-const NO_PLAIN_FILE = ['ENXIO', 'EOPNOTSUPP', 'EISDIR'];
 
 /** Connects once. An error that does not say that nothing listens counts as an acceptance. */
 export async function probe(path: string): Promise<Connection> {
@@ -25,15 +22,18 @@ async function hidesCauses(): Promise<boolean> {
 }
 
 /**
- * Returns the likely code of a failed connection. A connection needs a descriptor and the right to
- * write (unix(7)), as this `open` does. `access` would ignore the effective user and capabilities.
+ * Returns the likely code of a failed connection, which needs the right to write (unix(7)). `open`
+ * checks that as `connect` does, while `access` ignores the effective user and capabilities. But
+ * macOS refuses to open a socket before it looks at any right.
  */
-function hiddenCause(path: string): string {
+function hiddenCause(path: string): string | undefined {
   try {
-    closeSync(openSync(path, constants.O_WRONLY | constants.O_NONBLOCK));
+    if (system().isLinux) closeSync(openSync(path, constants.O_WRONLY | constants.O_NONBLOCK));
+    else accessSync(path, constants.W_OK);
   } catch (error) {
-    const { code = '' } = error as NodeJS.ErrnoException;
-    if (!NO_PLAIN_FILE.includes(code)) return code;
+    const { code } = error as NodeJS.ErrnoException;
+    // These say only that the path is a socket or a folder.
+    if (code !== 'ENXIO' && code !== 'EISDIR') return code;
   }
   return 'ECONNREFUSED';
 }

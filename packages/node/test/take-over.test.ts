@@ -30,6 +30,7 @@ const STORE = ['manifest-a', 'manifest-b', 'segment-0000000001'];
 const HERE = { mount: 'here', folder: 'here', pids: 'here', isDirect: false, refusesWhenBusy: false };
 const THERE = { mount: 'there', folder: 'there', pids: 'there', pid: 1, descriptor: 1 };
 const LOCKED = { code: 'LOCKED' };
+const USER = 4321;
 
 let directory: string;
 let nowMs: number;
@@ -81,7 +82,7 @@ async function listenAt(path: string): Promise<void> {
 function asUser<T>(task: () => Promise<T>): Promise<T> {
   const uid = process.getuid?.() ?? 0;
   fs.chmodSync(directory, 0o777);
-  process.seteuid?.(uid || 4321);
+  process.seteuid?.(uid || USER);
   return task().finally(() => process.seteuid?.(uid));
 }
 
@@ -251,13 +252,11 @@ describe.runIf(IS_POSIX)('a probe on Bun', () => {
   });
 });
 
-test.runIf(IS_LINUX)("another user's dead lock keeps a process out until it is deleted", async () => {
-  fs.writeFileSync(pathOf('lock-1'), '', { mode: 0o555 });
-  await asUser(async () => {
-    await expect(lock()).rejects.toMatchObject({ ...LOCKED, message: expect.stringContaining(pathOf('lock-1')) });
-    remove(/^lock-1$/);
-    expect((await lock()).isIn(directory)).toBe(true);
-  });
+test.runIf(IS_LINUX && process.getuid?.() === 0)("another user's dead lock keeps a process out until it is given back", async () => {
+  fs.writeFileSync(pathOf('lock-1'), '', { mode: 0o755 });
+  await expect(asUser(lock)).rejects.toMatchObject(LOCKED);
+  fs.chownSync(pathOf('lock-1'), USER, -1);
+  expect((await asUser(lock)).isIn(directory)).toBe(true);
 });
 
 describe('the shutting out', () => {

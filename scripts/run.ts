@@ -8,9 +8,9 @@ export interface Ended {
 }
 
 /** Runs a program to its end. After `timeoutMs` it is killed, and its status is null. */
-export async function runToEnd(cwd: string, command: readonly string[], timeoutMs = 900_000): Promise<Ended> {
+export async function runToEnd(cwd: string, command: readonly string[], timeoutMs = 900_000, env = process.env): Promise<Ended> {
   const [file = '', ...args] = command;
-  const child = spawn(file, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32', timeout: timeoutMs });
+  const child = spawn(file, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], shell: process.platform === 'win32', timeout: timeoutMs });
   let text = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (chunk) => {

@@ -3,10 +3,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { transformSync } from 'esbuild';
-import { runToEnd } from '../../scripts/run.ts';
 import { type Block, codeBlocks } from './code-blocks.ts';
 import { typeErrors } from './manual-types.ts';
-import { OWN_HOME } from './project.ts';
+import { runExample } from './project.ts';
 import { VITEST } from './suites.ts';
 
 const TIMEOUT_MS = 300_000;
@@ -46,9 +45,9 @@ function isProvenByRunning(block: Block): boolean {
 export async function runBlock(folder: string, { page, line, file, code, shown }: Block): Promise<void> {
   const path = join(folder, page, file);
   const program = `${path}.test.${path.endsWith('.cjs') ? 'cjs' : 'mjs'}`;
-  writeFileSync(program, OWN_HOME + transformSync(code, { loader: 'ts', target: 'node20' }).code);
+  writeFileSync(program, transformSync(code, { loader: 'ts', target: 'node20' }).code);
   const command = code.includes("from 'vitest'") ? VITEST : [process.execPath, '--throw-deprecation'];
-  const { status, text } = await runToEnd(dirname(path), [...command, program], TIMEOUT_MS);
+  const { status, text } = await runExample(dirname(path), [...command, program], TIMEOUT_MS);
   assert(status === 0, `${page}:${line} ended with status ${status}:\n${text}`);
   let from = 0;
   for (const expected of shown) {

@@ -1,8 +1,8 @@
 /** Creates projects like a user's: empty folders in which packages are installed. */
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { run } from '../../scripts/run.ts';
+import { type Ended, run, runToEnd } from '../../scripts/run.ts';
 import { versionOf } from '../../scripts/version.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 
@@ -49,5 +49,12 @@ export function filesContaining(folder: string, texts: readonly string[]): reado
   });
 }
 
-/** The first line of a saved example, which keeps its files out of the user's home. */
-export const OWN_HOME = 'process.env.HOME = process.env.USERPROFILE = process.cwd();\n';
+/**
+ * Runs an example with a new, empty home. So it writes nothing to the user's, and finds no job of an
+ * earlier run. A program cannot do this for itself, because Bun reads `HOME` only at its start.
+ */
+export function runExample(cwd: string, command: readonly string[], timeoutMs?: number): Promise<Ended> {
+  const home = mkdtempSync(join(cwd, 'home-'));
+  // In a new home, `npx` would ask the default registry for a newer npm.
+  return runToEnd(cwd, command, timeoutMs, { ...process.env, HOME: home, USERPROFILE: home, npm_config_update_notifier: 'false' });
+}

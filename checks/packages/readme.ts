@@ -6,7 +6,7 @@ import { run } from '../../scripts/run.ts';
 import { ROOT } from '../../scripts/workspace.mjs';
 import { brokenLinksOf } from '../harness/pages.ts';
 import { withoutSlowDiskWarnings } from '../harness/slow-disk-warnings.ts';
-import { OWN_HOME } from './project.ts';
+import { runExample } from './project.ts';
 
 const STRICT = ['--strict', '--skipDefaultLibCheck', '--target', 'es2022', '--module', 'node16'];
 const NODE_TYPES = ['--types', 'node', '--typeRoots', join(ROOT, 'node_modules/@types')];
@@ -31,12 +31,13 @@ export async function tryReadme(
   const blocks = all.filter(([code]) => page === undefined || code.includes('// →'));
   assert(blocks.length > 0, `${page ?? 'the README'} of ${name} has no example`);
   const examples = new Map(blocks.map(([, code = ''], index) => [`readme-${format}-${index + 1}.${format}`, code]));
-  for (const [file, code] of examples) writeFileSync(join(project, file), OWN_HOME + (format === 'cjs' ? asCommonJs(code) : code));
+  for (const [file, code] of examples) writeFileSync(join(project, file), format === 'cjs' ? asCommonJs(code) : code);
   if (format === 'mts') await run(project, join(ROOT, 'node_modules/typescript/bin/tsc'), ...STRICT, ...NODE_TYPES, ...examples.keys());
   for (const [file, code] of examples) {
     const shown = [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1]);
-    const printed = await run(project, ...runtime, file.replace(/mts$/, 'mjs'));
-    assert.deepEqual(withoutSlowDiskWarnings(printed).trimEnd().split('\n'), shown, `${file} printed:\n${printed}`);
+    const { status, text } = await runExample(project, [...runtime, file.replace(/mts$/, 'mjs')]);
+    assert(status === 0, `${file} ended with status ${status}:\n${text}`);
+    assert.deepEqual(withoutSlowDiskWarnings(text).trimEnd().split('\n'), shown, `${file} printed:\n${text}`);
   }
 }
 

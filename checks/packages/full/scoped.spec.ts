@@ -14,7 +14,7 @@ import { checkDeclarations } from '../declarations.ts';
 import { tarballs, WORK } from '../installed.ts';
 import { checkNotices } from '../notices.ts';
 import { prepare } from '../prepare.ts';
-import { checkVersion, createProject, install, packagesIn } from '../project.ts';
+import { checkVersion, createProject, install, packagesIn, runExample } from '../project.ts';
 import { deadLinks, tryReadme } from '../readme.ts';
 import { tryTypes } from '../types.ts';
 
@@ -92,16 +92,16 @@ describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('re
   }
 
   /** Runs modules in one process, and returns what they print. */
-  function printedBy(entryPoints: string[]): Promise<string> {
+  async function printedBy(entryPoints: string[]): Promise<string> {
     const outdir = mkdtempSync(join(folder, 'run-'));
     buildSync({ entryPoints, outdir, target: 'node20' });
     const modules = join(folder, 'programs/modules');
     if (existsSync(modules)) cpSync(modules, join(outdir, 'modules'), { recursive: true });
-    // Some programs keep their files in the user's home.
-    const home = 'process.env.HOME = process.env.USERPROFILE = process.cwd();\n';
     const imports = entryPoints.map((file) => `await import('./${basename(file).replace(/\w+$/, 'js')}');\n`);
-    writeFileSync(join(outdir, 'all.js'), home + imports.join(''));
-    return run(outdir, process.execPath, 'all.js');
+    writeFileSync(join(outdir, 'all.js'), imports.join(''));
+    const { status, text } = await runExample(outdir, [process.execPath, 'all.js']);
+    expect(status, text).toBe(0);
+    return text;
   }
 
   test('its names are exported', async () => expect(await printedBy(copied('names'))).toBe(''));

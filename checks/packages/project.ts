@@ -50,11 +50,12 @@ export function filesContaining(folder: string, texts: readonly string[]): reado
 }
 
 /**
- * Runs an example with a new, empty home. So it writes nothing to the user's, and finds no job of an
+ * Runs an example with an empty home, and without the user's `QUORATE`. So it finds no job of an
  * earlier run. A program cannot do this for itself, because Bun reads `HOME` only at its start.
  */
 export function runExample(cwd: string, command: readonly string[], timeoutMs?: number): Promise<Ended> {
   const home = mkdtempSync(join(cwd, 'home-'));
+  const env = { ...process.env, HOME: home, USERPROFILE: home, QUORATE: undefined };
   // In a new home, `npx` would ask the default registry for a newer npm.
-  return runToEnd(cwd, command, timeoutMs, { ...process.env, HOME: home, USERPROFILE: home, npm_config_update_notifier: 'false' });
+  return runToEnd(cwd, command, timeoutMs, { ...env, npm_config_update_notifier: 'false' });
 }

@@ -1,2 +1,0 @@
-export type { Io } from '@quorate/cli';
-export { ExitCode, main } from '@quorate/cli';

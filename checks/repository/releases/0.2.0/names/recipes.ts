@@ -1,1 +1,0 @@
-export type { SharedQueueOptions, UpgradeOptions } from '@quorate/recipes';

@@ -1,2 +1,0 @@
-export type { ConfigNews, ConfigReader, FoundingOptions, Hindrance, Reconfiguration, Rejection, Standing } from '@quorate/zab';
-export { configsOf, hasSameQuorums, nameOf, readConfig, VotersAbandonedError } from '@quorate/zab';

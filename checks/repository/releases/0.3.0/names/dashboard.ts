@@ -1,2 +1,0 @@
-export type { DashboardHandler, DashboardOptions, DashboardSource } from '@quorate/dashboard';
-export { dashboard } from '@quorate/dashboard';

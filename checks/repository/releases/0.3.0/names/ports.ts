@@ -1,1 +1,0 @@
-export type { SaslExchange, SaslMechanism, SaslStep } from '@quorate/ports';

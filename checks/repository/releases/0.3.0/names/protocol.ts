@@ -1,1 +1,0 @@
-export type { SaslRequest } from '@quorate/protocol';

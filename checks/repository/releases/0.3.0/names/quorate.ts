@@ -1,1 +1,0 @@
-export type { AuthFailure, AuthScheme, Holder, SaslServerOptions, TimeoutReason } from 'quorate';

@@ -1,1 +1,0 @@
-export type { Holder, TimeoutReason } from '@quorate/recipes';

@@ -1,1 +1,0 @@
-export type { AuthFailure, AuthScheme, NoLeaderReasons, SaslServerOptions } from '@quorate/server';

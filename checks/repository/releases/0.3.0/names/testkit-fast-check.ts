@@ -1,1 +1,0 @@
-export type { CommandArbitraries, MachineCall, MachineFaultOptions, MachineRun } from '@quorate/testkit/fast-check';

@@ -1,1 +1,0 @@
-export type { FounderStanding, NoLeaderReasons, QuickRestart } from '@quorate/zab';

@@ -1,1 +1,0 @@
-export type { ActingContext, EffectContext, MachineContents, MetricsRegistry, ReplicaOf } from '@quorate/machine';

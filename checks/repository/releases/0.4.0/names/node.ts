@@ -1,2 +1,0 @@
-export type { ExaminedMachine, Where } from '@quorate/node';
-export { readMachine } from '@quorate/node';

@@ -1,1 +1,0 @@
-export type { CommandCounts } from '@quorate/testkit/fast-check';

@@ -1,1 +1,0 @@
-export type { VirtualEnsembleOptions } from '@quorate/testkit';

@@ -1,2 +1,0 @@
-export type { TcpProxy } from '@quorate/node';
-export { tcpProxy } from '@quorate/node';

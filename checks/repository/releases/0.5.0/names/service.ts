@@ -1,2 +1,0 @@
-export type { FailedTask, LimiterOptions } from '@quorate/service';
-export { PostponeError } from '@quorate/service';

@@ -1,1 +1,0 @@
-export type { DiskTrouble } from '@quorate/zab';

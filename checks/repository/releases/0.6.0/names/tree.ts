@@ -1,1 +1,0 @@
-export type { Zxid } from '@quorate/tree';

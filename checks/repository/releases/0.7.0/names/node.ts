@@ -1,2 +1,0 @@
-export type { FramedListener, FramedListenOptions } from '@quorate/node';
-export { listenFramed } from '@quorate/node';

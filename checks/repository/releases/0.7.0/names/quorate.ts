@@ -1,2 +1,0 @@
-export type { FramedConnectorOptions } from 'quorate';
-export { framedConnector } from 'quorate';

@@ -1,2 +1,0 @@
-export type { Medium, MultiplexedOptions } from '@quorate/zab';
-export { multiplexed } from '@quorate/zab';

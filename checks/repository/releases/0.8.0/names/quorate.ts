@@ -1,2 +1,0 @@
-export type { EnsembleMedium } from 'quorate';
-export { mediumConnector } from 'quorate';

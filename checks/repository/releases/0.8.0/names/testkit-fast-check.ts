@@ -1,1 +1,0 @@
-export { checkMedium } from '@quorate/testkit/fast-check';

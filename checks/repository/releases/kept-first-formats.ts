@@ -1,0 +1,19 @@
+/**
+ * The data in `0.10.0/first-formats`: a queue and a limiter in version 1, and a machine in format 1.
+ * Release 0.10.0 wrote it with `compatibleWith` and `formatMax: 1`, and no later one can.
+ */
+import { defineMachine } from '@quorate/machine';
+
+/** In format 1, `after` throws. So a replay must leave `begun` changed, and `ended` unchanged. */
+export const oven = defineMachine({
+  name: 'oven',
+  initial: () => ({ begun: [] as string[], ended: [] as string[] }),
+  commands: {
+    bake(state, dish: string, { after }) {
+      state.begun.push(dish);
+      after(1_000, 'serve', dish);
+      state.ended.push(dish);
+    },
+    serve: (state, dish: string) => state.ended.push(dish),
+  },
+});

@@ -2,6 +2,7 @@
  * Checks the arguments and options of every package. Each check throws a TypeError that names the
  * argument, its rule and the value that was given.
  */
+import { type RemovedOption, stepForRemoved } from './removed-options.js';
 
 /** Refuses a value unless the condition holds. The message has the value as text, a list too. */
 export function checkOption(condition: boolean, name: string, rule: string, value: unknown): void {
@@ -45,8 +46,13 @@ export function checkNames(what: string, options: object, names: readonly string
   if (other !== undefined) refuseName(what, other, names);
 }
 
+/** Refuses a removed option, for a function that only warns of unknown ones. */
+export function refuseRemoved(what: string, options: unknown, name: RemovedOption): void {
+  if (Object(options)[name] !== undefined) refuseName(what, name, []);
+}
+
 function refuseName(what: string, name: string, names: readonly string[]): never {
-  throw new TypeError(`${name} is not an option of ${what}: these are ${names.join(', ')}`);
+  throw new TypeError(`${name} is not an option of ${what}: ${stepForRemoved(name) ?? `these are ${names.join(', ')}`}`);
 }
 
 /** Refuses anything but an AbortSignal of any realm, or undefined. */

@@ -1,4 +1,5 @@
 import { knownOf, warnOfUnknown } from '@quorate/ports/internal';
+import { refuseRemoved } from '@quorate/protocol/internal';
 import type { Replica, Sid } from '@quorate/zab';
 import { checkMachine, type Machine } from '../core/definition.js';
 import { MachineError } from '../core/machine-error.js';
@@ -40,6 +41,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
   constructor(machine: Machine<State, C>, options: MachineMemberOptions) {
     checkMachine(machine);
     checkMemberOptions(options);
+    refuseRemoved('MachineMember', options, 'formatMax');
     warnOfUnknown('MachineMember', options, MEMBER_OPTION_NAMES);
     const log = new ZabLog(machine, options);
     super(machine, log, knownOf(options, REPLICA_OPTION_NAMES));

@@ -22,7 +22,7 @@
  * @type {Readonly<Record<string, PackageRules>>}
  */
 export const packages = {
-  protocol: { kind: 'core', imports: [] },
+  protocol: { kind: 'core', imports: [], platform: 'src/platform' },
   ports: { kind: 'core', imports: [], platform: 'src/platform' },
   zab: { kind: 'core', imports: ['protocol', 'ports'] },
   log: { kind: 'core', imports: ['protocol', 'ports', 'zab'] },

@@ -27,6 +27,3 @@ declare const WebSocket:
       addEventListener(type: 'open' | 'message' | 'error' | 'close', listener: (event: object) => void): void;
     })
   | undefined;
-
-/** Exists everywhere but in jsdom. */
-declare const TextDecoder: (new (label: string, options: { ignoreBOM: boolean }) => { decode(bytes: Uint8Array): string }) | undefined;

@@ -1,5 +1,5 @@
 import { ProtocolError } from './protocol-error.js';
-import { decodeUtf8 } from './utf8.js';
+import { decodeApacheUtf8, decodeUtf8 } from './utf8.js';
 import { type Zxid, zxidFromHalves } from './zxid.js';
 
 /**
@@ -115,7 +115,7 @@ export class JuteReader {
     const length = this.#readLength('a string');
     if (length === -1) return null;
     const at = this.#consumeBytes(length);
-    return decodeUtf8(this.#bytes, at, at + length, this.#acceptsSurrogates);
+    return this.#acceptsSurrogates ? decodeApacheUtf8(this.#bytes, at, at + length) : decodeUtf8(this.#bytes, at, at + length);
   }
 
   /**

@@ -1,133 +1,93 @@
 /**
- * UTF-8 without TextEncoder and TextDecoder, which core packages cannot use.
+ * UTF-8 as ZooKeeper's protocol needs it.
  *
- * Decoding is strict, because every server must encode a string back to the same bytes. Overlong
- * forms, encoded surrogates and values above U+10FFFF are errors; Java substitutes U+FFFD. Encoding
- * never fails: a lone surrogate becomes `?`, as in Java's `String.getBytes`.
+ * Decoding is strict, and keeps a byte-order mark, because every server must encode a string back
+ * to the same bytes. Encoding never fails: a lone surrogate becomes `?`, as in Java's
+ * `String.getBytes`. Stored checksums depend on that.
  *
  * ZooKeeper's writer (`BinaryOutputArchive.stringToByteBuffer`) encodes each surrogate in three
  * bytes, which its own reader cannot decode. Such characters can occur in ACL ids but not in paths.
  * Quorate sends standard four-byte UTF-8, like non-Java clients. It accepts the three-byte form
  * only from Apache servers.
  */
+import { TextDecoder, TextEncoder } from './platform/text-coders.js';
 import { ProtocolError } from './protocol-error.js';
 
-/** The number of code units converted per call, well below any engine's argument limit. */
-const UNITS_PER_CHUNK = 1024;
+/** The most bytes that one UTF-16 code unit takes. */
+export const UTF8_BYTES_PER_UNIT_MAX = 3;
 
-/** The replacement for a lone surrogate. */
-const QUESTION_MARK = 0x3f;
+/**
+ * The longest ASCII text that a loop copies. Most paths and names are that short, and a call of the
+ * platform takes two or three times as long for them.
+ */
+const SHORT_MAX = 24;
+
+const LONE_SURROGATES = /\p{Surrogate}/gu;
+
+const encoder = new TextEncoder();
+const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const lenientDecoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
  * Decodes `bytes` from `start` up to `end`.
  *
- * @param surrogates whether surrogates may be encoded, in three bytes each.
  * @throws ProtocolError BAD_UTF8
  */
-export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length, surrogates = false): string {
-  const length = end - start;
-  if (length > UNITS_PER_CHUNK) return decodeInChunks(bytes, start, end, surrogates);
-  const units = new Array<number>(length);
-  for (let index = 0; index < length; index++) {
-    const byte = bytes[start + index] as number;
-    if (byte >= 0x80) return decodeInChunks(bytes, start, end, surrogates);
-    units[index] = byte;
+export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): string {
+  try {
+    return shortAscii(bytes, start, end) ?? strictDecoder.decode(bytes.subarray(start, end));
+  } catch {
+    throw new ProtocolError('BAD_UTF8', 'a string is not valid UTF-8');
   }
-  return String.fromCharCode.apply(null, units);
 }
 
-/** Encodes a string. */
+/** Does what `decodeUtf8` does, but also accepts surrogates in three bytes each. */
+export function decodeApacheUtf8(bytes: Uint8Array, start: number, end: number): string {
+  let text = '';
+  let from = start;
+  for (let at = start; at + 3 <= end; at++) {
+    if (bytes[at] !== 0xed) continue;
+    const second = bytes[at + 1] as number;
+    const third = bytes[at + 2] as number;
+    if ((second & 0xe0) !== 0xa0 || (third & 0xc0) !== 0x80) continue;
+    text += decodeUtf8(bytes, from, at) + String.fromCharCode(0xd000 | ((second & 0x3f) << 6) | (third & 0x3f));
+    from = at + 3;
+  }
+  return text + decodeUtf8(bytes, from, end);
+}
+
+/** Decodes any bytes. Those that are not valid UTF-8 become U+FFFD. */
+export function decodeUtf8Leniently(bytes: Uint8Array): string {
+  return shortAscii(bytes, 0, bytes.length) ?? lenientDecoder.decode(bytes);
+}
+
+/** Encodes a string. Under Jest, the encoder's own array would be no `instanceof Uint8Array`. */
 export function encodeUtf8(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length * UTF8_BYTES_PER_UNIT_MAX);
   return bytes.slice(0, encodeUtf8Into(text, bytes, 0));
 }
-
-/** The most bytes that one UTF-16 code unit takes. */
-export const UTF8_BYTES_PER_UNIT_MAX = 3;
 
 /**
  * Encodes a string at `position` and returns the end position. `bytes` must have room for
  * `UTF8_BYTES_PER_UNIT_MAX` bytes per code unit.
  */
 export function encodeUtf8Into(text: string, bytes: Uint8Array, position: number): number {
-  let at = position;
-  for (let index = 0; index < text.length; index++) {
-    const unit = text.charCodeAt(index);
-    if (unit < 0x80) {
-      bytes[at++] = unit;
-    } else if (unit < 0x800) {
-      bytes[at++] = 0xc0 | (unit >> 6);
-      bytes[at++] = 0x80 | (unit & 0x3f);
-    } else if (unit < 0xd800 || unit > 0xdfff) {
-      bytes[at++] = 0xe0 | (unit >> 12);
-      bytes[at++] = 0x80 | ((unit >> 6) & 0x3f);
-      bytes[at++] = 0x80 | (unit & 0x3f);
-    } else {
-      // Past the end, charCodeAt returns NaN, which fails the test for a low surrogate.
-      const next = text.charCodeAt(index + 1);
-      if (unit > 0xdbff || !(next >= 0xdc00 && next <= 0xdfff)) {
-        bytes[at++] = QUESTION_MARK;
-        continue;
-      }
-      index++;
-      const point = 0x1_0000 + ((unit & 0x3ff) << 10) + (next & 0x3ff);
-      bytes[at++] = 0xf0 | (point >> 18);
-      bytes[at++] = 0x80 | ((point >> 12) & 0x3f);
-      bytes[at++] = 0x80 | ((point >> 6) & 0x3f);
-      bytes[at++] = 0x80 | (point & 0x3f);
-    }
+  if (text.length <= SHORT_MAX) {
+    let index = 0;
+    for (; index < text.length && text.charCodeAt(index) < 0x80; index++) bytes[position + index] = text.charCodeAt(index);
+    if (index === text.length) return position + index;
   }
-  return at;
+  return position + encoder.encodeInto(text.replace(LONE_SURROGATES, '?'), bytes.subarray(position)).written;
 }
 
-function decodeInChunks(bytes: Uint8Array, start: number, end: number, surrogates: boolean): string {
-  let text = '';
-  let units: number[] = [];
-  let at = start;
-  while (at < end) {
+/** Returns undefined unless the bytes are few, and all are ASCII. */
+function shortAscii(bytes: Uint8Array, start: number, end: number): string | undefined {
+  if (end - start > SHORT_MAX) return undefined;
+  const units = new Array<number>(end - start);
+  for (let at = start; at < end; at++) {
     const byte = bytes[at] as number;
-    if (byte < 0x80) {
-      units.push(byte);
-      at++;
-    } else {
-      const size = sequenceSize(byte);
-      if (at + size > end) throw bad('ends within a character');
-      const point = decodeSequence(bytes, at, size);
-      if (!surrogates && point >= 0xd800 && point <= 0xdfff) throw bad('has an encoded surrogate');
-      if (point > 0xffff) units.push(0xd800 + ((point - 0x1_0000) >> 10), 0xdc00 + (point & 0x3ff));
-      else units.push(point);
-      at += size;
-    }
-    if (units.length >= UNITS_PER_CHUNK) {
-      text += String.fromCharCode.apply(null, units);
-      units = [];
-    }
+    if (byte >= 0x80) return undefined;
+    units[at - start] = byte;
   }
-  return text + String.fromCharCode.apply(null, units);
-}
-
-/** Returns the length of the sequence that starts with this non-ASCII byte. */
-function sequenceSize(byte: number): number {
-  // 0xc0 and 0xc1 could only start an overlong form, 0xf5 and above only something beyond U+10FFFF.
-  if (byte >= 0xc2 && byte <= 0xdf) return 2;
-  if (byte >= 0xe0 && byte <= 0xef) return 3;
-  if (byte >= 0xf0 && byte <= 0xf4) return 4;
-  throw bad('has a byte that starts no character');
-}
-
-/** Returns the code point of the `size` bytes at `at`. */
-function decodeSequence(bytes: Uint8Array, at: number, size: number): number {
-  let point = (bytes[at] as number) & (0x7f >> size);
-  for (let index = 1; index < size; index++) {
-    const byte = bytes[at + index] as number;
-    if ((byte & 0xc0) !== 0x80) throw bad('has a character without its continuation');
-    point = (point << 6) | (byte & 0x3f);
-  }
-  if (size === 3 && point < 0x800) throw bad('has an overlong character');
-  if (size === 4 && (point < 0x1_0000 || point > 0x10_ffff)) throw bad('has an overlong character or one above U+10FFFF');
-  return point;
-}
-
-function bad(what: string): ProtocolError {
-  return new ProtocolError('BAD_UTF8', `a string ${what}`);
+  return String.fromCharCode.apply(null, units);
 }

@@ -4,7 +4,7 @@
  * Data stay plain `Uint8Array`s, and a Stat stays a plain object with a bigint. The added methods
  * are not enumerable. So comparisons, copies and messages to workers do not see them.
  */
-import { decodeUtf8, type Stat } from '@quorate/protocol/internal';
+import { decodeUtf8Leniently, type Stat } from '@quorate/protocol/internal';
 import type { SessionIdentity } from '../connection/client-session.js';
 
 /** The encodings that `toString` of data knows. */
@@ -60,7 +60,7 @@ const dataToString = method(function (this: Uint8Array, encoding: unknown = 'utf
   switch (encoding) {
     case 'utf8':
     case 'utf-8':
-      return textOf(this);
+      return decodeUtf8Leniently(this);
     case 'hex':
       return hex(this);
     default:
@@ -81,16 +81,6 @@ const statToJson = method(function (this: Stat) {
 const sessionToJson = method(function (this: SessionIdentity): SessionJson {
   return { id: String(this.id), password: hex(this.password) };
 });
-
-function textOf(bytes: Uint8Array): string {
-  try {
-    return decodeUtf8(bytes);
-  } catch {
-    if (typeof TextDecoder === 'undefined')
-      return Array.from(bytes, (byte) => (byte < 0x80 ? String.fromCharCode(byte) : '\uFFFD')).join('');
-    return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
-  }
-}
 
 function hex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -6,7 +6,7 @@
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import type { Id } from '@quorate/protocol';
-import { decodeUtf8 } from '@quorate/protocol/internal';
+import { base64, decodeUtf8 } from '@quorate/protocol/internal';
 import { type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
 
 const COLON = 0x3a;
@@ -48,17 +48,4 @@ export function isDigestId(id: string): boolean {
 
 function withId(ids: AuthIds, added: Id): AuthIds {
   return ids.some(({ scheme, id }) => scheme === added.scheme && id === added.id) ? ids : [...ids, added];
-}
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
-function base64(bytes: Uint8Array): string {
-  let text = '';
-  for (let i = 0; i < bytes.length; i += 3) {
-    const group = ((bytes[i] as number) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);
-    text += ALPHABET.charAt(group >> 18) + ALPHABET.charAt((group >> 12) & 63);
-    text += i + 1 < bytes.length ? ALPHABET.charAt((group >> 6) & 63) : '=';
-    text += i + 2 < bytes.length ? ALPHABET.charAt(group & 63) : '=';
-  }
-  return text;
 }

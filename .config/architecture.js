@@ -23,7 +23,7 @@
  */
 export const packages = {
   protocol: { kind: 'core', imports: [], platform: 'src/platform' },
-  ports: { kind: 'core', imports: [], platform: 'src/platform' },
+  ports: { kind: 'core', imports: [], libraries: ['tinyqueue'], platform: 'src/platform' },
   zab: { kind: 'core', imports: ['protocol', 'ports'] },
   log: { kind: 'core', imports: ['protocol', 'ports', 'zab'] },
   tree: { kind: 'core', imports: ['protocol'] },
@@ -58,7 +58,7 @@ export const packages = {
       'connect',
       'dashboard',
     ],
-    libraries: ['jks-js', 'node-forge', 'prom-client', 'ws'],
+    libraries: ['dot-properties', 'jks-js', 'node-forge', 'prom-client', 'ws'],
     core: 'src/embedded/join/core',
   },
   service: {

@@ -110,6 +110,7 @@ describe('properties', () => {
     ['a', [['a', '', 1]]],
     ['a=1   \n', [['a', '1', 1]]],
     ['a=1\\', [['a', '1', 1]]],
+    ['\r# c\r\n\na\\\r\n  b=1\\\r 2', [['ab', '12', 4]]],
     ['a=1\\\n# no comment', [['a', '1# no comment', 1]]],
   ])('%j', (text, expected) => {
     expect(parseProperties(text).map(({ key, value, line }) => [key, value, line])).toEqual(expected);

@@ -1,3 +1,4 @@
+import TinyQueue from 'tinyqueue';
 import type { Clock, Timer } from './clock.js';
 
 /**
@@ -10,8 +11,7 @@ export class VirtualClock implements Clock {
   readonly #wallOrigin: number;
   #now = 0;
   #order = 0;
-  /** The timers, as a binary heap by (due, order). */
-  readonly #heap: VirtualTimer[] = [];
+  readonly #heap = new TinyQueue<VirtualTimer>([], byDueAndOrder);
   #deferred: (() => void)[] = [];
   #deferredHead = 0;
 
@@ -33,7 +33,7 @@ export class VirtualClock implements Clock {
 
   setTimer(delayMs: number, task: () => void): Timer {
     const timer = new VirtualTimer(this.#now + Math.max(0, delayMs), this.#order++, task);
-    push(this.#heap, timer);
+    this.#heap.push(timer);
     return timer;
   }
 
@@ -48,7 +48,7 @@ export class VirtualClock implements Clock {
   nextDue(): number | undefined {
     if (this.#deferredHead < this.#deferred.length) return this.#now;
     this.#dropCancelled();
-    return this.#heap[0]?.due;
+    return this.#heap.peek()?.due;
   }
 
   /**
@@ -67,9 +67,9 @@ export class VirtualClock implements Clock {
       return true;
     }
     this.#dropCancelled();
-    const first = this.#heap[0];
+    const first = this.#heap.peek();
     if (first === undefined || first.due > untilMs) return false;
-    pop(this.#heap);
+    this.#heap.pop();
     this.#now = Math.max(this.#now, first.due);
     first.fire();
     return true;
@@ -87,7 +87,7 @@ export class VirtualClock implements Clock {
 
   /** Removes cancelled timers from the top of the heap. The others stay until they get there. */
   #dropCancelled(): void {
-    while (this.#heap.length > 0 && this.#heap[0]?.cancelled === true) pop(this.#heap);
+    while (this.#heap.peek()?.cancelled === true) this.#heap.pop();
   }
 }
 
@@ -117,35 +117,8 @@ class VirtualTimer implements Timer {
   }
 }
 
-function before(a: VirtualTimer, b: VirtualTimer): boolean {
-  return a.due < b.due || (a.due === b.due && a.order < b.order);
-}
-
-function push(heap: VirtualTimer[], timer: VirtualTimer): void {
-  let hole = heap.length;
-  heap.push(timer);
-  while (hole > 0) {
-    const parentIndex = (hole - 1) >> 1;
-    const parent = heap[parentIndex] as VirtualTimer;
-    if (!before(timer, parent)) break;
-    heap[hole] = parent;
-    hole = parentIndex;
-  }
-  heap[hole] = timer;
-}
-
-function pop(heap: VirtualTimer[]): void {
-  const last = heap.pop();
-  if (last === undefined || heap.length === 0) return;
-  let hole = 0;
-  for (;;) {
-    let childIndex = hole * 2 + 1;
-    if (childIndex >= heap.length) break;
-    if (childIndex + 1 < heap.length && before(heap[childIndex + 1] as VirtualTimer, heap[childIndex] as VirtualTimer)) childIndex++;
-    const child = heap[childIndex] as VirtualTimer;
-    if (!before(child, last)) break;
-    heap[hole] = child;
-    hole = childIndex;
-  }
-  heap[hole] = last;
+/** Compares instead of subtracting, because two timers may both be due at infinity. */
+function byDueAndOrder(a: VirtualTimer, b: VirtualTimer): number {
+  if (a.due === b.due) return a.order - b.order;
+  return a.due < b.due ? -1 : 1;
 }

@@ -1,7 +1,9 @@
 /** Parses the place that a command is given. It may be whatever `openCoordinator` takes. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DirectoryPlace, directoryOf, directoryPlace, fileText, type InstanceAccess, looksLikePath } from '@quorate/node/internal';
+import { type DirectoryPlace, directoryOf, directoryPlace, type InstanceAccess, looksLikePath } from '@quorate/node/internal';
+import { pemText } from '@quorate/protocol/internal';
 import { checkDirectory } from './given-directory.js';
 import { type Io, UsageError } from './io.js';
 
@@ -91,7 +93,7 @@ function protectionOf(values: AccessValues): Pick<InstanceAccess, 'secret' | 'tl
     return { insecurePeers, secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : String(read(secretFile)).trim() };
   if (key === undefined || cert === undefined || ca === undefined || secretFile !== undefined)
     throw new UsageError('give --key, --cert and --ca together, and without --secret-file');
-  return { insecurePeers, tls: { key: fileText(read(key)), cert: fileText(read(cert)), ca: fileText(read(ca)) } };
+  return { insecurePeers, tls: { key: pemText(read(key), key), cert: pemText(read(cert), cert), ca: pemText(read(ca), ca) } };
 }
 
 function read(file: string): Buffer {

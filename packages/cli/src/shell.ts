@@ -5,9 +5,9 @@ import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal, LoginError, onAbort, onEnd } from '@quorate/client/internal';
-import { fileText } from '@quorate/node/internal';
 import { printable } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
+import { fileText } from '@quorate/protocol/internal';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, isTerminal, UsageError, writeLines } from './io.js';
@@ -237,7 +237,7 @@ class Shell {
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
       shown: isTerminal(this.#io.stdout) ? printable : String,
-      readFile: (path) => readFile(path).then(fileText),
+      readFile: async (path) => fileText(await readFile(path), path),
       onEvent: (event) => this.#showAnswer({ text: eventText(event), json: { event } }),
     });
   }

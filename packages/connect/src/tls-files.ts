@@ -4,11 +4,12 @@
  * The files are read before every TLS handshake, which costs far more than the read. This needs no
  * file watcher, and works however the files are replaced.
  */
+
 import { readFileSync } from 'node:fs';
 import { isAbsolute, sep } from 'node:path';
 import type { SecureContextOptions, Server } from 'node:tls';
 import { warnOfUnknown } from '@quorate/ports/internal';
-import { fileText } from './file-text.js';
+import { pemText } from '@quorate/protocol/internal';
 import { lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';
 
 /** Keys and certificates that may be replaced. */
@@ -41,7 +42,10 @@ export interface TlsFiles {
 export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name in keyof Files & keyof TlsFiles]: string } & RenewableTls {
   warnOfUnknown<TlsFiles>('tlsFiles', files, { key: true, cert: true, ca: true });
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
-  const parts = names.map((name) => renewed(absolute(files[name] as string), (bytes) => ({ [name]: fileText(bytes) }), readFileSync));
+  const parts = names.map((name) => {
+    const path = absolute(files[name] as string);
+    return renewed(path, (bytes) => ({ [name]: pemText(bytes, path) }), readFileSync);
+  });
   return identityOf(parts, names.map((name) => files[name]).join(', ')) as ReturnType<typeof tlsFiles<Files>>;
 }
 

@@ -68,5 +68,14 @@ describe('jaas.conf', () => {
       for (const name of [path, `=${path}`, pathToFileURL(path).href])
         expect(readJaas(name).initiator('Client')).toMatchObject({ username: 'é', password: 'ü' });
     }
+    writeFileSync(path, `// für Jörg\n${digest('username="a" password="b"')}`, 'latin1');
+    expect(readJaas(path).initiator('Client')).toMatchObject({ password: 'b' });
+    for (const [encoding, line] of [
+      ['latin1', 3],
+      ['utf16le', 1],
+    ] as const) {
+      writeFileSync(path, digest('username="a" password="ü"'), encoding);
+      expect(() => readJaas(path)).toThrow(`${path}, line ${line}: this line is not UTF-8: save the file as UTF-8`);
+    }
   });
 });

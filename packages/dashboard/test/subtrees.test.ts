@@ -128,5 +128,8 @@ test('the text of a large export comes in pieces', () => {
 test('a file may have a byte order mark or be UTF-16, but Latin-1 is not guessed', () => {
   const wide = Buffer.from('\ufeff["ä"]\r\n', 'utf16le');
   for (const bytes of [Buffer.from('\ufeff["ä"]'), wide, Buffer.from(wide).swap16()]) expect(parseExport(bytes, 'a.json')).toEqual(['ä']);
-  expect(() => parseExport(Buffer.from('["ä"]', 'latin1'), 'a.json')).toThrow('a.json must be JSON in UTF-8');
+  expect(() => parseExport(Buffer.from('["ä"]', 'latin1'), 'a.json')).toThrow('a.json, line 1: this line is not UTF-8');
+  expect(() => parseExport(Buffer.from('[\n"ä"]', 'latin1'), 'a.json')).toThrow('a.json, line 2: this line is not UTF-8');
+  expect(() => parseExport(Buffer.from('["a"]', 'utf16le'), 'a.json')).toThrow('a.json, line 1: this line is not UTF-8');
+  expect(parseExport(Buffer.from('["\ufffd"]'), 'a.json')).toEqual(['\ufffd']);
 });

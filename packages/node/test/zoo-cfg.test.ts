@@ -417,16 +417,27 @@ describe('errors name the line and what to do', () => {
 
 describe('a file as people save it', () => {
   const TEXT = 'dataDir=/dät\r\nclientPort=2181\r\n';
-  const utf16 = Buffer.from(TEXT, 'utf16le');
   test.each<[string, Uint8Array]>([
     ['in UTF-8', Buffer.from(TEXT)],
     ['with a byte-order mark', Buffer.from(`\uFEFF${TEXT}`)],
     ['in UTF-16, as PowerShell writes it', Buffer.from(`\uFEFF${TEXT}`, 'utf16le')],
     ['in UTF-16 with the other order', Buffer.from(`\uFEFF${TEXT}`, 'utf16le').swap16()],
-    ['in UTF-16 without a mark', utf16],
-    ['in Latin-1', Buffer.from(TEXT, 'latin1')],
+    ['with a comment in Latin-1', Buffer.concat([Buffer.from('# für Jörg é\n', 'latin1'), Buffer.from(TEXT)])],
   ])('%s', (_name, bytes) => {
     expect(readZooCfg('zoo.cfg', () => bytes).config).toMatchObject({ dataDir: '/dät', client: { port: 2181 } });
+  });
+
+  const STORE = 'dataDir=/d\nsecureClientPort=2281\nssl.keyStore.location=key.jks\nssl.keyStore.';
+  test.each<[string, Record<string, string | Uint8Array>, string]>([
+    ['a path in Latin-1', { 'zoo.cfg': Buffer.from(TEXT, 'latin1') }, 'zoo.cfg:1'],
+    ['UTF-16 without a mark', { 'zoo.cfg': Buffer.from(TEXT, 'utf16le') }, 'zoo.cfg:1'],
+    ['a password in Latin-1', { 'zoo.cfg': Buffer.from(`${STORE}password=sécret`, 'latin1') }, 'zoo.cfg:4'],
+    ['a file with such a password', { 'zoo.cfg': `${STORE}passwordPath=/p`, '/p': Buffer.from('sécret', 'latin1') }, '/p, line 1'],
+    ['myid without a mark', { 'zoo.cfg': 'dataDir=/d\nserver.1=a:1:2\nserver.2=b:1:2', myid: Buffer.from('1', 'utf16le') }, 'myid:1'],
+  ])('%s is refused with its line', (_name, files, where) => {
+    const read = () => readZooCfg('zoo.cfg', (path) => files[path.endsWith('myid') ? 'myid' : path] ?? '');
+    expect(read).toThrow(`${where}: this line is not UTF-8: save the file as UTF-8`);
+    expect(read).not.toThrow('cret');
   });
 });
 

@@ -5,11 +5,12 @@
  * No class is loaded. A module whose name ends in `Krb5LoginModule` means Kerberos, and any other
  * means DIGEST-MD5, because people also use Kafka's `PlainLoginModule` for that.
  */
+
 import { readFileSync, statSync } from 'node:fs';
 import { homedir, tmpdir, userInfo } from 'node:os';
 import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileText } from '../file-text.js';
+import { lenientFileText } from '@quorate/protocol/internal';
 import type { AcceptorCredentials, InitiatorCredentials, KerberosLogin } from './credentials.js';
 import { expandProperties, type JaasEntry, type JaasSections, parseJaas } from './jaas-syntax.js';
 
@@ -34,7 +35,7 @@ export function readJaas(path: string, properties?: JavaProperties): JaasFile {
   } catch (cause) {
     throw new Error(`the JAAS file ${name} cannot be read: ${(cause as Error).message}`, { cause });
   }
-  return new JaasFile(fileText(bytes), { path: name, properties });
+  return new JaasFile(lenientFileText(bytes), { path: name, properties });
 }
 
 /** The sections of a file. Each error names the file, and has no password. */

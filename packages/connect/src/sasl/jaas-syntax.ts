@@ -8,6 +8,7 @@
  *
  * A misplaced quote turns a password into other tokens. So no error quotes the text of a token.
  */
+import { isUndecoded, UNDECODED_LINE } from '@quorate/protocol/internal';
 
 /** One login module of a section. */
 export interface JaasEntry {
@@ -115,6 +116,8 @@ class Tokens {
     this.#start = start;
     this.#end = start + 1;
     this.kind = this.#read(this.#text[start]);
+    // The next character counts too, because the zeros of UTF-16 without a mark pass for blanks.
+    if (isUndecoded(this.#text.slice(start, this.#end + 1))) throw new SyntaxError(`line ${this.line}: ${UNDECODED_LINE}`);
   }
 
   #afterBlanks(from: number): number {

@@ -2,8 +2,9 @@
  * Reads keys and certificates in ZooKeeper's formats: PEM, PKCS12 and JKS. The format is detected
  * from the content.
  */
+
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
-import { fileText } from '@quorate/connect/internal';
+import { lenientFileText } from '@quorate/protocol/internal';
 import type * as Forge from 'node-forge';
 import { loadForge, loadJks } from '../../libraries.cjs';
 import { elements } from '../../net/tls/der.js';
@@ -18,7 +19,7 @@ const PEM = '-----BEGIN ';
 
 /** @throws Error that says what is wrong with the file or its password. */
 export function readKeyStore(file: Uint8Array, password: string | undefined): KeyAndCertificates {
-  const text = fileText(file);
+  const text = lenientFileText(file);
   if (text.includes(PEM)) return { key: withoutPassword(text, password), cert: text };
   const { keys, certificates } = entriesOf(file, password);
   const key = keys[0]?.();
@@ -43,7 +44,7 @@ function chainOf(certificate: X509Certificate, all: readonly X509Certificate[]):
  * @throws the same errors as `readKeyStore`.
  */
 export function readTrustStore(file: Uint8Array, password: string | undefined): string {
-  const text = fileText(file);
+  const text = lenientFileText(file);
   if (text.includes(PEM)) return text;
   const trusted = entriesOf(file, password).certificates.filter(({ isTrusted }) => isTrusted);
   if (trusted.length === 0)

@@ -1,7 +1,6 @@
 /** Reads the servers of an ensemble from zoo.cfg, and this server's id from `myid`. */
 import { join } from 'node:path';
-import { fileText } from '@quorate/connect/internal';
-import { parseServerLine, SID_MAX } from '@quorate/protocol/internal';
+import { isUndecoded, lenientFileText, parseServerLine, SID_MAX, UNDECODED_LINE } from '@quorate/protocol/internal';
 import type { Group, Sid } from '@quorate/server';
 import { ignoringErrors } from '../../ignoring-errors.js';
 import type { ServerAddress, ServerConfig } from './server-config.js';
@@ -70,10 +69,11 @@ function numberOf({ key }: Setting): number {
 
 function readMyid(keys: ZooCfgKeys, dataDir: string): Sid | undefined {
   const file = join(dataDir, 'myid');
-  const text = ignoringErrors(() => fileText(keys.bytesNow(file)).trim());
+  const text = ignoringErrors(() => lenientFileText(keys.bytesNow(file)).trim());
   if (text === undefined)
     keys.refuseFile(file, 'is missing: it says which of the servers this one is. Write its number into it: echo 1 > myid');
   else if (/^\d{1,3}$/.test(text)) return Number(text);
+  else if (isUndecoded(text)) keys.refuse({ file, line: 1 }, UNDECODED_LINE);
   else keys.refuseFile(file, `must hold only the number of this server, not ${JSON.stringify(text)}`);
   return undefined;
 }

@@ -1,6 +1,7 @@
 /** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
 
-import { fileText, identityOf, renewed, type TlsIdentity, type TlsPart, tlsOptionsOf } from '@quorate/connect/internal';
+import { identityOf, renewed, type TlsIdentity, type TlsPart, tlsOptionsOf } from '@quorate/connect/internal';
+import { fileText } from '@quorate/protocol/internal';
 import type { PeerTls, QuorumTls } from '../../net/peers/peer-tls.js';
 import type { ClientTls } from '../../net/tls/client-tls.js';
 import { readKeyStore, readTrustStore } from './key-store.js';
@@ -102,7 +103,8 @@ function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
   const passwordPath = keys.take(`${name}.passwordPath`);
   if (location === undefined) return undefined;
   const file = passwordPath && keys.bytes(passwordPath.value, passwordPath);
-  return { location, password: (file === undefined ? password : fileText(file).trim()) || undefined };
+  if (passwordPath === undefined || file === undefined) return { location, password: password || undefined };
+  return { location, password: keys.attempt(() => fileText(file, passwordPath.value).trim()) || undefined };
 }
 
 /** Reads both stores. If one is unusable, records an error and returns undefined. */

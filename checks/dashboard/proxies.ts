@@ -24,7 +24,7 @@ import { Visit } from './visit.ts';
 export const PROXY_NAME = 'ops.test';
 
 /** The directives that docs/operating/dashboard.md advises. */
-const ADVISED = 'proxy_set_header Host $http_host; client_max_body_size 48m;';
+const ADVISED = 'proxy_set_header Host $http_host; client_max_body_size 4m;';
 
 /** Edits of null data: the new data, the difference, and what the page then shows. */
 const EDITS: readonly (readonly [string | null, RegExp, string])[] = [

@@ -48,9 +48,17 @@ export const HTTP_TRIALS: readonly Trial[] = [
     isShort: true,
     answers: '413',
     async run(server) {
-      const [tiny, nested] = [`[${'{},'.repeat(2.5e6)}0]`, '['.repeat(4e6) + ']'.repeat(4e6)];
+      const [tiny, nested] = [`[${'{},'.repeat(1.3e6)}0]`, '['.repeat(2e6) + ']'.repeat(2e6)];
       const bodies = [tiny, nested].flatMap((list) => [`{"path":${list}}`, `{"subtree":{"znodes":${list}}}`]);
       return Promise.all(bodies.flatMap((body) => [api(server, 1, 'set', body), api(server, 1, 'import', body)]));
+    },
+  },
+  {
+    name: 'bodies have as many different objects as they may',
+    answers: '400',
+    async run(server) {
+      const objects = times(249_000, (n) => `{"${n.toString(36)}":0,"_":0}`);
+      return api(server, 4, 'import', `{"path":"/a","subtree":[${objects.join()}]}`);
     },
   },
   {
@@ -61,7 +69,7 @@ export const HTTP_TRIALS: readonly Trial[] = [
         server,
         1,
         'import',
-        importOf(1e5, (n) => ({ path: `/${n}`, text: 'ж'.padEnd(460) }), {}),
+        importOf(1e5, (n) => ({ path: `/${n}`, text: 'ж'.padEnd(12) }), {}),
       );
     },
   },
@@ -73,7 +81,7 @@ export const HTTP_TRIALS: readonly Trial[] = [
         server,
         2,
         'import',
-        importOf(1e5, (n) => ({ path: `/${n}ж`.padEnd(480, 'x') })),
+        importOf(8_000, (n) => ({ path: `/${n}ж`.padEnd(480, 'x') })),
       );
     },
   },
@@ -85,7 +93,7 @@ export const HTTP_TRIALS: readonly Trial[] = [
         server,
         4,
         'import',
-        importOf(50, (n) => ({ path: `/${n}`, text: 'ж'.padEnd(1e6) })),
+        importOf(5, (n) => ({ path: `/${n}`, text: 'ж'.padEnd(1e6) })),
       );
     },
   },
@@ -98,7 +106,7 @@ export const HTTP_TRIALS: readonly Trial[] = [
         server,
         2,
         'import',
-        importOf(50, (n) => ({ path: `/${n}`, acl })),
+        importOf(5, (n) => ({ path: `/${n}`, acl })),
       );
     },
   },
@@ -118,7 +126,7 @@ export const HTTP_TRIALS: readonly Trial[] = [
     name: 'many changes have large bodies',
     answers: '404',
     async run(server) {
-      return api(server, 30, 'set', JSON.stringify({ path: '/a', version: 0, text: '', more: 'ж'.padEnd(8e6) }));
+      return api(server, 30, 'set', JSON.stringify({ path: '/a', version: 0, text: '', more: 'ж'.padEnd(4e6) }));
     },
   },
   {

@@ -6,10 +6,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { posting } from '../../../checks/harness/http.ts';
 import { servedHandler } from '../../../checks/harness/served-handler.ts';
 import { ApiError } from '../src/api-error.js';
+import { BODY_BYTES_MAX } from '../src/body-limit.js';
 import { openDashboard } from '../src/dashboard.js';
 import { isCrossSite, isProxiedPage, namesKnownHost } from '../src/http/foreign-pages.js';
 import { handlerOf } from '../src/http/handler.js';
-import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from '../src/http/request-body.js';
+import { BRACKETS_MAX, readBody } from '../src/http/request-body.js';
 import { Transfers } from '../src/http/transfers.js';
 import { type DashboardOptions, dashboard } from '../src/index.js';
 
@@ -87,20 +88,29 @@ test('an empty name is never a known one, and only HTTP/1.0 needs none', () => {
   ]);
 });
 
-test('only an import may have a very large body', async () => {
+test('a body that announces too much is refused at once, with the command for large imports', async () => {
   const call = await servedHandler(handlerOf((await started({ allowChanges: () => true })).host));
   const announcing = posting({}, { 'content-length': String(2 ** 30) });
   expect((await call('set', announcing)).text).toContain(`at most ${BODY_BYTES_MAX} `);
-  expect((await call('import', announcing)).text).toContain(`at most ${IMPORT_BYTES_MAX} `);
+  expect((await call('import', announcing)).text).toContain('quorate import-tree');
 });
 
 test.each([
-  [['{  ', ' }'], 'at most 4 bytes'],
-  [['nu', 'll'], 'a JSON object'],
-  [['7'], 'a JSON object'],
-])('a body that comes as %j without its length is refused', async (chunks, message) => {
+  ['too many bytes', ['{', ' '.repeat(BODY_BYTES_MAX), '}'], `at most ${BODY_BYTES_MAX} bytes`],
+  ['too many objects', [`{"a":[${'{},'.repeat(BRACKETS_MAX)}0]}`], `at most ${BRACKETS_MAX} of`],
+  ['too many lists', [`{"a":[${'[],'.repeat(BRACKETS_MAX)}0]}`], `at most ${BRACKETS_MAX} of`],
+  ['null', ['nu', 'll'], 'a JSON object'],
+  ['a number', ['7'], 'a JSON object'],
+])('a body of %s that comes without its length is refused', async (_name, chunks, message) => {
   const request = Object.assign(Readable.from(chunks.map((chunk) => Buffer.from(chunk))), {
     headers: { 'content-type': 'application/json' },
   });
-  await expect(readBody(request as IncomingMessage, undefined, 4)).rejects.toThrow(message);
+  await expect(readBody(request as IncomingMessage, undefined)).rejects.toThrow(message);
+});
+
+test('a text that a framework has read has the same limit, which the largest znode stays within', async () => {
+  const request = { readableEnded: true, headers: { 'content-type': 'application/json' } } as IncomingMessage;
+  const largest = { text: '"'.repeat(2 ** 20) };
+  expect(await readBody(request, JSON.stringify(largest))).toEqual(largest);
+  await expect(readBody(request, '{}'.padEnd(BODY_BYTES_MAX + 1))).rejects.toThrow('quorate import-tree');
 });

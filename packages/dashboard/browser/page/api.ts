@@ -1,5 +1,6 @@
 /** The page's calls to the JSON API. */
 import { useEffect, useState } from 'preact/hooks';
+import { BODY_BYTES_MAX, BODY_TOO_LARGE } from '../../src/body-limit.js';
 
 export type Query = Readonly<Record<string, string | undefined>>;
 
@@ -29,8 +30,11 @@ export function get<T>(route: string, query?: Query, signal: AbortSignal | null 
   return call(urlOf(route, query), { signal });
 }
 
-export function post<T>(route: string, body: object): Promise<T> {
-  return call(urlOf(route), { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) });
+export async function post<T>(route: string, fields: object): Promise<T> {
+  const body = JSON.stringify(fields);
+  // The host stops reading such a body, and a browser may then lose its answer.
+  if (new Blob([body]).size > BODY_BYTES_MAX) throw new CallError(413, BODY_TOO_LARGE);
+  return call(urlOf(route), { method: 'POST', headers: { 'content-type': 'application/json' }, body });
 }
 
 async function call<T>(url: URL, init: RequestInit): Promise<T> {

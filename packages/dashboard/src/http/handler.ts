@@ -13,7 +13,7 @@ import type { Inspector } from '../inspector.js';
 import { exportText } from '../tree/export-subtree.js';
 import { isCrossSite, isProxiedPage } from './foreign-pages.js';
 import { FILES } from './page-files.js';
-import { BODY_BYTES_MAX, IMPORT_BYTES_MAX, readBody } from './request-body.js';
+import { readBody } from './request-body.js';
 import { type ApiCall, changes, reads } from './routes.js';
 import { Transfers, transferOf } from './transfers.js';
 
@@ -112,8 +112,8 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTu
     await takeTurn();
   }
   const parsed: unknown = Reflect.get(given, 'body');
-  const body = () =>
-    name === 'import' ? readBody(request, parsed, IMPORT_BYTES_MAX) : readBody(request, parsed, BODY_BYTES_MAX, takeTurn);
+  // An import has its turn already.
+  const body = () => readBody(request, parsed, name === 'import' ? undefined : takeTurn);
   const call: ApiCall = {
     fields: change === undefined ? Object.fromEntries(new URLSearchParams(query)) : await body(),
     monitor: host.monitorFor(request),

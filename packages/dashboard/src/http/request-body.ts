@@ -1,13 +1,13 @@
 import type { IncomingMessage } from 'node:http';
 import { types } from 'node:util';
 import { ApiError, badRequest } from '../api-error.js';
-import { PIECE_BYTES_MAX, parseBody } from './parse-body.js';
+import { BODY_BYTES_MAX, BODY_TOO_LARGE, LARGE_IMPORT_STEP } from '../body-limit.js';
 
-/** The largest body of an import. It has room for the largest export. */
-export const IMPORT_BYTES_MAX = 48 * 2 ** 20;
-
-/** The largest body of any change but an import. */
-export const BODY_BYTES_MAX = PIECE_BYTES_MAX;
+/**
+ * The most opening brackets and braces in a body, those in strings included. `JSON.parse` needs
+ * thirty times the size of a body that has nothing else, which would fill a small heap.
+ */
+export const BRACKETS_MAX = 250_000;
 
 /** The largest body that is read without waiting in the queue of transfers. */
 const SMALL_BODY_BYTES_MAX = 32 * 2 ** 10;
@@ -21,37 +21,53 @@ const SMALL_BODY_BYTES_MAX = 32 * 2 ** 10;
 export async function readBody(
   request: IncomingMessage,
   parsed: unknown,
-  bytesMax: number,
   takeTurn?: () => Promise<void>,
 ): Promise<Readonly<Record<string, unknown>>> {
   // A foreign page cannot send this type without asking first, and it is never given leave.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
     throw badRequest('a change needs the header "Content-Type: application/json"');
-  let body = request.readableEnded ? parsed : await bytesOf(request, bytesMax, takeTurn);
+  let body = request.readableEnded ? parsed : await bytesOf(request, takeTurn);
   if (typeof body === 'string') body = Buffer.from(body);
-  if (types.isUint8Array(body)) body = await parseBody(body);
+  if (types.isUint8Array(body)) body = parseBody(body);
   if (typeof body !== 'object' || body === null || Array.isArray(body)) throw badRequest('the body must be a JSON object');
   return body as Record<string, unknown>;
 }
 
-async function bytesOf(request: IncomingMessage, bytesMax: number, takeTurn?: () => Promise<void>): Promise<Uint8Array> {
+async function bytesOf(request: IncomingMessage, takeTurn?: () => Promise<void>): Promise<Uint8Array> {
   // HTTP/2 forbids the header, and ends the stream by itself.
   const headers: Record<string, string> = request.httpVersionMajor === 1 ? { connection: 'close' } : {};
-  const tooLarge = (): ApiError => new ApiError('TOO_LARGE', `the body must have at most ${bytesMax} bytes`, headers);
-  if (Number(request.headers['content-length']) > bytesMax) throw tooLarge();
+  const tooLarge = (): ApiError => new ApiError('TOO_LARGE', BODY_TOO_LARGE, headers);
+  if (Number(request.headers['content-length']) > BODY_BYTES_MAX) throw tooLarge();
   // One buffer, because a chunk may be a single byte. Its pages take memory once they are written.
   let body = Buffer.allocUnsafe(SMALL_BODY_BYTES_MAX);
   let bytes = 0;
   for await (const chunk of request.iterator({ destroyOnReturn: false })) {
-    if (bytes + chunk.length > bytesMax) throw tooLarge();
+    if (bytes + chunk.length > BODY_BYTES_MAX) throw tooLarge();
     if (bytes + chunk.length > body.length) {
       await takeTurn?.();
       const head = body;
-      body = Buffer.allocUnsafe(bytesMax);
+      body = Buffer.allocUnsafe(BODY_BYTES_MAX);
       body.set(head);
     }
     body.set(chunk, bytes);
     bytes += chunk.length;
   }
   return body.subarray(0, bytes);
+}
+
+function parseBody(bytes: Uint8Array): unknown {
+  // A framework may have read the body, under a limit of its own.
+  if (bytes.length > BODY_BYTES_MAX) throw new ApiError('TOO_LARGE', BODY_TOO_LARGE);
+  let brackets = 0;
+  for (let at = 0; at < bytes.length; at++) if (bytes[at] === 0x5b || bytes[at] === 0x7b) brackets++;
+  if (brackets > BRACKETS_MAX)
+    throw new ApiError(
+      'TOO_LARGE',
+      `the body must have at most ${BRACKETS_MAX} of "[" and "{": send such data as base64. ${LARGE_IMPORT_STEP}`,
+    );
+  try {
+    return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+  } catch (error) {
+    throw badRequest(`the body must be JSON in UTF-8: ${(error as Error).message}`);
+  }
 }

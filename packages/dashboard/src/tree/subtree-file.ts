@@ -1,9 +1,8 @@
-/** The znodes of an import. They are read anew for each pass, a few at a time. */
+/** The znodes of an import. Their data are decoded anew for each pass, a few at a time. */
 import type { Clock } from '@quorate/ports';
 import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import { ApiError, badRequest } from '../api-error.js';
 import { below } from './export-subtree.js';
-import { isList, type LazyList } from './lazy-list.js';
 import { shortKey } from './short-key.js';
 import { bytesIn } from './znodes.js';
 
@@ -26,17 +25,17 @@ export interface ImportedZnode {
 
 export class SubtreeFile {
   readonly #top: string;
-  readonly #znodes: LazyList;
-  readonly #nullData: LazyList | undefined;
+  readonly #znodes: readonly unknown[];
+  readonly #nullData: readonly unknown[] | undefined;
   /** The positions of the znodes that `nullData` lists, once the file is checked. */
   readonly #nulls = new Set<number | undefined>();
 
   constructor(top: string, subtree: unknown, znodesMax: number) {
     const { format, znodes, nullData } = Object(subtree) as Record<string, unknown>;
-    if (format !== 1 || !isList(znodes))
+    if (format !== 1 || !Array.isArray(znodes))
       throw badRequest('the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}');
     if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
-    if (nullData !== undefined && !isList(nullData)) throw badNullData();
+    if (nullData !== undefined && !Array.isArray(nullData)) throw badNullData();
     this.#top = top;
     this.#znodes = znodes;
     this.#nullData = nullData;
@@ -56,8 +55,7 @@ export class SubtreeFile {
       }
       await letOthersRun();
     }
-    for (let index = 0; index < (this.#nullData?.length ?? 0); index++) {
-      const path = this.#nullData?.at(index);
+    for (const [index, path] of this.#nullData?.entries() ?? []) {
       if (typeof path !== 'string') throw badNullData();
       this.#nulls.add(positions.get(shortKey(path)));
       if (index % BATCH_ZNODES_MAX === 0) await letOthersRun();
@@ -65,7 +63,7 @@ export class SubtreeFile {
   }
 
   /** Yields the znodes at these positions; all when absent. */
-  *batches(positions: Iterable<number> = new Array(this.#znodes.length).keys()): Generator<readonly ImportedZnode[]> {
+  *batches(positions: Iterable<number> = this.#znodes.keys()): Generator<readonly ImportedZnode[]> {
     let [batch, bytes] = [[] as ImportedZnode[], 0];
     for (const index of positions) {
       const znode = this.znodeAt(index);
@@ -80,7 +78,7 @@ export class SubtreeFile {
 
   znodeAt(index: number): ImportedZnode {
     const where = `znodes[${index}]`;
-    const { path, acl, text, base64, ...others } = fieldsOf(this.#znodes.at(index));
+    const { path, acl, text, base64, ...others } = fieldsOf(this.#znodes[index]);
     if (typeof path !== 'string' || pathFault(path) !== undefined) throw badRequest(`${where} must have a "path" like "/a/b"`);
     const [other] = Object.keys(others);
     if (other !== undefined) throw badRequest(`${where} has the field ${JSON.stringify(other)}: the fields are path, text, base64 and acl`);

@@ -58,7 +58,7 @@ export interface Mount {
 
 const CONNECTIONS_MAX = 64;
 const REQUEST_MS_MAX = 5_000;
-/** The time for a request whose body a mount reads. The dashboard takes imports of 48 MiB. */
+/** The time for a request whose body a mount reads. The dashboard takes bodies of 4 MiB. */
 const MOUNTED_REQUEST_MS_MAX = 600_000;
 const BODY_BYTES_MAX = 4_096;
 

@@ -41,7 +41,7 @@ export const packages = {
   },
   connect: { kind: 'node', imports: ['protocol', 'ports', 'client'], libraries: ['koffi'] },
   dashboard: { kind: 'node', imports: ['protocol', 'ports', 'server', 'client', 'recipes', 'machine', 'connect'] },
-  node: {
+  system: {
     kind: 'node',
     imports: [
       'protocol',
@@ -59,17 +59,22 @@ export const packages = {
       'dashboard',
     ],
     libraries: ['dot-properties', 'jks-js', 'node-forge', 'prom-client', 'ws'],
-    core: 'src/embedded/join/core',
   },
+  embedded: {
+    kind: 'node',
+    imports: ['protocol', 'ports', 'zab', 'log', 'tree', 'server', 'client', 'machine', 'quorate', 'connect', 'system'],
+    core: 'src/join/core',
+  },
+  node: { kind: 'node', imports: ['connect', 'system', 'embedded'] },
   service: {
     kind: 'node',
-    imports: ['protocol', 'ports', 'server', 'client', 'recipes', 'machine', 'quorate', 'connect', 'node'],
+    imports: ['protocol', 'ports', 'server', 'client', 'recipes', 'machine', 'quorate', 'connect', 'embedded'],
     libraries: ['@opentelemetry/api', 'croner', 'prom-client'],
     deterministic: 'src/coordinator',
   },
   cli: {
     kind: 'node',
-    imports: ['protocol', 'ports', 'client', 'dashboard', 'node'],
+    imports: ['protocol', 'ports', 'client', 'dashboard', 'system', 'embedded', 'node'],
     libraries: ['koffi'],
   },
 };
@@ -109,10 +114,10 @@ export const folders = {
   ],
   'testkit/src/suites': ['ensemble', 'connection', 'storage', 'transport', 'medium'],
   'dashboard/src': ['tree', 'coordination', 'health', 'http'],
-  'node/src': ['logging', 'net', 'store', 'apache', 'machines', 'server', 'embedded'],
-  'node/src/net': ['local', 'tls', 'http', 'peers', 'members'],
-  'node/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
-  'node/src/embedded': ['join', 'directory', 'host', 'threads', 'places'],
+  'system/src': ['logging', 'net', 'store', 'apache', 'machines', 'server'],
+  'system/src/net': ['local', 'tls', 'http', 'peers', 'members'],
+  'system/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],
+  'embedded/src': ['join', 'directory', 'host', 'threads', 'places'],
   'service/src': ['cron', 'coordinator', 'telemetry'],
   'service/src/coordinator': ['runs', 'memory', 'summaries', 'members', 'limits', 'queues', 'jobs', 'locks'],
   'service/src/coordinator/limits': ['v1', 'machine'],

@@ -13,7 +13,7 @@ export function testkitBundle(entry: string): Promise<string> {
   return browserBundle(new URL(`testkit/browser/${entry}`, PACKAGES), {
     // Names are kept, so that stack traces stay readable.
     minifyWhitespace: true,
-    // The shell uses a few pure functions of @quorate/node. Tree shaking drops all the rest.
+    // The shell uses a few pure functions of @quorate/system. Tree shaking drops all the rest.
     external: ['node:*', 'jks-js', 'node-forge', 'prom-client', 'ws'],
   });
 }

@@ -9,7 +9,7 @@ import { resolve } from 'node:path';
 import { ROOT } from './workspace.mjs';
 
 /** The modules that a service loads, in this order. Files join only those of the same step. */
-const STEPS = ['packages/service/src/index.ts', 'packages/node/src/embedded/places/local-place.ts'];
+const STEPS = ['packages/service/src/index.ts', 'packages/embedded/src/places/local-place.ts'];
 
 /** The small files that the dashboard and the admin port need without the rest of their package. */
 const APART = /^packages\/machine\/src\/(?:core\/machine-error|core\/znode-layout|operating\/signatures)\.ts$/;
@@ -45,7 +45,8 @@ function groupsOf(inputs) {
     /** @type {Record<string, string[]>} */
     const byName = {};
     for (const file of reachedFrom([step], inputs)) {
-      const name = APART.test(file) ? 'apart' : /^packages\/(\w+)\//.exec(file)?.[1];
+      // The two parts of `quorate/node` share their chunks.
+      const name = APART.test(file) ? 'apart' : /^packages\/(\w+)\//.exec(file)?.[1]?.replace('embedded', 'system');
       if (name === undefined || seen.has(file)) continue;
       seen.add(file);
       byName[name] ??= [];

@@ -21,7 +21,7 @@ export async function generatedModules(): Promise<{ readonly path: string; reado
       VIEWER_STYLE: await testkitBundle('viewer/viewer.css'),
       VIEWER_SCRIPT: await testkitBundle('viewer/main.ts'),
     }),
-    moduleOf('node/src/store/generated-disk-thread.ts', 'disk-thread-main.ts', { PROGRAM: await diskThreadProgram() }),
+    moduleOf('system/src/store/generated-disk-thread.ts', 'disk-thread-main.ts', { PROGRAM: await diskThreadProgram() }),
   ];
 }
 
@@ -32,7 +32,7 @@ function moduleOf(file: string, source: string, constants: Readonly<Record<strin
 }
 
 async function diskThreadProgram(): Promise<string> {
-  const entryPoints = [fileURLToPath(new URL('node/src/store/disk-thread-main.ts', PACKAGES))];
+  const entryPoints = [fileURLToPath(new URL('system/src/store/disk-thread-main.ts', PACKAGES))];
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false, platform: 'node', target: 'es2022', minifyWhitespace: true });
   return outputFiles.map(({ text }) => text).join('');
 }

@@ -10,7 +10,7 @@ import { declarationOf } from './declarations.mjs';
 import { copyPages, writeFile, writeManifest } from './package-folder.mjs';
 import { linkToRepository, writePages } from './release-pages.mjs';
 import { runTool } from './run-tool.mjs';
-import { entries, folders, manifestIn, publicEntries, ROOT } from './workspace.mjs';
+import { entries, manifestIn, publicEntries, publicFolders, ROOT } from './workspace.mjs';
 
 /** @typedef {import('./workspace.mjs').Entry} Entry */
 
@@ -28,7 +28,7 @@ const COMMAND = "#!/usr/bin/env node\nawait import(new URL('bin.js', import.meta
 export async function packRelease(destination, address) {
   const stage = mkdtempSync(join(tmpdir(), 'quorate-packages-'));
   try {
-    const ordered = [...new Set([...STANDALONE, 'quorate', ...folders])];
+    const ordered = [...new Set([...STANDALONE, 'quorate', ...publicFolders])];
     const base = address && `${address}/blob/v${manifestIn(ROOT).version}`;
     for (const folder of ordered) {
       const home = join(stage, folder);

@@ -13,7 +13,7 @@ import { folders, ROOT } from './workspace.mjs';
 const PROJECTS = [
   ...folders.map((folder) => `packages/${folder}`),
   'packages/machine/src/core',
-  'packages/node/src/embedded/join/core',
+  'packages/embedded/src/join/core',
   'packages/testkit/browser',
   'packages/dashboard/browser',
   'scripts/site/theme',

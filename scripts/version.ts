@@ -9,7 +9,7 @@ import { asPublished } from './published-pages.ts';
 import { pagesIn } from './workspace.mjs';
 
 const CHANGELOG = 'CHANGELOG.md';
-const SERVER_VERSION = 'packages/node/src/server/reports/server-version.ts';
+const SERVER_VERSION = 'packages/system/src/server/reports/server-version.ts';
 const IN_MANIFEST = /(?<="version": ")[^"]+/;
 
 /** The one source that refers to the notes on upgrading by their version. */

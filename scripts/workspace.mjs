@@ -10,6 +10,12 @@ export const folders = readdirSync(join(ROOT, 'packages'))
   .filter((name) => !name.startsWith('.'))
   .sort();
 
+/** The packages that users get only through `quorate/node`. */
+const PARTS_OF_NODE = ['system', 'embedded'];
+
+/** The packages that have a subpath of `quorate`, and a package of their own in a release. */
+export const publicFolders = folders.filter((folder) => !PARTS_OF_NODE.includes(folder));
+
 /**
  * @typedef {object} Entry
  * @property {string} folder such as `testkit`.
@@ -32,10 +38,15 @@ export const entries = folders.flatMap((folder) => {
 });
 
 /** The entry points of `quorate`. */
-export const publicEntries = entries.filter(({ subpath }) => subpath !== './internal');
+export const publicEntries = entries.filter(({ folder, subpath }) => publicFolders.includes(folder) && subpath !== './internal');
 
 /** The names by which a program imports those: `quorate/zab`. */
 export const publicSpecifiers = publicEntries.map(({ specifier }) => specifier.replace('@', ''));
+
+/** Returns the packages that some entry points build in. @param {readonly Entry[]} chosen */
+export function foldersOf(chosen) {
+  return chosen.flatMap(({ folder }) => (folder === 'node' ? [folder, ...PARTS_OF_NODE] : folder));
+}
 
 /**
  * Returns the sources of some packages' entry points, by specifier.

@@ -13,7 +13,7 @@ import { afterAll, expect } from 'vitest';
  * loop, a slow disk, or anything that follows from a timeout.
  */
 const REAL_TIME = [
-  /\/packages\/(cli|connect|dashboard|node|quorate|service)\//,
+  /\/packages\/(cli|connect|dashboard|embedded|node|quorate|service|system)\//,
   /\/packages\/testkit\/.*(suite|medium)/,
   /\/checks\/(?!simulated)/,
 ];

@@ -66,7 +66,7 @@ export async function tryBundler(folder: string, elsewhere: string, bundlerName:
   const program = join(source, `program.${format}`);
   writeFileSync(program, [...load[format], `import('./use-entries.mjs').then(({ useEntries }) => useEntries({ ${entries} }));`].join('\n'));
   const out = mkdtempSync(join(elsewhere, 'bundle-'));
-  cpSync(join(root, 'packages/node/test/java-key-stores'), join(out, 'stores'), { recursive: true });
+  cpSync(join(root, 'packages/system/test/java-key-stores'), join(out, 'stores'), { recursive: true });
   const unbundled = "import { traceHashes } from './use-entries.mjs'; console.log(traceHashes(await import('quorate/testkit')));";
   const hashes = await run(source, process.execPath, '--input-type=module', '--eval', unbundled);
   assert.match(await run(out, ...NODE, await bundler(program, out)), new RegExp(`${hashes}all parts work\n$`));

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { npmName } from '../../.config/architecture.js';
 import { type Ended, run, runToEnd } from '../../scripts/run.ts';
 import { releasedVersions, versionOf } from '../../scripts/version.ts';
-import { folders, manifestIn, pagesIn, ROOT } from '../../scripts/workspace.mjs';
+import { manifestIn, pagesIn, publicFolders, ROOT } from '../../scripts/workspace.mjs';
 import { freePorts } from '../harness/free-ports.ts';
 import { linesMatching, mentionOf, UNPUBLISHED } from '../harness/pages.ts';
 import { WAIT_MS } from '../harness/until.ts';
@@ -102,7 +102,7 @@ beforeAll(async () => {
   expectStop(await runToEnd(clone, [...registry.shell, 'npm run release']), 'EOTP');
   expectStop(await releaseAtTerminal([good, CTRL_C]), 'Enter OTP');
   expectStop(await releaseAtTerminal([good, unanswered]), 'E400');
-  const { status, text } = await releaseAtTerminal(folders.slice(3).map(() => good));
+  const { status, text } = await releaseAtTerminal(publicFolders.slice(3).map(() => good));
   expect(status, text).toBe(0);
   await type(clone, step('git push origin HEAD v'));
 });
@@ -163,7 +163,7 @@ test.each([
 });
 
 describe('all packages together', () => {
-  const names = folders.map(npmName);
+  const names = publicFolders.map(npmName);
   let project: string;
   beforeAll(async () => {
     project = await projectAfter(`npm install ${names.filter((name) => name !== 'quorate').join(' ')}`);

@@ -1,7 +1,7 @@
 /**
  * Everything public that can be closed is closed twice, and its successor is opened at once. The
  * successor must work. Each use of the closed object must work too, or fail with the cause.
- * packages/node/test/replica-restarts.test.ts does the same for stores, disks and transports.
+ * packages/system/test/replica-restarts.test.ts does the same for stores, disks and transports.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -3,6 +3,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { npmName, packages } from '../../.config/architecture.js';
+import { publicFolders } from '../../scripts/workspace.mjs';
 
 const root = resolve(import.meta.dirname, '../..');
 const folders = Object.keys(packages);
@@ -127,13 +128,13 @@ describe.each(folders)('files of %s', (folder) => {
   });
 });
 
-test('the root package exports every package and depends on all their libraries', () => {
+test('the root package exports every public package and depends on all their libraries', () => {
   const { dependencies, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const libraries = folders.flatMap((folder) =>
     Object.entries(manifestOf(folder).dependencies ?? {}).filter(([, version]) => !version.startsWith('workspace:')),
   );
   expect(dependencies).toEqual(Object.fromEntries(libraries));
-  const entries = folders.flatMap((folder) =>
+  const entries = publicFolders.flatMap((folder) =>
     Object.keys(manifestOf(folder).exports).map((entry) => (folder === 'quorate' ? entry : `./${folder}${entry.slice(1)}`)),
   );
   expect(Object.keys(exports).sort()).toEqual([...entries.filter((entry) => !entry.endsWith('/internal')), './package.json'].sort());

@@ -32,7 +32,7 @@ test("the server's thread initializes its admin port lazily, but not its cores",
 test('the thread of file: has no code for ports, peers or TLS, and can use the compile cache', async () => {
   const [output] = Object.values((await sharedThread('file-thread')).metafile.outputs);
   const files = Object.entries(output?.inputs ?? {}).flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? file : []));
-  expect(files).toContain('packages/node/src/server/server-life.ts');
+  expect(files).toContain('packages/system/src/server/server-life.ts');
   expect(files.filter((file) => /^packages\/dashboard\/|\/(?:open-ports|peer-transport|member-host|tls-front)\.ts$/.test(file))).toEqual(
     [],
   );
@@ -143,8 +143,8 @@ describe('the notices of a build', () => {
 
   test.each([
     ['dashboard/src/http/generated-page.ts', ['diff', 'preact', 'uplot']],
-    ['node/src/embedded/threads/thread-code.ts', ['@noble/hashes']],
-    ['node/src/embedded/threads/file-thread-code.ts', ['@noble/hashes']],
+    ['embedded/src/threads/thread-code.ts', ['@noble/hashes']],
+    ['embedded/src/threads/file-thread-code.ts', ['@noble/hashes']],
   ])('cover the code in the strings of %s', async (file, names) => {
     const notices = await noticesIn(fileURLToPath(new URL('../../packages', import.meta.url)), `./${file}`);
     expect(Object.keys(notices).map((title) => title.split(' ')[0])).toEqual(expect.arrayContaining(names));

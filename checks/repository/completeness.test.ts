@@ -54,7 +54,7 @@ test('every recipe is exported, documented and tested', () => {
 
 test('every counter is incremented, published and documented', () => {
   const counters = namesIn('packages/server/src/monitoring/server-counts.ts', /(?<=^ {2})\w+(?= = 0;)/gm).map((name) => `counts.${name}`);
-  const table = 'packages/node/src/server/monitoring/server-counters.ts';
+  const table = 'packages/system/src/server/monitoring/server-counters.ts';
   expectIn('packages/server/src', counters);
   expectIn(table, counters);
   expectIn('docs/reference/metrics-and-logs.md', namesIn(table, /(?<=(ofServer\(\s*|name: )')\w+/g));
@@ -62,12 +62,12 @@ test('every counter is incremented, published and documented', () => {
 
 test('every network transport is exported and runs transportSuite', () => {
   const factories = namesIn(
-    'packages/node/src/net/peers',
+    'packages/system/src/net/peers',
     /(?<=^export (async )?function )\w+(?=\([^)]*\): (Promise<)?(Byte)?Transport\b)/gm,
   );
   expectIn('packages/node/src/index.ts', factories);
-  const suites = read('packages/node/test').filter((text) => text.includes('transportSuite('));
-  expectIn('a test in packages/node/test that calls transportSuite', factories, suites);
+  const suites = [...read('packages/system/test'), ...read('packages/node/test')].filter((text) => text.includes('transportSuite('));
+  expectIn('a test in packages/{system,node}/test that calls transportSuite', factories, suites);
 });
 
 test('every code of an error is on the page of errors', () => {

@@ -11,7 +11,7 @@ import dockerfile from 'dockerfile-utils';
 import ts from 'typescript';
 import { afterAll, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { settingsOf } from '../../packages/node/src/embedded/join/join-options.ts';
+import { settingsOf } from '../../packages/embedded/src/join/join-options.ts';
 import { IS_POSIX } from '../harness/system.ts';
 
 const deploy = resolve(import.meta.dirname, '../../examples/deploy');

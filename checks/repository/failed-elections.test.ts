@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import type { Server } from '@quorate/server';
 import type { NoLeaderReasons, Replica } from '@quorate/zab';
 import { expect, test } from 'vitest';
+import type { Directory } from '../../packages/embedded/src/join/core/directory.ts';
+import { whyNoLeader } from '../../packages/embedded/src/join/core/explanations.ts';
 import { obstacleOf } from '../../packages/machine/src/zab/obstacle.ts';
-import type { Directory } from '../../packages/node/src/embedded/join/core/directory.ts';
-import { whyNoLeader } from '../../packages/node/src/embedded/join/core/explanations.ts';
-import { waitingText } from '../../packages/node/src/logging/waiting-text.ts';
+import { waitingText } from '../../packages/system/src/logging/waiting-text.ts';
 import { HANGS, TimedEnsemble } from '../../packages/zab/test/support/timed-ensemble.ts';
 
 /** Returns a voter after a series of elections, in which no connection reached the winner. */

@@ -13,7 +13,7 @@ const eslint = new ESLint({ cwd: root });
 const CORE = 'packages/zab/src/membership/config.ts';
 const WEB = 'packages/client/src/index.ts';
 const NODE = 'packages/node/src/index.ts';
-const CORE_IN_NODE = 'packages/node/src/embedded/join/core/instance.ts';
+const CORE_IN_NODE = 'packages/embedded/src/join/core/instance.ts';
 const PLATFORM = 'packages/ports/src/platform/real-clock.ts';
 const RECIPE = 'packages/recipes/src/locks/lock.ts';
 

@@ -60,7 +60,7 @@ describe('a repository on its way to 7.10.0', () => {
     expect(markReleased(copy, NOW)).toBe('7.10.0');
     const released = NOTES.replace('unreleased', '2031-03-04');
     expect(read('CHANGELOG.md')).toBe(released);
-    expect(read('packages/node/src/server/reports/server-version.ts')).toMatch(/-quorate-7\.10\.0'.*'03\/04\/2031 00:00 GMT'/s);
+    expect(read('packages/system/src/server/reports/server-version.ts')).toMatch(/-quorate-7\.10\.0'.*'03\/04\/2031 00:00 GMT'/s);
     expect(() => markReleased(copy, NOW)).toThrow('nothing to release');
 
     setNextVersion(copy, '7.11.0', NOW);

@@ -40,7 +40,7 @@ async function compareRate(contest: Contest, title: string, start: (build: Build
 
 export async function compareIdleness(contest: Contest): Promise<void> {
   const { contestants } = contest.options;
-  const joining = contestants.filter(({ build }) => build?.has('packages/node/src/embedded/join'));
+  const joining = contestants.filter(({ build }) => build?.has('packages/embedded') || build?.has('packages/node/src/embedded'));
   await withPrograms(joining, membersOf, (members) =>
     withPrograms(contestants, ensembleOf, async (ensembles) => {
       await sleep(contest.options.warmupMs);

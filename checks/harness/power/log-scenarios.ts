@@ -27,9 +27,9 @@ async function load({ caller, ownsLoop }: Mode) {
   allowThreads(caller !== 'pool');
   if (caller === 'pool') catchWarnings('Quorate has no thread for its disk');
   const { LogStorage } = await import('@quorate/log');
-  const { FileDisk } = await import('../../../packages/node/src/store/file-disk.ts');
-  const { meteredDisk } = await import('../../../packages/node/src/store/metered-disk.ts');
-  const { BlockingBudget } = await import('../../../packages/node/src/store/blocking-budget.ts');
+  const { FileDisk } = await import('../../../packages/system/src/store/file-disk.ts');
+  const { meteredDisk } = await import('../../../packages/system/src/store/metered-disk.ts');
+  const { BlockingBudget } = await import('../../../packages/system/src/store/blocking-budget.ts');
   let calls = 0;
   Object.defineProperty(BlockingBudget.prototype, 'allows', { get: () => caller === 'loop' || ++calls % 5 < 3 });
   async function withDisk(folder: string, work: (disk: Disk) => Promise<unknown>): Promise<void> {

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { npmName } from '../../../.config/architecture.js';
 import { run } from '../../../scripts/run.ts';
 import { versionOf } from '../../../scripts/version.ts';
-import { folders, publicEntries, ROOT } from '../../../scripts/workspace.mjs';
+import { publicEntries, publicFolders, ROOT } from '../../../scripts/workspace.mjs';
 import { withoutSlowDiskWarnings } from '../../harness/slow-disk-warnings.ts';
 import { withoutIntendedWarnings } from '../../repository/releases/program-warnings.ts';
 import { tryBundler } from '../bundlers.ts';
@@ -19,7 +19,7 @@ import { deadLinks, tryReadme } from '../readme.ts';
 import { tryTypes } from '../types.ts';
 
 const RELEASES = join(ROOT, 'checks/repository/releases');
-const names = folders.map(npmName);
+const names = publicFolders.map(npmName);
 const project = join(WORK, 'scoped');
 
 prepare(async () => {

@@ -9,7 +9,7 @@ import { type Disk, realClock } from '@quorate/ports';
 import { clockSuite, connectionSuite, diskSuite, storageSuite, transportSuite } from '@quorate/testkit';
 import type { Sid } from '@quorate/zab';
 import { Ensemble } from 'quorate';
-import { proxiedPeers } from '../../../packages/node/test/support/peer-world.ts';
+import { proxiedPeers } from '../../harness/peer-world.ts';
 import { override, type Suite } from '../../harness/run-suite.ts';
 import { type Directory, PortTransport } from './port-transport.ts';
 

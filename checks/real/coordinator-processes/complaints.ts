@@ -1,5 +1,5 @@
 /** The verdict on the errors that instances have logged. */
-import { SILENT_MS } from '../../../packages/node/src/embedded/host/host-monitor.ts';
+import { SILENT_MS } from '../../../packages/embedded/src/host/host-monitor.ts';
 import { REST_MS } from '../../../packages/server/src/ticker.ts';
 import type { StallMeter } from '../../harness/stall-meter.ts';
 import type { Entry } from './journal.ts';

@@ -5,8 +5,8 @@ function mutant(id: string, title: string, ...edits: readonly Edit[]): Mutant {
   return { id, title, origin: 'this code: crashes', edits };
 }
 
-const DISK = 'packages/node/src/store/ordered-file.ts';
-const THREAD = 'packages/node/src/store/disk-thread-protocol.ts';
+const DISK = 'packages/system/src/store/ordered-file.ts';
+const THREAD = 'packages/system/src/store/disk-thread-protocol.ts';
 const DURABLE_WRITE = 'this.#write(write, true, (error, isNoted) => {';
 const RECOVERY = 'packages/log/src/recovery.ts';
 
@@ -49,7 +49,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
     // A server that misses its last write in a file takes the file for overwritten, and stops.
     {
-      file: 'packages/node/src/store/file-disk.ts',
+      file: 'packages/system/src/store/file-disk.ts',
       find: 'onWritten: (offset, bytes) => this.#written.noteWrite(opened, offset, bytes),',
       replace: 'onWritten: () => {},',
     },

@@ -6,6 +6,6 @@ export const MUTANTS: readonly Mutant[] = [
     id: 'all-files',
     title: 'connections may use up all file descriptors',
     origin: 'this code: malicious clients',
-    edits: [{ file: 'packages/node/src/server/clients/listen.ts', find: 'isOutOfFiles || ', replace: '' }],
+    edits: [{ file: 'packages/system/src/server/clients/listen.ts', find: 'isOutOfFiles || ', replace: '' }],
   },
 ];

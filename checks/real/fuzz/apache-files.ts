@@ -1,14 +1,14 @@
 /** Fuzz targets for Apache ZooKeeper's data files, as `quorate import` and `doctor` read them. */
 import { readFileSync } from 'node:fs';
 import type { Zxid } from '@quorate/protocol';
-import { adler32 } from '../../../packages/node/src/apache/adler32.ts';
-import { Replay } from '../../../packages/node/src/apache/directory.ts';
-import { ApacheFileError } from '../../../packages/node/src/apache/file-error.ts';
-import { type LogReceiver, readLog } from '../../../packages/node/src/apache/log-file.ts';
-import { readSnapshotBytes } from '../../../packages/node/src/apache/snapshot-file.ts';
+import { adler32 } from '../../../packages/system/src/apache/adler32.ts';
+import { Replay } from '../../../packages/system/src/apache/directory.ts';
+import { ApacheFileError } from '../../../packages/system/src/apache/file-error.ts';
+import { type LogReceiver, readLog } from '../../../packages/system/src/apache/log-file.ts';
+import { readSnapshotBytes } from '../../../packages/system/src/apache/snapshot-file.ts';
 import type { FuzzTarget } from './target.ts';
 
-const FOLDER = new URL('../../../packages/node/test/apache-3.8.0/version-2/', import.meta.url);
+const FOLDER = new URL('../../../packages/system/test/apache-3.8.0/version-2/', import.meta.url);
 const LOG_HEADER_BYTES = 16;
 const RECORD_HEADER_BYTES = 12;
 const SEAL_BYTES = 13;

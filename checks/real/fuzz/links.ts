@@ -2,13 +2,13 @@
 import { Duplex } from 'node:stream';
 import { encodeClientMessage } from '@quorate/protocol';
 import fc from 'fast-check';
-import { noCounts } from '../../../packages/node/src/net/listener-counts.ts';
-import { EventFrames } from '../../../packages/node/src/server/clients/event-frames.ts';
-import { FlushScheduler } from '../../../packages/node/src/server/clients/flush-scheduler.ts';
-import { LinkMemory } from '../../../packages/node/src/server/clients/link-memory.ts';
-import { ReadTurns } from '../../../packages/node/src/server/clients/read-turns.ts';
-import { StreamLink } from '../../../packages/node/src/server/clients/stream-link.ts';
 import * as client from '../../../packages/protocol/test/arbitraries.ts';
+import { noCounts } from '../../../packages/system/src/net/listener-counts.ts';
+import { EventFrames } from '../../../packages/system/src/server/clients/event-frames.ts';
+import { FlushScheduler } from '../../../packages/system/src/server/clients/flush-scheduler.ts';
+import { LinkMemory } from '../../../packages/system/src/server/clients/link-memory.ts';
+import { ReadTurns } from '../../../packages/system/src/server/clients/read-turns.ts';
+import { StreamLink } from '../../../packages/system/src/server/clients/stream-link.ts';
 import type { FuzzTarget } from './target.ts';
 
 const CONNECTIONS = 60;

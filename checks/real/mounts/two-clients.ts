@@ -9,9 +9,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { DiskFile } from '@quorate/ports';
-import { FileDisk } from '../../../packages/node/src/store/file-disk.ts';
-import { LockedDirectory } from '../../../packages/node/src/store/locked-directory.ts';
-import { completed } from '../../../packages/node/src/store/store-calls.ts';
+import { FileDisk } from '../../../packages/system/src/store/file-disk.ts';
+import { LockedDirectory } from '../../../packages/system/src/store/locked-directory.ts';
+import { completed } from '../../../packages/system/src/store/store-calls.ts';
 import { until } from '../../harness/until.ts';
 
 const SEGMENT = 'segment-0000000001';

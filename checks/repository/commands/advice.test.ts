@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import type { Client } from '@quorate/client';
 import { connect, startServer } from '@quorate/node';
 import { describe, expect, test } from 'vitest';
-import { Service } from '../../../packages/node/test/support/service.ts';
 import { damageLogAt, deleteLog } from '../../harness/damaged-logs.ts';
 import { freePorts } from '../../harness/free-ports.ts';
+import { Service } from '../../harness/joined-service.ts';
 import { run, Trio } from './command.ts';
 
 const SERVING = /serving as/;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { encodeTxn, makeZxid, OpCode } from '@quorate/protocol';
 import { expect, test } from 'vitest';
-import { completed, recovered, withStore } from '../../../packages/node/src/store/store-calls.ts';
+import { completed, recovered, withStore } from '../../../packages/system/src/store/store-calls.ts';
 import { run } from './command.ts';
 
 test('doctor names the txn that stops the server at every start, and says what to do', async () => {

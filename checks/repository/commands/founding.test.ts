@@ -10,7 +10,7 @@ import { Lock } from '@quorate/recipes';
 import { expect, test } from 'vitest';
 import { Trio } from './command.ts';
 
-const APACHE = join(import.meta.dirname, '../../../packages/node/test/apache-3.8.0');
+const APACHE = join(import.meta.dirname, '../../../packages/system/test/apache-3.8.0');
 
 async function create(address: string, path: string): Promise<void> {
   const client = await connect(address);

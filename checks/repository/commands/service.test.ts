@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Service } from '../../../packages/node/test/support/service.ts';
+import { Service } from '../../harness/joined-service.ts';
 import { run } from './command.ts';
 
 const SECRET = '0123456789abcdef'.repeat(2);

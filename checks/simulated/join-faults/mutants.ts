@@ -3,7 +3,7 @@ import type { Edit, Mutant } from '../../harness/mutant.ts';
 
 function mutant(id: string, title: string, ...edits: readonly (readonly [file: string, find: string, replace: string])[]): Mutant {
   const edit = ([file, find, replace]: (typeof edits)[number]): Edit => ({
-    file: `packages/node/src/embedded/join/core/${file}.ts`,
+    file: `packages/embedded/src/join/core/${file}.ts`,
     find,
     replace,
   });

@@ -2,9 +2,9 @@
 import { type Clock, VirtualClock } from '@quorate/ports';
 import { epochOf } from '@quorate/protocol';
 import { type Completion, MemoryStorage, type Snapshot, type Storage, type StoredImage } from '@quorate/server';
-import type { Files } from '../../../packages/node/src/embedded/join/core/host.ts';
-import { type Identity, parseIdentity } from '../../../packages/node/src/embedded/join/core/identity.ts';
-import { detachedImage } from '../../../packages/node/src/server/store/recorded-config.ts';
+import type { Files } from '../../../packages/embedded/src/join/core/host.ts';
+import { type Identity, parseIdentity } from '../../../packages/embedded/src/join/core/identity.ts';
+import { detachedImage } from '../../../packages/system/src/server/store/recorded-config.ts';
 import { type Ailment, type DiskCall, SlowLane } from './ailment.ts';
 
 const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefined, runs: [], mark: undefined };

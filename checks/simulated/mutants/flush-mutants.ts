@@ -4,7 +4,7 @@ import type { Mutant } from '../../harness/mutant.ts';
 type Bug = readonly [id: string, title: string, test: Required<Mutant>['test'], find: string, replace: string];
 
 const orders = (name: string) => ({ file: 'packages/log/test/flushed-orders.test.ts', name });
-const log = (name: string) => ({ file: 'packages/node/test/flushed-log.test.ts', name });
+const log = (name: string) => ({ file: 'packages/system/test/flushed-log.test.ts', name });
 const files = (name: string) => ({ file: 'packages/node/test/flushed-files.test.ts', name });
 const machine = (name: string) => ({ file: 'packages/machine/test/flushed-backup.test.ts', name });
 
@@ -23,7 +23,7 @@ const FLUSH_NAMES = 'yield* wait<void>((done) => disk.flushDirectory(done));';
 
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   bugsIn(
-    'node/src/store/ordered-file',
+    'system/src/store/ordered-file',
     [
       'rest',
       'the rest of a short write is not flushed',
@@ -47,7 +47,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ],
   ),
   bugsIn(
-    'node/src/store/file-call',
+    'system/src/store/file-call',
     [
       'busy',
       'only a write with a note is flushed',
@@ -66,7 +66,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ],
   ),
   bugsIn(
-    'node/src/store/generated-disk-thread',
+    'system/src/store/generated-disk-thread',
     [
       'thread-again',
       'a thread repeats a failed flush',
@@ -83,7 +83,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ],
   ),
   bugsIn(
-    'node/src/store/disk-thread-protocol',
+    'system/src/store/disk-thread-protocol',
     [
       'full-trip',
       'a write that fills a trip is not flushed',
@@ -93,7 +93,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ],
     ['first-trip', 'the note follows the first trip', log('in threads, the note of'), ' || length < bytes.length', ''],
   ),
-  bugsIn('node/src/store/disk-calls', [
+  bugsIn('system/src/store/disk-calls', [
     'slow-disk',
     'a write that may not block is not flushed',
     log('in threads and the loop, appends'),
@@ -101,7 +101,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     'diskThreads.run(budget ? { ...call, flushes: false } : call,',
   ]),
   bugsIn(
-    'node/src/store/file-disk',
+    'system/src/store/file-disk',
     [
       'second-try',
       'a repeated write is not flushed',
@@ -211,7 +211,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     `    ${FLUSH_NAMES}`,
     '',
   ]),
-  bugsIn('node/src/store/metered-disk', [
+  bugsIn('system/src/store/metered-disk', [
     'meter',
     'the meter hides a failed flush',
     log('in the event loop, the flush of a file'),
@@ -219,7 +219,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     'file.flush(timed(() => done()))',
   ]),
   bugsIn(
-    'node/src/store/locked-directory',
+    'system/src/store/locked-directory',
     [
       'grandparent',
       'only the nearest parent is flushed',
@@ -231,7 +231,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ['directory-error', 'a failed flush of a directory is ignored', files('saves a backup'), '.code)) throw error;', '.code)) return;'],
   ),
   bugsIn(
-    'node/src/store/lock/shut-out',
+    'system/src/store/lock/shut-out',
     ['copy', 'a copy replaces a file before it is flushed', files('shuts out'), "flush(to, 'r+')", "flush(from, 'r+')"],
     [
       'copy-names',
@@ -242,7 +242,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ],
   ),
   bugsIn(
-    'node/src/store/save-backup',
+    'system/src/store/save-backup',
     ['backup', 'a failed flush of a backup is ignored', files('saves a backup'), 'handle.sync()', 'handle.sync().catch(() => {})'],
     [
       'backup-name',
@@ -253,17 +253,17 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     ],
   ),
   bugsIn(
-    'node/src/store/former-voters',
+    'system/src/store/former-voters',
     ['voters', 'the former voters are not flushed', files('imports'), 'flush: true', 'flush: false'],
     ['voters-removal', 'their removal is not flushed', files('is restored'), 'await sync(', 'if (voters.length > 1) await sync('],
   ),
   bugsIn(
-    'node/src/apache/export',
+    'system/src/apache/export',
     ['export', 'exported epochs are not flushed', files('is exported'), 'flush: true', "flush: typeof data !== 'string'"],
     ['export-names', 'exported names are not flushed', files('is exported'), 'await sync(folder);', ''],
     ['export-parents', 'the parents of an export are not flushed', files('is exported'), 'syncParents(resolve(folder))', 'sync(directory)'],
   ),
-  bugsIn('node/src/embedded/directory/next-store', [
+  bugsIn('embedded/src/directory/next-store', [
     'next-store',
     'the move of a new store is not flushed',
     files('is restored'),
@@ -271,11 +271,11 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     '}',
   ]),
   bugsIn(
-    'node/src/embedded/directory/recover-file',
+    'embedded/src/directory/recover-file',
     ['original', 'the move of the original is not flushed', files('is recovered'), '.then(() => sync(directory))', ''],
     ['original-back', 'its return is not flushed', files('resumes a recovery'), 'await sync(directory);', ''],
   ),
-  bugsIn('node/src/embedded/host/file-server', [
+  bugsIn('embedded/src/host/file-server', [
     'found-store',
     'file: relies on an unflushed move',
     files('killed command'),
@@ -283,7 +283,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     'await sync(dataDir,',
   ]),
   bugsIn(
-    'node/src/embedded/join/instance-files',
+    'embedded/src/join/instance-files',
     [
       'identity',
       'the terms are not flushed',

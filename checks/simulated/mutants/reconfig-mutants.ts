@@ -187,8 +187,8 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
     guardsWrites: true,
     title: 'each of two survivors of an abandon starts alone',
     origin: 'this code',
-    test: { file: 'packages/node/test/survivors.test.ts', name: 'a survivor starts without a majority' },
-    edits: [{ file: 'packages/node/src/server/store/lone-founder.ts', find: '* 2 > survivors', replace: '* 2 >= survivors' }],
+    test: { file: 'packages/system/test/survivors.test.ts', name: 'a survivor starts without a majority' },
+    edits: [{ file: 'packages/system/src/server/store/lone-founder.ts', find: '* 2 > survivors', replace: '* 2 >= survivors' }],
   },
   {
     id: 'reconfig-founder-votes',

@@ -24,7 +24,7 @@ import {
 import { lastTokenIn, MemoryNetwork, Server } from '@quorate/server/internal';
 import type { DataTree, NodeHandle } from '@quorate/tree';
 import type { StoredImage } from '@quorate/zab';
-import { databaseOf } from '../../../packages/node/src/store/stored-database.ts';
+import { databaseOf } from '../../../packages/system/src/store/stored-database.ts';
 import { withSpoiledSnapshot } from './pages.ts';
 import { count, type Tally } from './tally.ts';
 

@@ -8,7 +8,7 @@ import { MemoryDisk, oneIn, pick, type Random, randomBelow, SeededRandom, Virtua
 import { concatBytes, crc32, encodeTxn, makeZxid, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn } from '@quorate/protocol/internal';
 import { Database } from '@quorate/server';
 import type { StoredImage } from '@quorate/zab';
-import { databaseOf } from '../../../packages/node/src/store/stored-database.ts';
+import { databaseOf } from '../../../packages/system/src/store/stored-database.ts';
 import { count, type Tally } from './tally.ts';
 
 export const LIVES = 'lives of a tree';

@@ -1,5 +1,7 @@
 /** Finds the login of a command, as ZooKeeper's Java client would (class `ZKClientConfig`). */
-import { readJaas, type SaslLogin } from '@quorate/node/internal';
+
+import { type SaslLogin } from '@quorate/node';
+import { readJaas } from '@quorate/system/internal';
 
 /**
  * Returns the login of the section `Client`; undefined if there is none to use.

@@ -6,9 +6,9 @@ import {
   interruptionAdvice,
   type LiveExamination,
   restoreAdvice,
-  shellWord,
-} from '@quorate/node/internal';
+} from '@quorate/embedded/internal';
 import { NO_ZXID } from '@quorate/protocol';
+import { shellWord } from '@quorate/system/internal';
 
 /** Returns true if the server of `file:` would refuse to start. */
 export function isUnusable({ verdict, state }: LiveExamination): boolean {

@@ -1,5 +1,7 @@
 /** The parts of `quorate doctor` for the directory of `startMachine`. */
-import type { ExaminedMachine, LiveExamination } from '@quorate/node/internal';
+
+import type { LiveExamination } from '@quorate/embedded/internal';
+import type { ExaminedMachine } from '@quorate/node';
 import { lastResortLines } from './doctor-last-resort.js';
 
 const REPLACE = 'If the other replicas serve, start this one with an empty directory, and with all of them in peers.';

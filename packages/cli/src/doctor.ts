@@ -1,15 +1,8 @@
 /** `quorate doctor`: reports the state of a place, any damage, and what to do. */
 import { parseArgs } from 'node:util';
 import type { Health } from '@quorate/dashboard/internal';
-import {
-  type DirectoryPlace,
-  type Examination,
-  examineDirectory,
-  type Finding,
-  hasHost,
-  type LiveExamination,
-  type Verdict,
-} from '@quorate/node/internal';
+import { type DirectoryPlace, examineDirectory, hasHost, type LiveExamination } from '@quorate/embedded/internal';
+import { type Examination, type Finding, type Verdict } from '@quorate/node';
 import { formatZxid, NO_ZXID, type Zxid } from '@quorate/protocol';
 import { asideAdvice, fileAdvice, isUnusable } from './doctor-file.js';
 import { instanceAdvice, instanceLines } from './doctor-instance.js';

@@ -1,6 +1,7 @@
 /** `quorate format`: prepares a directory for a new ensemble. */
 import { parseArgs } from 'node:util';
-import { ensureFormatted, formatStore } from '@quorate/node/internal';
+import { formatStore } from '@quorate/node';
+import { ensureFormatted } from '@quorate/system/internal';
 import { checkDataDirectory } from './given-directory.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 

@@ -1,6 +1,6 @@
 /** Checks the directories that a command is given. */
 import { accessSync, constants, statSync } from 'node:fs';
-import { makeDirectory } from '@quorate/node/internal';
+import { makeDirectory } from '@quorate/system/internal';
 import { UsageError } from './io.js';
 
 /**

@@ -2,8 +2,10 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type DirectoryPlace, directoryOf, directoryPlace, type InstanceAccess, looksLikePath } from '@quorate/node/internal';
+import { type DirectoryPlace, directoryOf, directoryPlace } from '@quorate/embedded/internal';
+import type { InstanceAccess } from '@quorate/node';
 import { pemText } from '@quorate/protocol/internal';
+import { looksLikePath } from '@quorate/system/internal';
 import { checkDirectory } from './given-directory.js';
 import { type Io, UsageError } from './io.js';
 

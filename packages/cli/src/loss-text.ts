@@ -1,5 +1,5 @@
 /** Says what is kept and what is lost if only the part of a store before its damage is used. */
-import type { RecoveryOffer } from '@quorate/node/internal';
+import type { RecoveryOffer } from '@quorate/embedded/internal';
 import { formatZxid } from '@quorate/protocol';
 
 /** The most paths of lost writes that are listed. */

@@ -1,5 +1,5 @@
 /** `quorate COMMAND …`: finds the command, runs it, and turns its errors into an exit code. */
-import { FULL_VERSION } from '@quorate/node/internal';
+import { FULL_VERSION } from '@quorate/system/internal';
 import { BACKUP_HELP, backup, backupOptions } from './backup.js';
 import { COMPLETION_HELP, completionScript } from './completion.js';
 import { DOCTOR_HELP, doctor, doctorOptions } from './doctor.js';

@@ -1,16 +1,8 @@
 /** `quorate recover`: goes on after a loss, with the data that is left. */
 import { parseArgs } from 'node:util';
-import {
-  type DirectoryPlace,
-  fileWord,
-  type InstanceAccess,
-  offerRecovery,
-  type RecoveryOffer,
-  recoverEnsemble,
-  recoverFile,
-  refuseMachineDirectory,
-  shellWord,
-} from '@quorate/node/internal';
+import { type DirectoryPlace, fileWord, offerRecovery, type RecoveryOffer, recoverFile } from '@quorate/embedded/internal';
+import { type InstanceAccess, recoverEnsemble } from '@quorate/node';
+import { refuseMachineDirectory, shellWord } from '@quorate/system/internal';
 import { asOwnerOf } from './as-owner.js';
 import { ACCESS_HELP, accessOptions, existingDirectory, givenPlace } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';

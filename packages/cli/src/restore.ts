@@ -2,8 +2,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { fileWord, readBackup, restoreDirectory, shellWord, system } from '@quorate/node/internal';
+import { fileWord, restoreDirectory } from '@quorate/embedded/internal';
 import { formatZxid } from '@quorate/protocol';
+import { readBackup, shellWord, system } from '@quorate/system/internal';
 import { asOwnerOf, ownerOf } from './as-owner.js';
 import { checkDirectory } from './given-directory.js';
 import { givenPlace } from './given-place.js';

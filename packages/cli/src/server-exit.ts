@@ -3,7 +3,7 @@
  * counts steps and reads no clock, because a process that was frozen has given them no time.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { diskThreads, hasHungDisk, killProcess } from '@quorate/node/internal';
+import { diskThreads, hasHungDisk, killProcess } from '@quorate/system/internal';
 import { ExitCode, type Io } from './io.js';
 import { delaysExit } from './server-output.js';
 

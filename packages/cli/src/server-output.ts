@@ -4,7 +4,7 @@
  */
 import { fstatSync, write } from 'node:fs';
 import { Writable } from 'node:stream';
-import { system } from '@quorate/node/internal';
+import { system } from '@quorate/system/internal';
 import type { Io } from './io.js';
 
 /** The pause before the next write to a terminal that is full. */

@@ -1,8 +1,8 @@
 /** The shell's commands. Their names and options are those of zkCli.sh. */
 import type { ParseArgsConfig } from 'node:util';
 import { allChildren, type Client, pathBatches, type WatchEvent } from '@quorate/client/internal';
-import { FULL_VERSION } from '@quorate/node/internal';
 import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, WatcherType } from '@quorate/protocol/internal';
+import { FULL_VERSION } from '@quorate/system/internal';
 import { numberOf } from './given-numbers.js';
 import { UsageError } from './io.js';
 import { fromBase64, hexDump, toBase64 } from './shell-binary.js';

@@ -3,7 +3,7 @@
  * `/zookeeper/quota/PATH`: one holds the limits, and the servers keep the usage in the other.
  */
 import { type Client, unless } from '@quorate/client/internal';
-import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/node/internal';
+import { formatQuotaNumbers, limitsPathOf, parseQuota, QUOTA_PATH, statsPathOf } from '@quorate/system/internal';
 import { UsageError } from './io.js';
 import type { Answer, Invocation } from './shell-commands.js';
 

@@ -1,7 +1,7 @@
 /** Runs the server of `file:` for a command if no other process does. */
 
 import { pause } from '@quorate/client/internal';
-import { type CommandHost, directoryPlace, hasHost, hostForCommand } from '@quorate/node/internal';
+import { type CommandHost, directoryPlace, hasHost, hostForCommand } from '@quorate/embedded/internal';
 import { realClock } from '@quorate/ports';
 import { asOwnerOf } from './as-owner.js';
 import type { Io } from './io.js';

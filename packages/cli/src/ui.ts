@@ -3,7 +3,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
 import { untilAborted } from '@quorate/client/internal';
-import { listenAt } from '@quorate/node/internal';
+import { listenAt } from '@quorate/system/internal';
 import { blueprintOf, REACH_HELP, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError } from './io.js';

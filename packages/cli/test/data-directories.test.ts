@@ -1,6 +1,6 @@
 /**
  * The output and exit codes of `quorate import`, `export` and `doctor`. Their effects are tested in
- * packages/node.
+ * packages/system and packages/node.
  */
 
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { ProgressLine, progressText } from '../src/progress.js';
 const root = mkdtempSync(join(tmpdir(), 'quorate-cli-data-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-const APACHE = join(import.meta.dirname, '../../node/test/apache-3.8.0');
+const APACHE = join(import.meta.dirname, '../../system/test/apache-3.8.0');
 
 let folders = 0;
 function empty(): string {

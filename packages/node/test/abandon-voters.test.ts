@@ -2,9 +2,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { addressOf, ChangingEnsemble } from '../../../checks/harness/changing-ensemble.ts';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { examineDataDirectory, type ServerConfig } from '../src/index.js';
-import { addressOf, ChangingEnsemble } from './support/changing-ensemble.ts';
 
 const LEAVES = /founds a new ensemble with the voters 1.* are lost.* cannot check/;
 const LISTS_ALL = /no effect, because zoo.cfg.* lists all voters that the store knows: 1, 2, 3/;

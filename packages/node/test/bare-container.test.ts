@@ -1,9 +1,9 @@
 /** A process whose user has no entry in passwd, and whose working directory is gone. */
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
+import { directoryOf } from '@quorate/embedded/internal';
+import { environmentOf } from '@quorate/system/internal';
 import { expect, test, vi } from 'vitest';
-import { directoryOf } from '../src/embedded/places/file-url.js';
-import { environmentOf } from '../src/server/monitoring/four-letter-words.js';
 
 function inBareContainer<T>(task: () => T): T {
   for (const call of [vi.spyOn(process, 'cwd'), vi.spyOn(os, 'homedir'), vi.spyOn(os, 'userInfo')])

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openEnsemble, startServer } from '@quorate/node';
+import { buildFolderWarning } from '@quorate/system/internal';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { buildFolderWarning } from '../src/store/build-folder.ts';
 
 const project = mkdtempSync(join(tmpdir(), 'quorate-built-'));
 writeFileSync(join(project, 'package.json'), '{}');

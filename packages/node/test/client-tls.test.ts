@@ -7,14 +7,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
+import { subjectNames } from '@quorate/system/internal';
 import { CreateMode, Ensemble, Permission } from 'quorate';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
 import { Authority, type Issued } from '../../../checks/harness/certificates.ts';
+import { failedConnect } from '../../../checks/harness/failed-connect.ts';
+import { until } from '../../../checks/harness/peer-world.ts';
 import { type ClientTls, connect, type Listener, listen, openEnsemble, startServer, type TlsFiles, tlsFiles } from '../src/index.js';
-import { subjectNames } from '../src/net/tls/x500-name.js';
-import { failedConnect } from './support/failed-connect.ts';
-import { until } from './support/peer-world.ts';
 
 const ca = await Authority.found('Test CA');
 const stranger = await Authority.found('Test CA');

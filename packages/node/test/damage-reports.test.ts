@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
 import { ask } from '../../../checks/harness/ask.ts';
+import { addressOf, ChangingEnsemble, clientOf } from '../../../checks/harness/changing-ensemble.ts';
+import { Service } from '../../../checks/harness/joined-service.ts';
 import { bank, MachineSite } from '../../../checks/harness/machine-site.ts';
 import { recordWarnings } from '../../../checks/harness/warnings.ts';
 import { examineDataDirectory, type StartMachineOptions } from '../src/index.js';
-import { addressOf, ChangingEnsemble, clientOf } from './support/changing-ensemble.ts';
-import { Service } from './support/service.js';
 
 const REPORT = /is (damaged|repaired)/;
 const DAMAGED = expect.stringMatching(/is damaged, \w+-\w+ at byte \d+: .* check the disk/);

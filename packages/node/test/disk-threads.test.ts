@@ -6,14 +6,14 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { InstanceFiles } from '@quorate/embedded/internal';
+import { isLocked } from '@quorate/system/internal';
 import { afterAll, expect, test, vi } from 'vitest';
 import { bundle } from '../../../checks/harness/bundle.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { HangingCalls, type Patient } from '../../../checks/harness/hanging-calls.ts';
+import { Service } from '../../../checks/harness/joined-service.ts';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
-import { InstanceFiles } from '../src/embedded/join/instance-files.js';
-import { isLocked } from '../src/store/directory-lock.js';
-import { Service } from './support/service.js';
 
 const KINDS = ['file', 'join', 'joinEnsemble', 'startServer', 'startMachine'];
 const PATIENT = { timeout: 20_000 };

@@ -1,8 +1,28 @@
 /** The commands and small files around a store report only what survives a loss of power. */
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { InstanceFiles, identityIn, recoverFile, restoreDirectory } from '@quorate/embedded/internal';
 import { realClock } from '@quorate/ports';
 import { OpCode, type Zxid } from '@quorate/protocol/internal';
+import {
+  apacheSnapshot,
+  backupBytesOf,
+  completed,
+  databaseOf,
+  ensureFormatted,
+  exportApache,
+  formatStore,
+  importApache,
+  LOCK_TRUST_MS,
+  LOG_FILE_HEADER,
+  LockedDirectory,
+  readBackup,
+  recovered,
+  saveBackup,
+  silent,
+  TAKEN,
+  withStore,
+} from '@quorate/system/internal';
 import { beforeAll, describe, onTestFinished, vi } from 'vitest';
 import { test } from '../../../checks/harness/fixtures.ts';
 import { allowThreads } from '../../../checks/harness/power/file-calls.ts';
@@ -11,23 +31,6 @@ import { storeIn } from '../../../checks/harness/power/stored-state.ts';
 import { type Scenario, type Trial, tryEveryFault } from '../../../checks/harness/power/trial.ts';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { catchWarnings } from '../../../checks/harness/warnings.ts';
-import { exportApache } from '../src/apache/export.js';
-import { importApache } from '../src/apache/import.js';
-import { LOG_FILE_HEADER } from '../src/apache/log-file.js';
-import { apacheSnapshot } from '../src/apache/snapshot-writer.js';
-import { recoverFile } from '../src/embedded/directory/recover-file.js';
-import { restoreDirectory } from '../src/embedded/directory/restore-directory.js';
-import { InstanceFiles } from '../src/embedded/join/instance-files.js';
-import { identityIn } from '../src/embedded/join/stored-identity.js';
-import { silent } from '../src/logging/logger.js';
-import { ensureFormatted, formatStore } from '../src/server/store/format-store.js';
-import { backupBytesOf, readBackup } from '../src/store/backup-file.js';
-import { TAKEN } from '../src/store/lock/lock-names.js';
-import { LOCK_TRUST_MS } from '../src/store/lock/shut-out.js';
-import { LockedDirectory } from '../src/store/locked-directory.js';
-import { saveBackup } from '../src/store/save-backup.js';
-import { completed, recovered, withStore } from '../src/store/store-calls.js';
-import { databaseOf } from '../src/store/stored-database.js';
 
 /** A tree with one txn, which names three voters. */
 const database = databaseOf({ snapshot: undefined, runs: [] });
@@ -182,7 +185,7 @@ describe.runIf(IS_POSIX)('the directory of file:', LONG, () => {
   });
 
   test('serves a store that a killed command has just renamed', async ({ folder: template }) => {
-    const { startFileServer } = await import('../src/embedded/host/file-server.js');
+    const { startFileServer } = await import('@quorate/embedded/internal');
     await formatStore(join(template, DATA, 'restoring-store'), 'file', BACKUP);
     const run = command<{ hasStore: boolean }>([{ hasStore: true }], async (directory) => {
       renameSync(join(directory, 'restoring-store'), join(directory, 'store'));

@@ -1,9 +1,9 @@
 /** Clients outlive all the servers that they were given. */
 import { CreateMode, type Ensemble } from 'quorate';
 import { expect, test } from 'vitest';
-import { connect, listen, openEnsemble } from '../src/index.ts';
-import { addressOf, ChangingEnsemble } from './support/changing-ensemble.ts';
-import { until } from './support/peer-world.ts';
+import { addressOf, ChangingEnsemble } from '../../../checks/harness/changing-ensemble.ts';
+import { until } from '../../../checks/harness/peer-world.ts';
+import { connect, listen, openEnsemble } from '../src/index.js';
 
 test('a TCP client with a chroot leaves the only server of its connect string', async () => {
   const ensemble = new ChangingEnsemble({});

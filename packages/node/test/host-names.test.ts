@@ -5,6 +5,7 @@ import { connect as connectSocket, createServer, isIP } from 'node:net';
 import { askWord, HostAddresses, HostResolver, tcpConnector } from '@quorate/connect/internal';
 import { defineMachine } from '@quorate/machine';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
+import { ownNameKnown } from '@quorate/system/internal';
 import fc from 'fast-check';
 import { Ensemble } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -13,7 +14,6 @@ import { freePorts } from '../../../checks/harness/free-ports.ts';
 import { IS_LINUX } from '../../../checks/harness/system.ts';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { connect, joinEnsemble, type Listener, type Logger, listen, type ServerConfig, startMachine, startServer } from '../src/index.js';
-import { ownNameKnown } from '../src/net/peers/own-name.js';
 
 /** The records of the mocked DNS. */
 const names = new Map<string, readonly string[]>();

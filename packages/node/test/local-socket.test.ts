@@ -6,16 +6,24 @@ import { copyFileSync, mkdirSync, readdirSync, unlinkSync, writeFileSync } from 
 import { connect, createServer, Socket } from 'node:net';
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
+import { followHost, HostMonitor } from '@quorate/embedded/internal';
 import { realClock } from '@quorate/ports';
+import {
+  closeServer,
+  connectLocal,
+  LockedDirectory,
+  listenLocal,
+  nameOf,
+  newPipe,
+  type OwnSocket,
+  type Pipe,
+  readPipeFile,
+  STRANGERS_MAX,
+  track,
+  writePipeFile,
+} from '@quorate/system/internal';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
-import { HostMonitor } from '../src/embedded/host/host-monitor.ts';
-import { followHost } from '../src/embedded/host/host-reports.ts';
-import { closeServer, track } from '../src/net/listen-port.ts';
-import { connectLocal, listenLocal, type OwnSocket } from '../src/net/local/local-socket.ts';
-import { STRANGERS_MAX } from '../src/net/local/own-pipe.ts';
-import { nameOf, newPipe, type Pipe, readPipeFile, writePipeFile } from '../src/net/local/pipe-file.ts';
-import { LockedDirectory } from '../src/store/locked-directory.ts';
 import { pretendSystem } from './support/other-system.ts';
 import { StrictWindows } from './support/strict-windows.ts';
 

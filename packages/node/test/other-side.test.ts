@@ -3,28 +3,30 @@ import * as fs from 'node:fs';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { hasHost, LivenessProbe, openLivenessSocket, SocketDirectory, takeHostLock } from '@quorate/embedded/internal';
 import { DiskError, type DiskFile } from '@quorate/ports';
+import {
+  answerQuestions,
+  callHere,
+  connectLocal,
+  FileDisk,
+  isLocked,
+  LOCK_TRUST_MS,
+  LockFiles,
+  newName,
+  processExists,
+  SILENCE_MS,
+  TAKEN,
+  viewOf,
+} from '@quorate/system/internal';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
-import { hasHost, takeHostLock } from '../src/embedded/directory/host-lock.ts';
-import { SocketDirectory } from '../src/embedded/directory/socket-directory.ts';
-import { LivenessProbe, openLivenessSocket } from '../src/embedded/host/liveness-socket.ts';
-import { connectLocal } from '../src/net/local/local-socket.ts';
-import { isLocked } from '../src/store/directory-lock.ts';
-import { callHere } from '../src/store/file-call.ts';
-import { FileDisk } from '../src/store/file-disk.ts';
-import { answerQuestions, SILENCE_MS } from '../src/store/lock/holder-state.ts';
-import { LockFiles } from '../src/store/lock/lock-files.ts';
-import { newName, TAKEN } from '../src/store/lock/lock-names.ts';
-import { viewOf } from '../src/store/lock/own-view.ts';
-import { LOCK_TRUST_MS } from '../src/store/lock/shut-out.ts';
-import { processExists } from '../src/system.ts';
 
-vi.mock('../src/net/local/local-socket.ts', { spy: true });
-vi.mock('../src/store/file-call.ts', { spy: true });
-vi.mock('../src/store/lock/holder-state.ts', { spy: true });
-vi.mock('../src/store/lock/own-view.ts', { spy: true });
-vi.mock('../src/system.ts', { spy: true });
+vi.mock('../../system/src/net/local/local-socket.ts', { spy: true });
+vi.mock('../../system/src/store/file-call.ts', { spy: true });
+vi.mock('../../system/src/store/lock/holder-state.ts', { spy: true });
+vi.mock('../../system/src/store/lock/own-view.ts', { spy: true });
+vi.mock('../../system/src/system.ts', { spy: true });
 
 const SEGMENT = 'segment-0000000001';
 const REFUSAL = { code: 'LOCKED', message: expect.stringContaining('from the other side of a mount') };

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from '@quorate/client';
+import { InstanceFiles } from '@quorate/embedded/internal';
 import { FileDisk, type RunningServer, startServer } from '@quorate/node';
 import { DiskError, type DiskFile } from '@quorate/ports';
+import { DiskCalls } from '@quorate/system/internal';
 import { inProcessConnector } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_POSIX } from '../../../checks/harness/system.ts';
-import { InstanceFiles } from '../src/embedded/join/instance-files.ts';
-import { DiskCalls } from '../src/store/disk-calls.ts';
 
 function newDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-replaced-'));

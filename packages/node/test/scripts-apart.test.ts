@@ -3,11 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { join } from 'node:path';
+import { hostFile, SocketDirectory } from '@quorate/embedded/internal';
 import { realClock } from '@quorate/ports';
 import { Client, CreateMode, inProcessConnector } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { hostFile } from '../src/embedded/host/file-host.js';
-import { SocketDirectory } from '../src/internal.js';
 
 const MINUTE_MS = 60_000;
 const logger = { info() {}, warn() {}, error() {} };

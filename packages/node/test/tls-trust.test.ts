@@ -5,17 +5,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import tls from 'node:tls';
 import { tlsOptionsOf } from '@quorate/connect/internal';
+import type { JoinOptions } from '@quorate/embedded/internal';
 import { realClock, realRandom } from '@quorate/ports';
+import { bindPeerStreams, checkExposure, memberSockets } from '@quorate/system/internal';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { CLIENT_GREETING, electionGreeting, isAdmitted } from '../../../checks/harness/admission.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import type { JoinOptions } from '../src/embedded/join/join-options.js';
+import { addresses, until } from '../../../checks/harness/peer-world.ts';
 import { connect, type QuorumTls, type RunningServer, readZooCfg, startServer } from '../src/index.js';
-import { memberSockets } from '../src/net/members/member-sockets.js';
-import { checkExposure } from '../src/net/peers/peer-ports.js';
-import { bindPeerStreams } from '../src/net/peers/peer-streams.js';
-import { addresses, until } from './support/peer-world.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

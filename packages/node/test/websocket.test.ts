@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { connect as connectSocket } from 'node:net';
 import { MessageChannel } from 'node:worker_threads';
 import { Client, type WebSocketConstructor, websocketConnector } from '@quorate/client';
+import { borrowLibraries, lendLibraries } from '@quorate/embedded/internal';
 import { realClock, realRandom } from '@quorate/ports';
 import type { Transport } from '@quorate/server';
+import { listenWebSocketWith } from '@quorate/system/internal';
 import { transportSuite } from '@quorate/testkit';
 import { framed, type Sid, type WireViolation } from '@quorate/zab';
 import { Ensemble } from 'quorate';
@@ -12,12 +14,10 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { PeerWorld, until, VOTERS } from '../../../checks/harness/peer-world.ts';
 import { unconditional } from '../../../checks/harness/run-suite.ts';
-import { borrowLibraries, lendLibraries } from '../src/embedded/threads/lent-libraries.js';
+import { live, ServerTrio } from '../../../checks/harness/server-trio.ts';
 import { type Listener, listenWebSocket, type PeerTls, startServer, type WebsocketListenOptions, websocketPeers } from '../src/index.js';
-import { listenWebSocketWith } from '../src/server/clients/listen-websocket.js';
-import { PeerWorld, until, VOTERS } from './support/peer-world.js';
-import { live, ServerTrio } from './support/server-trio.js';
 
 const closers: (() => unknown)[] = [];
 afterEach(async () => {

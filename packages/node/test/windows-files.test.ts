@@ -1,34 +1,35 @@
 /** Stores, backups and commands under the rules of Windows that Wine does not enforce. */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { defineMachine } from '@quorate/machine';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { readDirectory } from '../src/embedded/directory/place-data.ts';
-import { InstanceFiles } from '../src/embedded/join/instance-files.ts';
 import {
-  connect,
   directoryPlace,
   hasSocketFolder,
+  InstanceFiles,
   parseWhere,
-  readBackup,
+  readDirectory,
   restoreDirectory,
   SocketDirectory,
+} from '@quorate/embedded/internal';
+import { defineMachine } from '@quorate/machine';
+import {
+  callHere,
+  completed,
+  diskThreads,
+  FileDisk,
+  fileIdOf,
+  ignoreInGit,
+  isSameFile,
+  listenLocal,
+  readBackup,
+  readStore,
+  saveBackup,
   shellWord,
-  startMachine,
-  startServer,
-} from '../src/internal.ts';
-import { silent } from '../src/logging/logger.ts';
-import { listenLocal } from '../src/net/local/local-socket.ts';
-import { writeBackup } from '../src/store/backup-file.ts';
-import { diskThreads } from '../src/store/disk-threads.ts';
-import { callHere } from '../src/store/file-call.ts';
-import { FileDisk } from '../src/store/file-disk.ts';
-import { ignoreInGit } from '../src/store/git-ignore.ts';
-import { readStore } from '../src/store/read-store.ts';
-import { saveBackup } from '../src/store/save-backup.ts';
-import { completed } from '../src/store/store-calls.ts';
-import { fileIdOf, isSameFile } from '../src/system.ts';
+  silent,
+  writeBackup,
+} from '@quorate/system/internal';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { freePorts } from '../../../checks/harness/free-ports.ts';
+import { connect, startMachine, startServer } from '../src/index.js';
 import { pretendSystem } from './support/other-system.ts';
 import { StrictWindows } from './support/strict-windows.ts';
 

@@ -1,4 +1,4 @@
-export type { Where } from '@quorate/node';
+export type { Where } from '@quorate/embedded';
 export type { SkipReason, TaskCounts, TaskState } from '@quorate/recipes/internal';
 export type { Coordinator, Health } from './coordinator/coordinator.js';
 export type { Job } from './coordinator/jobs/job.js';

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { checkedController, type OperationResult } from '@quorate/client/internal';
-import { listen } from '@quorate/node';
+import { listen } from '@quorate/system';
 import fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -1,5 +1,5 @@
 import { defineMachine } from '@quorate/machine';
-import { startServer } from '@quorate/node';
+import { startServer } from '@quorate/system';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';

@@ -1,6 +1,6 @@
 /**
  * Tests each decision about founding by itself (docs/decisions/founding-by-unanimity.md).
- * `packages/node/test/operators.test.ts` tests them together.
+ * `packages/embedded/test/operators.test.ts` tests them together.
  */
 import type { Zxid } from '@quorate/protocol';
 import { describe, expect, test } from 'vitest';

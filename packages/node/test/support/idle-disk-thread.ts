@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { type Worker, workerData } from 'node:worker_threads';
-import { DiskThreads } from '../../src/store/disk-threads.js';
-import type { CallName } from '../../src/store/file-call.js';
+import type { CallName } from '@quorate/system/internal';
+import { DiskThreads } from '@quorate/system/internal';
 
 const pipe: string = workerData;
 const threads = new DiskThreads();

@@ -15,7 +15,7 @@ import {
   waitFor,
   withSignals,
 } from '@quorate/client/internal';
-import type { Place, SessionOptions } from '@quorate/node/internal';
+import type { Place, SessionOptions } from '@quorate/embedded/internal';
 import { type Clock, inRootContext, paced } from '@quorate/ports/internal';
 import { assert, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { persevere, RecipeError } from '@quorate/recipes/internal';

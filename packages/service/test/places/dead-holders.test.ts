@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { openEnsemble } from '@quorate/node';
+import { openEnsemble } from '@quorate/embedded';
 import { VirtualClock } from '@quorate/ports';
 import { CreateMode } from '@quorate/protocol';
 import { afterAll, beforeAll, expect, test } from 'vitest';

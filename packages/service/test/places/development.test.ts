@@ -10,11 +10,11 @@ import { expectWarnings } from '../../../../checks/harness/warnings.ts';
 import { openCoordinator, sharedCoordinator, type Where } from '../../src/index.js';
 
 // From its sources, each thread would load for more than a second.
-vi.mock('../../../node/src/embedded/threads/thread-code.js', async () => {
+vi.mock('../../../embedded/src/threads/thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram('thread') };
 });
-vi.mock('../../../node/src/embedded/threads/file-thread-code.js', async () => {
+vi.mock('../../../embedded/src/threads/file-thread-code.js', async () => {
   const { threadProgram } = await import('../../../../checks/harness/bundle.ts');
   return { code: await threadProgram('file-thread') };
 });

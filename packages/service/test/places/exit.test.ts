@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type JoinOptions, joinEnsemble } from '@quorate/node';
+import { type JoinOptions, joinEnsemble } from '@quorate/embedded';
 import type { Client } from 'quorate';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';

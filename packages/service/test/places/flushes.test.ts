@@ -2,7 +2,8 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { OrderedFile, startFileServer, startServer } from '@quorate/node/internal';
+import { startFileServer } from '@quorate/embedded/internal';
+import { OrderedFile, startServer } from '@quorate/system/internal';
 import { Client, inProcessConnector } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';

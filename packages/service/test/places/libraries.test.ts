@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { openPlace } from '@quorate/node/internal';
+import { openPlace } from '@quorate/embedded/internal';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { askWord, tcpConnector } from '@quorate/connect/internal';
-import { acceptDigestMd5, startServer } from '@quorate/node';
-import { findLeader } from '@quorate/node/internal';
+import { findLeader } from '@quorate/embedded/internal';
+import { acceptDigestMd5, startServer } from '@quorate/system';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../../checks/harness/free-ports.ts';
 import { expectWarnings } from '../../../../checks/harness/warnings.ts';

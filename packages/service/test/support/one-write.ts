@@ -1,5 +1,6 @@
 /** A program that creates a store in a directory, and prints how that has ended. */
-import { joinEnsemble, startServer } from '@quorate/node';
+import { joinEnsemble } from '@quorate/embedded';
+import { startServer } from '@quorate/system';
 import { openCoordinator } from '../../src/index.js';
 
 const [place, dataDir = '', port] = process.argv.slice(2);

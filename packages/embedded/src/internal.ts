@@ -1,0 +1,32 @@
+/** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
+
+export { type DirectoryPlace, directoryPlace, hasSocketFolder, interruptedCommand } from './directory/directory-place.js';
+export { damageAdvice, fileWord, interruptionAdvice, restoreAdvice } from './directory/file-advice.js';
+export { hasHost, takeHostLock } from './directory/host-lock.js';
+export { readBeforeDamage, readDirectory, readServer } from './directory/place-data.js';
+export { serveCopy } from './directory/read-only-copy.js';
+export { offerRecovery, type RecoveryOffer, recoverFile } from './directory/recover-file.js';
+export { restoreDirectory } from './directory/restore-directory.js';
+export { SocketDirectory } from './directory/socket-directory.js';
+export { examineDirectory, type LiveExamination } from './examine-directory.js';
+export { type CommandHost, hostForCommand } from './host/command-host.js';
+export { hostFile } from './host/file-host.js';
+export { startFileServer } from './host/file-server.js';
+export { afterFailure, HostMonitor, STARTING } from './host/host-monitor.js';
+export { followHost } from './host/host-reports.js';
+export { followOutlook, hostOutlook } from './host/host-status.js';
+export { LivenessProbe, openLivenessSocket } from './host/liveness-socket.js';
+export { localConnector } from './host/local-connector.js';
+export * from './index.js';
+export { readInstanceDirectory } from './join/examine-instance.js';
+export { InstanceFiles } from './join/instance-files.js';
+export { instanceConnector, instanceOutlook } from './join/operator-requests.js';
+export { identityIn } from './join/stored-identity.js';
+export { diskWatch } from './places/disk-watch.js';
+export { directoryOf } from './places/file-url.js';
+export { findLeader } from './places/find-leader.js';
+export { placeLogger } from './places/host-logger.js';
+export { openPlace } from './places/open-place.js';
+export type { Place, SessionOptions } from './places/place.js';
+export { parseWhere } from './places/where.js';
+export { borrowLibraries, lendLibraries } from './threads/lent-libraries.js';

@@ -46,10 +46,13 @@ test('every recipe is exported, documented and tested', () => {
     expectIn(`packages/${place}`, recipes);
   // SharedValue has no scenario of its own. VersionedConfig's covers the cell they share.
   expectIn(
-    'packages/testkit/src/recipes',
+    'packages/testkit/src/self-test/recipes',
     recipes.filter((name) => name !== 'SharedValue'),
   );
-  expectIn('packages/testkit/src/recipes/scenarios.ts', namesIn('packages/testkit/src/recipes', /(?<=^export const )\w+Scenarios?\b/gm));
+  expectIn(
+    'packages/testkit/src/self-test/recipes/scenarios.ts',
+    namesIn('packages/testkit/src/self-test/recipes', /(?<=^export const )\w+Scenarios?\b/gm),
+  );
 });
 
 test('every counter is incremented, published and documented', () => {

@@ -1,6 +1,6 @@
 /** The bounds on an outage that docs/internals/zab.md derives, and which one a run must keep. */
 import type { Sid } from '@quorate/zab';
-import { cycleTicksMax, outageTicksMax } from '../../../packages/testkit/src/simulation/outage-limit.ts';
+import { cycleTicksMax, outageTicksMax } from '../../../packages/testkit/src/self-test/simulation/outage-limit.ts';
 import { type Graph, type Kind, soundMajoritiesOf } from './graphs.ts';
 
 export const LIMITS = { initLimit: 10, syncLimit: 5 };

@@ -20,7 +20,7 @@ export async function twoReleases(release: string, folder: string): Promise<Plug
     name: 'two releases',
     setup({ onLoad, onResolve, resolve }) {
       onResolve({ filter: /^@quorate\// }, ({ path, importer, kind }) => {
-        if (path === '@quorate/recipes' && importer.includes('testkit/src/recipes/')) return { path, namespace: 'both' };
+        if (path === '@quorate/recipes' && importer.includes('testkit/src/self-test/recipes/')) return { path, namespace: 'both' };
         // The simulator makes the clients, so the earlier recipes get today's.
         return importer.startsWith(folder) ? resolve(path, { kind, resolveDir }) : undefined;
       });

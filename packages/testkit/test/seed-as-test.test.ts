@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import { compileFunction } from 'node:vm';
 import { type SimulationOptions, simulate } from '@quorate/testkit';
 import { describe, expect, it, vi } from 'vitest';
-import { seedAsTest } from '../src/simulation/seed-as-test.js';
+import { seedAsTest } from '../src/self-test/simulation/seed-as-test.js';
 
 /** Runs the source of a test, with these values instead of its imports. */
 function runTest(source: string, given: object): void {

@@ -1,7 +1,7 @@
 import { VirtualClock } from '@quorate/ports';
 import { expect, test } from 'vitest';
 import { Verdict } from '../src/check/verdict.js';
-import { TaskRunner } from '../src/simulation/task-runner.js';
+import { TaskRunner } from '../src/self-test/simulation/task-runner.js';
 
 /** Repeats a task for three virtual seconds, and returns the message of the violation, if any. */
 function repeatEvery(ms: number): string | undefined {

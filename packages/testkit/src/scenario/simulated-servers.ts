@@ -7,13 +7,13 @@ import type { ByteTransport, Effect, Sid, Transport } from '@quorate/zab';
 import { portableServerState } from '../check/replica-digest-checker.js';
 import { ZabChecker } from '../check/zab-checker.js';
 import type { SimWorld } from '../sim-world.js';
-import { EnsembleRecorder } from '../simulation/ensemble-recorder.js';
 import { configOf } from '../world/knobs.js';
 import { SimByteTransport } from '../world/sim-byte-transport.js';
 import { SimEnsemble } from '../world/sim-ensemble.js';
 import { hostOf } from '../world/sim-network.js';
 import { SimProcess } from '../world/sim-process.js';
 import { ZnodeServer } from '../world/znode-server.js';
+import { EnsembleRecorder } from './ensemble-recorder.js';
 
 /** Creates the transport of a server. Called each time the server starts. */
 export type TransportFactory = (context: TransportContext) => Transport;

@@ -2,7 +2,7 @@ import { makeZxid, type Zxid } from '@quorate/protocol';
 import type { Effect, Group, Message, Notification, Run, ServerState, Sid, Snapshot } from '@quorate/zab';
 import { Verdict } from '../../src/check/verdict.ts';
 import { ZabChecker } from '../../src/check/zab-checker.ts';
-import { configInLedgerTxn } from '../../src/load/ledger.ts';
+import { configInLedgerTxn } from '../../src/self-test/load/ledger.ts';
 
 /** Returns a run whose payloads encode their zxids. */
 export function run(epoch: number, counter: number, length = 1): Run {

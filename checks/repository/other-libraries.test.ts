@@ -5,10 +5,10 @@ import { format } from 'node:util';
 import { ConsoleLogger, Logger as NestLogger } from '@nestjs/common';
 import { Registry as NewRegistry } from '@prometheus-io/client';
 import type { ClientLogger } from '@quorate/client';
-import { defineMachine, openMachine } from '@quorate/machine';
-import { connect, startServer } from '@quorate/node';
-import { adaptLogger, logTo } from '@quorate/ports/internal';
-import { openCoordinator } from '@quorate/service';
+import { defineMachine, MachineReplica, openMachine } from '@quorate/machine';
+import { connect, joinEnsemble, listen, listenWebSocket, openEnsemble, peerTransport, startMachine, startServer } from '@quorate/node';
+import { logTo } from '@quorate/ports/internal';
+import { fromBunyan, fromNest, fromWinston, openCoordinator } from '@quorate/service';
 import { virtualEnsemble } from '@quorate/testkit';
 import bunyan from 'bunyan';
 import { createConsola } from 'consola/basic';
@@ -28,6 +28,11 @@ const counter = defineMachine({ name: 'counter', initial: () => ({ count: 0 }), 
 const winstonWith = (format: winston.Logform.Format) => (stream: Writable) =>
   winston.createLogger({ format, transports: [new winston.transports.Stream({ stream })] });
 
+const nestOn = (stream: Writable): NestLogger => {
+  NestLogger.overrideLogger(Object.assign(new ConsoleLogger(), { printMessages: (lines: unknown[]) => stream.write(lines.join()) }));
+  return new NestLogger('Quorate');
+};
+
 /** Wraps the levels in functions that throw unless their first argument is a text. */
 function masking(logger: ClientLogger): ClientLogger {
   for (const level of ['info', 'warn', 'error'] as const) {
@@ -40,24 +45,29 @@ function masking(logger: ClientLogger): ClientLogger {
 const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
   pino: (stream) => pino(stream),
   Fastify: (stream) => Fastify({ logger: { stream } }).log,
-  winston: winstonWith(winston.format.json()),
-  "winston's child": (stream) => winstonWith(winston.format.simple())(stream).child({ part: 'jobs' }),
-  'winston with methods that its user has adapted'(stream) {
-    const logger = winstonWith(winston.format.json())(stream);
-    const adapted = (fields: object, message: string) => logger.info(message, { count: Object.keys(fields).length });
-    return Object.assign(logger.child({}), { info: adapted, warn: adapted, error: adapted });
-  },
-  'winston with methods that join their arguments'(stream) {
-    const logger = winstonWith(winston.format.json())(stream);
-    const joining = (...args: unknown[]) => logger.info(args.join(' '));
-    return Object.assign(logger.child({}), { info: joining, warn: joining, error: joining });
-  },
-  'winston with methods that expect a text': (stream) => masking(winstonWith(winston.format.json())(stream)),
+  winston: (stream) => fromWinston(winstonWith(winston.format.json())(stream)),
+  "winston's child": (stream) => fromWinston(winstonWith(winston.format.simple())(stream).child({ part: 'jobs' })),
   "winston's module"(stream) {
     winston.configure({ transports: [new winston.transports.Stream({ stream })] });
-    return winston;
+    return fromWinston(winston);
   },
-  'winston without fields': winstonWith(winston.format.printf(({ message }) => String(message))),
+  'winston with splat': (stream) =>
+    fromWinston(winstonWith(winston.format.combine(winston.format.splat(), winston.format.simple()))(stream)),
+  'winston behind a plain object'(stream) {
+    const logger = winstonWith(winston.format.json())(stream);
+    const write = (fields: object, message: string) => logger.info(format(message, fields));
+    return { info: write, warn: write, error: write };
+  },
+  'a mock that has every method': (stream) =>
+    new Proxy(
+      {},
+      {
+        get:
+          () =>
+          (...args: unknown[]) =>
+            void stream.write(format(...args)),
+      },
+    ) as never,
   Egg(stream) {
     const transport = Object.assign(new egg.Transport({ level: 'INFO' }), {
       log: (_: string, args: unknown[]) => stream.write(format(...args)),
@@ -68,7 +78,7 @@ const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
     const write = (fields: object, message: string) => stream.write(format(fields, message));
     return { transports: [stream], log() {}, info: write, warn: write, error: write };
   },
-  bunyan: (stream) => bunyan.createLogger({ name: 'shop', stream }),
+  bunyan: (stream) => fromBunyan(bunyan.createLogger({ name: 'shop', stream })),
   'bunyan with serializers': (stream) => bunyan.createLogger({ name: 'shop', stream, serializers: bunyan.stdSerializers }),
   console: (stream) => new Console(stream),
   consola: (stream) => createConsola({ level: 3, stdout: stream as never, stderr: stream as never }),
@@ -87,10 +97,7 @@ const LOGGERS: Record<string, (stream: Writable) => ClientLogger> = {
     logger.setLevel('info');
     return logger;
   },
-  Nest(stream) {
-    NestLogger.overrideLogger(Object.assign(new ConsoleLogger(), { printMessages: (lines: unknown[]) => stream.write(lines.join()) }));
-    return new NestLogger('Quorate') as never;
-  },
+  Nest: (stream) => fromNest(nestOn(stream)),
 };
 
 type Use = (logger: ClientLogger) => unknown;
@@ -106,130 +113,107 @@ async function outputOf(create: (stream: Writable) => ClientLogger, use: Use): P
   return text;
 }
 
-test.each(['winston', 'winston without fields', 'bunyan', 'Nest'])('%s gets the errors of an AggregateError', async (name) => {
-  const cycle: unknown[] = [];
-  const err = new AggregateError([new Error('IPv6 has refused'), 'IPv4 has refused', cycle]);
-  cycle.push(cycle);
-  err.errors.push(err, err);
-  const text = await outputOf(LOGGERS[name] as never, (logger) => adaptLogger(logger).error({ err }, 'no connection'));
-  expect(text).toMatch(/IPv6 has refused.*IPv4 has refused/);
+describe.each(['winston', 'bunyan', 'Nest'])('the adapter of %s', (name) => {
+  const lineOf = (err: unknown): Promise<string> =>
+    outputOf(LOGGERS[name] as never, (logger) => logger.error({ err, job: 'report' }, 'it has failed'));
+
+  test("passes on the fields, and an error's stack, code and cause", async () => {
+    const cause = Object.assign(new Error('no route'), { code: 'EHOSTUNREACH' });
+    const text = await lineOf(new Error('no connection', { cause }));
+    expect(text).toMatch(/no connection.*other-libraries\.test\.ts.*no route.*EHOSTUNREACH/s);
+    expect(text).toMatch(/job\W+report/);
+  });
+
+  test('passes on the errors of an AggregateError, also if they contain each other', async () => {
+    const err = new AggregateError([new Error('IPv6 has refused'), 'IPv4 has refused']);
+    err.errors.push(err, err.errors);
+    expect(await lineOf(err)).toMatch(/IPv6 has refused.*IPv4 has refused/s);
+  });
+
+  test('passes on a message that was changed after the stack was made', async () => {
+    const err = new Error('early');
+    expect(await lineOf(Object.assign(err, { stack: err.stack, message: 'late' }))).toContain('late');
+  });
+
+  test('passes on a line whose reason is cyclic', async () => {
+    const err: Record<string, unknown> = {};
+    err.self = err;
+    expect(await lineOf(err)).toContain('it has failed');
+  });
+
+  test('lets no error begin a line of the log', async () => {
+    expect(await lineOf(new Error('a\nforged\rforged'))).not.toMatch(/^forged/m);
+  });
 });
 
-test('a wrapper of winston that masks any argument sees each line', async () => {
-  const lines: string[] = [];
-  const logger = winston.createLogger({ silent: true });
-  Object.assign(logger, { info: (...args: unknown[]) => lines.push(args.join().replace('listening', '*')) });
-  await (await startServer({ memory: true, client: { port: 0 }, logger })).close();
-  expect(lines).toContain('*');
+test('a wrapper of winston that masks each string sees all of a line, also in a child', async () => {
+  const secret = 'hun"ter\\2';
+  const text = await outputOf(winstonWith(winston.format.json()), (given) => {
+    const logger = given as winston.Logger;
+    const write = logger.warn.bind(logger) as (...args: unknown[]) => unknown;
+    const warn = (...args: unknown[]) => write(...args.map((arg) => (typeof arg === 'string' ? arg.replaceAll(secret, '*') : arg)));
+    Object.assign(logger, { warn });
+    const err = new Error(`password ${secret}`, { cause: new Error(`cause ${secret}`) });
+    for (const each of [logger, logger.child({})]) fromWinston(each).warn({ err, reason: secret }, 'no login');
+  });
+  expect(text.trim().split('\n')).toEqual(Array(2).fill(expect.stringMatching(/no login \(reason=\*\).*password \*.*cause \*/)));
+  expect(text).not.toMatch(/hun\W+ter/);
 });
 
-describe("a wrapper of winston's warn", () => {
-  type Write = (...args: unknown[]) => unknown;
-  const mask = (text: unknown): string => (text as string).replaceAll('hunter2', '*');
-  const refuse = (...args: unknown[]): never => {
-    throw new Error(`cannot mask ${args.join()}`);
-  };
-  const [MASKED, DROPPED] = ['no login: password *', 'Quorate has dropped a line'];
-  const WRAPPERS: [string, (write: Write) => Write, string][] = [
-    [
-      'takes an entry',
-      (write) =>
-        (...args) =>
-          write(mask((args[0] as Error).message)),
-      MASKED,
-    ],
-    [
-      'throws for an entry',
-      (write) =>
-        (...args) =>
-          write(mask(args[0])),
-      MASKED,
-    ],
-    [
-      'rejects an entry',
-      (write) =>
-        async (...args) =>
-          write(mask(await args[0])),
-      MASKED,
-    ],
-    ['names its parameters', (write) => (message, meta) => write(mask(message), meta), MASKED],
-    ['reads its second parameter', (write) => (message, meta) => write(mask(message), { id: (meta as { id?: number }).id }), MASKED],
-    [
-      'masks all further arguments',
-      (write) =>
-        (message, ...rest) =>
-          write(mask(message), ...rest.map(mask)),
-      MASKED,
-    ],
-    [
-      'has defaults',
-      (write) =>
-        (first = '') =>
-          write(typeof first === 'string' ? mask(first) : first),
-      MASKED,
-    ],
-    ['lets all but texts pass', (write) => (first) => write(typeof first === 'string' ? mask(first) : first), MASKED],
-    ['takes the fields first', (write) => (fields, message) => write(mask(message), fields), MASKED],
-    ['always throws', () => refuse, DROPPED],
-    ['always rejects', () => async (first) => refuse(await first), DROPPED],
-  ];
-  const warn = async (logger: ClientLogger): Promise<void> => {
+test('an adapter refuses a logger that lacks a level', () => {
+  const logger = winston.createLogger({ levels: winston.config.syslog.levels });
+  expect(() => fromWinston(logger)).toThrow('warn of the logger for fromWinston must be a function');
+});
+
+describe.each<[string, () => unknown, string]>([
+  ['winston', () => winston.createLogger({ silent: true }), 'fromWinston'],
+  ["winston's child", () => winston.createLogger({ silent: true }).child({}), 'fromWinston'],
+  ["winston's module", () => winston, 'fromWinston'],
+  ['bunyan', () => bunyan.createLogger({ name: 'shop', streams: [] }), 'fromBunyan'],
+  ["bunyan's child", () => bunyan.createLogger({ name: 'shop', streams: [], serializers: { req: String } }).child({}), 'fromBunyan'],
+  ['Nest', () => new NestLogger('Quorate'), 'fromNest'],
+  ["Nest's class", () => NestLogger, 'fromNest'],
+])('%s without its adapter', (_, create, adapter) => {
+  test('is refused by every entry, with the line to write', async () => {
+    const logger = create() as ClientLogger;
+    await using ensemble = await Ensemble.start({ servers: 1 });
+    await using client = await ensemble.connect();
+    const join = { name: 'shop', dataDir: 'unused', listen: '127.0.0.1:1', members: ['127.0.0.1:1'], founders: 1 };
+    const entries = {
+      openCoordinator: () => openCoordinator('memory', { logger }),
+      openEnsemble: () => openEnsemble('memory', { logger }),
+      join: () => openCoordinator({ join: { ...join, logger } }),
+      joinEnsemble: () => joinEnsemble({ ...join, logger }),
+      "joinEnsemble's client": () => joinEnsemble({ ...join, client: { logger } }),
+      connect: () => connect('127.0.0.1:1', { logger }),
+      "an ensemble's connect": () => ensemble.connect({ logger }),
+      startServer: () => startServer({ memory: true, client: false, logger }),
+      "startServer's port": () => startServer({ memory: true, client: { port: 0, logger } }),
+      listen: () => listen(ensemble, { port: 0, logger }),
+      listenWebSocket: () => listenWebSocket(ensemble, { port: 0, logger }),
+      peerTransport: () => peerTransport({ logger } as never),
+      openMachine: () => openMachine(client, '/counter', counter, { logger }),
+      startMachine: () => startMachine(counter, { sid: 1, peers: { 1: '127.0.0.1:1' }, dataDir: 'unused', logger }),
+      MachineReplica: () => new MachineReplica(counter, undefined as never, { logger }),
+    };
+    const refusal = { name: 'TypeError', message: expect.stringContaining(`Write logger: ${adapter}(yourLogger)`) };
+    for (const [name, open] of Object.entries(entries)) await expect((async () => open())(), name).rejects.toMatchObject(refusal);
+  });
+});
+
+test.each(['winston', 'pino', 'bunyan', 'Nest'] as const)(
+  'a line that %s rejects is dropped, and is not shown to the process',
+  async (name) => {
+    const warnings = recordWarnings();
+    const warn = vi.fn((...args: unknown[]) => Promise.reject(new Error(`cannot mask ${args.join()}`)));
+    const own = { log() {}, info() {}, warn, error() {} };
+    const logger = name === 'pino' ? own : { winston: fromWinston, bunyan: fromBunyan, Nest: fromNest }[name](own);
     logTo(logger, 'warn', { err: new Error('password hunter2') }, 'no login');
     await new Promise(setImmediate);
-  };
-
-  test.each(WRAPPERS)('that %s is never passed by, also in a child', async (_, wrap, line) => {
-    const warnings = recordWarnings();
-    const text = await outputOf(LOGGERS.winston as never, async (given) => {
-      const logger = given as winston.Logger;
-      Object.assign(logger, { warn: wrap(logger.warn.bind(logger) as Write) });
-      await warn(logger);
-      await warn(logger.child({}));
-    });
-    expect(text.trim().split('\n')).toEqual(Array(2).fill(expect.stringContaining(line)));
-    expect([text.includes('hunter2'), warnings]).toEqual([false, []]);
-  });
-
-  test('that names no parameter and masks only strings lets a secret pass', async () => {
-    const text = await outputOf(LOGGERS.winston as never, async (given) => {
-      const logger = given as winston.Logger;
-      const write = logger.warn.bind(logger) as Write;
-      const masked: Write = (...args) => write(...args.map((arg) => (typeof arg === 'string' ? mask(arg) : arg)));
-      await warn(Object.assign(logger, { warn: masked }));
-    });
-    expect(text).toContain('hunter2');
-  });
-
-  test('that hands its arguments on reaches a wrapper of log', async () => {
-    const text = await outputOf(LOGGERS.winston as never, async (given) => {
-      const logger = given as winston.Logger;
-      const [log, write] = [logger.log.bind(logger) as Write, logger.warn.bind(logger) as Write];
-      const masked: Write = (level, message) => log(level, mask(message));
-      await warn(Object.assign(logger, { log: masked, warn: ((message, ...rest) => write(message, ...rest)) as Write }));
-    });
-    expect(text).toContain(MASKED);
-  });
-
-  test('that is missing leaves the line to log', async () => {
-    const log = vi.fn();
-    await warn(Object.assign(winston.createLogger({ levels: winston.config.syslog.levels }), { log }));
-    expect(log).toHaveBeenCalledWith(expect.objectContaining({ level: 'warn' }));
-  });
-
-  test.each(['winston', 'pino', 'Nest'])('is not passed by to the process either, if all of %s fails', async (name) => {
-    const warnings = recordWarnings();
-    const reject = (...args: unknown[]) => Promise.resolve(args).then(refuse);
-    await outputOf(LOGGERS[name] as never, (logger) => warn(Object.assign(logger, { warn: reject, log: refuse })));
     expect(warnings).toEqual([expect.stringMatching(/^Quorate has dropped a line(?!.*(hunter2|login))/)]);
-  });
-});
-
-test("Nest's logger gets a line whose reason is cyclic", async () => {
-  const err: Record<string, unknown> = {};
-  err.self = err;
-  const text = await outputOf(LOGGERS.Nest as never, async (logger) => logTo(logger, 'error', { err, job: undefined }, 'it has failed'));
-  expect(text).toContain('it has failed {"err":"[object]"}');
-});
+    expect(warn).toHaveBeenCalledOnce();
+  },
+);
 
 test('a coordinator prints no line that its logger has refused', async () => {
   const warnings = recordWarnings();
@@ -240,20 +224,6 @@ test('a coordinator prints no line that its logger has refused', async () => {
   await ensemble.settle(coordinator.close());
   expect(warnings).toContainEqual(expect.stringContaining('because your logger.error has thrown'));
   expect(warnings.join()).not.toContain('secret');
-});
-
-test.each(['throws', 'rejects'])("a logger that %s at a job's error still gets the text", async (way) => {
-  const warnings = recordWarnings();
-  const lines: string[] = [];
-  const write = (fields: object, message: string): unknown => lines.push(`${message} ${JSON.stringify(fields)}`);
-  const error = way === 'throws' ? write : async (fields: object, message: string) => write(fields, message);
-  await using ensemble = await virtualEnsemble({ servers: 1 });
-  const coordinator = await openCoordinator(ensemble, { logger: { info() {}, warn() {}, error } });
-  coordinator.job('report', { everyMs: 1_000 }, () => Promise.reject(Object.assign(new Error('the secret is wrong'), { cents: 1n })));
-  await ensemble.advance(1_500);
-  await ensemble.settle(coordinator.close());
-  expect([...new Set(lines)]).toEqual(['the job "report" has failed (without its fields, because your logger.error has thrown) {}']);
-  expect(warnings).toEqual([]);
 });
 
 test('a server survives a logger that rejects', async () => {

@@ -1,6 +1,6 @@
-import { Body, Controller, Get, Injectable, Module, Param, Post, Put, ServiceUnavailableException } from '@nestjs/common';
+import { Body, Controller, Get, Injectable, Logger, Module, Param, Post, Put, ServiceUnavailableException } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
-import { type Coordinator, openCoordinator, type Value } from 'quorate/service';
+import { type Coordinator, fromNest, openCoordinator, type Value } from 'quorate/service';
 import { z } from 'zod';
 import { charge, sendReport } from './shop.mjs';
 
@@ -12,7 +12,7 @@ class Coordination {
   flags!: Value<z.infer<typeof Flags>>;
 
   async onModuleInit() {
-    this.coordinator = await openCoordinator(process.env.QUORATE ?? 'file:./dev-only');
+    this.coordinator = await openCoordinator(process.env.QUORATE ?? 'file:./dev-only', { logger: fromNest(new Logger('Quorate')) });
     this.flags = await this.coordinator.value('flags', Flags, { initial: { discount: false } });
     this.coordinator.job('report', process.env.REPORT_AT ?? '0 3 * * *', ({ scheduledAt }) => sendReport(scheduledAt));
   }

@@ -3,7 +3,7 @@
  *
  * `Client` extends this class. It adds the requests to the servers.
  */
-import { adaptLogger, type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
+import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
 import { type AuthRequest, checkOptions, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { readableSession } from './calls/readable.js';
@@ -82,7 +82,7 @@ export abstract class SessionHolder {
     const { connectTimeoutMs, firstServer, followEnsemble, rebalance, canBeReadOnly, callsMax, callBytesMax } = options;
     const chroot = chrootOf(options);
     this.#connector = connector;
-    this.logger = options.logger && adaptLogger(options.logger);
+    this.logger = options.logger;
     this.requestedTimeoutMs = sessionTimeoutMs;
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;

@@ -11,7 +11,7 @@ import {
 import { TCP_OPTION_NAMES, type TcpConnectorOptions } from '@quorate/connect/internal';
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import type { Logger } from '@quorate/system/internal';
-import { ignoringErrors } from '@quorate/system/internal';
+import { checkLoggerOption, ignoringErrors } from '@quorate/system/internal';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
 import { placeLogger } from './places/host-logger.js';
 import { openPlace } from './places/open-place.js';
@@ -51,6 +51,7 @@ const OPTION_NAMES: OptionNames<OpenEnsembleOptions & Pick<PlaceOptions, 'minFen
  * const client = await place.connect();
  */
 export async function openEnsemble(where: Where, options: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
+  checkLoggerOption(options);
   warnOfUnknown('openEnsemble', options, OPTION_NAMES);
   const parsed = parse(where);
   return new OpenedEnsemble(await openPlace(parsed, { ...options, logger: placeLogger(parsed, options.logger) }));

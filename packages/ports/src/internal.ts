@@ -1,10 +1,10 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { adaptLogger, checkLogger } from './adapt-logger.js';
 export { spreadingMs } from './clock.js';
 export { type DurableWrite, diskCodeOf, errorOfDisk, isDiskError, type LogFile, type PlacedBytes } from './disk.js';
 export * from './index.js';
 export { asError, isError, reportsFailure } from './is-error.js';
+export { checkLogger } from './logger.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
 export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';

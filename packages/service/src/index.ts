@@ -1,3 +1,4 @@
+export { fromBunyan, fromNest, fromWinston } from '@quorate/client';
 export type { Where } from '@quorate/embedded';
 export type { SkipReason, TaskCounts, TaskState } from '@quorate/recipes/internal';
 export type { Coordinator, Health } from './coordinator/coordinator.js';

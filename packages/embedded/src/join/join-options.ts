@@ -17,6 +17,7 @@ import {
 } from '@quorate/protocol/internal';
 import type { Logger, PeerTls, ServerLibraries } from '@quorate/system/internal';
 import {
+  checkLoggerOption,
   checkProtection,
   checkServerConfig,
   isAddress,
@@ -174,6 +175,7 @@ export function settingsOf(options: JoinOptions): JoinSettings {
   checkObject('the options of joinEnsemble', options);
   for (const required of ['name', 'dataDir', 'listen', 'members'] as const) RULES[required](required, options[required]);
   checkByRules('joinEnsemble', options, RULES);
+  checkLoggerOption(options.client);
   checkProtection(options);
   const { members, server } = options;
   const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));

@@ -12,7 +12,7 @@ import {
   unlessAborted,
   withSignals,
 } from '@quorate/client/internal';
-import { memoryLimits } from '@quorate/ports/internal';
+import { logTo, memoryLimits } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { safeLogger, system, Volume } from '@quorate/system/internal';
 import { openLivenessSocket } from '../host/liveness-socket.js';
@@ -182,7 +182,7 @@ class LocalPlace implements Place {
       onEnd(client, () => socket.close({ keepsFile: client.isCloseUnanswered || client.state === 'EXPIRED' }));
     } catch (err) {
       const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
-      logger?.warn({ err, directory: this.#directory }, message);
+      logTo(logger, 'warn', { err, directory: this.#directory }, message);
       this.#thread.keep();
     }
   }

@@ -3,7 +3,7 @@
  * compacts. One loop does all the reading. Events only note what is due, and wake it.
  */
 import { isFinal, type Operation, onAbort, pause, unless, type WatchEvent } from '@quorate/client/internal';
-import { printable } from '@quorate/ports/internal';
+import { logTo, printable } from '@quorate/ports/internal';
 import { CreateMode, hasSameItems, isZooKeeperError, joinPath } from '@quorate/protocol/internal';
 import { messageOf } from '../core/machine-error.js';
 import type { LogHandler } from '../core/ordered-log.js';
@@ -166,7 +166,7 @@ export class LogSession {
     const path = `${layout.callers}/${caller}`;
     carry(this.#access, { bytes: data.length, send: () => client.setData(path, data, once) }).catch((err) => {
       if (!mayPass(err) && !isOutdated(err) && !signal.aborted)
-        client.logger?.warn({ err, path }, `the caller at ${path} gets no answer: ${printable(messageOf(err))}`);
+        logTo(client.logger, 'warn', { err, path }, `the caller at ${path} gets no answer: ${printable(messageOf(err))}`);
     });
   }
 

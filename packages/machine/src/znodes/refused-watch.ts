@@ -2,7 +2,9 @@
  * A server refuses a watch with QUOTA_EXCEEDED if its heap has no room for it. Unlike a quota's
  * refusal, that passes when other clients leave, so replicas and callers wait.
  */
+
 import { type Client, pause } from '@quorate/client/internal';
+import { logTo } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 
 const PAUSE_MS = 1_000;
@@ -17,7 +19,8 @@ export class RefusedWatchError extends Error {
 
   /** Warns once for each connection, and waits until the next attempt is due. */
   wait(client: Client, signal: AbortSignal): Promise<void> {
-    if (!warned.has(client.connectionSignal)) client.logger?.warn({ err: this.cause }, `machines and queues wait, because ${this.message}`);
+    if (!warned.has(client.connectionSignal))
+      logTo(client.logger, 'warn', { err: this.cause }, `machines and queues wait, because ${this.message}`);
     warned.add(client.connectionSignal);
     return pause(client.clock, PAUSE_MS, { signal });
   }

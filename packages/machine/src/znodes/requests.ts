@@ -1,5 +1,7 @@
 /** The common parts of the requests of a log in znodes. */
+
 import { type CallOptions, type Client, isFinal, isTransient, type Operation, unless } from '@quorate/client/internal';
+import { logTo } from '@quorate/ports/internal';
 import { type Acl, isZooKeeperError } from '@quorate/protocol';
 import { persevere } from '@quorate/recipes';
 import type { Head, ZnodeLayout } from '../core/znode-layout.js';
@@ -69,6 +71,6 @@ export async function removeOwn(client: Client, path: string, isOwn?: () => Prom
   } catch (err) {
     // A client that is being closed refuses calls before its state says so.
     if (isFinal(client.state) || isZooKeeperError(err, 'SESSION_EXPIRED')) return;
-    client.logger?.warn({ err, path }, `${path} could not be removed, and stays until the session ends`);
+    logTo(client.logger, 'warn', { err, path }, `${path} could not be removed, and stays until the session ends`);
   }
 }

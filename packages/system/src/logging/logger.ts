@@ -1,4 +1,4 @@
-import { logTo, printable } from '@quorate/ports/internal';
+import { checkLogger, logTo, printable } from '@quorate/ports/internal';
 
 /** A pino-style logger: fields first, then the message. */
 export interface Logger {
@@ -13,6 +13,12 @@ export const silent: Logger = { info() {}, warn() {}, error() {} };
 export interface LoggerOptions {
   readonly logger?: Logger | undefined;
   readonly log?: Logger | undefined;
+}
+
+/** @throws TypeError if the options have a logger that Quorate cannot call. */
+export function checkLoggerOption(options: unknown): void {
+  const { logger }: LoggerOptions = Object(options);
+  if (logger !== undefined) checkLogger('logger', logger);
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/internal';
 import type { ArgumentsOf, MachineStatus, ResultOf } from '@quorate/machine';
-import { pace } from '@quorate/ports/internal';
+import { logTo, pace } from '@quorate/ports/internal';
 import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
 import type { OpenReplica, Submitter } from '../reopening-replica.js';
 import type { LeaveArguments, MemberCommands, MemberTable } from './member-table.js';
@@ -97,7 +97,7 @@ export class Member<State extends MemberTable, C extends MemberCommands> {
     if (isFinal(client.state)) return;
     persevere(client, () => unless('NO_NODE', client.delete(path))).catch((err) => {
       if (client.state === 'CONNECTED' && err?.code !== 'SESSION_EXPIRED')
-        client.logger?.warn({ err, path }, `${path} could not be removed, so what it holds is blocked until the session ends`);
+        logTo(client.logger, 'warn', { err, path }, `${path} could not be removed, so what it holds is blocked until the session ends`);
     });
   }
 }

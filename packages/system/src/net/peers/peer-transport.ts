@@ -9,7 +9,7 @@ import {
   type ZookeeperPayloads,
   zookeeperWire,
 } from '@quorate/zab/internal';
-import { loggerOf } from '../../logging/logger.js';
+import { checkLoggerOption, loggerOf } from '../../logging/logger.js';
 import { configText } from './peer-address.js';
 import { peerLoginsOf } from './peer-sasl.js';
 import { bindPeerStreams, type PeerStreamsOptions } from './peer-streams.js';
@@ -66,6 +66,7 @@ const OPTION_NAMES: OptionNames<PeerTransportOptions> = {
  * });
  */
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
+  checkLoggerOption(options);
   warnOfUnknown('peerTransport', options, OPTION_NAMES);
   const { sid, config, servers, clock, random, payloads, onViolation } = options;
   const text = configText(config, servers);

@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
 import { checkWhole, hostPort } from '@quorate/protocol/internal';
 import type { ClientLink, Server as QuorateServer, Sid } from '@quorate/server';
-import { type Logger, loggerOf } from '../../logging/logger.js';
+import { checkLoggerOption, type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 import { closeServer, listenAt, track } from '../../net/listen-port.js';
 import { type ListenerCounts, noCounts } from '../../net/listener-counts.js';
@@ -192,6 +192,7 @@ export function checkListenOptions(options: ListenOptions): void {
     if (value !== undefined) checkWhole(name, value, min, max);
   }
   if (tls !== undefined) checkClientTls(tls);
+  checkLoggerOption(options);
 }
 
 /** Returns the handler that turns a client's byte stream into a link. */

@@ -24,7 +24,7 @@ import {
   type Storage,
   type Transport,
 } from '@quorate/server/internal';
-import type { Logger } from '../../logging/logger.js';
+import { checkLoggerOption, type Logger } from '../../logging/logger.js';
 import type { HttpPort } from '../../net/http/http-port.js';
 import { isWildcard, type PeerAddress } from '../../net/peers/peer-address.js';
 import { checkPeerSasl, type PeerSasl } from '../../net/peers/peer-sasl.js';
@@ -234,6 +234,7 @@ function rulesOf(config: ServerConfig): Record<Exclude<keyof ServerConfig, keyof
 /** @throws TypeError that names an unknown option, or an invalid option and its rule. */
 export function checkServerConfig(config: ServerConfig): void {
   checkByRules('a server', config, { ...CHOSEN_OPTION_RULES, ...rulesOf(config) });
+  for (const port of [config.client, config.secureClient, config.webSocket]) checkLoggerOption(port);
   checkStore(config);
   if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
     throw new TypeError('servers: at least one must vote');

@@ -1,0 +1,82 @@
+/** Adapters for the loggers that cannot take pino's call as it is. */
+import { isError, printable } from '@quorate/ports/internal';
+import { checkFunction } from '@quorate/protocol/internal';
+import type { ClientLogger } from './client-log.js';
+
+/** The most errors in the text of one, with its causes and parts. */
+const ERRORS_MAX = 32;
+
+/**
+ * Adapts a logger of winston. Each line is one string, with its fields, and with the stack and the
+ * causes of its error. So a wrapper that masks strings sees all of it.
+ *
+ * @throws TypeError if the logger lacks one of the three methods.
+ */
+export function fromWinston(logger: Record<'info' | 'warn' | 'error', (text: string) => unknown>): ClientLogger {
+  return adapt('fromWinston', logger, 'info', (fields, message) => [textOfLine(fields, message)]);
+}
+
+/**
+ * Adapts a logger of Nest. Each line is one string, as with `fromWinston`.
+ *
+ * @throws TypeError if the logger lacks one of the three methods.
+ */
+export function fromNest(logger: Record<'log' | 'warn' | 'error', (text: string) => unknown>): ClientLogger {
+  return adapt('fromNest', logger, 'log', (fields, message) => [textOfLine(fields, message)]);
+}
+
+/**
+ * Adapts a logger of bunyan, which then needs no serializer for `err`. The causes of an error are
+ * in its `stack`.
+ *
+ * @throws TypeError if the logger lacks one of the three methods.
+ */
+export function fromBunyan(logger: ClientLogger): ClientLogger {
+  return adapt('fromBunyan', logger, 'info', (fields: { readonly err?: unknown }, message) => {
+    if (!isError(fields.err)) return [fields, message];
+    const { name, message: text, code }: Error & { readonly code?: unknown } = fields.err;
+    return [{ ...fields, err: { name, message: text, code, stack: textOf(fields.err) } }, message];
+  });
+}
+
+/** Returns a logger that passes on each result, so that a rejection is handled. */
+function adapt(adapter: string, logger: object, info: string, argumentsOf: (fields: object, message: string) => unknown[]): ClientLogger {
+  const through = (method: string): ClientLogger['info'] => {
+    checkFunction(`${method} of the logger for ${adapter}`, Object(logger)[method]);
+    return (fields, message) => Object(logger)[method](...argumentsOf(fields, message));
+  };
+  return { info: through(info), warn: through('warn'), error: through('error') };
+}
+
+/** Returns a line as text. Its further lines are indented, so they cannot pass for other entries. */
+function textOfLine({ err, ...fields }: { readonly err?: unknown }, message: string): string {
+  const pairs = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${textOf(value)}`]));
+  const head = printable(pairs.length === 0 ? message : `${message} (${pairs.join(', ')})`);
+  return err === undefined ? head : `${head}: ${textOf(err).split('\n').map(printable).join('\n  ')}`;
+}
+
+/**
+ * Returns any value as text. A string is not quoted, because a mask must find its secret unchanged.
+ *
+ * @param seen the errors that are already in the text. Errors may contain each other.
+ */
+function textOf(value: unknown, seen = new Set<Error>()): string {
+  if (!isError(value)) return typeof value === 'object' ? jsonOf(value) : String(value);
+  if (seen.has(value) || seen.size === ERRORS_MAX) return '…';
+  seen.add(value);
+  const { name, message, stack = '', code, cause, errors }: Error & { readonly code?: unknown; readonly errors?: unknown } = value;
+  const lines = [stack !== '' && String(stack).includes(message) ? stack : `${name}: ${message}\n${stack}`];
+  if (code !== undefined) lines.push(`code: ${textOf(code, seen)}`);
+  if (Array.isArray(errors)) for (const part of errors.slice(0, ERRORS_MAX)) lines.push(`contains: ${textOf(part, seen)}`);
+  if (cause !== undefined) lines.push(`caused by: ${textOf(cause, seen)}`);
+  return lines.join('\n');
+}
+
+function jsonOf(value: object | null): string {
+  try {
+    return String(JSON.stringify(value, (_key, each) => (typeof each === 'bigint' ? String(each) : each)));
+  } catch {
+    // A promise may reject with anything, even with a cycle.
+    return '[object]';
+  }
+}

@@ -28,10 +28,9 @@ const HEAD = /^(?:\s|#!.*|\/\/.*|\/\*[^]*?\*\/|import [^']*'[^']*';)*/;
  * file to every entry point that reaches it. Through the indexes, `quorate/service` would reach,
  * and so load, all of the server.
  * @param {readonly string[]} [builtIn] the folders of the packages that are part of the build.
- * @param {ReadonlyMap<string, string>} [added] further imports of some files, by their paths.
  * @returns {import('esbuild').Plugin}
  */
-export function directImports(builtIn = folders, added = new Map()) {
+export function directImports(builtIn = folders) {
   const places = [...builtIn.map((folder) => folder + sep), ...COPIED].map((path) => join(ROOT, 'packages', path));
   /** @type {Map<string, Exports>} */
   const known = new Map();
@@ -49,7 +48,7 @@ export function directImports(builtIn = folders, added = new Map()) {
                 return `import { ${original} as ${local} } from ${JSON.stringify(file)};`;
               })
               .join(' '),
-          ) + (added.get(path) ?? ''),
+          ),
       }));
     },
   };

@@ -4,11 +4,10 @@ import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, type Metafile } from 'esbuild';
+import { build } from 'esbuild';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { directImports, withImports } from '../../scripts/direct-imports.mjs';
 import { embedThread, sharedThread, threadProgram } from '../../scripts/embed-thread.mjs';
-import { groupingImports } from '../../scripts/few-chunks.mjs';
 import { withConst } from '../../scripts/keep-const.mjs';
 import { noticesOf } from '../../scripts/notices.mjs';
 import { publicEntries, sourcesOf } from '../../scripts/workspace.mjs';
@@ -72,34 +71,30 @@ test('the build rewrites imports, but not text that looks like one', () => {
   expect(withImports(sourceWith(real, real), (_, specifier) => specifier)).toBe(sourceWith('@quorate/testkit', '@quorate/testkit'));
 });
 
-test('a guest of file: loads few chunks, and nothing of a server', async () => {
-  const chunked = async (added?: ReadonlyMap<string, string>): Promise<Metafile> => {
-    const { metafile } = await build({
-      absWorkingDir: fileURLToPath(new URL('../..', import.meta.url)),
-      entryPoints: Object.fromEntries(publicEntries.map(({ name, source }) => [name, source])),
-      ...{
-        bundle: true,
-        splitting: true,
-        format: 'esm',
-        platform: 'node',
-        outdir: 'dist',
-        write: false,
-        metafile: true,
-        logLevel: 'error',
-      },
-      alias: sourcesOf(),
-      external: Object.keys({ ...dependencies, ...peerDependencies }),
-      plugins: [embedThread, directImports(undefined, added)],
-    });
-    return metafile;
-  };
-  const outputs = Object.entries((await chunked(groupingImports(await chunked()))).outputs);
+test('a guest of file: loads nothing of a server', async () => {
+  const { metafile } = await build({
+    absWorkingDir: fileURLToPath(new URL('../..', import.meta.url)),
+    entryPoints: Object.fromEntries(publicEntries.map(({ name, source }) => [name, source])),
+    ...{
+      bundle: true,
+      splitting: true,
+      format: 'esm',
+      platform: 'node',
+      outdir: 'dist',
+      write: false,
+      metafile: true,
+      logLevel: 'error',
+    },
+    alias: sourcesOf(),
+    external: Object.keys({ ...dependencies, ...peerDependencies }),
+    plugins: [embedThread, directImports()],
+  });
+  const outputs = Object.entries(metafile.outputs);
   const loaded = new Set(outputs.filter(([, { entryPoint = '' }]) => /(?:service\/src\/index|places\/local-place)\.ts$/.test(entryPoint)));
   expect(loaded.size).toBe(2);
   for (const [, { imports }] of loaded)
     for (const output of outputs)
       if (imports.some(({ path, kind }) => path === output[0] && kind === 'import-statement')) loaded.add(output);
-  expect(loaded.size).toBeLessThanOrEqual(15);
   const files = [...loaded].flatMap(([, { inputs }]) => Object.keys(inputs));
   expect(
     files.filter((file) => /^packages\/(?:log|tree|dashboard)\/|\/(?:peer|server|(?:file-)?thread-code|tcp-connector)\.ts$/.test(file)),

@@ -76,7 +76,7 @@ test('a session survives the death of the hosting thread, and the close of the n
   await expect(open({ join: options })).rejects.toThrow(/uses this directory for file:/);
 });
 
-test('the thread of file: keeps its code in the compile cache, and starts without a usable one', async () => {
+test('the thread of file: keeps its code in a compile cache that is not read-only, and starts without a usable one', async () => {
   // Of two imports that overlap, only the first would get the mock.
   await import('../src/threads/file-thread-code.js');
   const cache = newDirectory();
@@ -98,6 +98,16 @@ test('the thread of file: keeps its code in the compile cache, and starts withou
     for (let starts = 0; starts < 20 && !isSaved(); starts++) await live();
     expect(isSaved()).toBe(true);
   };
+  // Without the variable, `enableCompileCache` has switched the cache on, perhaps with `readOnly`.
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('NODE_COMPILE_CACHE', undefined);
+  await live();
+  vi.stubEnv('NODE_COMPILE_CACHE', cache);
+  vi.stubEnv('NODE_COMPILE_CACHE_READONLY', '1');
+  await live();
+  expect(saved()).toEqual([]);
+
+  vi.stubEnv('NODE_COMPILE_CACHE_READONLY', undefined);
   await liveUntilSaved();
   const [file] = saved() as [string];
   const { mtimeMs } = statSync(file);

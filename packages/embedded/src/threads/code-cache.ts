@@ -51,14 +51,22 @@ export async function cachedProgram(script: string): Promise<CachedProgram | und
 export function codeCacheSaver(program: CachedProgram | undefined): () => void {
   if (program?.script === undefined) return () => {};
   const { file, script } = program;
-  let isSaved = program.cachedData !== undefined && script.cachedDataRejected === false;
+  let isDone = !isWritable() || (program.cachedData !== undefined && script.cachedDataRejected === false);
   program.cachedData = undefined;
   return () => {
-    if (isSaved) return;
-    isSaved = true;
+    if (isDone) return;
+    isDone = true;
     const data = script.createCachedData();
     writeFile(file, Buffer.concat([digestOf(data), data]), { mode: 0o600 }, () => {});
   };
+}
+
+/**
+ * Returns true if the environment has switched the cache on, and has not marked it as read-only.
+ * Node does not tell whether a call of `enableCompileCache` had the option `readOnly`.
+ */
+function isWritable(): boolean {
+  return Boolean(process.env.NODE_COMPILE_CACHE) && !process.env.NODE_COMPILE_CACHE_READONLY;
 }
 
 /** Returns no bytes if the file cannot be read, and undefined if that takes too long. */

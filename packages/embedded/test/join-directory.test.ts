@@ -53,11 +53,20 @@ test.each([[Buffer.from('\0\0\0\x02{}')], [Buffer.of(0, 0, 0, 1, 0xff)], [Buffer
     one.silence(3);
     directory.probeInstance(id(3));
     one.callsTo(3).at(-1)?.handler.onBytes(bytes);
-    expect([directory.absenceOf(id(3)), one.callsTo(3).at(-1)?.isClosed]).toEqual(['the reply is not a greeting', true]);
+    expect([directory.absenceOf(id(3)), one.callsTo(3).at(-1)?.isClosed]).toEqual([
+      expect.stringContaining('no greeting of a supported release'),
+      true,
+    ]);
   },
 );
 
-test.each([{ name: 'blog' }, { address: 'p3' }, { contacts: [['p4:1']] }])('a reply with %j is an absence', (changes) => {
+test.each([
+  { name: 'blog' },
+  { address: 'p3' },
+  { contacts: [['p4:1']] },
+  { process: undefined },
+  { process: { ...peer(3).process, readsSpans: undefined } },
+])('a reply with %j is an absence', (changes) => {
   const { one, directory } = started();
   one.silence(3);
   directory.probeInstance(id(3));

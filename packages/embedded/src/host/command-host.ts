@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import { listenLocal, listenUnix, silent } from '@quorate/system/internal';
 import { type HostLock, takeHostLock } from '../directory/host-lock.js';
 import { hostFile } from './file-host.js';
+import { refusingUnmarked } from './local-greeting.js';
 
 export interface CommandHost {
   /** Resolves when the directory is free again, with the error if the server has failed. */
@@ -34,7 +35,7 @@ async function serve(directory: string, lock: HostLock, signal: AbortSignal, onO
   const { clients, reports, guest } = held.sockets;
   const server = await hostFile(directory, silent, signal);
   await using _server = { [Symbol.asyncDispose]: () => server.close() };
-  await using _listener = await listenUnix(server, clients);
+  await using _listener = await listenUnix(refusingUnmarked(server, directory, silent), clients);
   await using _reporter = await listen(guest, (socket) => socket.end(`${JSON.stringify({ isServing: true })}\n`, () => socket.destroy()));
   let end!: (error?: Error) => void;
   const ended = new Promise<Error | undefined>((resolve) => (end = resolve));

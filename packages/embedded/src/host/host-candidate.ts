@@ -34,6 +34,7 @@ import type { EnsembleMember } from '../join/ensemble-member.js';
 import { afterFailure, FILE_PURPOSE, HostMonitor, type HostReport, type HostStatus, STARTING } from './host-monitor.js';
 import { followHost } from './host-reports.js';
 import type { HostedServer } from './hosted-server.js';
+import { refusingUnmarked } from './local-greeting.js';
 
 /**
  * The longest pause after a lost race for the lock. The pause is random, because both racers may
@@ -202,7 +203,7 @@ export class HostCandidate {
       report();
       const hosted = await start(signal, (member) => this.#follow(member));
       this.#hosted = hosted;
-      listener = await listenUnix(hosted, sockets.clients);
+      listener = await listenUnix(refusingUnmarked(hosted, directory, log), sockets.clients);
       log.info({ directory }, 'this process runs the server');
       if (this.#isRetired) void hosted.retire?.();
       const failure = await new Promise<Error | undefined>((resolve) => {

@@ -6,6 +6,7 @@ import { borrowing } from '@quorate/protocol/internal';
 import type { Outlook } from '@quorate/server/internal';
 import { connectLocal } from '@quorate/system/internal';
 import { SocketDirectory, type SocketOptions } from '../directory/socket-directory.js';
+import { marked } from './local-greeting.js';
 
 /** The pause between two dials. The client's own pauses would make a take-over slower. */
 const REDIAL_MS = 5;
@@ -40,8 +41,7 @@ class RedialingConnection implements Connection {
   }
 
   send(message: Parameters<Connection['send']>[0]): void {
-    // A host of 0.10.0 takes any other handshake for a process whose fencing tokens are zxids.
-    this.#connection?.send(message.kind === 'connect' ? { ...message, protocolVersion: 1 } : message);
+    this.#connection?.send(marked(message));
   }
 
   close(): void {

@@ -13,7 +13,7 @@ const MESSAGE_BYTES_MAX = 256 * 1024;
 /** The time for connecting and for the first message, like ZooKeeper's `cnxTimeout`. */
 export const CALL_TIMEOUT_MS = 5_000;
 
-export const NO_GREETING = 'the reply is not a greeting';
+export const NO_GREETING = 'the reply is no greeting of a supported release: upgrade or stop that instance, or correct members';
 
 interface CallOptions {
   readonly clock: Clock;

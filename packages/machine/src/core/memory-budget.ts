@@ -21,13 +21,13 @@
  *
  * Invariants, checked after each step in packages/machine/test/invariants/memory.test.ts:
  *
- * 1. `GROWTH_MAX` times the room is at most `bytesMax`, with any share of overhead. So the budget
+ * 1. 1.6 times the room is at most `bytesMax`, with any share of overhead. A queue grows no
+ *    further: that is `STRETCH` times the 105% up to which it stores errors in full. So the budget
  *    of a process with the same memory never refuses to reopen what was accepted.
- * 2. That product is also at most what release 0.5 opens, so a rollback is possible.
- * 3. Each state is offered its part of `RESERVED_SHARE`, however much the others hold. Only this
+ * 2. Each state is offered its part of `RESERVED_SHARE`, however much the others hold. Only this
  *    minimum can exceed what the others leave of the room.
- * 4. Apart from that minimum, stand-ins do not reduce the room of other replicas.
- * 5. `isFilledByGaps` is false for data within the room.
+ * 3. Apart from that minimum, stand-ins do not reduce the room of other replicas.
+ * 4. `isFilledByGaps` is false for data within the room.
  *
  * The figures are estimates. No command reads them, so tuning needs no new version of a machine.
  * But a smaller room rejects tasks that the last release accepted. After any change, run
@@ -49,16 +49,9 @@ const MIB = 1024 * 1024;
 export const STRETCH = 1.5;
 
 /**
- * The upper bound on a queue's footprint, as a multiple of its room. It is `STRETCH` times 1.05,
- * rounded up, because a queue stores errors in full up to 105% of its room. A smaller value lets a
- * queue grow beyond what release 0.5 opens. A larger one only loses capacity.
- */
-const GROWTH_MAX = 1.6;
-
-/**
  * A linear model of the heap or the container: a level is (size − `baseBytes`) / its factor. Larger
  * figures lose capacity, and smaller ones risk that the process runs out of memory. Invariant 1
- * needs `roomBytes` to be at least `GROWTH_MAX` times `bytesMax`.
+ * needs `roomBytes` to be at least 1.6 times `bytesMax`.
  */
 interface Cost {
   /** The memory that the process needs without any state. */
@@ -146,14 +139,14 @@ export class MemoryBudget {
   readonly snapshotBytesMax: number;
   readonly #memory: ProcessMemory;
   readonly #container: Cost;
-  /** The largest factor by which overhead may enlarge the room, given invariants 1 and 2. */
+  /** The largest factor by which overhead may enlarge the room, given invariant 1. */
   readonly #gainMax: number;
 
   constructor(memory = UNLIMITED, use = new MemoryAccount()) {
     const { heapBytes, containerBytes, statedBytes = containerBytes, hasServer } = memory;
     const container = hasServer ? CONTAINER_WITH_SERVER : CONTAINER;
     const [heap, whole] = [spareOf(heapBytes, HEAP), spareOf(statedBytes, container)];
-    const roomBytesMax = Math.min(heap / HEAP.roomBytes, bytesMaxOfRelease05({ ...memory, containerBytes: statedBytes }) / GROWTH_MAX);
+    const roomBytesMax = heap / HEAP.roomBytes;
     this.use = use;
     this.snapshotBytesMax = whole;
     this.roomBytes = Math.round(Math.min(roomBytesMax, whole / container.roomBytes));
@@ -265,20 +258,9 @@ export function mibOf(bytes: number): number {
 }
 
 /**
- * Returns the sum of the footprints above which release 0.5 refuses to open a state. Every number
- * here is copied from that release, and must not be tuned. A larger result breaks the rollback of a
- * full queue, and a smaller one loses capacity.
- */
-function bytesMaxOfRelease05({ heapBytes, wholeHeapBytes: whole, containerBytes, hasServer }: ProcessMemory): number {
-  const heap = whole === undefined ? heapBytes : whole - Math.min(192 * MIB, whole / 8);
-  const container = hasServer ? { baseBytes: 256 * MIB, bytesMax: 3 } : { baseBytes: 128 * MIB, bytesMax: 2 };
-  return Math.min(spareOf(heap, { baseBytes: 32 * MIB }) / 1.28, spareOf(containerBytes, container) / container.bytesMax);
-}
-
-/**
  * Returns the memory that is left for states. It is at least a quarter of the whole, or a process
  * smaller than `baseBytes` could hold nothing. A larger share would overfill such a process. The
- * quarter is a judgement, but release 0.5 has it too, so `bytesMaxOfRelease05` must keep it.
+ * quarter is a judgement.
  */
 function spareOf(bytes: number, { baseBytes }: Pick<Cost, 'baseBytes'>): number {
   return Math.max(bytes - baseBytes, bytes / 4);

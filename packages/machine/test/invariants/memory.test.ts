@@ -20,11 +20,6 @@ function sizeOf(random: Random, bits: number): number {
   return randomBelow(random, 2 ** (1 + randomBelow(random, bits)));
 }
 
-function openedByRelease05(heapBytes: number, containerBytes: number, hasServer: boolean): number {
-  const spare = (bytes: number, baseMib: number): number => Math.max(bytes - baseMib * MIB, bytes / 4);
-  return Math.min(spare(heapBytes, 32) / 1.28, hasServer ? spare(containerBytes, 256) / 3 : spare(containerBytes, 128) / 2);
-}
-
 test.each([false, true])('a budget of any size keeps its invariants (with a server: %s)', (hasServer) => {
   const random = new SeededRandom(1);
   for (let round = 0; round < 60; round++) {
@@ -48,10 +43,9 @@ test.each([false, true])('a budget of any size keeps its invariants (with a serv
       const grownBytes = GROWTH_MAX * (roomBytes - 1);
       const leastBytes = Math.round(budget.roomBytes / 8 / footprints.count);
       expect(grownBytes, 'invariant 1').toBeLessThanOrEqual(budget.bytesMax);
-      expect(grownBytes, 'invariant 2').toBeLessThanOrEqual(openedByRelease05(heapBytes, containerBytes, hasServer));
-      expect(budget.roomForStandIn(0), 'invariant 3').toBe(Math.max(leastBytes, roomBytes - claimedBytes));
-      expect(budget.roomFor(0), 'invariant 4').toBe(withoutStandIns.roomFor(0));
-      expect(budget.isFilledByGaps(roomBytes - 1), 'invariant 5').toBe(false);
+      expect(budget.roomForStandIn(0), 'invariant 2').toBe(Math.max(leastBytes, roomBytes - claimedBytes));
+      expect(budget.roomFor(0), 'invariant 3').toBe(withoutStandIns.roomFor(0));
+      expect(budget.isFilledByGaps(roomBytes - 1), 'invariant 4').toBe(false);
     }
   }
 });

@@ -17,8 +17,6 @@ export interface MemoryLimits {
   readonly heapBytes: number;
   /** The limit of the container, or else the memory of the computer. */
   readonly containerBytes: number;
-  /** The heap with its young generation. Absent if a setting has chosen `heapBytes`. */
-  readonly wholeHeapBytes?: number;
 }
 
 /** The sizes in use include garbage. One that the runtime does not show is `Infinity`. */
@@ -55,7 +53,7 @@ export function memoryLimits(): MemoryLimits {
   const total = ask('node:os', (os) => os.totalmem()) || Infinity;
   const limit = cgroupLimit(constrained, (path) => ask('node:fs', (fs) => fs.readFileSync(path, 'utf8')));
   // Node has sized the heap by its own figure of the container.
-  return { ...heapLimits(Math.min(constrained, total)), containerBytes: Math.min(limit, total) };
+  return { heapBytes: heapLimit(Math.min(constrained, total)), containerBytes: Math.min(limit, total) };
 }
 
 /** Returns true if a flag sizes the young generations of all threads. */
@@ -79,9 +77,9 @@ function gapBytes(): number | undefined {
 }
 
 /** Returns the size of V8's old generation. V8 shows only the sum of both generations. */
-function heapLimits(containerBytes: number): Omit<MemoryLimits, 'containerBytes'> {
+function heapLimit(containerBytes: number): number {
   // The heap of Bun has no limit. The figure that it shows grows with the memory in use.
-  if (ask('node:process', (it) => it.versions.bun) !== undefined) return { heapBytes: Infinity };
+  if (ask('node:process', (it) => it.versions.bun) !== undefined) return Infinity;
   const whole = ask('node:v8', (v8) => v8.getHeapStatistics().heap_size_limit) || Infinity;
   const { maxOldGenerationSizeMb = 0, maxYoungGenerationSizeMb = 0 } = ask('node:worker_threads', (it) => it.resourceLimits) ?? {};
   const young = SEMI_SPACES * flagBytes(SEMI_SPACE_FLAG) || MIB * maxYoungGenerationSizeMb;
@@ -90,9 +88,9 @@ function heapLimits(containerBytes: number): Omit<MemoryLimits, 'containerBytes'
   // V8 rounds the young generation up, to less than twice its setting.
   const least = Math.max(1, whole - Math.max(YOUNG_BYTES_MAX, 2 * young));
   const chosen = [flagBytes(OLD_SPACE_FLAG), MIB * maxOldGenerationSizeMb].find((bytes) => bytes >= least && bytes < whole);
-  if (chosen !== undefined || whole === Infinity) return { heapBytes: chosen ?? whole };
+  if (chosen !== undefined || whole === Infinity) return chosen ?? whole;
   // By default, Node gives the old generation half of a small container.
-  return { heapBytes: containerBytes / 2 < whole ? Math.max(guess, containerBytes / 2) : guess, wholeHeapBytes: whole };
+  return containerBytes / 2 < whole ? Math.max(guess, containerBytes / 2) : guess;
 }
 
 /** Returns the size that the last flag of a kind gives; 0 if there is none. */

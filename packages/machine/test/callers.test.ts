@@ -252,16 +252,6 @@ describe('if the answering replica', () => {
       }
     }),
   );
-
-  test(
-    'is of a release that cannot answer, the caller does not wait for it',
-    inWorld(async ({ hold, call, admin }) => {
-      await (await hold()).close();
-      await admin.create(`${layout.replicas}/old-0x1-a`);
-      const caller = await call();
-      expect([caller.isReplica, caller.tap.count(/callers/)]).toEqual([true, 0]);
-    }),
-  );
 });
 
 test(

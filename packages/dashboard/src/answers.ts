@@ -368,8 +368,8 @@ export interface Subtree {
   /** The znodes, parents first. `/` is the top of the subtree. */
   readonly znodes: readonly ExportedZnode[];
   /**
-   * The paths whose data is null and not empty. An export of release 0.3.0 lacks the list, so it
-   * does not tell the two apart.
+   * The paths whose data is null and not empty. An export without the list does not tell the two
+   * apart.
    */
   readonly nullData?: readonly string[] | undefined;
   /** The number of ephemerals, which are left out. */

@@ -62,8 +62,7 @@ export interface ServerReport extends Observation, Surroundings {
   readonly slowDisks?: readonly Sid[] | undefined;
   /** The wait of this server for its own disk, if any. */
   readonly diskTrouble?: DiskTrouble | undefined;
-  /** Absent up to release 0.5.0. */
-  readonly sessionTimeouts?: SessionTimeouts | undefined;
+  readonly sessionTimeouts: SessionTimeouts;
   readonly startedMs: number;
   readonly znodes: number;
   readonly connections: number;

@@ -83,7 +83,7 @@ export class RollCall {
   constructor({ epoch, sessions, inherited, now }: RollCallOptions) {
     this.epoch = epoch;
     this.began = now;
-    // A server in between, such as one of 0.3.0, may have answered any session.
+    // The leader of an epoch in between may have answered any session.
     const isUnbroken = inherited !== undefined && inherited.epoch + 1 === epoch;
     const earlier = new Map(isUnbroken ? inherited.silences.map(([session, ms]) => [session, ms + elapsedMs(inherited, now)]) : []);
     for (const [session] of sessions) this.silences.set(session, earlier.get(session) ?? 0);

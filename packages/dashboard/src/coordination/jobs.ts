@@ -136,7 +136,7 @@ function runOf(run: Fields<RunRecord>, isRunning: boolean): JobRun | undefined {
 function missedOf(record: Fields<JobRecord>, lastRun: JobRun | undefined): Skip | undefined {
   const throughMs = timeIn(record.throughMs);
   if (throughMs === undefined || !numberIn(record.skipped)) return undefined;
-  // Release 0.3.0 records only the last of the times. Later ones also raise it for a new schedule.
+  // A record without `success` has only the last of the times. Others raise it for a new schedule.
   const last = record.success === undefined ? { firstMs: throughMs, lastMs: throughMs } : listIn(record.skips).at(-1);
   const skip = last && skipOf(last);
   return skip !== undefined && skip.lastScheduledAtMs > (lastRun?.scheduledAtMs ?? -Infinity) ? skip : undefined;

@@ -84,7 +84,7 @@ function standstillWarning(queue: TaskQueue, nowMs: number): Warning | undefined
   const oldestAtMs = queue.oldestAtMs ?? (reporter === undefined && counts.running > 0 ? reportedAtMs : undefined);
   if (queue.isPaused || oldestAtMs === undefined) return undefined;
   const hasWorker = reporter !== undefined && queue.workerCount > 0;
-  // Release 0.4.0 reports no start, but each start changes its summary.
+  // The summary of a queue of version 1 has no start, but each start has changed it.
   const sinceMs = Math.max(oldestAtMs, lastStartAtMs ?? (hasWorker ? reportedAtMs : 0));
   if (nowMs - sinceMs < (hasWorker ? STALLED_MS + (limit.rate?.perMs ?? 0) : UNATTENDED_MS)) return undefined;
   const text = `The queue ${JSON.stringify(name)} stands still: tasks wait, and none has started since ${utc(sinceMs)}.`;

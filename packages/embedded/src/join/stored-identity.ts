@@ -4,7 +4,7 @@
  * a change of the terms alone goes to a second file.
  *
  * That file counts only beside the text of `instance.json` that it names. So each change replaces
- * one file, and terms never pass to an identity that a release without that file has written since.
+ * one file, and terms never pass to an identity that was written since.
  */
 import { createHash } from 'node:crypto';
 import { IDENTITY, type Identity, parseIdentity } from './core/identity.js';

@@ -78,7 +78,7 @@ interface Round {
   readonly version: number;
   /**
    * The txn that created the directory. If the directory is created anew, its numbers begin anew,
-   * too. Absent if a member with version 0.1 has opened the round.
+   * too. A stored round may lack it.
    */
   readonly directory?: Zxid | undefined;
   /** The path of the first member's place. */

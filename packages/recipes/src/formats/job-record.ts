@@ -25,7 +25,7 @@ export type JobOutcome = 'running' | 'succeeded' | 'failed' | 'interrupted';
  * - `outage`: that instance had no connection.
  * - `late`: that instance was stalled, or its clock has jumped.
  * - `paused`: the job was paused.
- * - `unknown`: an instance of release 0.3.0 has skipped them, and records no reason.
+ * - `unknown`: the stored record has counted them without a reason.
  */
 export type SkipReason = 'overlap' | 'down' | 'outage' | 'late' | 'paused' | 'unknown';
 
@@ -45,7 +45,7 @@ export interface Success {
   readonly tookMs: number;
 }
 
-/** One attempt. Release 0.3.0 preserves fields that it does not know, until the next attempt. */
+/** One attempt. */
 export interface RunRecord extends InstanceId, Failure {
   readonly scheduledAtMs: number;
   readonly startedAtMs: number;
@@ -81,7 +81,7 @@ export interface JobRecord {
   readonly timeZone?: string | undefined;
   /** The next scheduled time, for display only. */
   readonly nextMs?: number | undefined;
-  /** The times that the last update has skipped. Release 0.3.0 erases this field and all below. */
+  /** The times that the last update has skipped. A stored record may lack this and all below. */
   readonly skips?: readonly SkipRecord[] | undefined;
   /** The last run that has succeeded; null if none has. */
   readonly success?: Success | null | undefined;

@@ -61,7 +61,7 @@ export function forwardedIds(tree: DataTree, policy: AdminPolicy, pending: Pendi
   return isHandOver(request) && isAdministrator(tree, policy, pending) ? [...pending.authIds, ALLOWED_ID] : pending.authIds;
 }
 
-/** Judges forwarded ids. Apache's servers and earlier releases mark no superuser as allowed. */
+/** Judges forwarded ids. Apache's servers mark no superuser as allowed. */
 export function mayHandOver(tree: DataTree, ids: AuthIds): boolean {
   return ids.some(({ scheme }) => scheme === ALLOWED_ID.scheme) || adminRank(tree, ids, {}) === 'ADMINISTRATOR';
 }

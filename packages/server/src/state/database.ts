@@ -165,8 +165,8 @@ export class Database {
   }
 
   /**
-   * Returns the same state as `snapshot`, in the form that loads fastest. Earlier releases cannot
-   * read it, so it must not be sent to a peer.
+   * Returns the same state as `snapshot`, in the form that loads fastest. It is for this server's
+   * own store, and must not be sent to a peer.
    *
    * @internal
    */

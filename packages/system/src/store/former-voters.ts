@@ -10,7 +10,7 @@ import { sync } from './locked-directory.js';
 
 const NOTE_FILE = 'former-voters';
 
-/** The beginning of a note of survivors. Older releases skip it, and read former voters. */
+/** The beginning of a note of survivors. */
 const SURVIVORS = 'survivors ';
 
 /** Notes the voters of the data that a directory is about to get. */

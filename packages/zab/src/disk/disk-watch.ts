@@ -121,7 +121,7 @@ export interface DiskCheckContext {
 
 /**
  * Returns true for the notice that the sender's disk is slow: an observer's empty vote for itself.
- * No election has such a message, so older releases and every transport pass over it.
+ * No election has such a message, so every transport passes over it.
  */
 export function isSlowNotice(from: Sid, { state, vote, isApache }: Notification): boolean {
   return state === 'OBSERVING' && vote.leader === from && vote.peerEpoch < 0 && isApache !== true;

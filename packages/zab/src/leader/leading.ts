@@ -17,8 +17,8 @@
  *
  * The timer `init` is the deadline of the stages outside BROADCAST. The timer `tick` sends the
  * heartbeats, two in a tick as in ZooKeeper's `Leader.lead`. So a learner's silence is counted in
- * half ticks, and compared with twice its limit. Learners, also those of older releases, count on
- * that rate: with rarer heartbeats they would doubt a healthy leader after fewer late messages.
+ * half ticks, and compared with twice its limit. Learners count on that rate:
+ * with rarer heartbeats they would doubt a healthy leader after fewer late messages.
  * More frequent heartbeats would shorten syncLimit, unless the comparison changed with them.
  *
  * Invariants, which `invariants.ts` asserts after each step of a test ensemble and of the model

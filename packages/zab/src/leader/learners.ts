@@ -26,7 +26,7 @@ export interface Learner {
   readonly channel: ChannelId;
   stage: LearnerStage;
   acceptedEpoch: number;
-  /** True if its hello was Apache's. Its vote cannot tell, because Quorate 0.1.0 votes alike. */
+  /** True if its hello was Apache's. */
   isApache: boolean;
   /** True if its ACKEPOCH counts toward the quorum. */
   promised: boolean;

@@ -100,9 +100,9 @@ export class LeaderWatch {
   }
 
   /**
-   * The number of ticks for which the leader may be silent. Apache leaders and Quorate 0.1.0
-   * leaders send no heartbeats until this server serves. While they send the history, they get
-   * initLimit per message. There is no limit while this server writes the history to disk.
+   * The number of ticks for which the leader may be silent. Apache's leaders send no heartbeats
+   * until this server serves. While they send the history, they get initLimit per message. There is
+   * no limit while this server writes the history to disk.
    */
   get #silentTicksMax(): number {
     const { syncLimit, initLimit } = this.#peer.timing;

@@ -130,7 +130,7 @@ export function decodeNotification(bytes: Uint8Array): Notification {
   return { state, electionEpoch, vote, ...(configs !== undefined && { configs }) };
 }
 
-/** Appends configurations to a notification. Without them it has the bytes of release 0.1.0. */
+/** Appends configurations to a notification. They are optional, so they come last. */
 export function writeConfigNews(writer: JuteWriter, { ensembleId, committed, pending }: ConfigNews): void {
   writeEnsembleId(writer, ensembleId);
   writer.string(committed);
@@ -282,7 +282,7 @@ function readFields(reader: JuteReader, type: Message['type']): Message {
   }
 }
 
-/** Appends the optional standing. It comes last, so messages without it match release 0.1.0. */
+/** Appends the standing. It is optional, so it comes last. */
 function writeStanding(writer: JuteWriter, { isNew, ensembleId, currentEpoch, lastZxid }: FounderStanding): void {
   writer.bool(isNew);
   writeEnsembleId(writer, ensembleId);

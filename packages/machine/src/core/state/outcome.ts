@@ -114,7 +114,7 @@ function copyTest(rules: CopyRules): (value: unknown) => boolean {
 }
 
 export function errorOf({ code, message, mayHaveBeenApplied, thrown, isError }: Failure): MachineError {
-  // Release 0.3.0 stored false for a command that threw.
+  // An outcome that was stored in format 1 may have false for a command that threw.
   const options = { mayHaveBeenApplied: mayHaveBeenApplied || code === 'COMMAND_FAILED' };
   if (thrown === undefined) return new MachineError(code, message, options);
   const value = assemble(thrown);

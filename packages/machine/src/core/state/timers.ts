@@ -59,7 +59,7 @@ export function noTimers(): Timers {
   };
 }
 
-/** Completes the timers of a snapshot. Release 0.4 omits `byCommand`, or stores a stale one. */
+/** Completes the timers of a snapshot. In format 2, `byCommand` may be missing or stale. */
 export function restoredTimers(stored: Partial<Timers> | undefined): Timers {
   const timers = { ...noTimers(), ...stored, byCommand: new Map<string, number>() };
   for (const group of groupsOf(timers)) for (const { command } of group) countCommand(timers, command, 1);

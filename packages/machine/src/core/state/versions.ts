@@ -70,7 +70,7 @@ function* migrateOnce(
   next: Machine & { readonly [MIGRATOR]?: Migrator },
   { isTrial, isInPlace }: Manner,
 ): Steps<Migrated> {
-  // A version that has begun before format 3 is replayed as release 0.4 ran it.
+  // In a version that has begun before format 3, `migrate` gets only the state.
   const isGiven = takesPending(next) && (isTrial || ledger.keepsPending);
   const migrator = next[MIGRATOR];
   if (!isGiven && migrator === undefined) {

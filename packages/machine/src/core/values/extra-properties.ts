@@ -2,7 +2,7 @@
 import { platformValues } from '@quorate/ports/internal';
 import { ERRORS, tagOf } from './value-types.js';
 
-/** The longest array whose named properties release 0.3.0 noticed. Only those count in a digest. */
+/** The longest array whose named properties count in a digest. Stored digests depend on it. */
 export const COUNTED_ITEMS_MAX = 64;
 
 /** The length up to which listing the keys of an array is quicker than asking the platform. */

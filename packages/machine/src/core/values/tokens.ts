@@ -13,10 +13,10 @@ import { Packr } from 'msgpackr/pack';
 export type Token = null | boolean | number | string | Uint8Array | Marker;
 export type Marker = readonly [kind: number, detail?: Token, extras?: number];
 
-/** The format of a machine's log and snapshots. Release 0.3.0 knows only format 1. */
+/** The format of a machine's log and snapshots. */
 export type Format = 1 | 2 | 3;
 
-/** The kinds of markers. The numbers are stored. Release 0.3.0 knows those up to 11. */
+/** The kinds of markers. The numbers are stored. Those above 11 need format 2. */
 export const Kind = {
   /** The detail of a container is its size. Its items follow, or its keys and values in turns. */
   OBJECT: 0,

@@ -1,9 +1,8 @@
 /**
  * One instance's part in keeping the history of a job.
  *
- * The history has a znode of its own: release 0.3.0 drops unknown fields of the record, and takes
- * any child of it for a run. Only the instance that has taken a step reads and writes the history,
- * afterwards. The others step in if that instance has died, or runs that release.
+ * The history has a znode of its own. Only the instance that has taken a step reads and writes it,
+ * afterwards. The others step in if that instance has died, or the record has no `success` yet.
  */
 import { type Client, isTransient, unless } from '@quorate/client/internal';
 import { isZooKeeperError } from '@quorate/protocol';

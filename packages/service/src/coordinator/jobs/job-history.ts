@@ -88,7 +88,7 @@ function withSkips(skips: readonly SkipRecord[], added: readonly SkipRecord[], r
   return [...skips.slice(0, -1), joined, ...added.slice(1)];
 }
 
-/** Returns the skips that a history lacks. Release 0.3.0 only counts them, so they are inferred. */
+/** Returns the skips that a history lacks. Those that a record only counts are inferred. */
 function newSkips(history: JobHistory, { skipped, skips = [], throughMs, run }: JobRecord, schedule: Schedule): readonly SkipRecord[] {
   if (skipped <= history.skipped) return [];
   const count = skips.reduce((rest, skip) => rest - skip.count, skipped - history.skipped);

@@ -8,7 +8,7 @@ import { crc32, encodeUtf8, type Zxid } from '@quorate/protocol/internal';
 import type { KnownCommit } from '@quorate/zab/internal';
 import type { DiskCalls } from '../../store/disk-calls.js';
 
-/** Earlier releases keep their `.gitignore` beside this name, and nodemon ignores it. */
+/** At the ending `.json` alone, nodemon would restart a service. */
 const FILE = 'servedcommit.json.new';
 
 /** All notes have this length, so that each overwrites the last without truncating the file. */

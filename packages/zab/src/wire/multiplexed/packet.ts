@@ -10,7 +10,7 @@ const TYPES = ['OPEN', 'DATA', 'PROBE', 'CLOSE'] as const;
 /** The size of a packet without its payload. */
 export const HEADER_BYTES = 40;
 
-/** The `confirmedBytes` of a CLOSE whose sender has stopped. Releases up to 0.8 ignore it. */
+/** The `confirmedBytes` of a CLOSE whose sender has stopped. */
 export const FAREWELL = -1;
 
 export interface Packet {

@@ -2,7 +2,7 @@
  * The machine of a limiter (docs/decisions/queues-and-limits.md). A permit counts for a rate from
  * its grant until `perMs` after its start was reported.
  *
- * Frozen: release 0.5 runs this version too, so nothing in this folder may change what it does.
+ * Frozen: stored logs of version 2 are replayed, so nothing in this folder may change what it does.
  */
 import { defineMachine } from '@quorate/machine';
 import type { InstanceId } from '@quorate/recipes/internal';

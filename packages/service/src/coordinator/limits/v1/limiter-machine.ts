@@ -1,6 +1,6 @@
 /**
- * Version 1 of a limiter's machine. Instances with Quorate 0.4 apply the same log, so its state and
- * its commands must never change.
+ * Version 1 of a limiter's machine. It only replays stored logs before their conversion, so its
+ * state and its commands must never change.
  */
 import { type ActingContext, defineMachine } from '@quorate/machine';
 import { assert } from '@quorate/protocol/internal';

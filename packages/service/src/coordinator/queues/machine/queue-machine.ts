@@ -3,7 +3,7 @@
  * so a task starts with the entry that adds it, or with the one that frees a slot. A command that
  * version 1 has takes its arguments too, because it may be on its way when version 2 begins.
  *
- * Frozen: release 0.5 runs this version too, so nothing in this folder may change what it does.
+ * Frozen: stored logs of version 2 are replayed, so nothing in this folder may change what it does.
  */
 import { defineMachine } from '@quorate/machine';
 import type { TaskState } from '@quorate/recipes/internal';

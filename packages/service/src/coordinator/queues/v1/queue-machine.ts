@@ -1,6 +1,6 @@
 /**
- * Version 1 of a queue, which release 0.4 runs too. Replicas of both releases compare their states,
- * so nothing in this folder may change what it does.
+ * Version 1 of a queue. It only replays stored logs before their conversion. Those hold digests of
+ * the state, so nothing in this folder may change what it does.
  */
 import { defineMachine } from '@quorate/machine';
 import type { Failure } from '@quorate/recipes/internal';

@@ -12,9 +12,6 @@ const CHANGELOG = 'CHANGELOG.md';
 const SERVER_VERSION = 'packages/system/src/server/reports/server-version.ts';
 const IN_MANIFEST = /(?<="version": ")[^"]+/;
 
-/** The one source that refers to the notes on upgrading by their version. */
-export const CITES_NOTES = 'checks/simulated/sound-worlds/exceptions.ts';
-
 /** The changelog's note on the next release: its version and its text. */
 const UNRELEASED_NOTE = /^## (\S+) \(unreleased\)\n([^]*?)(?=^## |(?![^]))/m;
 
@@ -81,8 +78,7 @@ export function markReleased(root: string, now: Date): string {
 function renameRelease(root: string, { from, to }: { readonly from: string; readonly to: string }): void {
   const anchorOf = (version: string): string => `#to-${version.replaceAll('.', '')}`;
   const names = { [from]: to, [anchorOf(from)]: anchorOf(to) };
-  for (const file of [...pagesIn(root), CITES_NOTES])
-    rewrite(root, file, (text) => text.replace(CODE_OR_VERSION, (found) => names[found] ?? found));
+  for (const file of pagesIn(root)) rewrite(root, file, (text) => text.replace(CODE_OR_VERSION, (found) => names[found] ?? found));
 }
 
 function setBuildDate(root: string, now: Date): void {

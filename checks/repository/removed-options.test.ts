@@ -32,7 +32,7 @@ test.each<[string, object, (options: never) => unknown]>([
   ['startServer', FLUSH, (options: object) => startServer({ memory: true, ...options })],
   ['FileDisk.open', FLUSH, (options) => FileDisk.open('never-made', options)],
   ['ReadWriteLock', UPGRADE, (options) => new ReadWriteLock(client, '/lock', options)],
-  ['LeaderSelector', UPGRADE, (options) => new LeaderSelector(client, '/leader', () => {}, options)],
+  ['LeaderSelector', UPGRADE, (options) => new LeaderSelector(client, '/leader', async () => {}, options)],
 ])('%s refuses %j', async (_, options, call) => {
   const refusal = (async () => call(options as never))();
   await expect(refusal).rejects.toThrow(TypeError);

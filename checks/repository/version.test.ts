@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { CITES_NOTES, driftedFiles, markReleased, setNextVersion, versionOf, versionPlaces } from '../../scripts/version.ts';
+import { driftedFiles, markReleased, setNextVersion, versionOf, versionPlaces } from '../../scripts/version.ts';
 import { pagesIn } from '../../scripts/workspace.mjs';
 import { linesMatching, mentionOf, UNPUBLISHED } from '../harness/pages.ts';
 import { outputOf } from './releases/help.ts';
@@ -22,7 +22,7 @@ test('the command names that version', async () => {
 function copyWith(files: readonly string[]) {
   const copy = mkdtempSync(join(tmpdir(), 'version-'));
   onTestFinished(() => rmSync(copy, { recursive: true }));
-  for (const file of [...versionPlaces(root).keys(), CITES_NOTES, ...files]) cpSync(join(root, file), join(copy, file));
+  for (const file of [...versionPlaces(root).keys(), ...files]) cpSync(join(root, file), join(copy, file));
   return { copy, read: (file: string) => readFileSync(join(copy, file), 'utf8') };
 }
 
@@ -34,7 +34,6 @@ test('after a release under another number, no page has the old number or denies
   // The commit of a release has no next version to rename.
   const [next = '69.0.0'] = /\S+(?= \(unreleased\))/.exec(readFileSync(join(root, 'CHANGELOG.md'), 'utf8')) ?? [];
   expect(linesMatching(copy, mentionOf(next))).toEqual([]);
-  expect(read(CITES_NOTES)).not.toContain(`'${next}'`);
   const shortened = linesMatching(copy, mentionOf(next.replace(/\.0$/, '')));
   expect(
     shortened.filter((line) => /^\S*(CHANGELOG|status|upgrading|data-formats)\.md/.test(line)),

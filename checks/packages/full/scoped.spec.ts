@@ -1,24 +1,20 @@
 // Tests the packages of a release, installed without a registry.
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { buildSync } from 'esbuild';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { npmName } from '../../../.config/architecture.js';
 import { run } from '../../../scripts/run.ts';
 import { versionOf } from '../../../scripts/version.ts';
 import { publicEntries, publicFolders, ROOT } from '../../../scripts/workspace.mjs';
-import { withoutSlowDiskWarnings } from '../../harness/slow-disk-warnings.ts';
-import { withoutIntendedWarnings } from '../../repository/releases/program-warnings.ts';
 import { tryBundler } from '../bundlers.ts';
 import { checkDeclarations } from '../declarations.ts';
 import { tarballs, WORK } from '../installed.ts';
 import { checkNotices } from '../notices.ts';
 import { prepare } from '../prepare.ts';
-import { checkVersion, createProject, install, packagesIn, runExample } from '../project.ts';
+import { checkVersion, createProject, install, packagesIn } from '../project.ts';
 import { deadLinks, tryReadme } from '../readme.ts';
 import { tryTypes } from '../types.ts';
 
-const RELEASES = join(ROOT, 'checks/repository/releases');
 const names = publicFolders.map(npmName);
 const project = join(WORK, 'scoped');
 
@@ -76,46 +72,5 @@ describe.concurrent('the command of installing.md', () => {
     expect(packagesIn(folder)).toHaveLength(command.split('.tgz').length - 1);
     await run(folder, process.execPath, '--eval', `require('${name}')`);
     if (part !== 'connect') await tryReadme(folder, { name, format: 'mts' });
-  });
-});
-
-describe.each(readdirSync(RELEASES).filter((name) => !name.endsWith('.ts')))('release %s', (release) => {
-  const folder = join(project, release);
-
-  /** Copies one folder of the release, and returns the paths of its modules. */
-  function copied(part: string): string[] {
-    cpSync(join(RELEASES, release, part), join(folder, part), { recursive: true });
-    writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-    return readdirSync(join(folder, part)).flatMap((file) =>
-      file.endsWith('.json') || file === 'modules' ? [] : join(folder, part, file),
-    );
-  }
-
-  /** Runs modules in one process, and returns what they print. */
-  async function printedBy(entryPoints: string[]): Promise<string> {
-    const outdir = mkdtempSync(join(folder, 'run-'));
-    buildSync({ entryPoints, outdir, target: 'node20' });
-    const modules = join(folder, 'programs/modules');
-    if (existsSync(modules)) cpSync(modules, join(outdir, 'modules'), { recursive: true });
-    const imports = entryPoints.map((file) => `await import('./${basename(file).replace(/\w+$/, 'js')}');\n`);
-    writeFileSync(join(outdir, 'all.js'), imports.join(''));
-    const { status, text } = await runExample(outdir, [process.execPath, 'all.js']);
-    expect(status, text).toBe(0);
-    return text;
-  }
-
-  test('its names are exported', async () => expect(await printedBy(copied('names'))).toBe(''));
-
-  test('its programs print what they printed', async () => {
-    const programs = copied('programs');
-    const shown = programs.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/\/\/ → (.*)$/gm)].map(([, line]) => line));
-    const printed = withoutIntendedWarnings(withoutSlowDiskWarnings(await printedBy(programs)));
-    expect(printed.trimEnd().split('\n')).toEqual(shown);
-  });
-
-  test('its names and programs compile', async () => {
-    const files = [...copied('names'), ...copied('programs')].filter((file) => file.endsWith('.ts'));
-    const settings = '--strict --noEmit --skipLibCheck --target es2023 --module node16 --types node'.split(' ');
-    expect(await run(folder, process.execPath, join(project, 'node_modules/typescript7/bin/tsc'), ...settings, ...files)).toBe('');
   });
 });

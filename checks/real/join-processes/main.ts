@@ -12,15 +12,14 @@
  *     --rounds N      the rounds with coordinators (4). In odd ones the old instances call
  *                     process.exit(), and in even ones they are killed
  *     --instances N   the size of the service; by default, one of three and one of five
- *     --upgrade       instead, upgrades joinEnsemble of a release in two ways, before the updates
- *     --beside        instead, updates coordinators from a release and back, and to it and back
- *     --release NAME  the release for these two: a version, or all; the newest by default
+ *     --upgrade       instead, upgrades joinEnsemble of the last release in two ways, then updates
+ *     --beside        instead, updates coordinators from the last release and back, and vice versa
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command, whole } from '../../harness/command-line.ts';
-import { chosenReleases } from '../../harness/release-table.ts';
+import { NEWEST_RELEASE } from '../../harness/release-table.ts';
 import { releasedProgram } from '../../harness/released.ts';
 import { CoordinatorService } from './coordinator-service.ts';
 import { MemberService } from './member-service.ts';
@@ -43,18 +42,14 @@ await command(() => {
       rounds: { type: 'string', default: '4' },
       instances: { type: 'string' },
       upgrade: { type: 'boolean', default: false },
-      release: { type: 'string' },
       beside: { type: 'boolean', default: false },
     },
   });
   const [updates, rounds] = [whole('updates', values.updates, 0), whole('rounds', values.rounds, 0)];
   const sizes = values.instances === undefined ? [3, 5] : [whole('instances', values.instances, 3)];
   const parts: ((setting: Setting) => Promise<void>)[] = [];
-  if (values.upgrade)
-    for (const release of chosenReleases(values.release, '0.2.0')) parts.push((setting) => upgradeMembers(setting, release));
-  if (values.beside)
-    for (const release of chosenReleases(values.release, '0.3.0')) parts.push((setting) => mixCoordinators(setting, release));
-  if (parts.length === 0 && values.release !== undefined) throw new RangeError('--release needs --upgrade or --beside');
+  if (values.upgrade) parts.push((setting) => upgradeMembers(setting, NEWEST_RELEASE));
+  if (values.beside) parts.push((setting) => mixCoordinators(setting, NEWEST_RELEASE));
   if (parts.length === 0) parts.push(...(updates > 0 ? [updateMembers] : []), ...(rounds > 0 ? [deployCoordinators] : []));
   if (parts.length === 0) throw new RangeError('--updates and --rounds cannot both be 0');
   return inTemporaryFolder(async (folder) => {

@@ -1,8 +1,7 @@
 /**
- * Upgrades three processes of a release one at a time, under writes. A second rolling restart
+ * Upgrades three processes of the last release one at a time, under writes. A second restart
  * switches `reconfigEnabled` on, and a fourth server joins. It needs the git history and npm.
  *
- *     --release NAME   a version, or all; the newest by default
  *     --short          only the upgrade
  */
 import assert from 'node:assert/strict';
@@ -17,7 +16,7 @@ import { ask } from '../../harness/ask.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command } from '../../harness/command-line.ts';
 import { agreement, PROGRAM, SERVE } from '../../harness/quorate.ts';
-import { chosenReleases } from '../../harness/release-table.ts';
+import { NEWEST_RELEASE } from '../../harness/release-table.ts';
 import { releasedProgram } from '../../harness/released.ts';
 import { choosePlaces, clientLines, type Place, ServerProcess, serverLine, writeZooCfg } from '../../harness/server-process.ts';
 import { restoreStore } from './shrunk-store.ts';
@@ -125,8 +124,7 @@ async function upgrade(release: string, folder: string, { isShort }: { readonly 
 }
 
 await command(async () => {
-  const { values } = parseArgs({ options: { release: { type: 'string' }, short: { type: 'boolean', default: false } } });
-  for (const release of chosenReleases(values.release))
-    await inTemporaryFolder((folder) => upgrade(release, folder, { isShort: values.short }));
+  const { values } = parseArgs({ options: { short: { type: 'boolean', default: false } } });
+  await inTemporaryFolder((folder) => upgrade(NEWEST_RELEASE, folder, { isShort: values.short }));
   return true;
 });

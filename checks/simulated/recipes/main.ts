@@ -7,7 +7,6 @@
  *     --only lock --interrupt   only interruptions
  *     --apache                  against Apache ZooKeeper, in real time
  *     --beside                  every other client uses the recipes of the newest release
- *     --beside --release 0.3.0  the same with another release, or with all in turn
  *     --odd 60                  60 minutes of odd values and names, and of tasks that throw
  *     --odd-seed 42             one run of these
  *
@@ -19,7 +18,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { recipeScenarios, runSimulated, type Scenario } from '@quorate/testkit';
 import { command, whole } from '../../harness/command-line.ts';
-import { chosenReleases } from '../../harness/release-table.ts';
+import { NEWEST_RELEASE } from '../../harness/release-table.ts';
 import { playAgainstApache } from './apache-run.ts';
 import { playForMinutes, playSeed } from './odd/odd-run.ts';
 import { allScenarios } from './scenarios.ts';
@@ -66,12 +65,10 @@ await command(async () => {
       events: { type: 'string', default: String(EVENTS_SHOWN) },
       apache: { type: 'boolean', default: false },
       beside: { type: 'boolean', default: false },
-      release: { type: 'string' },
       odd: { type: 'string' },
       'odd-seed': { type: 'string' },
     },
   });
-  if (values.release !== undefined && !values.beside) throw new RangeError('--release needs --beside');
   const scenarios = values.beside && values.only.length === 0 ? recipeScenarios : chosen(values.only);
   const from = whole('from', values.from, 0);
   if (values['odd-seed'] !== undefined) return playSeed(whole('odd-seed', values['odd-seed'], 0));
@@ -89,13 +86,7 @@ await command(async () => {
     every: whole('every', values.every, 1),
     jobs: whole('jobs', values.jobs, 1),
   };
-  if (values.beside) {
-    for (const beside of chosenReleases(values.release)) {
-      console.log(`Beside ${beside}:`);
-      if (!(await runScenarios({ ...run, beside }))) return false;
-    }
-    return true;
-  }
+  if (values.beside) return runScenarios({ ...run, beside: NEWEST_RELEASE });
   const holds = await runScenarios(run);
   const isWhole = values.only.length === 0 && !values.interrupt;
   return (!isWhole || (await playForMinutes(1, from))) && holds;

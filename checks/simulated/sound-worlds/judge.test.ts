@@ -1,37 +1,24 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { EXCEPTIONS } from './exceptions.ts';
 import { regressions } from './judge.ts';
 import { build } from './play.ts';
 import type { Outcome } from './world.ts';
-
-const sections = readFileSync(new URL('../../../docs/operating/upgrading.md', import.meta.url), 'utf8').split(/^## /m);
 
 function outcome(figure: string, value: number, violations = {}): Outcome {
   return { plan: {}, events: [], violations, figures: { [figure]: { value, noise: 10 } } };
 }
 
-test.for(EXCEPTIONS)('the page on upgrading names the exception for $kind: $figure', ({ since, sentence }) => {
-  expect(sections.find((section) => section.startsWith(`To ${since}\n`))).toContain(sentence);
-});
-
-test.for(EXCEPTIONS)('the exception for $kind: $figure holds only beside older releases', ({ kind, figure, since }) => {
-  expect(regressions(kind, outcome(figure, 200), '0.5.0', outcome(figure, 100))).toEqual([]);
-  expect(regressions(kind, outcome(figure, 200), since, outcome(figure, 100))).toHaveLength(1);
-});
-
 test('a figure may be worse by a quarter and its noise', () => {
-  expect(regressions('upload', outcome('wait', 135), '0.5.0', outcome('wait', 100))).toEqual([]);
-  expect(regressions('upload', outcome('wait', 136), '0.5.0', outcome('wait', 100))).toHaveLength(1);
+  expect(regressions(outcome('wait', 135), '0.5.0', outcome('wait', 100))).toEqual([]);
+  expect(regressions(outcome('wait', 136), '0.5.0', outcome('wait', 100))).toHaveLength(1);
 });
 
 test('a release that has failed sets no standard', () => {
-  expect(regressions('upload', outcome('wait', 200), '0.5.0', outcome('wait', 1, { NoFailedCall: 'FULL' }))).toEqual([]);
+  expect(regressions(outcome('wait', 200), '0.5.0', outcome('wait', 1, { NoFailedCall: 'FULL' }))).toEqual([]);
 });
 
 test('a release that had nothing to measure sets no standard, but a count that it lacks is 0', () => {
-  expect(regressions('pages', outcome('wait', 200), '0.5.0', outcome('wait', Number.NaN))).toEqual([]);
-  expect(regressions('pages', outcome('failed calls', 200), '0.5.0', outcome('wait', 1))).toHaveLength(1);
+  expect(regressions(outcome('wait', 200), '0.5.0', outcome('wait', Number.NaN))).toEqual([]);
+  expect(regressions(outcome('failed calls', 200), '0.5.0', outcome('wait', 1))).toHaveLength(1);
 });
 
 test('a seed plays alike twice', async () => {

@@ -1,6 +1,5 @@
 /** Plays one seed on a build and on the releases before it, and says what is wrong or worse. */
 import { pathToFileURL } from 'node:url';
-import { EXCEPTIONS } from './exceptions.ts';
 import type { Build, Kind } from './play.ts';
 import type { Outcome } from './world.ts';
 
@@ -33,17 +32,16 @@ export async function judge(
   const faults = Object.entries(outcome.violations).map(([property, message]) => `${property}: ${message}`);
   if (stored === undefined && Object.keys(outcome.figures).length > 0)
     for (const [version, release] of releases) earlier.set(version, await release.play(kind, seed, new Map()));
-  for (const [version, old] of earlier) faults.push(...regressions(kind, outcome, version, old));
+  for (const [version, old] of earlier) faults.push(...regressions(outcome, version, old));
   return { outcome, earlier, faults };
 }
 
 /** Compares two runs. A failed run is no baseline, because failing takes little time and memory. */
-export function regressions(kind: Kind, outcome: Outcome, version: string, old: Outcome): string[] {
+export function regressions(outcome: Outcome, version: string, old: Outcome): string[] {
   if (Object.keys(old.violations).length > 0) return [];
-  const excused = EXCEPTIONS.filter((each) => each.kind === kind && version.localeCompare(each.since, 'en', { numeric: true }) < 0);
   return Object.entries(outcome.figures).flatMap(([name, { value, noise }]) => {
     const before = old.figures[name]?.value ?? 0;
-    const isWorse = value > TOLERANCE * before + noise && !excused.some(({ figure }) => figure === name);
+    const isWorse = value > TOLERANCE * before + noise;
     return isWorse ? [`NoWorse than ${version}: ${name}: ${value} instead of ${before}`] : [];
   });
 }

@@ -19,7 +19,7 @@ test.for([
   ['a failed run', waiting(1, { Progress: 'none' }), 0],
 ] as const)('%s sets the same standard after it was stored', ([, outcome, faults]) => {
   const stored = storing(outcome).outcomes('upload', 1, ['0.5.0']).get('0.5.0') as Outcome;
-  for (const old of [outcome, stored]) expect(regressions('upload', waiting(200), '0.5.0', old)).toHaveLength(faults);
+  for (const old of [outcome, stored]) expect(regressions(waiting(200), '0.5.0', old)).toHaveLength(faults);
 });
 
 test('a missing seed or release is refused, with the command that stores it', () => {

@@ -5,6 +5,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { createServer, connect as dial, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import type { Worker } from 'node:worker_threads';
 import { CONNECT_TIMEOUT_MS } from '@quorate/client/internal';
 import { tlsFiles } from '@quorate/connect';
@@ -290,7 +291,18 @@ async function reportingHost(directory: string, report: object): Promise<() => v
   return end;
 }
 
-test('beside a host of 0.3.0, a guest keeps a thread, which can end its session at an exit', async () => {
+test('a host reports readsNewNotes, without which a guest of 0.10.0 would make nodemon restart', async () => {
+  const directory = newDirectory();
+  await open(`file:${directory}`);
+  const sockets = new SocketDirectory(directory);
+  onTestFinished(() => sockets.close());
+  const guest = dial(sockets.reports);
+  onTestFinished(() => void guest.destroy());
+  const [report] = await once(createInterface(guest), 'line');
+  expect(JSON.parse(report)).toMatchObject({ readsNewNotes: true });
+});
+
+test('beside a host that watches no guest, a guest keeps a thread, which can end its session at an exit', async () => {
   const directory = newDirectory();
   await reportingHost(directory, {});
   expect((await open(`file:${directory}`)).thread).toBeDefined();

@@ -255,6 +255,14 @@ describe('if the answering replica', () => {
 });
 
 test(
+  'the name of a replica ends in .a, without which the callers of release 0.10.0 would pass it by',
+  inWorld(async ({ hold, admin }) => {
+    await hold();
+    expect((await admin.getChildren(layout.replicas)).children).toEqual([expect.stringMatching(/\.a$/)]);
+  }),
+);
+
+test(
   'a caller that becomes a replica keeps the order of its calls',
   inWorld(async ({ hold, call, sleep }) => {
     const slow = await hold();

@@ -62,7 +62,8 @@ export interface ServerReport extends Observation, Surroundings {
   readonly slowDisks?: readonly Sid[] | undefined;
   /** The wait of this server for its own disk, if any. */
   readonly diskTrouble?: DiskTrouble | undefined;
-  readonly sessionTimeouts: SessionTimeouts;
+  /** Absent if the dashboard has put the report together from what a session can see. */
+  readonly sessionTimeouts?: SessionTimeouts | undefined;
   readonly startedMs: number;
   readonly znodes: number;
   readonly connections: number;

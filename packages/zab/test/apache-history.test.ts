@@ -51,7 +51,7 @@ describe('an Apache follower', () => {
     expect(join(ensemble, 3, makeZxid(0, 0))).toMatchObject({ type: 'closeToLearner', reason: expect.stringContaining('cannot follow') });
   });
 
-  test('is not confused with a server of 0.1.0, which votes alike', () => {
+  test('is not confused with a server of Quorate whose vote is alike', () => {
     const ensemble = serving([1, 2, 3]);
     ensemble.crash(2);
     ensemble.run();

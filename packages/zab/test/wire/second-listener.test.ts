@@ -18,13 +18,10 @@ function broker(delaysOf: () => readonly number[] = () => [1]) {
     sent.push({ to, packet });
     for (const ms of delaysOf()) clock.setTimer(ms, () => bus.emit(to, encodePacket(packet, new JuteWriter())));
   };
-  /** Starts an end that greets each channel. One of 0.9 has no id, and probes its own address. */
-  function start(sid: number | undefined, { errors = [] as string[], isOld = false } = {}) {
+  /** Starts an end that greets each channel. */
+  function start(sid: number | undefined, { errors = [] as string[] } = {}) {
     const medium: Medium = {
-      send(address, bytes) {
-        const packet = decodePacket(bytes);
-        send(address, isOld && packet.type === 'CLOSE' ? { ...packet, sequence: 0 } : packet);
-      },
+      send: (address, bytes) => send(address, decodePacket(bytes)),
       listen(address, onPacket) {
         bus.on(address, onPacket);
         return () => bus.off(address, onPacket);
@@ -35,8 +32,6 @@ function broker(delaysOf: () => readonly number[] = () => [1]) {
       channel.send(Uint8Array.of(random.uint32()));
       return HANDLER;
     });
-    const probe = { type: 'PROBE', channel: random.uint32(), sequence: 0, confirmedBytes: 0, payload: new Uint8Array(0) } as const;
-    if (isOld) send(`peers.${sid}`, { ...probe, from: sid as number });
     return { channels, errors };
   }
   return { clock, sent, start };
@@ -46,7 +41,6 @@ test.each([
   { who: 'a server', sid: 2, others: [{}] },
   { who: 'a client', sid: undefined, others: [{}] },
   { who: 'a server, of three ends', sid: 2, others: [{}, {}] },
-  { who: 'a server, of an end of 0.9', sid: 2, others: [{ isOld: true }] },
 ])('a channel to a shared address tells $who', ({ sid, others }) => {
   const { clock, start } = broker();
   for (const options of [{}, ...others]) start(1, options);
@@ -83,17 +77,17 @@ test('no end sends to its own address, even if each packet is repeated', () => {
   expect(sent.filter(({ to, packet }) => to === `peers.${packet.from}`)).toEqual([]);
 });
 
-test('restarts and an upgrade are no second listener, however packets are lost, repeated and delayed', () => {
+test('restarts are no second listener, however packets are lost, repeated and delayed', () => {
   const time = fc.constantFrom(0, 1, 2, 5, 20, 50, 4_000);
   const delays = fc.array(fc.array(time, { maxLength: 4 }), { minLength: 1, maxLength: 30 });
   const lives = fc.array(fc.record({ ms: time, says: fc.boolean() }), { maxLength: 8 });
-  const property = fc.property(delays, lives, fc.nat(3), (delays, lives, oldLives) => {
+  const property = fc.property(delays, lives, (delays, lives) => {
     const errors: string[] = [];
     let isSilent = false;
     const { clock, sent, start } = broker(() => (isSilent ? [] : (delays[sent.length % delays.length] as number[])));
     const peer = start(2, { errors }).channels;
-    for (const [index, { ms, says }] of lives.entries()) {
-      const { channels } = start(1, { errors, isOld: index < oldLives });
+    for (const { ms, says } of lives) {
+      const { channels } = start(1, { errors });
       channels.open(2, HANDLER);
       peer.open(1, HANDLER);
       clock.advance(ms);

@@ -54,10 +54,10 @@ export const HTTP_TRIALS: readonly Trial[] = [
     },
   },
   {
-    name: 'bodies have as many different objects as they may',
+    name: 'bodies have as many objects as they may',
     answers: '400',
     async run(server) {
-      const objects = times(249_000, (n) => `{"${n.toString(36)}":0,"_":0}`);
+      const objects = times(249_000, (n) => `{"a":"${n}"}`);
       return api(server, 4, 'import', `{"path":"/a","subtree":[${objects.join()}]}`);
     },
   },

@@ -19,7 +19,7 @@ export function mayHaveListeners(signal: AbortSignal): boolean {
   return FOLLOWER_KEYS.length === 0 || FOLLOWER_KEYS.some((key) => isSet(signal, key)) || hasListeners(signal);
 }
 
-export function hasListeners(signal: AbortSignal): boolean {
+function hasListeners(signal: AbortSignal): boolean {
   return getEventListeners(signal, 'abort').length > 0;
 }
 

@@ -72,35 +72,50 @@ describe('the task of a leader', () => {
     ['starts a loop without awaiting it', async ({ signal }, world) => void (signal.aborted || world.sleep(60_000, signal))],
     ['starts a loop after it has connected', ({ signal }, world) => world.sleep(50).then(() => void world.sleep(60_000, signal))],
     ['connects a consumer', ({ signal }, world) => world.sleep(50).then(() => stopAtAbort(signal))],
+    ["awaits its consumer's start", ({ signal }, world) => Promise.all([stopAtAbort(signal), world.sleep(20)])],
+    ['works for almost a second', (_, world) => world.sleep(900)],
   ])('gets one warning if it %s, and returns', async (_, lead) => {
-    expect(await logOf(lead)).toEqual([expect.stringMatching(/leader "compactor" keeps returning at once.*wait until its signal aborts/)]);
+    expect(await logOf(lead)).toEqual([
+      expect.stringMatching(/leader "compactor" has returned within a second 10 times.*wait until its signal aborts/),
+    ]);
   });
 
   test.each<[string, Lead]>([
     ['waits for its signal', ({ signal }, world) => world.sleep(Infinity, signal)],
-    ['returns after short work', (_, world) => world.sleep(20)],
-    ['returns after long work, and leaves a listener', ({ signal }, world) => world.sleep(2_000).then(() => stopAtAbort(signal))],
-    ['returns after short work that has left a listener', ({ signal }, world) => Promise.all([stopAtAbort(signal), world.sleep(20)])],
-    ['returns after work on a mock', async () => void (await Promise.resolve())],
-    ['now and then finds nothing to do', ({ fencingToken }, world) => fencingToken % 5 === 0 && world.sleep(20)],
+    ['returns after more than a second', (_, world) => world.sleep(1_100)],
   ])('gets none if it %s', async (_, lead) => {
     expect(await logOf(lead)).toEqual([]);
   });
-});
 
-test('on the real clock too, only a listener just before the return shows work that has only started', async () => {
-  const log: string[] = [];
-  const logger = { info() {}, warn: (_: object, message: string) => void log.push(message), error() {} };
-  await using ensemble = await Ensemble.start({ servers: 1 });
-  const coordinator = await openCoordinator(ensemble, { logger });
-  let terms = 0;
-  const listen = (signal: AbortSignal): void => signal.addEventListener('abort', () => terms++);
-  coordinator.lead('consumer', ({ signal }) => sleep(5).then(() => listen(signal)));
-  coordinator.lead('worker', ({ signal }) => Promise.all([listen(signal), sleep(5)]));
-  await until('each has had its terms', () => terms >= 24 && log.length > 0, 60_000);
-  await coordinator.close();
-  expect(log.filter((line) => line.includes('keeps returning'))).toEqual([expect.stringContaining('"consumer"')]);
-}, 120_000);
+  test.each([
+    [9, 0],
+    [10, 1],
+  ])('that has a long term after each %i short ones gets %i warnings', async (short, warnings) => {
+    let terms = 0;
+    expect(await logOf((_, world) => ++terms % (short + 1) === 0 && world.sleep(1_500))).toHaveLength(warnings);
+    expect(terms).toBeGreaterThan(30);
+  });
+
+  test('gets only its errors if it throws at once', async () => {
+    const log = await logOf(() => Promise.reject(new Error('no broker')));
+    expect([log.length > 10, log.filter((line) => !line.includes('has failed'))]).toEqual([true, []]);
+  });
+
+  test.each(['the loss of its session', 'close'])('gets none if its tenth short term ends by %s', async (cause) => {
+    const world = await World.start();
+    const { coordinator, log, expire } = await world.join();
+    const lastedMs: number[] = [];
+    coordinator.lead('compactor', async ({ signal }) => {
+      const beganAtMs = world.clock.now();
+      if (lastedMs.length === 9) void world.sleep(10).then(cause === 'close' ? () => coordinator.close() : expire);
+      if (lastedMs.length >= 9) await once(signal, 'abort');
+      lastedMs.push(world.clock.now() - beganAtMs);
+    });
+    await world.pass(40_000);
+    expect(lastedMs[9]).toBeLessThan(1_000);
+    expect(log.filter((line) => line.includes('has returned'))).toEqual([]);
+  });
+});
 
 test('a leader that waits as the manual says ends, even if it is stopped while it connects', async () => {
   const world = await World.start();

@@ -43,7 +43,7 @@ export class ChangingEnsemble {
     const server = await startServer({
       ...{ sid: own.sid, servers: [...others, own], client: own.client, dataDir: this.dataDir(own.sid) },
       ...{ reconfigEnabled: true, autocreate: true, tickTimeMs: 100, initLimit: 200, syncLimit: 100, maxSessionTimeoutMs: 30_000 },
-      log: { info() {}, warn: (fields, message) => this.warnings.push(`${message} ${JSON.stringify(fields)}`), error() {} },
+      logger: { info() {}, warn: (fields, message) => this.warnings.push(`${message} ${JSON.stringify(fields)}`), error() {} },
       ...this.#shared,
       ...config,
     });

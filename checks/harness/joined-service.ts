@@ -131,7 +131,7 @@ export class Service implements AsyncDisposable {
       server: { tickTimeMs: 250, initLimit: 60, syncLimit: 60, maxSessionTimeoutMs: 60_000 },
       client: { sessionTimeoutMs: 60_000 },
       handleSigterm: false,
-      log: { info: write, warn: write, error: write },
+      logger: { info: write, warn: write, error: write },
       signal: this.#ended.signal,
       ...options,
     });

@@ -26,7 +26,7 @@ export class MachineSite {
   async group(...sids: number[]): Promise<StartMachineOptions[]> {
     const ports = await freePorts(sids.length);
     const peers = Object.fromEntries(sids.map((sid, at) => [sid, `127.0.0.1:${ports[at]}`]));
-    return sids.map((sid, at) => ({ sid, peers, dataDir: this.path(`${sid}-${ports[at]}`), log: QUIET }));
+    return sids.map((sid, at) => ({ sid, peers, dataDir: this.path(`${sid}-${ports[at]}`), logger: QUIET }));
   }
 
   async start<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {

@@ -2,7 +2,7 @@
 import { PassThrough } from 'node:stream';
 import { ExitCode, main } from '@quorate/cli';
 import { defineMachine, MachineMember, MachineReplica, openMachine } from '@quorate/machine';
-import { FileDisk, startMachine, startServer } from '@quorate/node';
+import { FileDisk, joinEnsemble, listen, listenWebSocket, peerTransport, startMachine, startServer } from '@quorate/node';
 import { LeaderSelector, ReadWriteLock } from '@quorate/recipes';
 import { openCoordinator, sharedCoordinator } from '@quorate/service';
 import { MemoryNetwork, MemoryStorage } from '@quorate/zab';
@@ -37,6 +37,24 @@ test.each<[string, object, (options: never) => unknown]>([
   const refusal = (async () => call(options as never))();
   await expect(refusal).rejects.toThrow(TypeError);
   await expect(refusal).rejects.toThrow(new RegExp(`^${Object.keys(options)} is not an option of .*: remove it`));
+});
+
+const join = { name: 'shop', dataDir: 'never-made', listen: '127.0.0.1:1', members: ['127.0.0.1:1'], founders: 1 };
+
+test.each<[string, (options: object) => unknown]>([
+  ['startServer', (options) => startServer({ memory: true, client: false, ...options })],
+  ["startServer's client", (options) => startServer({ memory: true, client: { port: 0, ...options } })],
+  ["startServer's webSocket", (options) => startServer({ memory: true, client: false, webSocket: { port: 0, ...options } })],
+  ['startMachine', (options) => startMachine(machine, { ...alone, ...options })],
+  ['joinEnsemble', (options) => joinEnsemble({ ...join, ...options })],
+  ['{ join }', (options) => openCoordinator({ join: { ...join, ...options } })],
+  ['listen', (options) => listen(ensemble, { port: 0, ...options })],
+  ['listenWebSocket', (options) => listenWebSocket(ensemble, { port: 0, ...options })],
+  ['peerTransport', (options) => peerTransport(options as never)],
+])('%s refuses log', async (_, call) => {
+  const refusal = (async () => call({ log: console }))();
+  await expect(refusal).rejects.toThrow(TypeError);
+  await expect(refusal).rejects.toThrow(/^log is not an option of .*: rename it to logger$/);
 });
 
 test('quorate serve refuses --no-blocking-flush', async () => {

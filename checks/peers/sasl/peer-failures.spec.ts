@@ -57,7 +57,9 @@ async function pair(
   try {
     for (const { sid } of servers) {
       const log = { info() {}, error() {}, warn: (_: object, message: string) => lines.push(`${sid}: ${message}`) };
-      running.push(await startServer({ sid, servers, memory: true, client: false, log, peerSasl: { ...good, ...(sid === 2 && second) } }));
+      running.push(
+        await startServer({ sid, servers, memory: true, client: false, logger: log, peerSasl: { ...good, ...(sid === 2 && second) } }),
+      );
     }
     await watch(lines, running);
   } finally {

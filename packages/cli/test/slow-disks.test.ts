@@ -33,7 +33,7 @@ test('the log, /ready, may-stop, the metrics and the doctor name a disk that han
     return startServer({
       sid,
       servers,
-      log,
+      logger: log,
       dataDir: site.path(sid),
       tickTimeMs: 500,
       syncLimit: 40,
@@ -71,7 +71,7 @@ test('the replicas of a machine go on beside a leader whose disk hangs, which sa
   const warnings: string[] = [];
   const log = { ...QUIET, warn: (_: object, message: string) => warnings.push(message) };
   const replicas = [];
-  for (const options of await site.group(1, 2, 3)) replicas.push(await site.start(bank, { ...options, log }));
+  for (const options of await site.group(1, 2, 3)) replicas.push(await site.start(bank, { ...options, logger: log }));
   await Promise.all(replicas.map((replica) => replica.ready()));
   const at = replicas.findIndex(({ status }) => status.leader === status.sid);
   const [sick, sound] = [replicas[at], replicas[(at + 1) % 3]];

@@ -51,7 +51,7 @@ const OPTION_NAMES: OptionNames<OpenEnsembleOptions & Pick<PlaceOptions, 'minFen
  * const client = await place.connect();
  */
 export async function openEnsemble(where: Where, options: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
-  checkLoggerOption(options);
+  checkLoggerOption('openEnsemble', options);
   warnOfUnknown('openEnsemble', options, OPTION_NAMES);
   const parsed = parse(where);
   return new OpenedEnsemble(await openPlace(parsed, { ...options, logger: placeLogger(parsed, options.logger) }));

@@ -129,7 +129,7 @@ describe('readiness', () => {
   test('without a logger, a long wait is a process warning, and rarely repeated', () => {
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     const clock = new VirtualClock();
-    const log = new MemberLog({ log: silent, tickTimeMs: 500 }, clock);
+    const log = new MemberLog({ logger: silent, tickTimeMs: 500 }, clock);
     for (const [seconds, reason] of [
       [9, 'short'],
       [1, undefined],

@@ -176,12 +176,12 @@ test.runIf(IS_LINUX)('the next host ends the session of a client that has closed
   expect(children.filter((name) => name.endsWith('ing'))).toEqual(['staying']);
 });
 
-test.each(['logger', 'log'])('openEnsemble takes { join }, whose member writes to join.%s', async (name) => {
+test('openEnsemble takes { join }, whose member writes to join.logger', async () => {
   const listen = `127.0.0.1:${(await freePorts(1))[0]}`;
   const lines: string[] = [];
   const write = (_: object, message: string): void => void lines.push(message);
   const options = { name: 'shop', dataDir: newDirectory(), listen, members: [listen], founders: 1, handleSigterm: false };
-  await using place = await openEnsemble({ join: { ...options, [name]: { info: write, warn: write, error: write } } });
+  await using place = await openEnsemble({ join: { ...options, logger: { info: write, warn: write, error: write } } });
   const client = await place.connect({ chroot: '/app' });
   await client.create('/');
   expect([client.chroot, lines]).toEqual(['/app', expect.arrayContaining(['this process runs the server'])]);
@@ -215,7 +215,7 @@ test("the thread of a member uses the service's resolver and its renewed certifi
   const members = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const warnings: string[] = [];
   const log = { info() {}, warn: (_: object, message: string) => void warnings.push(message), error() {} };
-  const common = { name: 'shop', members: 'peers', resolve: async () => members, founders: 2, handleSigterm: false, log };
+  const common = { name: 'shop', members: 'peers', resolve: async () => members, founders: 2, handleSigterm: false, logger: log };
   const folder = newDirectory();
   const files = { key: join(folder, 'key'), cert: join(folder, 'cert'), ca: join(folder, 'ca') };
   const write = (issued: Issued): void => {

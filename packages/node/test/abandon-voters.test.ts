@@ -51,7 +51,7 @@ test('a damaged or empty store abandons nobody, and says so even without a logge
   const { directory, abandon } = await stoppedTrio('static');
   for (const name of ['manifest-a', 'manifest-b']) rmSync(join(directory, name));
   expect((await abandon(2)).said).toEqual([expect.stringContaining('no effect, because the store is damaged')]);
-  await abandon(2, { log: undefined, dataDir: `${directory}-new` });
+  await abandon(2, { logger: undefined, dataDir: `${directory}-new` });
 });
 
 test('a static voter that drops the other half of the voters warns at that start only', async () => {

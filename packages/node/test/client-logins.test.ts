@@ -123,7 +123,7 @@ describe('startServer', () => {
     const lines: string[] = [];
     const log = { info() {}, error() {}, warn: (fields: object, message: string) => lines.push(message + JSON.stringify(fields)) };
     let failures = 0;
-    await using server = await startServer({ memory: true, client: false, log, sasl, onAuthFailure: () => failures++ });
+    await using server = await startServer({ memory: true, client: false, logger: log, sasl, onAuthFailure: () => failures++ });
     await server.ready();
     for (const address of ['10.0.0.1', '10.0.0.1', '10.0.0.2']) await tryToken(server, address);
     expect(lines).toEqual([1, 2].map((last) => expect.stringMatching(`${cause}.*10.0.0.${last}`)));

@@ -69,7 +69,7 @@ describe('a port for TLS', () => {
   ] as const)('logs an untrusted certificate once: %s, %s', async (port, clientCertificates) => {
     const log = { info() {}, warn: vi.fn(), error() {} };
     const tls = { ...server, clientCertificates };
-    await using running = await startServer({ memory: true, client: false, log, [port]: { port: 0, tls } });
+    await using running = await startServer({ memory: true, client: false, logger: log, [port]: { port: 0, tls } });
     for (let attempt = 0; attempt < 3; attempt++)
       await failedConnect(running[`${port}Address`] as string, { tls: { ...mallory, ca: ca.cert } });
     expect(log.warn.mock.calls).toEqual([

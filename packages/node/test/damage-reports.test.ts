@@ -74,7 +74,7 @@ test('a replica of a machine reports and counts damage, even without a logger', 
   await replicas[0]?.close();
   const [options, registry] = [group[0] as StartMachineOptions, new Registry()];
   remove('segment')(options.dataDir);
-  await (await site.start(bank, { ...options, registry, log: undefined })).ready();
+  await (await site.start(bank, { ...options, registry, logger: undefined })).ready();
   expect(warnings.filter((line) => REPORT.test(line))).toEqual([DAMAGED, REPAIRED]);
   expect(await registry.metrics()).toContain('quorate_machine_store_damage_total{machine="bank",sid="1"} 1');
 });

@@ -137,7 +137,7 @@ test('servers elect a leader while DNS is down, and say why they miss the old on
   });
   const warnings: string[] = [];
   const log = { info() {}, warn: (_: object, message: string) => void warnings.push(message), error() {} };
-  const options = { servers, memory: true, client: false, tickTimeMs: 200, peerHost: '127.0.0.1', log } as const;
+  const options = { servers, memory: true, client: false, tickTimeMs: 200, peerHost: '127.0.0.1', logger: log } as const;
   const all = await Promise.all(servers.map(({ sid }) => startServer({ ...options, sid })));
   closers.push(...all.map((server) => () => server.close()));
   await Promise.all(all.map((server) => server.ready()));

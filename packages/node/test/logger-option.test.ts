@@ -20,11 +20,11 @@ async function freeAddress(): Promise<string> {
   return `127.0.0.1:${(await freePorts(1))[0]}`;
 }
 
-describe.each(['logger', 'log'])('the option %s', (name) => {
+describe('the option logger', () => {
   function recorder() {
     const messages: string[] = [];
     const note = (_: object, message: string) => void messages.push(message);
-    return { messages, option: { [name]: { info: note, warn: note, error: note } } };
+    return { messages, option: { logger: { info: note, warn: note, error: note } } };
   }
 
   test('gets the lines of startServer', async () => {

@@ -40,7 +40,7 @@ test.each(['secureClient', 'webSocket'] as const)(
     await using server = await startServer({
       memory: true,
       client: false,
-      log,
+      logger: log,
       [port]: { port: 0, tls: { ...here, verifyClientAddress: true } },
     });
     const upgrade = Buffer.from('GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n');
@@ -94,7 +94,15 @@ test('plain peers on an exposed address need insecurePeers, also beside TLS', as
   const servers = await addresses();
   const log = { info() {}, warn: vi.fn(), error() {} };
   // This spelling of the loopback address is not recognised as such, so it counts as exposed.
-  const streams = await bindPeerStreams({ sid: 1, servers, bindHost: '127.1', tls: unified, log, clock: realClock, random: realRandom });
+  const streams = await bindPeerStreams({
+    sid: 1,
+    servers,
+    bindHost: '127.1',
+    tls: unified,
+    logger: log,
+    clock: realClock,
+    random: realRandom,
+  });
   onTestFinished(() => streams.stop());
   streams.start((stream) => ({ onBytes: () => stream.send(Uint8Array.of(0)), onClose() {} }));
   const port = servers.get(1)?.electionPort as number;
@@ -127,7 +135,7 @@ async function threeFiles() {
     ];
     writeFileSync(join(folder, 'zoo.cfg'), lines.join('\n').replaceAll('\\', '/'));
     const log = { info() {}, warn: (_: object, message: string) => void warnings.push(message), error() {} };
-    const server = await startServer({ ...readZooCfg(join(folder, 'zoo.cfg')).config, log });
+    const server = await startServer({ ...readZooCfg(join(folder, 'zoo.cfg')).config, logger: log });
     running.set(sid, server);
     return server;
   }

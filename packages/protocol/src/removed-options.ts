@@ -4,6 +4,7 @@ const STEPS = {
   compatibleWith:
     'remove it, and deploy that with Quorate 0.10.0 first. That converts your queues and limiters, after which Quorate 0.4 cannot open them',
   formatMax: 'remove it. The machine may then begin a format that Quorate 0.4 cannot open',
+  log: 'rename it to logger',
   rollingUpgradeFrom: 'remove it, once no process with Quorate 0.1 uses the same path',
 } as const;
 

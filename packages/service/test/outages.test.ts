@@ -27,7 +27,7 @@ test('without a quorum, a host, its guest and a bare member all name the missing
     const note = (_: object, message: string): void => void log.push(message);
     return { log, coordinator: await openCoordinator({ join: optionsOf(0) }, { logger: { info() {}, warn: note, error: note } }) };
   };
-  const bare = (index: number) => joinEnsemble({ ...optionsOf(index), log: { info() {}, warn() {}, error() {} } });
+  const bare = (index: number) => joinEnsemble({ ...optionsOf(index), logger: { info() {}, warn() {}, error() {} } });
   const [host, ...doomed] = await Promise.all([open(), bare(1), bare(2)]);
   const [guest, spare] = await Promise.all([open(), bare(3)]);
   onTestFinished(async () => {

@@ -28,7 +28,7 @@ const digestOf = (auth: string): string => `${auth.split(':')[0]}:${createHash('
 async function started(config: ServerConfig = {}): Promise<RunningServer> {
   const log = { info() {}, error() {}, warn: (fields: object, message: string) => warnings.push(message + JSON.stringify(fields)) };
   const superDigest = digestOf('super:canary');
-  const server = await startServer({ memory: true, client: { port: 0 }, admin: { port: 0 }, superDigest, log, ...config });
+  const server = await startServer({ memory: true, client: { port: 0 }, admin: { port: 0 }, superDigest, logger: log, ...config });
   closers.push(() => server.close());
   await server.ready();
   return server;

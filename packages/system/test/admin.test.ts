@@ -321,7 +321,7 @@ describe('the audit log', () => {
   test('records every change with its client, and no reads', async () => {
     const entries: object[] = [];
     const log = { info: (fields: object) => 'audit' in fields && entries.push(fields.audit as object), warn() {}, error() {} };
-    const server = await started({ audit: true, log });
+    const server = await started({ audit: true, logger: log });
     const client = await connected(server);
     await client.addAuth('digest', 'alice:secret');
     const acl = [{ perms: Permission.ALL, id: { scheme: 'auth', id: '' } }];
@@ -366,7 +366,7 @@ test('no secret gets into a log, a metric, a word, the admin port or an error (C
   const log = { info: keep, warn: keep, error: keep };
   const logWithMessage = { info: (f: object, m: string) => keep([f, m]), warn: log.warn, error: log.error };
   const superDigest = 'super:CANARY/superdigest=';
-  const server = await started({ superDigest, audit: true, log: logWithMessage, words: ['*'], admin: { port: 0, unrestricted: true } });
+  const server = await started({ superDigest, audit: true, logger: logWithMessage, words: ['*'], admin: { port: 0, unrestricted: true } });
   const client = await connected(server);
   await client.addAuth('digest', 'alice:CANARYpassword');
   await client.create('/a', 'CANARYdata', { acl: [{ perms: Permission.ALL, id: { scheme: 'auth', id: '' } }] });

@@ -89,7 +89,7 @@ describe('onStatus', () => {
     await using site = new MachineSite();
     const warn = vi.fn();
     const group = await site.group(1, 2, 3);
-    const members = await Promise.all(group.map((options) => site.start(alarm, { ...options, log: { ...QUIET, warn } })));
+    const members = await Promise.all(group.map((options) => site.start(alarm, { ...options, logger: { ...QUIET, warn } })));
     await Promise.all(members.map((member) => member.ready()));
     const leader = members.find(({ status }) => status.leader === status.sid) as MachineMember;
     const follower = members.find((member) => member !== leader) as (typeof members)[number];
@@ -127,7 +127,7 @@ test('without a logger, warnings and failures of a replica are process warnings'
   await using site = new MachineSite();
   await using ensemble = await Ensemble.start({ servers: 1 });
   const client = await ensemble.connect();
-  const replicas = [(await site.alone(alarm, { log: undefined })).replica, await openMachine(client, '/alarm', alarm)];
+  const replicas = [(await site.alone(alarm, { logger: undefined })).replica, await openMachine(client, '/alarm', alarm)];
   for (const [at, replica] of replicas.entries()) {
     const remove = replica.handle('set', () => Promise.reject(new Error(`refusal ${at}`)));
     await replica.submit('set');

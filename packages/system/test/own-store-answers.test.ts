@@ -14,7 +14,9 @@ test.each([runInNewContext('new Error("gone")'), { message: 'gone' }, 'Error: go
   async (error) => {
     const storage = new MemoryStorage({ clock: realClock });
     storage.recover = (done) => realClock.defer(() => done(error));
-    await expect(startServer({ storage: () => storage, client: false, log }).then((server) => server.ready())).rejects.toThrow('gone');
+    await expect(startServer({ storage: () => storage, client: false, logger: log }).then((server) => server.ready())).rejects.toThrow(
+      'gone',
+    );
   },
 );
 

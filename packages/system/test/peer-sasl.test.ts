@@ -36,7 +36,7 @@ async function starter(shared: ServerConfig = {}) {
       dataDir: homes[sid - 1],
       tickTimeMs: 500,
       client: { port: 0 },
-      log,
+      logger: log,
       ...shared,
       ...own,
     });

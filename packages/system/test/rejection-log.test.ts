@@ -14,7 +14,7 @@ test('a server logs whose message it has rejected, and why', async () => {
       client: { port: 0 },
       storage: () => new MemoryStorage({ clock: realClock }).format({ ensembleId: `ensemble ${sid}` }),
       transport: () => network.transport(sid),
-      log: { info() {}, warn, error() {} },
+      logger: { info() {}, warn, error() {} },
     });
     onTestFinished(() => server.close());
   }

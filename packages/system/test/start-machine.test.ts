@@ -31,7 +31,7 @@ async function site(shared: Partial<StartMachineOptions> = {}) {
   const peersOf = (...sids: number[]) => Object.fromEntries(sids.map((sid) => [sid, address(sid)]));
   const dataDir = (sid: number) => join(folder, String(sid));
   async function start(sid: number, options: Partial<StartMachineOptions> = {}) {
-    const own = { sid, dataDir: dataDir(sid), peers: peersOf(1, 2, 3), log: { info: note, warn: note, error: note } };
+    const own = { sid, dataDir: dataDir(sid), peers: peersOf(1, 2, 3), logger: { info: note, warn: note, error: note } };
     const member = await startMachine(counter, { ...own, ...shared, ...options });
     started.push(member);
     return member;
@@ -166,7 +166,7 @@ describe('a start is refused, and leaves nothing open,', () => {
     [{ peers: { a: '127.0.0.1:1' } }, 'each key of peers'],
     [{ peers: { 1: '127.0.0.1:1', 2: '127.0.0.1:1' } }, 'twice'],
     [{ secret: 'short' }, 'at least 32 characters'],
-    [{ log: {} }, 'log must have the methods'],
+    [{ logger: {} }, 'logger must have the methods'],
     [{ tickTime: 5 }, 'tickTime is not an option'],
     [{ tickTimeMs: 0 }, 'tickTimeMs must be a whole number'],
     [{ callsMax: -1 }, 'callsMax must be a number above 0'],

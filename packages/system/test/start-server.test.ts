@@ -106,7 +106,7 @@ describe('a standalone server', () => {
     const storage = new MemoryStorage({ clock: realClock }).format({ ensembleId: 'test' });
     storage.append = (_run, done) => realClock.defer(() => done(new Error('the disk is gone')));
     const log = { info() {}, warn() {}, error: (fields: object) => errors.push(fields) };
-    const server = await started({ memory: false, storage: () => storage, log });
+    const server = await started({ memory: false, storage: () => storage, logger: log });
     await server.ready();
     expect(await failedConnect(server.clientAddress as string, {})).toMatchObject({ code: 'CONNECTION_LOSS' });
     expect((await server.ended)?.message).toBe('the disk is gone');

@@ -59,7 +59,7 @@ export async function startFileServer(
     tickTimeMs: TICK_TIME_MS,
     maxSessionTimeoutMs: SESSION_TIMEOUT_MAX_MS,
     // The error of a start advises options of a separate server. The caller gets a better one.
-    log: {
+    logger: {
       info: log.info.bind(log),
       warn: log.warn.bind(log),
       error: (fields: object, message: string) => hasServed && log.error(fields, message),

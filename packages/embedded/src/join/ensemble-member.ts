@@ -130,7 +130,7 @@ export class EnsembleMember {
    * @throws the signal's reason, or an error if the member has retired or stopped.
    */
   async ready(options: Pick<CallOptions, 'signal'> = {}): Promise<void> {
-    warnOfUnknown('EnsembleMember.ready', options, { signal: true }, this.#settings.log ?? this.#settings.logger);
+    warnOfUnknown('EnsembleMember.ready', options, { signal: true }, this.#settings.logger);
     const { signal } = options;
     if (await waitFor<boolean>(signal, (resolve) => this.#instance.awaitReady(resolve))) return;
     if (this.#instance.phase === 'RUNNING') await this.ended;

@@ -38,7 +38,7 @@ export function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
 /** Joins like `joinEnsemble`, and shows the member to `watch` before it is ready. */
 export async function joinWatched(options: JoinOptions, watch: (member: EnsembleMember) => void): Promise<JoinedEnsemble> {
   const settings = settingsOf(options);
-  const logger = options.log ?? options.logger;
+  const logger = options.logger;
   warnOfUnknown('joinEnsemble', { tls: options.tls }, { tls: TLS_NAMES }, logger);
   warnOfInnerOptions('server of joinEnsemble', options.server ?? {}, logger);
   const { signal } = settings;

@@ -38,7 +38,6 @@ const MANAGED = [
   'createDataDir',
   'autocreate',
   'abandonVoters',
-  'log',
   'logger',
   'transport',
   'peerHost',
@@ -114,8 +113,6 @@ export interface JoinOptions {
   readonly client?: MemberClientOptions | undefined;
   /** The logger. By default nothing is logged. */
   readonly logger?: Logger | undefined;
-  /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
   /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
   /** @internal True if the server's clients are coordinators, which read the spans of tokens. */
@@ -162,7 +159,6 @@ const RULES: Readonly<Record<keyof JoinOptions, OptionRule>> = {
   server: checkServer,
   client: checkObject,
   logger: checkLogger,
-  log: checkObject,
   signal: (_, value) => checkSignal(value),
 };
 
@@ -175,7 +171,7 @@ export function settingsOf(options: JoinOptions): JoinSettings {
   checkObject('the options of joinEnsemble', options);
   for (const required of ['name', 'dataDir', 'listen', 'members'] as const) RULES[required](required, options[required]);
   checkByRules('joinEnsemble', options, RULES);
-  checkLoggerOption(options.client);
+  checkLoggerOption('client of joinEnsemble', options.client);
   checkProtection(options);
   const { members, server } = options;
   const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));

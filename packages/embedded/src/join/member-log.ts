@@ -14,7 +14,7 @@ export class MemberLog implements Logger {
   /** The last reason logged in this wait, and when. Until then, `sinceMs` is the wait's start. */
   #waiting: { readonly reason?: string; readonly sinceMs: number } | undefined;
 
-  constructor(settings: Pick<JoinSettings, 'log' | 'logger' | 'tickTimeMs'>, clock: Clock) {
+  constructor(settings: Pick<JoinSettings, 'logger' | 'tickTimeMs'>, clock: Clock) {
     this.#log = loggerOf(settings);
     this.#clock = clock;
     this.#delayMs = this.#log === silent ? WARNING_AFTER_MS : 4 * settings.tickTimeMs;

@@ -47,7 +47,7 @@ export function openFile(directory: string, options: PlaceOptions): Promise<Plac
 
 export async function openJoin(join: JoinOptions, options: PlaceOptions): Promise<Place> {
   const split = await (await import('../threads/portable-join.js')).splitJoin(join);
-  const logger = safeLogger(join.log ?? join.logger ?? options.logger);
+  const logger = safeLogger(join.logger ?? options.logger);
   const place = new LocalPlace(resolve(join.dataDir), { ...options, logger }, { ...split, options: join });
   if (join.handleSigterm !== false) place.handleSignals(options.closeUser);
   return place.open([options.signal, join.signal]);

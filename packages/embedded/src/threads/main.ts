@@ -19,7 +19,7 @@ if (options.server?.webSocket) libraries.upgrade(new LinkMemory(0)).catch(() => 
 runCandidate({
   purpose: `the member of "${options.name}" at ${options.listen}`,
   start: (signal, follow) =>
-    hostMember({ ...options, libraries, memoryBytes, log, signal, server: { minFencingToken, ...options.server } }, follow),
+    hostMember({ ...options, libraries, memoryBytes, logger: log, signal, server: { minFencingToken, ...options.server } }, follow),
 });
 
 /** Gives the options stand-ins for the functions that have stayed in the service's thread. */

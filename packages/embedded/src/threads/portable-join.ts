@@ -34,7 +34,7 @@ export async function splitJoin(given: JoinOptions): Promise<SplitJoin> {
     }
     return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, copy(field, [...path, key])]));
   };
-  const staying = { logger: undefined, log: undefined, client: undefined, signal: undefined, resolve: undefined };
+  const staying = { logger: undefined, client: undefined, signal: undefined, resolve: undefined };
   const options = copy({ ...given, ...staying }, []) as JoinOptions;
   return { portable: { options, renewable, hasResolver: resolve !== undefined && typeof given.members === 'string' }, renewals };
 }

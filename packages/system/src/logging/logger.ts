@@ -1,4 +1,5 @@
 import { checkLogger, logTo, printable } from '@quorate/ports/internal';
+import { refuseRemoved } from '@quorate/protocol/internal';
 
 /** A pino-style logger: fields first, then the message. */
 export interface Logger {
@@ -9,14 +10,13 @@ export interface Logger {
 
 export const silent: Logger = { info() {}, warn() {}, error() {} };
 
-/** Options with a logger under either of its names. */
 export interface LoggerOptions {
   readonly logger?: Logger | undefined;
-  readonly log?: Logger | undefined;
 }
 
-/** @throws TypeError if the options have a logger that Quorate cannot call. */
-export function checkLoggerOption(options: unknown): void {
+/** @throws TypeError if the options have a logger that Quorate cannot call, or have `log`. */
+export function checkLoggerOption(what: string, options: unknown): void {
+  refuseRemoved(what, options, 'log');
   const { logger }: LoggerOptions = Object(options);
   if (logger !== undefined) checkLogger('logger', logger);
 }
@@ -25,8 +25,7 @@ export function checkLoggerOption(options: unknown): void {
  * Returns the logger of the options, with printable messages. It never throws. The default logs
  * nothing.
  */
-export function loggerOf({ log, logger }: LoggerOptions): Logger {
-  const given = log ?? logger ?? silent;
+export function loggerOf({ logger: given = silent }: LoggerOptions): Logger {
   if (given === silent) return silent;
   const at = (level: keyof Logger) => (fields: object, message: string) => logTo(given, level, fields, printable(message));
   return { info: at('info'), warn: at('warn'), error: at('error') };

@@ -30,8 +30,6 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   readonly registry?: MetricsRegistry | undefined;
   /** The logger. Without one, failures and long waits become process warnings. */
   readonly logger?: Logger | undefined;
-  /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
 }
 
 /** The rule of an option that `MachineMember` checks, or `addressesOf`. */
@@ -42,7 +40,6 @@ const RULES: Readonly<Record<keyof StartMachineOptions, OptionRule>> = {
   sid: (name, value) => checkWhole(name, value, 1, SID_MAX),
   dataDir: checkText,
   logger: checkLogger,
-  log: checkLogger,
   peers: checkedLater,
   autocreate: checkedLater,
   restore: checkedLater,

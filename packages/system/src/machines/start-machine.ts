@@ -32,7 +32,7 @@ const ROOM_WAIT_MS = 60_000;
  */
 export async function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {
   const addresses = checkedPeers(options);
-  warnOfUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES }, options.log ?? options.logger);
+  warnOfUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES }, options.logger);
   const { sid } = options;
   const log = loggerOf(options);
   const name = String(Object(machine).name).slice(0, 64);

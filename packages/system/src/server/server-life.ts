@@ -267,7 +267,7 @@ export class ServerLife {
    * signal, because a rejection that nobody handles would end the process during its shutdown.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    warnOfUnknown('RunningServer.ready', options, { signal: true }, this.#config.log ?? this.#config.logger);
+    warnOfUnknown('RunningServer.ready', options, { signal: true }, this.#config.logger);
     if (this.#afterStop === undefined) throw this.#failure ?? new TypeError(`server ${this.sid} is closed: start a new one by startServer`);
     await this.#waitUntil(() => this.#view.isReady(), options.signal);
   }

@@ -61,7 +61,7 @@ export class ServerMedium {
 
   /** Takes clients until the server ends. Its `close` then waits for the medium's last calls. */
   serve(server: RunningServer): void {
-    listenFramed(server, this.#clients, { logger: this.config.log ?? this.config.logger });
+    listenFramed(server, this.#clients, { logger: this.config.logger });
     server.afterStop(() => {
       const ends = [this.#peers, this.#clients].map((channels) => new Promise<void>((resolve) => channels.whenEnded(resolve)));
       return endsWithin(clock, GOODBYE_MS, Promise.all(ends));

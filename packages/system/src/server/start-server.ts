@@ -63,7 +63,7 @@ export async function startWatchedServer(
   const checked = checkedServerConfig(given);
   // The program may change its working directory later.
   const config = await withLogins(checked.dataDir === undefined ? checked : { ...checked, dataDir: resolve(checked.dataDir) });
-  warnOfInnerOptions('startServer', config, config.log ?? config.logger);
+  warnOfInnerOptions('startServer', config, config.logger);
   if (config.createDataDir === false && config.dataDir !== undefined && !existsSync(config.dataDir))
     throw new Error(`there is no directory ${config.dataDir}, and createDataDir (datadir.autocreate) is false: mount it, or make it`);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);

@@ -28,8 +28,6 @@ export interface PeerPortsOptions {
   readonly insecurePeers?: boolean | undefined;
   /** The logger for failed TLS handshakes and logins. It gets each cause at most once a minute. */
   readonly logger?: Logger | undefined;
-  /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
   /** Called if this server cannot bind the address that a configuration gives it. */
   readonly onListenError?: ((error: Error) => void) | undefined;
 }

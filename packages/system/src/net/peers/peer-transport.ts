@@ -41,7 +41,6 @@ const OPTION_NAMES: OptionNames<PeerTransportOptions> = {
   sasl: { accept: true, login: true, required: true, servicePrincipal: true },
   insecurePeers: true,
   logger: true,
-  log: true,
   onViolation: true,
   onDialFailure: true,
   onStaleName: true,
@@ -66,7 +65,7 @@ const OPTION_NAMES: OptionNames<PeerTransportOptions> = {
  * });
  */
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
-  checkLoggerOption(options);
+  checkLoggerOption('peerTransport', options);
   warnOfUnknown('peerTransport', options, OPTION_NAMES);
   const { sid, config, servers, clock, random, payloads, onViolation } = options;
   const text = configText(config, servers);

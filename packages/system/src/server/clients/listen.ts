@@ -64,8 +64,6 @@ export interface ListenOptions {
   readonly tls?: ClientTls | undefined;
   /** The logger for refusals, failed TLS handshakes and cut replies: a line a minute per cause. */
   readonly logger?: Logger | undefined;
-  /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
    * unknown word. By default `ruok`, `envi`, `isro`, `srvr` and `mntr` are answered.
@@ -83,7 +81,6 @@ export const PORT_NAMES: OptionNames<Omit<ListenOptions, 'server' | 'words'>> = 
   connectionsPerAddressMax: true,
   tls: CLIENT_TLS_NAMES,
   logger: true,
-  log: true,
 };
 
 /** Anything that accepts clients, such as an `Ensemble` or a `Server`. */
@@ -122,6 +119,7 @@ export function chosenAcceptor<Options extends ListenOptions>(
   options: Options,
   names: NoInfer<OptionNames<Omit<Options, 'server'>>>,
 ): Acceptor {
+  checkLoggerOption(what, options);
   warnOfUnknown<object>(what, options, { ...names, ...(acceptor.acceptorOf && { server: true }) });
   return options.server === undefined ? acceptor : (acceptor.acceptorOf?.(options.server) ?? acceptor);
 }
@@ -192,7 +190,7 @@ export function checkListenOptions(options: ListenOptions): void {
     if (value !== undefined) checkWhole(name, value, min, max);
   }
   if (tls !== undefined) checkClientTls(tls);
-  checkLoggerOption(options);
+  checkLoggerOption('a listener', options);
 }
 
 /** Returns the handler that turns a client's byte stream into a link. */

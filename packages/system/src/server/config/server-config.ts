@@ -148,8 +148,6 @@ export interface ServerConfig extends ChosenOptions {
   readonly audit?: boolean | undefined;
   /** The logger. By default nothing is logged. */
   readonly logger?: Logger | undefined;
-  /** Another name for `logger`. */
-  readonly log?: Logger | undefined;
   /**
    * The address that the peer ports bind, or `'*'` for all (`quorumListenOnAllIPs`). Defaults to
    * this server's host in `servers`.
@@ -220,7 +218,6 @@ function rulesOf(config: ServerConfig): Record<Exclude<keyof ServerConfig, keyof
     metrics: checkObject,
     audit: checkBoolean,
     logger: checkLogger,
-    log: checkObject,
     peerHost: (name, value) => checkOption(typeof value === 'string' && value !== '', name, 'an address or *', value),
     peerTls: checkObject,
     peerSasl: () => checkPeerLogins(config),
@@ -234,7 +231,7 @@ function rulesOf(config: ServerConfig): Record<Exclude<keyof ServerConfig, keyof
 /** @throws TypeError that names an unknown option, or an invalid option and its rule. */
 export function checkServerConfig(config: ServerConfig): void {
   checkByRules('a server', config, { ...CHOSEN_OPTION_RULES, ...rulesOf(config) });
-  for (const port of [config.client, config.secureClient, config.webSocket]) checkLoggerOption(port);
+  for (const port of ['client', 'secureClient', 'webSocket'] as const) checkLoggerOption(`${port} of a server`, config[port]);
   checkStore(config);
   if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
     throw new TypeError('servers: at least one must vote');

@@ -18,8 +18,8 @@ function bugsIn(file: string, ...bugs: readonly Bug[]): Mutant[] {
   }));
 }
 
-const FLUSH = 'yield* wait<void>((done) => file.flush(done));';
-const FLUSH_NAMES = 'yield* wait<void>((done) => disk.flushDirectory(done));';
+const FLUSH = 'yield* finish((done) => file.flush(done));';
+const FLUSH_NAMES = 'yield* finish((done) => disk.flushDirectory(done));';
 
 export const FLUSH_MUTANTS: readonly Mutant[] = [
   bugsIn(
@@ -175,7 +175,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
       'start-names',
       'a start does not flush the names that it has found',
       orders('lost both'),
-      '\n    yield* wait<void>((done) => this.#disk.flushDirectory(done));',
+      '\n    yield* finish((done) => this.#disk.flushDirectory(done));',
       '',
     ],
   ),
@@ -200,7 +200,7 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
       'a flush is repeated on a full disk',
       orders('with the log below'),
       `}\n    ${FLUSH}`,
-      '}\n    yield* withRoom<void>((done) => file.flush(done), makeRoom);',
+      '}\n    yield* withRoom(() => finish((done) => file.flush(done)), makeRoom);',
     ],
     ['snapshot-name', 'the name of a snapshot is not flushed', orders('with the log below'), `    ${FLUSH_NAMES}`, ''],
   ),

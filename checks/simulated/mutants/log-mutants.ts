@@ -748,7 +748,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     guardsWrites: true,
     title: "a write counts as stored although a user's disk has answered it with a negative number",
     origin: 'this code',
-    test: { file: 'packages/log/test/own-disk.test.ts', name: 'fails the store, and is not taken for damage' },
-    edits: [{ file: 'packages/log/src/steps.ts', find: 'if (isNegative(result)) throw new NegativeAnswerError(result);', replace: '' }],
+    test: { file: 'packages/log/test/own-disk.test.ts', name: 'breaks the contract at the first start' },
+    edits: [{ file: 'packages/log/src/steps.ts', find: '(answer) => answer === undefined || answer === null', replace: '() => true' }],
   },
 ];

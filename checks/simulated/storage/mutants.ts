@@ -32,17 +32,13 @@ export const MUTANTS: readonly StoreMutant[] = [
     'power',
     'segment-name-unflushed',
     'the directory is not flushed after a segment has been made',
-    edit('spare-segment', `    yield* wait<void>((done) => disk.flushDirectory(done));\n      return`, '    return'),
+    edit('spare-segment', `    yield* finish((done) => disk.flushDirectory(done));\n      return`, '    return'),
   ),
   mutant(
     'power',
     'snapshot-unflushed',
     'a snapshot counts before it is flushed',
-    edit(
-      'snapshot-file',
-      `    yield* wait<void>((done) => file.flush(done));\n    yield* wait<void>((done) => disk.flushDirectory(done));`,
-      '',
-    ),
+    edit('snapshot-file', `    yield* finish((done) => file.flush(done));\n    yield* finish((done) => disk.flushDirectory(done));`, ''),
   ),
   mutant(
     'power',
@@ -74,8 +70,8 @@ export const MUTANTS: readonly StoreMutant[] = [
     'the second copy of a manifest is touched before the first is flushed',
     edit(
       'manifest-store',
-      `      yield* wait<void>((done) => file.flush(done));\n      if (known`,
-      `      if (copy === this.#last) for (const each of this.#files) yield* wait<void>((done) => (each as DiskFile).flush(done));\n      if (known`,
+      `      yield* finish((done) => file.flush(done));\n      if (known`,
+      `      if (copy === this.#last) for (const each of this.#files) yield* finish((done) => (each as DiskFile).flush(done));\n      if (known`,
     ),
   ),
   mutant(
@@ -88,13 +84,13 @@ export const MUTANTS: readonly StoreMutant[] = [
     'faults',
     'flushed-again',
     'a start flushes the log again and does not write it again',
-    edit('segment-writer', `  yield* wait<void>((done) => file.write(start, handOutTo(file)(bytes), done));\n  yield*`, '  yield*'),
+    edit('segment-writer', `  yield* finish((done) => file.write(start, handOutTo(file)(bytes), done));\n  yield*`, '  yield*'),
   ),
   mutant(
     'faults',
     'manifest-flushed-again',
     'a start flushes the manifest again and does not write it again',
-    edit('manifest-store', `      yield* wait<void>((done) => newest.write(0, handOutTo(newest)(bytes), done));\n`, ''),
+    edit('manifest-store', `      yield* finish((done) => newest.write(0, handOutTo(newest)(bytes), done));\n`, ''),
   ),
   mutant(
     'faults',

@@ -13,7 +13,7 @@ import type { Completion, Run } from '@quorate/zab';
 import { BATCH_BYTES_MAX } from './limits.js';
 import { recordBytes } from './record.js';
 import { type Batch, batchOf, type Durability } from './segment-writer.js';
-import { type Steps, wait } from './steps.js';
+import { finish, type Steps } from './steps.js';
 import type { Tasks } from './tasks.js';
 
 interface Append {
@@ -63,7 +63,7 @@ export class Lane {
 
   /** Waits until this number of orders have completed. */
   *untilCompleted(count: number): Steps<void> {
-    if (this.completed < count) yield* wait<void>((done) => this.#waiting.push({ count, done }));
+    if (this.completed < count) yield* finish((done) => this.#waiting.push({ count, done }));
   }
 
   /** Completes all open orders with the error. */

@@ -7,7 +7,7 @@ import { handOutTo } from '@quorate/protocol/internal';
 import { MANIFEST_NAMES } from './file-names.js';
 import { MANIFEST_BYTES_MAX, MANIFEST_ROOM_BYTES, MANIFEST_SPARE_BYTES } from './limits.js';
 import { decodeManifest, EMPTY_MANIFEST, encodeManifest, type Manifest } from './manifest.js';
-import { isNoSpace, isUnreadable, type Steps, wait } from './steps.js';
+import { BYTES, FILE, finish, isNoSpace, isUnreadable, SIZE, type Steps, wait } from './steps.js';
 
 type Change = (manifest: Manifest) => Manifest;
 
@@ -54,9 +54,9 @@ export class ManifestStore {
 
   *#readCopy(copy: number, name: string): Steps<Manifest | undefined> {
     try {
-      const file = yield* wait<DiskFile>((done) => this.#disk.open(name, done));
+      const file = yield* wait(FILE, (done) => this.#disk.open(name, done));
       this.#files[copy] = file;
-      const bytes = yield* wait<Uint8Array>((done) => file.read(0, MANIFEST_BYTES_MAX, done));
+      const bytes = yield* wait(BYTES, (done) => file.read(0, MANIFEST_BYTES_MAX, done));
       this.#found[copy] = bytes;
       return decodeManifest(bytes, copy);
     } catch (error) {
@@ -81,11 +81,11 @@ export class ManifestStore {
   *settle(change: Change = (manifest) => manifest): Steps<void> {
     const [newest, bytes] = [this.#files[this.#last], this.#found[this.#last]];
     if (newest !== undefined && bytes !== undefined) {
-      yield* wait<void>((done) => newest.write(0, handOutTo(newest)(bytes), done));
-      yield* wait<void>((done) => newest.flush(done));
+      yield* finish((done) => newest.write(0, handOutTo(newest)(bytes), done));
+      yield* finish((done) => newest.flush(done));
     }
     // A copy can replace a torn one only if its name is flushed.
-    yield* wait<void>((done) => this.#disk.flushDirectory(done));
+    yield* finish((done) => this.#disk.flushDirectory(done));
     yield* this.#write(change(this.#manifest));
   }
 
@@ -95,7 +95,7 @@ export class ManifestStore {
    */
   *update(change: Change): Steps<void> {
     if (this.#writing) {
-      yield* wait<void>((done) => this.#waiting.push({ change, done }));
+      yield* finish((done) => this.#waiting.push({ change, done }));
       return;
     }
     this.#writing = true;
@@ -114,12 +114,12 @@ export class ManifestStore {
       const bytes = encodeManifest(next, copy);
       const known = this.#files[copy];
       const name = MANIFEST_NAMES[copy] as string;
-      const file = known ?? (yield* wait<DiskFile>((done) => this.#disk.create(name, done)));
+      const file = known ?? (yield* wait(FILE, (done) => this.#disk.create(name, done)));
       this.#files[copy] = file;
       yield* this.#makeRoom(file, bytes.length);
-      yield* wait<void>((done) => file.write(0, handOutTo(file)(bytes), done));
-      yield* wait<void>((done) => file.flush(done));
-      if (known === undefined) yield* wait<void>((done) => this.#disk.flushDirectory(done));
+      yield* finish((done) => file.write(0, handOutTo(file)(bytes), done));
+      yield* finish((done) => file.flush(done));
+      if (known === undefined) yield* finish((done) => this.#disk.flushDirectory(done));
     }
     this.#manifest = next;
   }
@@ -130,11 +130,11 @@ export class ManifestStore {
    * @throws DiskError NO_SPACE if the disk is full and the file is too short.
    */
   *#makeRoom(file: DiskFile, length: number): Steps<void> {
-    const size = yield* wait<number>((done) => file.size(done));
+    const size = yield* wait(SIZE, (done) => file.size(done));
     const needed = length + MANIFEST_SPARE_BYTES;
     if (needed <= size) return;
     try {
-      yield* wait<void>((done) => file.reserve(Math.ceil(needed / MANIFEST_ROOM_BYTES) * MANIFEST_ROOM_BYTES, done));
+      yield* finish((done) => file.reserve(Math.ceil(needed / MANIFEST_ROOM_BYTES) * MANIFEST_ROOM_BYTES, done));
     } catch (error) {
       if (!isNoSpace(error) || length > size) throw error;
     }

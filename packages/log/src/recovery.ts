@@ -45,7 +45,7 @@ import { salvage } from './salvage.js';
 import { Segment, segmentAfter } from './segment.js';
 import { placeAfter, type Read, SegmentReader } from './segment-reader.js';
 import { readSnapshot } from './snapshot-file.js';
-import { isUnreadable, type Steps, wait } from './steps.js';
+import { FILE, isUnreadable, NAMES, SIZE, type Steps, wait } from './steps.js';
 
 /** A part of a store that was once durable but is now unreadable. */
 export interface Damage {
@@ -78,7 +78,7 @@ export interface Recovered {
 
 /** Reads a store. Unreadable data is reported in the result; any other disk error is thrown. */
 export function* recover(disk: Disk, store: ManifestStore): Steps<Recovered> {
-  const names = yield* wait<readonly string[]>((done) => disk.list(done));
+  const names = yield* wait(NAMES, (done) => disk.list(done));
   const { newest, files } = yield* store.read();
   const numbered = names.flatMap((name) => parseFileName(name) ?? []);
   // A store that crashed during its first start may have one torn copy of the manifest, and no
@@ -199,11 +199,11 @@ class LogScan {
     const damaged = (reason: string): Damage => ({ file: name, offset: segment.end.offset, reason });
     let file: DiskFile | undefined;
     try {
-      file = yield* wait<DiskFile>((done) => this.#disk.open(name, done));
+      file = yield* wait(FILE, (done) => this.#disk.open(name, done));
       const reader = new SegmentReader(file, entry.id);
       const header = yield* reader.header();
       if (header === undefined || header.base !== entry.base) return damaged('the segment does not begin as it was written');
-      const size = yield* wait<number>((done) => (file as DiskFile).size(done));
+      const size = yield* wait(SIZE, (done) => (file as DiskFile).size(done));
       // A segment gets its full length before the manifest lists it. A shorter file has been cut
       // off, and the proofs that its lost records were flushed may be gone with them.
       if (entry.end === undefined && size < header.reserved) return damaged(`the file has ${size} bytes, and had ${header.reserved}`);

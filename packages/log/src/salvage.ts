@@ -15,7 +15,7 @@ import type { Record } from './record.js';
 import { RunGatherer } from './run-gatherer.js';
 import { Segment } from './segment.js';
 import { placeAfter, SegmentReader } from './segment-reader.js';
-import { isUnreadable, type Steps, wait, withFile } from './steps.js';
+import { isUnreadable, SIZE, type Steps, wait, withFile } from './steps.js';
 
 /**
  * Reads a damaged log from the damage on.
@@ -63,7 +63,7 @@ class Salvager {
 
   *#readFile(file: DiskFile, { id, end }: SegmentEntry, start: SegmentEnd): Steps<boolean> {
     const reader = new SegmentReader(file, id);
-    const size = yield* wait<number>((done) => file.size(done));
+    const size = yield* wait(SIZE, (done) => file.size(done));
     return yield* end === undefined ? this.#readOpen(reader, start, size) : this.#readClosed(reader, start, end);
   }
 

@@ -14,7 +14,7 @@ import {
   type SegmentPosition,
 } from './record.js';
 import { decodeSegmentHeader, noteOffset, SEGMENT_HEADER_BYTES, type SegmentHeader } from './segment-header.js';
-import { type Steps, wait } from './steps.js';
+import { BYTES, type Steps, wait } from './steps.js';
 
 export interface Read {
   readonly record: Record;
@@ -135,7 +135,7 @@ export class SegmentReader {
     // One bad sector makes a long read fail as a whole, so a shorter one is tried too.
     for (const wanted of length < READ_BYTES ? [READ_BYTES, length] : [length]) {
       try {
-        this.#buffer = yield* wait<Uint8Array>((done) => this.#file.read(offset, wanted, done));
+        this.#buffer = yield* wait(BYTES, (done) => this.#file.read(offset, wanted, done));
         this.#bufferAt = offset;
         return this.#buffer.subarray(0, length);
       } catch (error) {

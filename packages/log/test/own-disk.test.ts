@@ -61,28 +61,58 @@ test.each([
   ['an error without a code', new RangeError('gone')],
   ['an error of another realm', runInNewContext('new Error("gone")')],
   ['a DOMException', new DOMException('gone', 'QuotaExceededError')],
-  ['a DiskError that was sent as JSON', { name: 'DiskError', code: 'IO', message: 'gone' }],
-  ['an object with a message', { message: 'gone' }],
-  ['an object with a code', { code: 'gone' }],
-  ['an object with an errno', { errno: 29 }],
-  ['the text of an error', 'EIO: gone'],
 ])('%s fails the store', (_, error) => {
   for (const method of [...CHANGES, 'list', 'freeBytes'])
-    expect(failureOfWork(answering(method, error)), method).toHaveProperty('message', expect.stringMatching(/gone|errno 29/));
+    expect(failureOfWork(answering(method, error)), method).toHaveProperty('message', expect.stringMatching(/^gone$/));
 });
 
-test.each([-5, -1, -5n])('the negative number %s fails the store, and is not taken for damage', (number) => {
-  for (const method of [...CHANGES.filter((each) => each !== 'remove'), 'list', 'open', 'size', 'read'])
-    expect(failureOfWork(answering(method, number)), method).toMatchObject({
-      message: `a call of the disk has failed: it answered ${number}`,
-      cause: number,
-    });
+/** Opens a store and saves its epoch, as every start of a server does. Returns the first error. */
+function failureOfStart(memory: MemoryDisk, clock: VirtualClock, rewrite: Rewrite): unknown {
+  const storage = new LogStorage({ disk: rewriting(memory.reopen(), rewrite), clock, segmentBytes: 512 });
+  let answer: unknown = 'no answer';
+  storage.recover((image) => (image instanceof Error ? (answer = image) : storage.saveAcceptedEpoch(1, (error) => (answer = error))));
+  clock.advance(1);
+  storage.close();
+  return answer;
+}
+
+const broken = (method: string) => ({
+  name: 'TypeError',
+  message: expect.stringMatching(`${method}.* broke its contract: .*Pass an Error, or`),
 });
 
-test('a negative number from remove is a failure only if the file is still there', () => {
-  expect(failureOfWork(answering('remove', -2))).toBeUndefined();
+test.each([true, false, 0, 28, -5, '', 'OK', 'EIO: gone', { ok: false }, { message: 'Flushed' }, { bytesWritten: 512 }])(
+  'the answer %j to a write breaks the contract at the first start',
+  (wrong) => {
+    for (const isUsed of [false, true])
+      for (const method of ['lock', 'flushDirectory', 'write', 'reserve', 'flush']) {
+        const clock = new VirtualClock();
+        const memory = new MemoryDisk({ clock });
+        if (isUsed) expect(failureOfStart(memory, clock, (_, answer) => answer)).toBeUndefined();
+        expect(failureOfStart(memory, clock, answering(method, wrong)), `${method} ${isUsed}`).toMatchObject({
+          ...broken(method),
+          cause: wrong,
+        });
+      }
+  },
+);
+
+test.each([-5, null, 'EIO: gone', { code: 'IO', message: 'gone' }])(
+  'the answer %j in place of a result is not taken for damage',
+  (wrong) => {
+    for (const method of ['list', 'create', 'open', 'size', 'read'])
+      expect(failureOfWork(answering(method, wrong)), method).toMatchObject(broken(method));
+  },
+);
+
+test('the refusal keeps the message of an object that is no Error', () => {
+  expect(String(failureOfWork(answering('flush', { message: 'the volume is gone' })))).toContain('the volume is gone');
+});
+
+test.each([true, -2, { code: 'NOT_FOUND' }])('the answer %j to remove stops the store only if the file is still there', (wrong) => {
+  expect(failureOfWork(answering('remove', wrong))).toBeUndefined();
   const keeping = (disk: Disk): Disk => Object.assign(disk, { remove: (_name: string, done: Finished) => disk.flushDirectory(done) });
-  expect(failureOfWork(answering('remove', -13), undefined, keeping)).toMatchObject({ cause: -13 });
+  expect(failureOfWork(answering('remove', wrong), undefined, keeping)).toMatchObject(broken('remove'));
 });
 
 test('an overdrawn quota is a disk without room, and no failure', () => {
@@ -90,16 +120,9 @@ test('an overdrawn quota is a disk without room, and no failure', () => {
   expect(outcomeOf(-4096)).toBe(outcomeOf(0));
 });
 
-test('a length as a bigint is a success', () => {
-  expect(failureOfWork((_, answer) => answer ?? 512n)).toBeUndefined();
+test("null is a success, as in Node's callbacks", () => {
+  expect(failureOfWork((_, answer) => answer ?? null)).toBeUndefined();
 });
-
-test.each([null, 0, 512, true, false, '', 'OK', 'manifest-a', { bytesWritten: 512 }, { code: 0, errno: 0, message: '' }])(
-  '%j is a success',
-  (success) => {
-    expect(failureOfWork((_, answer) => answer ?? success)).toBeUndefined();
-  },
-);
 
 test.each(['open', 'size', 'read'])('an unknown error of %s is reported, and is not taken for damage', (method) => {
   const error = nodeError('ETIMEDOUT');

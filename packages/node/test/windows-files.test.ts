@@ -59,7 +59,7 @@ async function write(dataDir: string): Promise<number | undefined> {
     autocreate: true,
     client: { host: '127.0.0.1', port },
     snapshotEvery: 10,
-    log: silent,
+    logger: silent,
   });
   await server.ready();
   await using client = await connect(`127.0.0.1:${port}`);

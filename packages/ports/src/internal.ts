@@ -3,7 +3,7 @@
 export { spreadingMs } from './clock.js';
 export { type DurableWrite, diskCodeOf, errorOfDisk, isDiskError, type LogFile, type PlacedBytes } from './disk.js';
 export * from './index.js';
-export { asError, isError, reportsFailure } from './is-error.js';
+export { asError, isError } from './is-error.js';
 export { checkLogger } from './logger.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
 export { bufferPools } from './platform/buffer-pools.js';

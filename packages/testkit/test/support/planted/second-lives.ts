@@ -99,6 +99,16 @@ export const SECOND_LIFE_BUGS: Record<string, Broken> = {
     }),
     /across restarts.*disk\.create/,
   ],
+  'a disk answers true after a success': [
+    reopenedDisk(() => (inner) => ({ remove: (name, done) => inner.remove(name, (error) => done(error ?? (true as never))) })),
+    /disk\.remove/,
+  ],
+  'a disk reports a failure by an object that is no Error': [
+    reopenedDisk(() => (inner) => ({
+      remove: (name, done) => inner.remove(name, (error) => done(error && ({ code: error.code } as never))),
+    })),
+    /disk\.remove/,
+  ],
   'a disk frees the lock when a refused process closes': [
     reopenedDisk((clock) => {
       let isLocked = false;

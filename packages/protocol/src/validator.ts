@@ -108,7 +108,7 @@ export function describeValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? Object.prototype.toString.call(value) : String(value);
 }
 
-/** Returns the text for a wrong answer of a user's store. It keeps a message, which has the cause. */
+/** Returns the text for a wrong answer of a user's store. A message in it has the cause. */
 export function describeAnswer(answer: unknown): string {
   const { message }: { readonly message?: unknown } = Object(answer);
   return typeof message === 'string' ? `an object with the message ${describeValue(message)}` : describeValue(answer);

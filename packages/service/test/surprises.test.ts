@@ -2,10 +2,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Ensemble, Lock, MultiLock } from 'quorate';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { until } from '../../../checks/harness/until.ts';
 import { type Coordinator, openCoordinator, type Term } from '../src/index.js';
 import { World } from './support/world.js';
 

@@ -1,4 +1,4 @@
-/** The candidates of an election at one path. Latches and selectors share this part. */
+/** The candidates of an election at one path. */
 import type { CallOptions, Client } from '@quorate/client';
 import { checkString, decodeUtf8, joinPath, validatePath } from '@quorate/protocol/internal';
 import type { Hold } from '../locks/hold.js';

@@ -6,6 +6,7 @@ import type { Hold } from '../locks/hold.js';
 import { Background } from '../parts/background.js';
 import { briefly } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
+import { Candidate } from './candidate.js';
 import { type CandidateOptions, Electorate } from './electorate.js';
 
 /** A function that is called with the term that begins, or with undefined when a term has ended. */
@@ -25,7 +26,7 @@ export type LeadershipListener = (term: Hold | undefined) => void;
  * const term = await latch.leadership();
  * await lead({ signal: term.signal, fencingToken: term.fencingToken });
  */
-export class LeaderLatch implements AsyncDisposable {
+export class LeaderLatch extends Candidate {
   readonly #client: Client;
   readonly #electorate: Electorate;
   readonly #listeners: Listeners<[term: Hold | undefined]>;
@@ -38,25 +39,18 @@ export class LeaderLatch implements AsyncDisposable {
    * @throws TypeError if an option is wrong.
    */
   constructor(client: Client, path: string, options: CandidateOptions = {}) {
-    this.#client = client;
-    this.#electorate = new Electorate(client, path, 'latch', options);
+    const electorate = new Electorate(client, path, 'latch', options);
     checkOptions('LeaderLatch', options, ['id', 'acl']);
-    this.#listeners = new Listeners(client.clock);
-    this.#background = new Background(
+    const background = new Background(
       (signal) => this.#standUntilClosed(signal),
       `the latch of ${path}`,
       () => client,
     );
-  }
-
-  /**
-   * Stands for election. Further calls do nothing.
-   *
-   * @throws RecipeError DISPOSED after `close`.
-   */
-  start(): this {
-    this.#background.start();
-    return this;
+    super(electorate, background);
+    this.#electorate = electorate;
+    this.#background = background;
+    this.#client = client;
+    this.#listeners = new Listeners(client.clock);
   }
 
   /** The term in which this latch leads; undefined while it does not. */
@@ -89,28 +83,6 @@ export class LeaderLatch implements AsyncDisposable {
     const { path } = this.#electorate;
     const wait = (bounds: CallOptions): Promise<Hold> => this.#background.until(() => this.term, bounds);
     return beforeDeadline(this.#client, `waiting to lead ${path}`, options, wait, (bounds) => this.#electorate.holders(bounds));
-  }
-
-  /** Returns the id of the candidate that leads or is about to lead; undefined if there is none. */
-  leader(options?: CallOptions): Promise<string | undefined> {
-    return this.#electorate.leader(options);
-  }
-
-  /** Returns the ids of all candidates, the leader first. */
-  participants(options?: CallOptions): Promise<string[]> {
-    return this.#electorate.participants(options);
-  }
-
-  /**
-   * Gives up the latch's place in line, and its leadership. Resolves when that is done, or goes on
-   * in the background because no server answers. Never rejects.
-   */
-  close(): Promise<void> {
-    return this.#background.close();
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close();
   }
 
   /** Stands for election and leads, again and again. Rejects at the end, whatever ends it. */

@@ -1,5 +1,5 @@
 /** The child process of run.ts. It explores one scope, possibly of a mutant, and reports back. */
-import { type Exploration, explore } from '@quorate/testkit';
+import { type Exploration, explore } from '../../../packages/testkit/src/self-test/model/explore.ts';
 import type { ModelOutcome, ModelReport, ModelTask } from './run.ts';
 
 const send = (report: ModelReport): void => void process.send?.(report);

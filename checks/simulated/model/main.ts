@@ -17,7 +17,7 @@
  * if the command line is invalid.
  */
 import { parseArgs } from 'node:util';
-import type { Scope } from '@quorate/testkit';
+import type { Scope } from '../../../packages/testkit/src/self-test/model/scope.ts';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command, whole } from '../../harness/command-line.ts';
 import { inParallel } from '../../harness/parallel.ts';

@@ -1,5 +1,5 @@
 /** Injects known bugs one at a time, and searches for each breadth-first in ever wider scopes. */
-import type { Scope } from '@quorate/testkit';
+import type { Scope } from '../../../packages/testkit/src/self-test/model/scope.ts';
 import { bundle } from '../../harness/bundle.ts';
 import type { Mutant } from '../../harness/mutant.ts';
 import { inParallel } from '../../harness/parallel.ts';

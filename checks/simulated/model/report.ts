@@ -1,5 +1,5 @@
 /** Formats the results of the model checker. */
-import type { Scope } from '@quorate/testkit';
+import type { Scope } from '../../../packages/testkit/src/self-test/model/scope.ts';
 import type { ModelOutcome } from './run.ts';
 
 export function scopeName(scope: Scope): string {

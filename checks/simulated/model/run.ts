@@ -1,6 +1,6 @@
 /** Explores one scope in a process of its own. */
 import { fork } from 'node:child_process';
-import type { Exploration, ExploreOptions, Progress } from '@quorate/testkit';
+import type { Exploration, ExploreOptions, Progress } from '../../../packages/testkit/src/self-test/model/explore.ts';
 
 export type ModelTask = Omit<ExploreOptions, 'onProgress'>;
 

@@ -21,10 +21,11 @@ import {
   type Request,
   type ServerMessage,
 } from '@quorate/protocol/internal';
-import { lastTokenIn, MemoryNetwork, Server } from '@quorate/server/internal';
+import { MemoryNetwork, Server } from '@quorate/server/internal';
 import type { DataTree, NodeHandle } from '@quorate/tree';
 import type { StoredImage } from '@quorate/zab';
 import { databaseOf } from '../../../packages/system/src/store/stored-database.ts';
+import { lastTokenIn } from '../../harness/last-token.ts';
 import { withSpoiledSnapshot } from './pages.ts';
 import { count, type Tally } from './tally.ts';
 

@@ -6,7 +6,7 @@
 import { LogStorage } from '@quorate/log';
 import { MemoryDisk, oneIn, pick, type Random, randomBelow, SeededRandom, VirtualClock } from '@quorate/ports/internal';
 import { concatBytes, crc32, encodeTxn, makeZxid, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn } from '@quorate/protocol/internal';
-import { Database } from '@quorate/server';
+import { Database } from '@quorate/server/internal';
 import type { StoredImage } from '@quorate/zab';
 import { databaseOf } from '../../../packages/system/src/store/stored-database.ts';
 import { count, type Tally } from './tally.ts';

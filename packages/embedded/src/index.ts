@@ -4,5 +4,5 @@ export type { EnsembleMember, MemberInfo } from './join/ensemble-member.js';
 export { type RecoveredEnsemble, recoverEnsemble } from './join/ensemble-recovery.js';
 export { type JoinedEnsemble, joinEnsemble } from './join/join-ensemble.js';
 export type { InstanceAccess, JoinOptions, MemberClientOptions } from './join/join-options.js';
-export { type OpenEnsembleOptions, OpenedEnsemble, openEnsemble } from './open-ensemble.js';
+export { type OpenEnsembleOptions, type OpenedEnsemble, openEnsemble } from './open-ensemble.js';
 export type { Where } from './places/where.js';

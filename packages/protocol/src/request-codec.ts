@@ -26,15 +26,6 @@ import type {
 } from './requests.js';
 import { setAclCodec, setDataCodec } from './shared-codecs.js';
 
-/**
- * Decodes a request body. Its buffers are views of `bytes`.
- *
- * @throws ProtocolError if the body is malformed or the type is unknown (UNKNOWN_OPCODE).
- */
-export function decodeRequestBody(type: number, bytes: Uint8Array): Request {
-  return readRequest(JuteReader.sharing(bytes), type);
-}
-
 /** Reads the body of a request. This is the only place that rejects unknown operations. */
 export function readRequest(reader: JuteReader, opcode: number): Request {
   // The cast makes the compiler demand a case for every request. Other numbers reach the default.

@@ -64,11 +64,6 @@ export function zxidFromBigInt(value: bigint): Zxid {
   return zxidFromHalves(Number(BigInt.asIntN(32, value >> 32n)), Number(BigInt.asUintN(32, value)));
 }
 
-/** Returns the i64 of a zxid. */
-export function zxidToBigInt(zxid: Zxid): bigint {
-  return BigInt(zxid);
-}
-
 /**
  * Returns a zxid as ZooKeeper prints it: `0x100000002`; a negative one as its 64 bits,
  * `0xffffffffffffffff`.

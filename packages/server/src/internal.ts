@@ -30,7 +30,7 @@ export { AUTH_SCHEMES } from './access/sasl-options.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
 export { epochAfterLoss } from './fencing/first-epoch.js';
-export { lastTokenIn, spansIn, type TokenPolicy } from './fencing/token-keeper.js';
+export { spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
 export * from './index.js';
 export { CONTAINER_CHECK_INTERVAL_MS } from './leader/container-sweep.js';
@@ -52,4 +52,5 @@ export {
 export { BACKUP_PATH, BACKUP_SILENCE_MS_MAX, BACKUPS_MAX } from './requests/backup-reads.js';
 export { HISTORY_PATH, LEADER_PATH, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
 export { configReader } from './state/config-reader.js';
+export { Database } from './state/database.js';
 export { REST_MS } from './ticker.js';

@@ -2,9 +2,9 @@ import { VirtualClock } from '@quorate/ports';
 import { EPOCH_MAX, ErrorCode, encodeUtf8, epochOf, makeZxid, OpCode, type Zxid } from '@quorate/protocol/internal';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { lastTokenIn } from '../../../checks/harness/last-token.ts';
 import { runs } from '../../../checks/harness/runs.ts';
 import { clockToken, epochAfterLoss, RESTORE_EPOCHS_MIN, TOKEN_FLOOR_MAX } from '../src/fencing/first-epoch.ts';
-import { lastTokenIn } from '../src/fencing/token-keeper.ts';
 import {
   decodeSpans,
   encodeSpans,

@@ -19,7 +19,7 @@ export { type UdpPeersOptions, udpPeers } from './net/peers/udp-peers.js';
 export { type WebsocketPeersOptions, websocketPeers } from './net/peers/websocket-peers.js';
 export { type TcpProxy, tcpProxy } from './net/tcp-proxy.js';
 export type { ClientTls } from './net/tls/client-tls.js';
-export { type Acceptor, Listener, type ListenOptions, listen } from './server/clients/listen.js';
+export { type Acceptor, type Listener, type ListenOptions, listen } from './server/clients/listen.js';
 export { type FramedListener, type FramedListenOptions, listenFramed } from './server/clients/listen-framed.js';
 export { listenWebSocket, type WebsocketListenOptions } from './server/clients/listen-websocket.js';
 export { acceptDigestMd5, acceptJaas, acceptKerberos, type KerberosKey } from './server/clients/sasl-acceptors.js';
@@ -35,7 +35,7 @@ export type {
 export { readZooCfg, type ZooCfg, ZooCfgError } from './server/config/zoo-cfg.js';
 export type { RunningStatus } from './server/monitoring/status-log.js';
 export type { Mode } from './server/reports/server-report.js';
-export { RunningServer } from './server/running-server.js';
+export type { RunningServer } from './server/running-server.js';
 export { startServer } from './server/start-server.js';
 export { formatStore } from './server/store/format-store.js';
 export { type ExaminedState } from './store/examined-state.js';

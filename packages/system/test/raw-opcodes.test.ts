@@ -4,7 +4,6 @@
  */
 import {
   decodeConnectRequest,
-  decodeRequestBody,
   ErrorCode,
   encodeClientMessage,
   errorName,
@@ -18,6 +17,7 @@ import {
 import type { Server } from '@quorate/server';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { decodeRequestBody } from '../../../checks/harness/request-body.ts';
 import { runs, stride } from '../../../checks/harness/runs.ts';
 import { KNOWN, PATHS, type Row, TABLE, UNKNOWN } from './support/opcode-table.js';
 import { type Answer, type RawClient, RawWorld } from './support/raw-world.js';

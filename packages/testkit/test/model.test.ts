@@ -1,7 +1,8 @@
-import { type Exploration, explore, type Scope } from '@quorate/testkit';
 import { Peer } from '@quorate/zab';
 import { afterEach, expect, test, vi } from 'vitest';
+import { type Exploration, explore } from '../src/self-test/model/explore.ts';
 import { Fingerprinter } from '../src/self-test/model/fingerprinter.js';
+import type { Scope } from '../src/self-test/model/scope.ts';
 
 const NONE = { timeouts: 0, cuts: 0, wipes: 0, beats: 0, handOvers: 0 };
 const TINY: Scope = { ...NONE, servers: 2, txns: 1, crashes: 1, elections: 3, from: 'elected', orders: 'one' };

@@ -8,7 +8,6 @@ import {
   framed,
   MemoryByteNetwork,
   MemoryNetwork,
-  MemoryPeerStreams,
   MemoryStorage,
   Replica,
   type Run,
@@ -18,6 +17,7 @@ import {
   zookeeperWire,
 } from '@quorate/zab/internal';
 import { describe, expect, test } from 'vitest';
+import { MemoryPeerStreams } from '../../../checks/harness/memory-peer-streams.ts';
 
 const SIDS = [1, 2, 3];
 

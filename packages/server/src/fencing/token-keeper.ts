@@ -50,11 +50,6 @@ export class TokenKeeper {
   }
 }
 
-/** Returns the token of the last txn that a tree has applied. */
-export function lastTokenIn(tree: DataTree): number {
-  return tokenOf(spansIn(tree), tree.lastZxid);
-}
-
 export function spansIn(tree: DataTree): TokenSpans {
   const node = tree.find(TOKENS_PATH);
   return node === undefined ? NO_SPANS : decodeSpans(tree.data(node), tree.stat(node).mzxid);

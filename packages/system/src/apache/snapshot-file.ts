@@ -7,7 +7,7 @@ import { open } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { isProtocolError, JuteReader, type TxnDigest, type Zxid } from '@quorate/protocol';
-import { Database } from '@quorate/server';
+import { Database } from '@quorate/server/internal';
 import { adler32 } from './adler32.js';
 import { ApacheFileError } from './file-error.js';
 import { type OnBytes, readFully } from './log-file.js';

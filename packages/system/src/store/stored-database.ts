@@ -9,7 +9,7 @@ import {
   parseConfig,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { Database, type StoredImage } from '@quorate/server';
+import { Database, type StoredImage } from '@quorate/server/internal';
 
 /**
  * Rebuilds the database from the snapshot and the log of a store. `runs` are the txns of the log,

@@ -3,7 +3,7 @@
  * they applied txns or restored a snapshot.
  */
 import { concatBytes, formatZxid, type Zxid } from '@quorate/protocol/internal';
-import { Database } from '@quorate/server';
+import { Database } from '@quorate/server/internal';
 import type { Sid, Snapshot } from '@quorate/zab';
 import { sameBytes } from './reference-history.js';
 import type { Verdict } from './verdict.js';

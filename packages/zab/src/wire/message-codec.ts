@@ -67,18 +67,6 @@ const BUFFER_BYTES_MIN = 4;
 /** A zxid and the number of payloads. */
 const RUN_BYTES_MIN = 12;
 
-/**
- * Encodes a message into a new array.
- *
- * @param writer a writer to reuse, which saves allocations.
- * @throws RangeError if the ensemble's name is longer than `ENSEMBLE_ID_BYTES_MAX`.
- */
-export function encodeMessage(message: Message, writer = new JuteWriter()): Uint8Array {
-  writer.clear();
-  writeMessage(writer, message);
-  return writer.finish();
-}
-
 /** Writes a txn or a request after its length. */
 export type WritePayload = (writer: JuteWriter, payload: Uint8Array) => void;
 

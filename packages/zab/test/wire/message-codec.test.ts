@@ -2,14 +2,9 @@ import { isProtocolError, JuteWriter, makeZxid, type Zxid } from '@quorate/proto
 import type { Message, Notification } from '@quorate/zab';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { encodeMessage } from '../../../../checks/harness/encoded-message.ts';
 import { runs } from '../../../../checks/harness/runs.ts';
-import {
-  decodeMessage,
-  decodeNotification,
-  ENSEMBLE_ID_BYTES_MAX,
-  encodeMessage,
-  encodeNotification,
-} from '../../src/wire/message-codec.js';
+import { decodeMessage, decodeNotification, ENSEMBLE_ID_BYTES_MAX, encodeNotification } from '../../src/wire/message-codec.js';
 import * as any from './arbitraries.js';
 import { hex, toHex } from './hex.js';
 

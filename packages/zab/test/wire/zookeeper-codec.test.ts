@@ -2,8 +2,8 @@
 import { concatBytes, isProtocolError, JuteWriter, LENT_BYTES_MIN, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol/internal';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { encodeMessage } from '../../../../checks/harness/encoded-message.ts';
 import { ByteQueue } from '../../src/wire/byte-queue.js';
-import { encodeMessage } from '../../src/wire/message-codec.js';
 import { packetEncoder } from '../../src/wire/zookeeper/packet-encoder.js';
 import { takeElectionHello, takeNotification, writeElectionHello, writeNotification } from '../../src/wire/zookeeper/zookeeper-election.js';
 import { leaderHello, learnerHello, readLeaderHello, readLearnerHello } from '../../src/wire/zookeeper/zookeeper-handshake.js';

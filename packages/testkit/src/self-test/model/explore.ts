@@ -6,7 +6,6 @@
  * visit each world once, so their counts agree if the scope is exhausted.
  */
 
-import { warnOfUnknown } from '@quorate/ports/internal';
 import { type Action, actionsOf, perform } from './actions.js';
 import { describeAction } from './describe-action.js';
 import { Draft } from './draft.js';
@@ -14,7 +13,7 @@ import { FingerprintSet } from './fingerprint-set.js';
 import { Fingerprinter } from './fingerprinter.js';
 import { pastWorlds } from './histories.js';
 import { nameZxid } from './properties.js';
-import { SCOPE_NAMES, type Scope } from './scope.js';
+import type { Scope } from './scope.js';
 import { PropertyViolation } from './violation.js';
 import { fingerprintOfWorld, type World } from './world.js';
 
@@ -62,7 +61,6 @@ interface Beginning {
 const PROGRESS_EVERY = 20_000;
 
 export function explore(options: ExploreOptions): Exploration {
-  warnOfUnknown('explore', options, { scope: SCOPE_NAMES, order: true, statesMax: true, onProgress: true });
   const search = new Search(options);
   return options.order === 'breadth' ? search.breadthFirst() : search.depthFirst();
 }

@@ -3,7 +3,7 @@
  * accepts more kinds of values and is faster because it interns strings. Equal values have equal
  * fingerprints. The order of a record's fields matters; the order in a Map or Set does not.
  */
-import { Log } from '@quorate/zab';
+import { Log } from '@quorate/zab/internal';
 
 /** A 64-bit fingerprint as two 32-bit halves. */
 export interface Fingerprint {

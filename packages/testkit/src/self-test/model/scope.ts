@@ -1,7 +1,5 @@
 /** The bounds that make the set of executions finite. */
 
-import type { OptionNames } from '@quorate/ports/internal';
-
 export interface Scope {
   readonly servers: number;
   /** The number of txns of all leaders, including those in the initial history. */
@@ -41,23 +39,6 @@ export interface Scope {
   /** The assignments of initial stores to servers that are tried. Ignored with `from: 'start'`. */
   readonly orders: 'one' | 'all';
 }
-
-export const SCOPE_NAMES: OptionNames<Scope> = {
-  servers: true,
-  txns: true,
-  crashes: true,
-  timeouts: true,
-  cuts: true,
-  wipes: true,
-  damaged: true,
-  beats: true,
-  handOvers: true,
-  change: { from: true, to: true },
-  epochTxnsMax: true,
-  elections: true,
-  from: true,
-  orders: true,
-};
 
 /** The part of a scope's budget that has been spent. */
 export type Used = Pick<Scope, 'txns' | 'crashes' | 'timeouts' | 'cuts' | 'elections' | 'wipes' | 'beats' | 'handOvers'>;

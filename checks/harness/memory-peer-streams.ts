@@ -1,9 +1,14 @@
-/** In-memory `PeerStreams` for tests. The first byte of a stream gives its purpose. */
-import type { Sid } from '../../membership/config.js';
-import type { ByteChannel, ByteChannelHandler, ByteTransport } from '../byte-transport.js';
-import type { MemoryByteNetwork } from '../memory-byte-network.js';
-import type { ChannelPurpose } from '../violation.js';
-import type { AcceptedStream, PeerStreams } from './peer-streams.js';
+/** In-memory `PeerStreams`. The first byte of a stream gives its purpose. */
+import type {
+  AcceptedStream,
+  ByteChannel,
+  ByteChannelHandler,
+  ByteTransport,
+  ChannelPurpose,
+  MemoryByteNetwork,
+  PeerStreams,
+  Sid,
+} from '@quorate/zab';
 
 const PURPOSES: readonly ChannelPurpose[] = ['ELECTION', 'LEARNER'];
 

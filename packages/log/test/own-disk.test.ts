@@ -58,6 +58,7 @@ const CHANGES = ['lock', 'create', 'remove', 'flushDirectory', 'write', 'reserve
 test.each([
   ['a DiskError with another name', Object.assign(new DiskError('IO', 'gone'), { name: 'VolumeError' })],
   ["Node's error", nodeError('EIO')],
+  ['a DiskError that was sent as JSON', { name: 'DiskError', code: 'IO', message: 'gone' }],
   ['an error without a code', new RangeError('gone')],
   ['an error of another realm', runInNewContext('new Error("gone")')],
   ['a DOMException', new DOMException('gone', 'QuotaExceededError')],
@@ -97,7 +98,7 @@ test.each([true, false, 0, 28, -5, '', 'OK', 'EIO: gone', { ok: false }, { messa
   },
 );
 
-test.each([-5, null, 'EIO: gone', { code: 'IO', message: 'gone' }])(
+test.each([-5, null, 'EIO: gone', { code: 'LATE', message: 'gone' }])(
   'the answer %j in place of a result is not taken for damage',
   (wrong) => {
     for (const method of ['list', 'create', 'open', 'size', 'read'])
@@ -105,11 +106,15 @@ test.each([-5, null, 'EIO: gone', { code: 'IO', message: 'gone' }])(
   },
 );
 
+test("a plain object with Node's code keeps its kind, so that a store outlasts a full disk", () => {
+  expect(failureOfWork(answering('create', { code: 'ENOSPC' }))).toMatchObject({ name: 'DiskError', code: 'NO_SPACE' });
+});
+
 test('the refusal keeps the message of an object that is no Error', () => {
   expect(String(failureOfWork(answering('flush', { message: 'the volume is gone' })))).toContain('the volume is gone');
 });
 
-test.each([true, -2, { code: 'NOT_FOUND' }])('the answer %j to remove stops the store only if the file is still there', (wrong) => {
+test.each([true, -2, { code: 'GONE' }])('the answer %j to remove stops the store only if the file is still there', (wrong) => {
   expect(failureOfWork(answering('remove', wrong))).toBeUndefined();
   const keeping = (disk: Disk): Disk => Object.assign(disk, { remove: (_name: string, done: Finished) => disk.flushDirectory(done) });
   expect(failureOfWork(answering('remove', wrong), undefined, keeping)).toMatchObject(broken('remove'));

@@ -103,9 +103,9 @@ export const SECOND_LIFE_BUGS: Record<string, Broken> = {
     reopenedDisk(() => (inner) => ({ remove: (name, done) => inner.remove(name, (error) => done(error ?? (true as never))) })),
     /disk\.remove/,
   ],
-  'a disk reports a failure by an object that is no Error': [
+  'a disk reports a failure by an object without a code': [
     reopenedDisk(() => (inner) => ({
-      remove: (name, done) => inner.remove(name, (error) => done(error && ({ code: error.code } as never))),
+      remove: (name, done) => inner.remove(name, (error) => done(error && ({ message: error.message } as never))),
     })),
     /disk\.remove/,
   ],

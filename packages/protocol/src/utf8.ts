@@ -22,7 +22,8 @@ export const UTF8_BYTES_PER_UNIT_MAX = 3;
  */
 const SHORT_MAX = 24;
 
-const LONE_SURROGATES = /\p{Surrogate}/gu;
+/** A pair of surrogates, or a lone one. On Bun 1.3, `\p{Surrogate}` misses some lone ones. */
+const SURROGATES = /[\ud800-\udbff][\udc00-\udfff]|[\ud800-\udfff]/g;
 
 const encoder = new TextEncoder();
 const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -77,7 +78,8 @@ export function encodeUtf8Into(text: string, bytes: Uint8Array, position: number
     for (; index < text.length && text.charCodeAt(index) < 0x80; index++) bytes[position + index] = text.charCodeAt(index);
     if (index === text.length) return position + index;
   }
-  return position + encoder.encodeInto(text.replace(LONE_SURROGATES, '?'), bytes.subarray(position)).written;
+  const wellFormed = text.replace(SURROGATES, (found) => (found.length === 2 ? found : '?'));
+  return position + encoder.encodeInto(wellFormed, bytes.subarray(position)).written;
 }
 
 /** Returns undefined unless the bytes are few, and all are ASCII. */

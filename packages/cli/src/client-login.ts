@@ -1,6 +1,6 @@
 /** Finds the login of a command, as ZooKeeper's Java client would (class `ZKClientConfig`). */
 
-import { type SaslLogin } from '@quorate/node';
+import type { SaslLogin } from '@quorate/node';
 import { readJaas } from '@quorate/system/internal';
 
 /**

@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import type { Health } from '@quorate/dashboard/internal';
 import { type DirectoryPlace, examineDirectory, hasHost, type LiveExamination } from '@quorate/embedded/internal';
-import { type Examination, type Finding, type Verdict } from '@quorate/node';
+import type { Examination, Finding, Verdict } from '@quorate/node';
 import { formatZxid, NO_ZXID, type Zxid } from '@quorate/protocol';
 import { asideAdvice, fileAdvice, isUnusable } from './doctor-file.js';
 import { instanceAdvice, instanceLines } from './doctor-instance.js';

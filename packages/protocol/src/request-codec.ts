@@ -6,7 +6,7 @@
 import { readAclList, writeAclList } from './acl.js';
 import { unreachable } from './assert.js';
 import type { Codec } from './codec.js';
-import { JuteReader } from './jute-reader.js';
+import type { JuteReader } from './jute-reader.js';
 import type { JuteWriter } from './jute-writer.js';
 import { readMulti, writeMultiEnd, writeMultiHeader } from './multi-header.js';
 import { formatOpCode, OpCode } from './opcode.js';

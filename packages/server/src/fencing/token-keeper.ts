@@ -2,17 +2,7 @@
 import { OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol/internal';
 import type { DataTree } from '@quorate/tree';
 import type { TreeWrite } from '../messages/forwarded-request.js';
-import {
-  decodeSpans,
-  type EpochStart,
-  encodeSpans,
-  NO_SPANS,
-  offsetOf,
-  TOKENS_PATH,
-  type TokenSpans,
-  tokenOf,
-  withSpan,
-} from './token-spans.js';
+import { decodeSpans, type EpochStart, encodeSpans, NO_SPANS, offsetOf, TOKENS_PATH, type TokenSpans, withSpan } from './token-spans.js';
 
 /** The rules for the tokens of a server whose clients are coordinators. */
 export interface TokenPolicy {

@@ -1,4 +1,7 @@
-/** Libraries that a server's thread borrows. node/test/websocket.test.ts covers the borrowed `ws`. */
+/**
+ * Libraries that a server's thread borrows. packages/node/test/websocket.test.ts covers the
+ * borrowed `ws`.
+ */
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';

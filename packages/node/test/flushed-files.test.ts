@@ -46,7 +46,7 @@ const BACKUP = Buffer.from(backupBytesOf({ zxid: database.lastZxid, pieces: [...
 const DATA = 'new/data';
 const LONG = { timeout: 180_000 };
 
-// The pool is the quickest here. system/test/flushed-log.test.ts tries the threads.
+// The pool is the quickest here. packages/system/test/flushed-log.test.ts tries the threads.
 beforeAll(() => {
   allowThreads(false);
   return catchWarnings('Quorate has no thread for its disk').stop;

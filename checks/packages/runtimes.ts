@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@quorate/node';
 import { expect, onTestFinished, test } from 'vitest';
@@ -16,6 +16,7 @@ import { Load, SESSION_TIMEOUT_MS } from '../real/crash/load.ts';
 import { Reader } from '../real/crash/read-back.ts';
 import { ensure, hashOf } from '../real/crash/rounds.ts';
 import { once, projectWith, WORK } from './installed.ts';
+import { runExample } from './project.ts';
 import { tryReadme } from './readme.ts';
 
 Object.assign(process.env, { DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' });
@@ -70,6 +71,15 @@ export function testRuntime(name: keyof typeof RUNTIMES, version: string): void 
     holder.child.kill('SIGSTOP');
     const isOldBun = name === 'Bun' && /^1\.[34]\./.test(version);
     expect(await ask(2 * QUEUE_LENGTH)).toBe(isOldBun ? 'result taken\n' : 'result LOCKED\n');
+  });
+  test('a machine keeps a string with half of a surrogate pair', async () => {
+    const { project, runtime } = await installed();
+    const program = `import { codecOf, defineMachine } from 'quorate/machine';
+      const codec = codecOf(defineMachine({ name: 'text', initial: () => [], commands: {} }));
+      const text = '\\ud800\\ufeff'.repeat(100);
+      console.log(codec.decode(codec.encode([text]))[0] === text);`;
+    writeFileSync(join(project, 'surrogate.mjs'), program);
+    expect((await runExample(project, [...runtime, 'surrogate.mjs'])).text).toBe('true\n');
   });
   test('the README runs', async () => {
     const { project, runtime } = await installed();

@@ -22,7 +22,7 @@ export const UTF8_BYTES_PER_UNIT_MAX = 3;
  */
 const SHORT_MAX = 24;
 
-/** A pair of surrogates, or a lone one. On Bun 1.3, `\p{Surrogate}` misses some lone ones. */
+/** A pair of surrogates, or a lone one. */
 const SURROGATES = /[\ud800-\udbff][\udc00-\udfff]|[\ud800-\udfff]/g;
 
 const encoder = new TextEncoder();
@@ -78,8 +78,13 @@ export function encodeUtf8Into(text: string, bytes: Uint8Array, position: number
     for (; index < text.length && text.charCodeAt(index) < 0x80; index++) bytes[position + index] = text.charCodeAt(index);
     if (index === text.length) return position + index;
   }
-  const wellFormed = text.replace(SURROGATES, (found) => (found.length === 2 ? found : '?'));
+  const wellFormed = isWellFormed(text) ? text : text.replace(SURROGATES, (found) => (found.length === 2 ? found : '?'));
   return position + encoder.encodeInto(wellFormed, bytes.subarray(position)).written;
+}
+
+/** Returns false if a text has a lone surrogate. On Bun 1.3, `\p{Surrogate}` misses some. */
+export function isWellFormed(text: string): boolean {
+  return (text as string & { isWellFormed(): boolean }).isWellFormed();
 }
 
 /** Returns undefined unless the bytes are few, and all are ASCII. */

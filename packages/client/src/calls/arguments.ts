@@ -20,6 +20,7 @@ import {
   hasTtl,
   isSequential,
   isTtl,
+  isWellFormed,
   refuse,
   TTL_MS_MAX,
   validatePath,
@@ -149,9 +150,6 @@ export interface CreateCallOptions extends CreateOptions, CallOptions {
   readonly parents?: boolean | undefined;
 }
 
-/** Half of a surrogate pair. */
-const HALF_A_PAIR = /\p{Surrogate}/u;
-
 /** @throws ZooKeeperError BAD_ARGUMENTS if the path is not valid. */
 export function checkPath(path: string, mode?: CreateMode): void {
   checkString('path', path);
@@ -216,7 +214,7 @@ export function checkAcl(acl: readonly Acl[]): void {
  */
 export function ownBytes(name: string, data: Data): Uint8Array {
   if (typeof data === 'string') {
-    if (HALF_A_PAIR.test(data))
+    if (!isWellFormed(data))
       throw new TypeError('data must be a string of whole characters: this one has half of a surrogate pair, which UTF-8 cannot represent');
     return encodeUtf8(data);
   }

@@ -1,6 +1,6 @@
 /** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
 import type { Client, VersionOptions } from '@quorate/client/internal';
-import { type Acl, formatSessionId, formatZxid, permissionLetters, type Stat } from '@quorate/protocol/internal';
+import { type Acl, formatSessionId, formatZxid, isWellFormed, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, Znode, ZnodeStat } from '../answers.js';
 import { ApiError, badRequest } from '../api-error.js';
@@ -60,8 +60,7 @@ export function aclEntries(acl: readonly Acl[]): AclEntry[] {
 
 /** Returns the bytes of an object with `text` or `base64`; none if it has neither. */
 export function bytesIn({ text, base64 }: Readonly<Record<string, unknown>>, where: string): Uint8Array {
-  if (base64 === undefined && (text === undefined || (typeof text === 'string' && !/\p{Surrogate}/u.test(text))))
-    return Buffer.from(text ?? '');
+  if (base64 === undefined && (text === undefined || (typeof text === 'string' && isWellFormed(text)))) return Buffer.from(text ?? '');
   const bytes = typeof base64 === 'string' && text === undefined ? Buffer.from(base64, 'base64') : undefined;
   // Node skips what is not Base64.
   if (bytes !== undefined && bytes.toString('base64') === base64) return bytes;

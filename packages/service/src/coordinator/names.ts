@@ -1,6 +1,8 @@
 /** The znode for a name, which may be any string. */
+
 import { createHash } from 'node:crypto';
 import { joinPath } from '@quorate/protocol';
+import { isWellFormed } from '@quorate/protocol/internal';
 
 /** The length of the longest name of a znode that spells its name out. */
 const SPELT_LENGTH_MAX = 512;
@@ -10,7 +12,7 @@ const SHOWN_LENGTH_MAX = 200;
 
 /** Returns a name percent-encoded. If that is impossible or too long, returns `#` and its hash. */
 export function znodeName(name: string): string {
-  if (name.length <= SPELT_LENGTH_MAX && !/^\.{0,2}$|\p{Surrogate}/u.test(name)) {
+  if (name.length <= SPELT_LENGTH_MAX && isWellFormed(name) && !/^\.{0,2}$/.test(name)) {
     const spelt = encodeURIComponent(name);
     if (spelt.length <= SPELT_LENGTH_MAX) return spelt;
   }

@@ -2,6 +2,7 @@
  * A value as a flat list of tokens. The list is a private copy, can be cut anywhere, and holds only
  * what MessagePack keeps exactly. `msgpackr` turns it into bytes and back.
  */
+import { isWellFormed } from '@quorate/protocol/internal';
 import { Packr } from 'msgpackr/pack';
 
 /**
@@ -67,8 +68,6 @@ export const Kind = {
 /** The ways in which an object can be closed to changes. */
 export const Lock = { NOT_EXTENSIBLE: 1, SEALED: 2, FROZEN: 3 } as const;
 
-/** A lone surrogate, or the byte order mark that `TextDecoder` drops. */
-const ODD_STRING = /^\ufeff|\p{Surrogate}/u;
 const UNDEFINED: Marker = [Kind.UNDEFINED];
 const NEGATIVE_ZERO: Marker = [Kind.NEGATIVE_ZERO];
 
@@ -82,12 +81,13 @@ export function tokenOfPrimitive(value: unknown): Token {
   return Object.is(value, -0) ? NEGATIVE_ZERO : (value as number | boolean);
 }
 
+/** Returns true if UTF-8 keeps a text: it has no lone surrogate, and no leading byte-order mark. */
+export function isPlainText(text: string): boolean {
+  return isWellFormed(text) && text.charCodeAt(0) !== 0xfeff;
+}
+
 export function tokenOfString(text: string): Token {
-  // This method of ES2024 takes no time for a string of Latin-1.
-  const isWellFormed = (text as { isWellFormed?(): boolean }).isWellFormed?.();
-  return (isWellFormed === true && text.charCodeAt(0) !== 0xfeff) || !ODD_STRING.test(text)
-    ? text
-    : [Kind.ODD_STRING, JSON.stringify(text)];
+  return isPlainText(text) ? text : [Kind.ODD_STRING, JSON.stringify(text)];
 }
 
 /** Returns the end of a part of a string that has about `length` units, and splits no pair. */

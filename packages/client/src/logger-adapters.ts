@@ -48,7 +48,7 @@ function adapt(adapter: string, logger: object, info: string, argumentsOf: (fiel
   return { info: through(info), warn: through('warn'), error: through('error') };
 }
 
-/** Returns a line as text. Its further lines are indented, so they cannot pass for other entries. */
+/** Returns an entry as text. Its further lines are indented, so none passes for another entry. */
 function textOfLine({ err, ...fields }: { readonly err?: unknown }, message: string): string {
   const pairs = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${textOf(value)}`]));
   const head = printable(pairs.length === 0 ? message : `${message} (${pairs.join(', ')})`);

@@ -1,4 +1,4 @@
-/** What Quorate asks of a logger: pino's call, `logger[level](fields, message)`. */
+/** The contract of a logger: pino's call, `logger[level](fields, message)`. */
 
 export type Level = 'info' | 'warn' | 'error';
 export type Logger = Record<Level, (fields: object, message: string) => void>;

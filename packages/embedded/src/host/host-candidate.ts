@@ -19,8 +19,8 @@
  * 4. A host whose lock or report socket was deleted closes its server at its next report, because
  *    another process can then become the host.
  *
- * packages/embedded/test/host-hand-over.test.ts checks 1 to 3 at each change of host, and 4 for both
- * sockets. The values of the constants are judgements, and mutual exclusion depends on none.
+ * packages/embedded/test/host-hand-over.test.ts checks 1 to 3 at each change of host, and 4 for
+ * both sockets. The values of the constants are judgements, and mutual exclusion depends on none.
  */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -13,9 +13,9 @@ export interface OrderedLog {
   /** The number of entries with commands that a replica keeps on their way. Later ones grow. */
   readonly appendsMax: number;
   /**
-   * The names of all replicas, as far as this one knows, in an order that all share. A machine begins
-   * once one of them has opened it, and a new version once they all have it. Their majority decides
-   * who has diverged.
+   * The names of all replicas, as far as this one knows, in an order that all share. A machine
+   * begins once one of them has opened it, and a new version once they all have it. Their majority
+   * decides who has diverged.
    */
   readonly replicas: readonly string[];
   /** The reason why the log is out of reach, for the message of a timeout. */

@@ -1,7 +1,7 @@
 /**
  * The files of a lock (docs/reference/data-formats.md). Those beside the socket are empty. A name
- * is never read half-written, and needs no free block. They begin with a dot, which sets them apart from
- * the sockets.
+ * is never read half-written, and needs no free block. They begin with a dot, which sets them apart
+ * from the sockets.
  */
 import { randomBytes } from 'node:crypto';
 import type { View } from './verdict.js';

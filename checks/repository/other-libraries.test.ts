@@ -141,6 +141,14 @@ describe.each(['winston', 'bunyan', 'Nest'])('the adapter of %s', (name) => {
     expect(await lineOf(err)).toContain('it has failed');
   });
 
+  test('passes on only the message of a cause or a part that is no error', async () => {
+    const response = { message: 'declined', request: { headers: { authorization: 'Bearer hunter2' } } };
+    for (const err of [new Error('no payment', { cause: response }), new AggregateError([response])]) {
+      const text = await lineOf(err);
+      expect([text.includes('declined'), text.includes('hunter2')]).toEqual([true, false]);
+    }
+  });
+
   test('lets no error begin a line of the log', async () => {
     expect(await lineOf(new Error('a\nforged\rforged'))).not.toMatch(/^forged/m);
   });
@@ -160,9 +168,16 @@ test('a wrapper of winston that masks each string sees all of a line, also in a 
   expect(text).not.toMatch(/hun\W+ter/);
 });
 
+test.each(['winston', 'Nest'])('the text for %s has only the message of a thrown object', async (name) => {
+  const err = { message: 'declined', headers: { authorization: 'Bearer hunter2' } };
+  const text = await outputOf(LOGGERS[name] as never, (logger) => logger.error({ err, voters: [1, 2] }, 'it has failed'));
+  expect(text).toContain('it has failed (voters=[1,2]): declined');
+  expect(text).not.toContain('hunter2');
+});
+
 test('an adapter refuses a logger that lacks a level', () => {
   const logger = winston.createLogger({ levels: winston.config.syslog.levels });
-  expect(() => fromWinston(logger)).toThrow('warn of the logger for fromWinston must be a function');
+  expect(() => fromWinston(logger)).toThrow('warn of the logger for fromWinston must be a function (if yours has other levels, pass');
 });
 
 describe.each<[string, () => unknown, string]>([

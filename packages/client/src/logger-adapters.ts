@@ -1,10 +1,12 @@
 /** Adapters for the loggers that cannot take pino's call as it is. */
-import { isError, printable } from '@quorate/ports/internal';
+import { asError, isError, printable } from '@quorate/ports/internal';
 import { checkFunction } from '@quorate/protocol/internal';
 import type { ClientLogger } from './client-log.js';
 
 /** The most errors in the text of one, with its causes and parts. */
 const ERRORS_MAX = 32;
+
+const OTHER_LEVELS = 'a function (if yours has other levels, pass { info, warn, error } of your own)';
 
 /**
  * Adapts a logger of winston. Each line is one string, with its fields, and with the stack and the
@@ -42,7 +44,7 @@ export function fromBunyan(logger: ClientLogger): ClientLogger {
 /** Returns a logger that passes on each result, so that a rejection is handled. */
 function adapt(adapter: string, logger: object, info: string, argumentsOf: (fields: object, message: string) => unknown[]): ClientLogger {
   const through = (method: string): ClientLogger['info'] => {
-    checkFunction(`${method} of the logger for ${adapter}`, Object(logger)[method]);
+    checkFunction(`${method} of the logger for ${adapter}`, Object(logger)[method], OTHER_LEVELS);
     return (fields, message) => Object(logger)[method](...argumentsOf(fields, message));
   };
   return { info: through(info), warn: through('warn'), error: through('error') };
@@ -50,18 +52,19 @@ function adapt(adapter: string, logger: object, info: string, argumentsOf: (fiel
 
 /** Returns an entry as text. Its further lines are indented, so none passes for another entry. */
 function textOfLine({ err, ...fields }: { readonly err?: unknown }, message: string): string {
-  const pairs = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${textOf(value)}`]));
+  const pairs = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${textOfField(value)}`]));
   const head = printable(pairs.length === 0 ? message : `${message} (${pairs.join(', ')})`);
   return err === undefined ? head : `${head}: ${textOf(err).split('\n').map(printable).join('\n  ')}`;
 }
 
 /**
- * Returns any value as text. A string is not quoted, because a mask must find its secret unchanged.
+ * Returns a failure as text. Of an object that is no error, it has only the message or the code:
+ * the rest may be a whole request, with its credentials.
  *
  * @param seen the errors that are already in the text. Errors may contain each other.
  */
 function textOf(value: unknown, seen = new Set<Error>()): string {
-  if (!isError(value)) return typeof value === 'object' ? jsonOf(value) : String(value);
+  if (!isError(value)) return typeof value === 'object' ? asError(value).message : String(value);
   if (seen.has(value) || seen.size === ERRORS_MAX) return '…';
   seen.add(value);
   const { name, message, stack = '', code, cause, errors }: Error & { readonly code?: unknown; readonly errors?: unknown } = value;
@@ -72,11 +75,8 @@ function textOf(value: unknown, seen = new Set<Error>()): string {
   return lines.join('\n');
 }
 
-function jsonOf(value: object | null): string {
-  try {
-    return String(JSON.stringify(value, (_key, each) => (typeof each === 'bigint' ? String(each) : each)));
-  } catch {
-    // A promise may reject with anything, even with a cycle.
-    return '[object]';
-  }
+/** Returns a field as text. A string is not quoted, so that a mask finds its secret. */
+function textOfField(value: unknown): string {
+  if (typeof value !== 'object' || isError(value)) return textOf(value);
+  return JSON.stringify(value, (_key, each) => (typeof each === 'bigint' ? String(each) : each));
 }

@@ -85,7 +85,7 @@ test("a follower takes its leader's term even after that epoch has ended, and no
     [1, 2].map((txns) => ({ skipped: 0, txns })),
     1,
   ) as [Timeline, Timeline];
-  const greeting = (id: string, { terms }: Timeline) => ({ id, ensemble: 'e', terms }) as Greeting;
+  const greeting = (id: string, { terms }: Timeline) => ({ id, ensemble: 'e', terms, process: { committed: 0 } }) as Greeting;
   const lineage = new Lineage({ name: 'shop', id: 'follower', ensemble: 'e', terms: first.terms }, {} as Host);
   const server = { status: { serving: true, state: 'FOLLOWING', epoch: 2 }, lastZxid: second.committed } as Server;
   lineage.observe(server, greeting('leader', first));

@@ -51,7 +51,7 @@ describe('the commands for an ensemble inside a service', () => {
   test('recover and backup are refused where they would do harm, or without the secret', async () => {
     await using service = await founded(SECRET);
     const [address, file, secretFile] = [service.address(1), join(service.dataDir(1), '../backup'), `${service.dataDir(0)}.secret`];
-    writeFileSync(secretFile, `${SECRET}\n`);
+    writeFileSync(secretFile, `\ufeff${SECRET}\r\n`, 'utf16le');
     const access = [...ACCESS, '--secret-file', secretFile];
     expect(await run('recover', address, ...access)).toEqual({ code: 1, text: expect.stringContaining('needs no recovery') });
     expect(await run('backup', address, file, ...ACCESS)).toEqual({ code: 1, text: expect.stringContaining('is secret or tls') });

@@ -1,5 +1,4 @@
 /** Finds the login of a command, as ZooKeeper's Java client would (class `ZKClientConfig`). */
-
 import type { SaslLogin } from '@quorate/node';
 import { readJaas } from '@quorate/system/internal';
 

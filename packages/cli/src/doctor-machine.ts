@@ -1,5 +1,4 @@
 /** The parts of `quorate doctor` for the directory of `startMachine`. */
-
 import type { LiveExamination } from '@quorate/embedded/internal';
 import type { ExaminedMachine } from '@quorate/node';
 import { lastResortLines } from './doctor-last-resort.js';

@@ -1,10 +1,9 @@
 /** Parses the place that a command is given. It may be whatever `openCoordinator` takes. */
-
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type DirectoryPlace, directoryOf, directoryPlace } from '@quorate/embedded/internal';
 import type { InstanceAccess } from '@quorate/node';
-import { pemText } from '@quorate/protocol/internal';
+import { fileText, pemText } from '@quorate/protocol/internal';
 import { looksLikePath } from '@quorate/system/internal';
 import { checkDirectory } from './given-directory.js';
 import { type Io, UsageError } from './io.js';
@@ -92,7 +91,10 @@ function isDirectory(text: string, bareName: PlaceRules['bareName']): boolean {
 function protectionOf(values: AccessValues): Pick<InstanceAccess, 'secret' | 'tls' | 'insecurePeers'> {
   const { key, cert, ca, 'secret-file': secretFile, 'insecure-peers': insecurePeers } = values;
   if (key === undefined && cert === undefined && ca === undefined)
-    return { insecurePeers, secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : String(read(secretFile)).trim() };
+    return {
+      insecurePeers,
+      secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : fileText(read(secretFile), secretFile).trim(),
+    };
   if (key === undefined || cert === undefined || ca === undefined || secretFile !== undefined)
     throw new UsageError('give --key, --cert and --ca together, and without --secret-file');
   return { insecurePeers, tls: { key: pemText(read(key), key), cert: pemText(read(cert), cert), ca: pemText(read(ca), ca) } };

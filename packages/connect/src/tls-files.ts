@@ -4,7 +4,6 @@
  * The files are read before every TLS handshake, which costs far more than the read. This needs no
  * file watcher, and works however the files are replaced.
  */
-
 import { readFileSync } from 'node:fs';
 import { isAbsolute, sep } from 'node:path';
 import type { SecureContextOptions, Server } from 'node:tls';

@@ -5,4 +5,4 @@ export const BODY_BYTES_MAX = 4 * 2 ** 20;
 
 export const LARGE_IMPORT_STEP = 'Import a larger subtree by the command `quorate import-tree`';
 
-export const BODY_TOO_LARGE = `the body must have at most ${BODY_BYTES_MAX} bytes. ${LARGE_IMPORT_STEP}`;
+export const BODY_TOO_LARGE = `the body must have at most ${BODY_BYTES_MAX} bytes: send the data of a znode as base64. ${LARGE_IMPORT_STEP}`;

@@ -6,7 +6,7 @@
  * walk needs no recursion, and every child is equally fast to add and to remove. Finding a path
  * takes time in proportion to its components.
  */
-import { type Acl, assert } from '@quorate/protocol';
+import { type Acl, assert, isWellFormed } from '@quorate/protocol/internal';
 import { AclCache, type NumberedAcl } from './acl-cache.js';
 import { ChildIndex } from './child-index.js';
 import { EphemeralIndex, NO_OWNER, type Owned } from './ephemeral-index.js';
@@ -107,7 +107,7 @@ export class ZnodeStore {
     const { rows } = this;
     const { path, nameAt, data } = child;
     assert(path.length > nameAt, 'a created path has a name');
-    assert(isWellFormed(path, nameAt), 'a name has no surrogate without its partner, which no peer and no snapshot could carry');
+    assert(isWellFormed(path), 'a name has no surrogate without its partner, which no peer and no snapshot could carry');
     const place = this.index.reserve(parent, path, nameAt);
     const node = rows.take(path, nameAt, data);
     const last = rows.int(parent, Int.lastChild) as NodeHandle;
@@ -279,16 +279,4 @@ interface NewChild {
   readonly pathLength: number;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
-}
-
-/** Returns true if the text has no lone surrogate from `start` on. */
-function isWellFormed(text: string, start: number): boolean {
-  for (let at = start; at < text.length; at++) {
-    const unit = text.charCodeAt(at);
-    if (unit < 0xd800 || unit > 0xdfff) continue;
-    const next = text.charCodeAt(at + 1);
-    if (unit > 0xdbff || !(next >= 0xdc00 && next <= 0xdfff)) return false;
-    at++;
-  }
-  return true;
 }

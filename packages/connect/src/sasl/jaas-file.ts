@@ -5,7 +5,6 @@
  * No class is loaded. A module whose name ends in `Krb5LoginModule` means Kerberos, and any other
  * means DIGEST-MD5, because people also use Kafka's `PlainLoginModule` for that.
  */
-
 import { readFileSync, statSync } from 'node:fs';
 import { homedir, tmpdir, userInfo } from 'node:os';
 import { sep } from 'node:path';

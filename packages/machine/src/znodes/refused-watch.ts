@@ -2,7 +2,6 @@
  * A server refuses a watch with QUOTA_EXCEEDED if its heap has no room for it. Unlike a quota's
  * refusal, that passes when other clients leave, so replicas and callers wait.
  */
-
 import { type Client, pause } from '@quorate/client/internal';
 import { logTo } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';

@@ -1,5 +1,4 @@
 /** The common parts of the requests of a log in znodes. */
-
 import { type CallOptions, type Client, isFinal, isTransient, type Operation, unless } from '@quorate/client/internal';
 import { logTo } from '@quorate/ports/internal';
 import { type Acl, isZooKeeperError } from '@quorate/protocol';

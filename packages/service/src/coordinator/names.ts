@@ -1,5 +1,4 @@
 /** The znode for a name, which may be any string. */
-
 import { createHash } from 'node:crypto';
 import { joinPath } from '@quorate/protocol';
 import { isWellFormed } from '@quorate/protocol/internal';

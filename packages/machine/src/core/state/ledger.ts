@@ -62,8 +62,8 @@ export interface Session {
   /** The outcomes of the later commands, for a replica that skips them by a snapshot. */
   readonly outcomes: Outcome[];
   /**
-   * The terms that the replica has offered, and `lastSession` at that time. A snapshot of a replica
-   * without format 2 lacks them, so they may guide a proposal, but never a rule of the log.
+   * The terms that the replica has offered, and for release 0.10.0 `lastSession` at that time. A
+   * snapshot of format 1 may lack them, so they may guide a proposal, but never a rule of the log.
    */
   offer?: { readonly terms: Offer; readonly lastSession: number };
   /** The newest beat. */

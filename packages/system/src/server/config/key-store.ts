@@ -71,7 +71,8 @@ function entriesOf(file: Uint8Array, password: string | undefined): Entries {
     if (password === undefined) throw new Error('a key store needs its password');
     return jksEntries(file, password);
   }
-  if (file[0] !== DER_SEQUENCE) throw new Error(file.length === 0 ? 'it is empty' : 'it is neither PEM nor PKCS12 nor JKS');
+  if (file[0] !== DER_SEQUENCE)
+    throw new Error(file.length === 0 ? 'it is empty' : 'it is neither PEM nor PKCS12 nor JKS. If it is PEM, save it as UTF-8');
   try {
     // As in ZooKeeper, a missing password is the empty one.
     return pkcs12Entries(file, password ?? '');

@@ -5,6 +5,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { CREATOR_ALL_ACL, Ensemble } from 'quorate';
 import { expect, onTestFinished, test } from 'vitest';
 import { fetched, posting } from '../../../checks/harness/http.ts';
+import { BODY_BYTES_MAX } from '../src/body-limit.js';
 import { changes, reads } from '../src/http/routes.js';
 import { TRANSFERS_MAX } from '../src/http/transfers.js';
 import { type DashboardOptions, dashboard } from '../src/index.js';
@@ -48,6 +49,17 @@ test('nothing changes without the option, or if the host does not say true', asy
       expect(await call(route, posting(SET))).toMatchObject({ status: 403, error: { code: 'FORBIDDEN' } });
     expect([await call('access'), await stored()]).toEqual([{ status: 200, mayChange: false }, 'blue']);
   }
+});
+
+test.each(['announced', 'streamed'])('a sender reads the refusal of a body far above the limit, which is %s', async (form) => {
+  const { base, call } = await served({ allowChanges: () => true });
+  const body = Buffer.alloc(10 * BODY_BYTES_MAX, ' ');
+  const length = form === 'announced' ? { 'content-length': body.length } : { 'transfer-encoding': 'chunked' };
+  const sending = request(`${base}/api/import`, { method: 'POST', headers: { 'content-type': 'application/json', ...length } });
+  const events: unknown[] = [];
+  sending.on('response', (response) => events.push(response.resume().statusCode)).on('error', (error) => events.push(error));
+  await new Promise((resolve) => sending.end(body).on('close', resolve));
+  expect([events, (await call('set', posting(SET))).status]).toEqual([[413], 200]);
 });
 
 test("an error of the host's check refuses the change, and goes only to the log", async () => {

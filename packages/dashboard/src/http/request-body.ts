@@ -26,7 +26,8 @@ export async function readBody(
   // A foreign page cannot send this type without asking first, and it is never given leave.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
     throw badRequest('a change needs the header "Content-Type: application/json"');
-  let body = request.readableEnded ? parsed : await bytesOf(request, takeTurn);
+  // The rest of a refused body is discarded. A closed connection would lose the sender its answer.
+  let body = request.readableEnded ? parsed : await bytesOf(request, takeTurn).finally(() => request.resume());
   if (typeof body === 'string') body = Buffer.from(body);
   if (types.isUint8Array(body)) body = parseBody(body);
   if (typeof body !== 'object' || body === null || Array.isArray(body)) throw badRequest('the body must be a JSON object');
@@ -34,9 +35,6 @@ export async function readBody(
 }
 
 async function bytesOf(request: IncomingMessage, takeTurn?: () => Promise<void>): Promise<Uint8Array> {
-  // HTTP/2 forbids the header, and ends the stream by itself.
-  const headers: Record<string, string> = request.httpVersionMajor === 1 ? { connection: 'close' } : {};
-  const tooLarge = (): ApiError => new ApiError('TOO_LARGE', BODY_TOO_LARGE, headers);
   if (Number(request.headers['content-length']) > BODY_BYTES_MAX) throw tooLarge();
   // One buffer, because a chunk may be a single byte. Its pages take memory once they are written.
   let body = Buffer.allocUnsafe(SMALL_BODY_BYTES_MAX);
@@ -57,7 +55,7 @@ async function bytesOf(request: IncomingMessage, takeTurn?: () => Promise<void>)
 
 function parseBody(bytes: Uint8Array): unknown {
   // A framework may have read the body, under a limit of its own.
-  if (bytes.length > BODY_BYTES_MAX) throw new ApiError('TOO_LARGE', BODY_TOO_LARGE);
+  if (bytes.length > BODY_BYTES_MAX) throw tooLarge();
   let brackets = 0;
   for (let at = 0; at < bytes.length; at++) if (bytes[at] === 0x5b || bytes[at] === 0x7b) brackets++;
   if (brackets > BRACKETS_MAX)
@@ -70,4 +68,8 @@ function parseBody(bytes: Uint8Array): unknown {
   } catch (error) {
     throw badRequest(`the body must be JSON in UTF-8: ${(error as Error).message}`);
   }
+}
+
+function tooLarge(): ApiError {
+  return new ApiError('TOO_LARGE', BODY_TOO_LARGE);
 }

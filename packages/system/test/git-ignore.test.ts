@@ -36,3 +36,12 @@ test.each([
 test('the working directory is not ignored, even before the project has a file', () => {
   expect(ignoredAmong([STORE], '.')).toEqual(['store']);
 });
+
+test('the file that was written beside a backup of lost writes is removed once a user adds a file', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-ignore-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, '.gitignore'), '# Written by Quorate. This folder has had a backup of lost writes.\n*\n');
+  writeFileSync(join(directory, 'notes.txt'), '');
+  ignoreInGit(directory);
+  expect(readdirSync(directory)).toEqual(['notes.txt']);
+});

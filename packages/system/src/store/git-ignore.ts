@@ -16,6 +16,9 @@ const FILE = '.gitignore';
 /** The text by which the file is recognized as ours. */
 const TEXT = '# Written by Quorate, and removed if this folder gets other files.\n*\n';
 
+/** Ours too. A directory that has had a backup of lost writes may have it. */
+const STORED_TEXT = '# Written by Quorate. This folder has had a backup of lost writes.\n*\n';
+
 /** The folders of a directory (docs/reference/data-formats.md). */
 const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged|outdated)-store-.+)$/;
 
@@ -59,7 +62,7 @@ function setIgnored(folder: string, isIgnored: boolean): boolean {
     const found = entriesOf(folder).some(({ name }) => name === FILE) ? readFileSync(path, 'utf8') : undefined;
     // A crash or a full disk may have left the file empty.
     if (isIgnored && !found) writeFileSync(path, TEXT);
-    const isOurs = found === TEXT;
+    const isOurs = found === TEXT || found === STORED_TEXT;
     if (!isIgnored && isOurs) removeFile(path);
     return isIgnored && (!found || isOurs);
   } catch {

@@ -46,7 +46,7 @@ function callerInDoubt() {
     after(() => core.onAnswer(encodeAnswer({ ...usual, serial, session: 7, hasEnded: false, answered: 1, outcomes: [], ...fields })));
   const settle = (outcome: unknown): void => void outcomes.push(outcome);
   const call = { resolve: settle, reject: settle, deadlineMs: Infinity, isSettled: false, isSent: false };
-  const submit = () => after(() => core.submit({ ...call, ...core.encode({ name: 'act', args: undefined, id: undefined }, false) }));
+  const submit = () => after(() => core.submit({ ...call, record: core.encode({ name: 'act', args: undefined, id: undefined }, false) }));
   core.onReplicas(['r']);
   core.onConnected();
   expect([submit(), answer({ answered: 0 }), answer({ answered: 0, outcomes: [DONE] }), submit()].flat()).toEqual([

@@ -130,8 +130,8 @@ export class ZnodeCaller<State, C> {
     if (this.isReplica) return (this.#successor as unknown as Pick<this, 'submit'>).submit(name, args, options);
     return this.#call(options, (call) => {
       checkOptionNames('submit', options, SUBMIT_OPTIONS);
-      const encoded = this.#core.encode({ name, args, id: options.id }, options.shrinks === true);
-      this.#core.submit(abortable({ ...call, ...encoded, isSent: false }, options.signal));
+      const record = this.#core.encode({ name, args, id: options.id }, options.shrinks === true);
+      this.#core.submit(abortable({ ...call, record, isSent: false }, options.signal));
     });
   }
 

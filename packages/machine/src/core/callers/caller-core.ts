@@ -10,7 +10,7 @@ import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
 import { type PendingCall, rejectCall, resolveCall } from '../replica/call.js';
 import { checkCallBytes, checkCalls } from '../replica/call-limits.js';
-import { type Command, type Encoded, encodeCommand } from '../replica/command-encoding.js';
+import { type Command, encodeCommand } from '../replica/command-encoding.js';
 import { type Batch, Outbox, type Submission } from '../replica/outbox.js';
 import { nonceOf } from '../replica/sender.js';
 import { SESSION_IDLE_MS } from '../state/ledger.js';
@@ -145,17 +145,17 @@ export class CallerCore {
   }
 
   /** @throws MachineError if the command is refused. */
-  encode(command: Command, shrinks: boolean): Encoded {
+  encode(command: Command, shrinks: boolean): Uint8Array {
     const { machine, port, limits } = this.#parts;
     checkCalls(limits, this.outbox.count);
-    const encoded = encodeCommand(machine, command, Math.min(limits.commandBytesMax, port.entryBytesMax - HEADER_BYTES_MAX));
+    const record = encodeCommand(machine, command, Math.min(limits.commandBytesMax, port.entryBytesMax - HEADER_BYTES_MAX));
     if (this.#heard.refusal !== undefined && !shrinks) {
       // Only an answer can show that the state has shrunk.
       if (this.#silenceMs >= TICK_MS) this.greet();
       throw new MachineError('STATE_TOO_LARGE', this.#heard.refusal);
     }
-    checkCallBytes(limits, this.outbox.bytes, encoded);
-    return encoded;
+    checkCallBytes(limits, this.outbox.bytes, record);
+    return record;
   }
 
   submit(submission: Submission): void {

@@ -1,7 +1,6 @@
 /** The refusals of a call that replicas and callers have in common. */
 import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
-import type { Encoded } from './command-encoding.js';
 
 /** @throws MachineError BUSY */
 export function checkCalls({ callsMax }: Limits, waiting: number): void {
@@ -9,7 +8,7 @@ export function checkCalls({ callsMax }: Limits, waiting: number): void {
 }
 
 /** @throws MachineError BUSY */
-export function checkCallBytes({ callBytesMax }: Limits, waitingBytes: number, { record }: Encoded): void {
+export function checkCallBytes({ callBytesMax }: Limits, waitingBytes: number, record: Uint8Array): void {
   if (waitingBytes + record.length > callBytesMax)
     throw new MachineError('BUSY', `${waitingBytes} bytes of commands wait, and callBytesMax is ${callBytesMax}: await some first`);
 }

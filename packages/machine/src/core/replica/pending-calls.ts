@@ -9,7 +9,7 @@ import { sizeOfIds } from '../state/used-ids.js';
 import { Barriers } from './barriers.js';
 import { type PendingCall, resolveCall } from './call.js';
 import { checkCallBytes, checkCalls } from './call-limits.js';
-import { type Command, type Encoded, encodeCommand } from './command-encoding.js';
+import { type Command, encodeCommand } from './command-encoding.js';
 import type { Outbox, Submission } from './outbox.js';
 import type { Sender } from './sender.js';
 import type { StateCopies } from './state-copies.js';
@@ -57,18 +57,18 @@ export class PendingCalls {
    *
    * @throws MachineError if the command is refused.
    */
-  encode(command: Command, shrinks: boolean): Encoded {
+  encode(command: Command, shrinks: boolean): Uint8Array {
     const { machine, limits, queue, outbox } = this.#parts;
     this.checkRoom();
-    const encoded = encodeCommand(machine, command, limits.commandBytesMax);
+    const record = encodeCommand(machine, command, limits.commandBytesMax);
     const refusal = shrinks ? undefined : this.stateRefusal;
     if (refusal !== undefined) {
       // There may be ids to forget by now.
       queue.schedule();
       throw new MachineError('STATE_TOO_LARGE', refusal);
     }
-    checkCallBytes(limits, outbox.bytes, encoded);
-    return encoded;
+    checkCallBytes(limits, outbox.bytes, record);
+    return record;
   }
 
   /** The reason why the state must not grow; undefined if it may. */

@@ -39,16 +39,15 @@ export function directImports(builtIn = folders) {
     setup(build) {
       build.onLoad({ filter: /[\\/]packages[\\/][^\\/]+[\\/]src[\\/].*\.ts$/ }, ({ path }) => ({
         loader: 'ts',
-        contents:
-          withImports(readFileSync(path, 'utf8'), (list, specifier) =>
-            namesIn(list)
-              .map(([name, local]) => {
-                const [file, original] = definitionOf(fileOf(specifier, path), name, known);
-                if (!places.some((place) => file.startsWith(place))) return `import { ${name} as ${local} } from '${specifier}';`;
-                return `import { ${original} as ${local} } from ${JSON.stringify(file)};`;
-              })
-              .join(' '),
-          ),
+        contents: withImports(readFileSync(path, 'utf8'), (list, specifier) =>
+          namesIn(list)
+            .map(([name, local]) => {
+              const [file, original] = definitionOf(fileOf(specifier, path), name, known);
+              if (!places.some((place) => file.startsWith(place))) return `import { ${name} as ${local} } from '${specifier}';`;
+              return `import { ${original} as ${local} } from ${JSON.stringify(file)};`;
+            })
+            .join(' '),
+        ),
       }));
     },
   };

@@ -4,7 +4,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The quoted names of source files and of the workspace's packages. */
-const REFERENCE = /(?<=')(\.\.?\/[^'\n]*\.m?[jt]s|(?<=(from |import\()')@?quorate(\/[\w/-]+)?)(?=')/g;
+const REFERENCE = /(?<=')(\.\.?\/[^'\n]*\.m?[jt]s|(?<=(from |import\()')@?quorate(\/[\w/-]+)?(?='[;)]))(?=')/g;
 const TYPE_IMPORT = /^(import|export) type [^;]*? from '.*';$/gm;
 /** The files on which every test depends. */
 const SETTINGS =

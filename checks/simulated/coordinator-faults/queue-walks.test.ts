@@ -3,9 +3,11 @@ import type { Machine } from '@quorate/machine';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TASK_STATES } from '../../../packages/recipes/src/formats/queue-summary.ts';
+import { taskOf } from '../../../packages/service/src/coordinator/queues/machine/migration.ts';
 import { queueMachine } from '../../../packages/service/src/coordinator/queues/machine/queue-machine.ts';
 import { emptyQueue, type QueueState } from '../../../packages/service/src/coordinator/queues/machine/state.ts';
 import { queries } from '../../../packages/service/src/coordinator/queues/queries.ts';
+import type { QueueState as QueueV1 } from '../../../packages/service/src/coordinator/queues/v1/state.ts';
 import { BareMachine } from '../../harness/bare-machine.ts';
 import { QUEUE_COMMANDS } from './queue-commands.ts';
 import { checkQueue } from './queue-invariant.ts';
@@ -62,13 +64,19 @@ function argumentsOf(generator: () => fc.Arbitrary<unknown>, seed: number): unkn
   }
 }
 
+/** Returns as much of a state of version 1 as a listing needs. */
+function withTasksOfVersion2(old: QueueV1): QueueState {
+  const tasks = TASK_STATES.map((state) => [state, new Map(Array.from(old[state], ([sequence, task]) => [sequence, taskOf(task)]))]);
+  return { ...emptyQueue(), ...Object.fromEntries(tasks) };
+}
+
 test('a queue shows the same tasks after its migration, keeps its rules, and in the end holds nothing', () => {
   const tasksOf = (queue: QueueState) => TASK_STATES.map((state) => queries.list(queue, { state, limit: 99 }).page);
   const restOf = (queue: QueueState) => Object.entries(queue).filter(([name]) => !LASTING.test(name));
   const property = fc.property(fc.nat(), (seed) => {
     const walk = new Walk(queueMachine.previous as Machine);
     walk.wander(60, seed);
-    const before = tasksOf(walk.state);
+    const before = tasksOf(withTasksOfVersion2(walk.state as never));
     walk.upgrade(queueMachine);
     expect(tasksOf(walk.state)).toEqual(before);
     walk.wander(300, seed + 1);

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { finished } from 'node:stream';
 import { types } from 'node:util';
 import { ApiError, badRequest } from '../api-error.js';
 import { BODY_BYTES_MAX, BODY_TOO_LARGE, LARGE_IMPORT_STEP } from '../body-limit.js';
@@ -8,6 +9,9 @@ import { BODY_BYTES_MAX, BODY_TOO_LARGE, LARGE_IMPORT_STEP } from '../body-limit
  * thirty times the size of a body that has nothing else, which would fill a small heap.
  */
 export const BRACKETS_MAX = 250_000;
+
+/** The time for which the rest of a refused body may arrive. */
+const DISCARD_MS = 5_000;
 
 /** The largest body that is read without waiting in the queue of transfers. */
 const SMALL_BODY_BYTES_MAX = 32 * 2 ** 10;
@@ -26,8 +30,7 @@ export async function readBody(
   // A foreign page cannot send this type without asking first, and it is never given leave.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
     throw badRequest('a change needs the header "Content-Type: application/json"');
-  // The rest of a refused body is discarded. A closed connection would lose the sender its answer.
-  let body = request.readableEnded ? parsed : await bytesOf(request, takeTurn).finally(() => request.resume());
+  let body = request.readableEnded ? parsed : await bytesOf(request, takeTurn).finally(() => discardRest(request));
   if (typeof body === 'string') body = Buffer.from(body);
   if (types.isUint8Array(body)) body = parseBody(body);
   if (typeof body !== 'object' || body === null || Array.isArray(body)) throw badRequest('the body must be a JSON object');
@@ -51,6 +54,13 @@ async function bytesOf(request: IncomingMessage, takeTurn?: () => Promise<void>)
     bytes += chunk.length;
   }
   return body.subarray(0, bytes);
+}
+
+/** Lets the sender of a refused body read its answer, which an early close would destroy. */
+function discardRest(request: IncomingMessage): void {
+  if (request.readableEnded || request.destroyed) return;
+  const timer = setTimeout(() => request.socket.destroy(), DISCARD_MS).unref();
+  finished(request.resume(), () => clearTimeout(timer));
 }
 
 function parseBody(bytes: Uint8Array): unknown {

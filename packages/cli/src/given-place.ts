@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type DirectoryPlace, directoryOf, directoryPlace } from '@quorate/embedded/internal';
 import type { InstanceAccess } from '@quorate/node';
-import { fileText, pemText } from '@quorate/protocol/internal';
+import { lenientFileText, pemText } from '@quorate/protocol/internal';
 import { looksLikePath } from '@quorate/system/internal';
 import { checkDirectory } from './given-directory.js';
 import { type Io, UsageError } from './io.js';
@@ -93,7 +93,7 @@ function protectionOf(values: AccessValues): Pick<InstanceAccess, 'secret' | 'tl
   if (key === undefined && cert === undefined && ca === undefined)
     return {
       insecurePeers,
-      secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : fileText(read(secretFile), secretFile).trim(),
+      secret: secretFile === undefined ? process.env.QUORATE_SECRET || undefined : lenientFileText(read(secretFile)).trim(),
     };
   if (key === undefined || cert === undefined || ca === undefined || secretFile !== undefined)
     throw new UsageError('give --key, --cert and --ca together, and without --secret-file');

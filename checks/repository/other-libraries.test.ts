@@ -141,12 +141,13 @@ describe.each(['winston', 'bunyan', 'Nest'])('the adapter of %s', (name) => {
     expect(await lineOf(err)).toContain('it has failed');
   });
 
-  test('passes on only the message of a cause or a part that is no error', async () => {
+  test.each(['postgres://ann:hunter2@db', { message: 'hunter2' }])('leaves out the cause %j, which is no error', async (cause) => {
+    expect(await lineOf(new Error('no payment', { cause }))).toMatch(/^(?!.*hunter2).*no payment/s);
+  });
+
+  test('passes on the reason of a part that is no error, without the rest', async () => {
     const response = { message: 'declined', request: { headers: { authorization: 'Bearer hunter2' } } };
-    for (const err of [new Error('no payment', { cause: response }), new AggregateError([response])]) {
-      const text = await lineOf(err);
-      expect([text.includes('declined'), text.includes('hunter2')]).toEqual([true, false]);
-    }
+    expect(await lineOf(new AggregateError([response]))).toMatch(/^(?!.*hunter2).*declined/s);
   });
 
   test('lets no error begin a line of the log', async () => {
@@ -168,11 +169,15 @@ test('a wrapper of winston that masks each string sees all of a line, also in a 
   expect(text).not.toMatch(/hun\W+ter/);
 });
 
-test.each(['winston', 'Nest'])('the text for %s has only the message of a thrown object', async (name) => {
-  const err = { message: 'declined', headers: { authorization: 'Bearer hunter2' } };
-  const text = await outputOf(LOGGERS[name] as never, (logger) => logger.error({ err, voters: [1, 2] }, 'it has failed'));
-  expect(text).toContain('it has failed (voters=[1,2]): declined');
-  expect(text).not.toContain('hunter2');
+test.each([
+  [{ message: 'declined', headers: { authorization: 'Bearer hunter2' } }, '{"message":"declined"}'],
+  [{ message: 'hunter2', toJSON: () => ({ code: 7 }) }, '{"code":7}'],
+  [new Response('', { status: 503, statusText: 'Busy' }), '{"status":503,"statusText":"Busy"}'],
+  [['why', { errors: [{ reason: 'late' }] }], '["why",{"errors":[{"reason":"late"}]}]'],
+  [{ code: 1n }, '[object]'],
+])('the text of a thrown object has only its reason (%#)', async (err, shown) => {
+  const text = await outputOf(LOGGERS['Nest'] as never, (logger) => logger.error({ err, voters: [1, 2] }, 'it has failed'));
+  expect(text).toBe(`it has failed (voters=[1,2]): ${shown}`);
 });
 
 test('an adapter refuses a logger that lacks a level', () => {

@@ -1,10 +1,13 @@
 /** Adapters for the loggers that cannot take pino's call as it is. */
-import { asError, isError, printable } from '@quorate/ports/internal';
+import { isError, printable } from '@quorate/ports/internal';
 import { checkFunction } from '@quorate/protocol/internal';
 import type { ClientLogger } from './client-log.js';
 
 /** The most errors in the text of one, with its causes and parts. */
 const ERRORS_MAX = 32;
+
+/** What a line shows of an object that is no error. The rest may be a request's credentials. */
+const SHOWN = ['name', 'message', 'code', 'errno', 'status', 'statusText', 'reason', 'error', 'errors'];
 
 const OTHER_LEVELS = 'a function (if yours has other levels, pass { info, warn, error } of your own)';
 
@@ -58,25 +61,32 @@ function textOfLine({ err, ...fields }: { readonly err?: unknown }, message: str
 }
 
 /**
- * Returns a failure as text. Of an object that is no error, it has only the message or the code:
- * the rest may be a whole request, with its credentials.
+ * Returns a failure as text. Like pino, it leaves out a cause that is no error.
  *
  * @param seen the errors that are already in the text. Errors may contain each other.
  */
 function textOf(value: unknown, seen = new Set<Error>()): string {
-  if (!isError(value)) return typeof value === 'object' ? asError(value).message : String(value);
+  if (!isError(value)) return typeof value === 'object' ? jsonOf(value, SHOWN) : String(value);
   if (seen.has(value) || seen.size === ERRORS_MAX) return '…';
   seen.add(value);
   const { name, message, stack = '', code, cause, errors }: Error & { readonly code?: unknown; readonly errors?: unknown } = value;
   const lines = [stack !== '' && String(stack).includes(message) ? stack : `${name}: ${message}\n${stack}`];
   if (code !== undefined) lines.push(`code: ${textOf(code, seen)}`);
   if (Array.isArray(errors)) for (const part of errors.slice(0, ERRORS_MAX)) lines.push(`contains: ${textOf(part, seen)}`);
-  if (cause !== undefined) lines.push(`caused by: ${textOf(cause, seen)}`);
+  if (isError(cause)) lines.push(`caused by: ${textOf(cause, seen)}`);
   return lines.join('\n');
 }
 
 /** Returns a field as text. A string is not quoted, so that a mask finds its secret. */
 function textOfField(value: unknown): string {
-  if (typeof value !== 'object' || isError(value)) return textOf(value);
-  return JSON.stringify(value, (_key, each) => (typeof each === 'bigint' ? String(each) : each));
+  return typeof value !== 'object' || isError(value) ? textOf(value) : jsonOf(value);
+}
+
+function jsonOf(value: object | null, names?: string[]): string {
+  try {
+    return JSON.stringify(value, names);
+  } catch {
+    // A promise may reject with anything, even with a cycle.
+    return '[object]';
+  }
 }

@@ -1,5 +1,4 @@
 import type { IncomingMessage } from 'node:http';
-import { finished } from 'node:stream';
 import { types } from 'node:util';
 import { ApiError, badRequest } from '../api-error.js';
 import { BODY_BYTES_MAX, BODY_TOO_LARGE, LARGE_IMPORT_STEP } from '../body-limit.js';
@@ -59,8 +58,9 @@ async function bytesOf(request: IncomingMessage, takeTurn?: () => Promise<void>)
 /** Lets the sender of a refused body read its answer, which an early close would destroy. */
 function discardRest(request: IncomingMessage): void {
   if (request.readableEnded || request.destroyed) return;
-  const timer = setTimeout(() => request.socket.destroy(), DISCARD_MS).unref();
-  finished(request.resume(), () => clearTimeout(timer));
+  request.resume();
+  // Only a further chunk shows that the body goes on: Bun 1.3 does not report its end.
+  setTimeout(() => request.once('data', () => request.socket.destroy()), DISCARD_MS).unref();
 }
 
 function parseBody(bytes: Uint8Array): unknown {

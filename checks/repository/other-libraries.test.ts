@@ -170,11 +170,11 @@ test('a wrapper of winston that masks each string sees all of a line, also in a 
 });
 
 test.each([
-  [{ message: 'declined', headers: { authorization: 'Bearer hunter2' } }, '{"message":"declined"}'],
-  [{ message: 'hunter2', toJSON: () => ({ code: 7 }) }, '{"code":7}'],
-  [new Response('', { status: 503, statusText: 'Busy' }), '{"status":503,"statusText":"Busy"}'],
-  [['why', { errors: [{ reason: 'late' }] }], '["why",{"errors":[{"reason":"late"}]}]'],
-  [{ code: 1n }, '[object]'],
+  [{ message: 'declined', headers: { authorization: 'Bearer hunter2' } }, '{message=declined}'],
+  [{ message: 'hunter2', toJSON: () => ({ code: 7 }) }, '{code=7}'],
+  [new Response('', { status: 503, statusText: 'Busy' }), '{status=503, statusText=Busy}'],
+  [['why', { errors: [{ reason: 'late' }] }], '[why, {errors=[{reason=late}]}]'],
+  [{ message: 'a "quoted" word', code: 1n }, '{message=a "quoted" word, code=1}'],
 ])('the text of a thrown object has only its reason (%#)', async (err, shown) => {
   const text = await outputOf(LOGGERS['Nest'] as never, (logger) => logger.error({ err, voters: [1, 2] }, 'it has failed'));
   expect(text).toBe(`it has failed (voters=[1,2]): ${shown}`);

@@ -3,8 +3,8 @@ import { isError, printable } from '@quorate/ports/internal';
 import { checkFunction } from '@quorate/protocol/internal';
 import type { ClientLogger } from './client-log.js';
 
-/** The most errors in the text of one, with its causes and parts. */
-const ERRORS_MAX = 32;
+/** The most objects in the text of a failure, with its causes and parts. */
+const OBJECTS_MAX = 32;
 
 /** What a line shows of an object that is no error. The rest may be a request's credentials. */
 const SHOWN = ['name', 'message', 'code', 'errno', 'status', 'statusText', 'reason', 'error', 'errors'];
@@ -55,38 +55,45 @@ function adapt(adapter: string, logger: object, info: string, argumentsOf: (fiel
 
 /** Returns an entry as text. Its further lines are indented, so none passes for another entry. */
 function textOfLine({ err, ...fields }: { readonly err?: unknown }, message: string): string {
-  const pairs = Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${textOfField(value)}`]));
-  const head = printable(pairs.length === 0 ? message : `${message} (${pairs.join(', ')})`);
+  const pairs = pairsOf(fields, Object.keys(fields), textOfField);
+  const head = printable(pairs === '' ? message : `${message} (${pairs})`);
   return err === undefined ? head : `${head}: ${textOf(err).split('\n').map(printable).join('\n  ')}`;
 }
 
 /**
- * Returns a failure as text. Like pino, it leaves out a cause that is no error.
+ * Returns a failure as text. No string is quoted, because a mask must find its secret unchanged.
  *
- * @param seen the errors that are already in the text. Errors may contain each other.
+ * @param seen the objects that are already in the text. They may contain each other.
  */
-function textOf(value: unknown, seen = new Set<Error>()): string {
-  if (!isError(value)) return typeof value === 'object' ? jsonOf(value, SHOWN) : String(value);
-  if (seen.has(value) || seen.size === ERRORS_MAX) return '…';
+function textOf(value: unknown, seen = new Set<object>()): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (seen.has(value) || seen.size === OBJECTS_MAX) return '…';
   seen.add(value);
-  const { name, message, stack = '', code, cause, errors }: Error & { readonly code?: unknown; readonly errors?: unknown } = value;
+  const inner = (each: unknown): string => textOf(each, seen);
+  if (isError(value)) return textOfError(value, inner);
+  if (Array.isArray(value)) return `[${value.slice(0, OBJECTS_MAX).map(inner).join(', ')}]`;
+  // A class may hide its secrets in this way.
+  if ('toJSON' in value && typeof value.toJSON === 'function') return inner(value.toJSON());
+  return `{${pairsOf(value, SHOWN, inner)}}`;
+}
+
+/** Returns the stack and the causes of an error. Like pino, it omits a cause that is no error. */
+function textOfError(error: Error & { readonly code?: unknown; readonly errors?: unknown }, inner: (value: unknown) => string): string {
+  const { name, message, stack = '', code, cause, errors } = error;
   const lines = [stack !== '' && String(stack).includes(message) ? stack : `${name}: ${message}\n${stack}`];
-  if (code !== undefined) lines.push(`code: ${textOf(code, seen)}`);
-  if (Array.isArray(errors)) for (const part of errors.slice(0, ERRORS_MAX)) lines.push(`contains: ${textOf(part, seen)}`);
-  if (isError(cause)) lines.push(`caused by: ${textOf(cause, seen)}`);
+  if (code !== undefined) lines.push(`code: ${inner(code)}`);
+  if (Array.isArray(errors)) for (const part of errors.slice(0, OBJECTS_MAX)) lines.push(`contains: ${inner(part)}`);
+  if (isError(cause)) lines.push(`caused by: ${inner(cause)}`);
   return lines.join('\n');
 }
 
-/** Returns a field as text. A string is not quoted, so that a mask finds its secret. */
+/** Returns one of Quorate's own fields as text. */
 function textOfField(value: unknown): string {
-  return typeof value !== 'object' || isError(value) ? textOf(value) : jsonOf(value);
+  if (typeof value !== 'object' || isError(value)) return textOf(value);
+  return JSON.stringify(value, (_key, each) => (typeof each === 'bigint' ? String(each) : each));
 }
 
-function jsonOf(value: object | null, names?: string[]): string {
-  try {
-    return JSON.stringify(value, names);
-  } catch {
-    // A promise may reject with anything, even with a cycle.
-    return '[object]';
-  }
+function pairsOf(object: object, names: readonly string[], text: (value: unknown) => string): string {
+  const pairs = names.map((name) => [name, Reflect.get(object, name)] as const).filter(([, value]) => value !== undefined);
+  return pairs.map(([name, value]) => `${name}=${text(value)}`).join(', ');
 }

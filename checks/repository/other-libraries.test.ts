@@ -172,6 +172,7 @@ test('a wrapper of winston that masks each string sees all of a line, also in a 
 test.each([
   [{ message: 'declined', headers: { authorization: 'Bearer hunter2' } }, '{message=declined}'],
   [{ message: 'hunter2', toJSON: () => ({ code: 7 }) }, '{code=7}'],
+  [{ error: Object.assign(new Error('hunter2'), { toJSON: () => 'hidden' }) }, '{error=hidden}'],
   [new Response('', { status: 503, statusText: 'Busy' }), '{status=503, statusText=Busy}'],
   [['why', { errors: [{ reason: 'late' }] }], '[why, {errors=[{reason=late}]}]'],
   [{ message: 'a "quoted" word', code: 1n }, '{message=a "quoted" word, code=1}'],

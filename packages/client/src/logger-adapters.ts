@@ -6,7 +6,7 @@ import type { ClientLogger } from './client-log.js';
 /** The most objects in the text of a failure, with its causes and parts. */
 const OBJECTS_MAX = 32;
 
-/** What a line shows of an object that is no error. The rest may be a request's credentials. */
+/** The properties that are shown of an object that is no error. Others may hold credentials. */
 const SHOWN = ['name', 'message', 'code', 'errno', 'status', 'statusText', 'reason', 'error', 'errors'];
 
 const OTHER_LEVELS = 'a function (if yours has other levels, pass { info, warn, error } of your own)';
@@ -71,10 +71,14 @@ function textOf(value: unknown, seen = new Set<object>()): string {
   seen.add(value);
   const inner = (each: unknown): string => textOf(each, seen);
   if (isError(value)) return textOfError(value, inner);
-  if (Array.isArray(value)) return `[${value.slice(0, OBJECTS_MAX).map(inner).join(', ')}]`;
-  // A class may hide its secrets in this way.
-  if ('toJSON' in value && typeof value.toJSON === 'function') return inner(value.toJSON());
-  return `{${pairsOf(value, SHOWN, inner)}}`;
+  if (hasToJson(value)) return inner(value.toJSON());
+  const part = (each: unknown): string => inner(hasToJson(each) ? each.toJSON() : each);
+  return Array.isArray(value) ? `[${value.slice(0, OBJECTS_MAX).map(part).join(', ')}]` : `{${pairsOf(value, SHOWN, part)}}`;
+}
+
+/** Returns true for a value that says how it is shown, which is how a class hides its secrets. */
+function hasToJson(value: unknown): value is { toJSON(): unknown } {
+  return typeof Object(value).toJSON === 'function';
 }
 
 /** Returns the stack and the causes of an error. Like pino, it omits a cause that is no error. */

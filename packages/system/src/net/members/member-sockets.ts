@@ -4,7 +4,7 @@
  * TCP.
  */
 import { hkdfSync } from 'node:crypto';
-import net, { type Server, type Socket } from 'node:net';
+import net, { type Server, type Socket, type TcpNetConnectOpts } from 'node:net';
 import tls from 'node:tls';
 import type { ServerAddress } from '@quorate/client/internal';
 import { HostResolver } from '@quorate/connect';
@@ -17,7 +17,7 @@ export interface MemberSockets {
   /** Creates a server that reports authenticated connections. */
   createServer(onSocket: (socket: Socket) => void): Server;
   /** Connects, and calls `onOpen` once the other end is authenticated. */
-  connect(address: ServerAddress & Pick<net.TcpNetConnectOpts, 'lookup' | 'autoSelectFamily'>, onOpen: () => void): Socket;
+  connect(address: ServerAddress & Pick<TcpNetConnectOpts, 'lookup' | 'autoSelectFamily'>, onOpen: () => void): Socket;
 }
 
 /**

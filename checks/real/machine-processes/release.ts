@@ -31,7 +31,8 @@ export async function runBesideRelease(setting: Setting, { release, released, sc
   const waiting = chosen.values();
   const failures: Error[] = [];
   const work = async (): Promise<void> => {
-    for (const { name, run } of waiting) await run({ released, folder, hosts }).catch((cause) => failures.push(new Error(name, { cause })));
+    for (const { name, run } of waiting)
+      await run({ release, released, folder, hosts }).catch((cause) => failures.push(new Error(name, { cause })));
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
   await own?.[0]?.kill();

@@ -181,6 +181,21 @@ test.each([
   expect(text).toBe(`it has failed (voters=[1,2]): ${shown}`);
 });
 
+test.each(['hun\tter', 'hun\r\nter', 'hun\nter'])('a mask finds each line of the secret %j', (secret) => {
+  const mask = (text: string) => secret.split(/\r?\n/).reduce((masked, line) => masked.replaceAll(line, '*'), text);
+  const masked = fromWinston({ info: mask, warn: mask, error: mask }).warn({ err: `is ${secret}`, reason: secret }, 'no login');
+  expect(masked).toMatch(/^no login \(reason=[*\s]+\): is [*\s]+$/);
+});
+
+test.each([
+  ['32 strings', Array(32).fill('a'), `[${'a, '.repeat(31)}a]`],
+  ['33 strings', Array(33).fill('a'), `[${'a, '.repeat(32)}…]`],
+  ['31 objects', Array.from({ length: 31 }, () => ({})), `[${'{}, '.repeat(30)}{}]`],
+  ['32 objects', Array.from({ length: 32 }, () => ({})), `[${'{}, '.repeat(31)}…]`],
+])('the text of a list of %s is whole, or marks its cut', async (_, err, shown) => {
+  expect(await outputOf(LOGGERS['Nest'] as never, (logger) => logger.error({ err }, 'failed'))).toBe(`failed: ${shown}`);
+});
+
 test('an adapter refuses a logger that lacks a level', () => {
   const logger = winston.createLogger({ levels: winston.config.syslog.levels });
   expect(() => fromWinston(logger)).toThrow('warn of the logger for fromWinston must be a function (if yours has other levels, pass');

@@ -56,8 +56,10 @@ function adapt(adapter: string, logger: object, info: string, argumentsOf: (fiel
 /** Returns an entry as text. Its further lines are indented, so none passes for another entry. */
 function textOfLine({ err, ...fields }: { readonly err?: unknown }, message: string): string {
   const pairs = pairsOf(fields, Object.keys(fields), textOfField);
-  const head = printable(pairs === '' ? message : `${message} (${pairs})`);
-  return err === undefined ? head : `${head}: ${textOf(err).split('\n').map(printable).join('\n  ')}`;
+  const head = pairs === '' ? message : `${message} (${pairs})`;
+  const lines = (err === undefined ? head : `${head}: ${textOf(err)}`).split(/\r?\n/);
+  // A tab forges nothing, and a mask would not find a secret whose tab was escaped.
+  return lines.map((line) => line.split('\t').map(printable).join('\t')).join('\n  ');
 }
 
 /**
@@ -73,7 +75,12 @@ function textOf(value: unknown, seen = new Set<object>()): string {
   if (isError(value)) return textOfError(value, inner);
   if (hasToJson(value)) return inner(value.toJSON());
   const part = (each: unknown): string => inner(hasToJson(each) ? each.toJSON() : each);
-  return Array.isArray(value) ? `[${value.slice(0, OBJECTS_MAX).map(part).join(', ')}]` : `{${pairsOf(value, SHOWN, part)}}`;
+  return Array.isArray(value) ? `[${firstOf(value, part).join(', ')}]` : `{${pairsOf(value, SHOWN, part)}}`;
+}
+
+/** Returns the first items of a list as text, and a mark in the place of the rest. */
+function firstOf(list: readonly unknown[], text: (value: unknown) => string): string[] {
+  return [...list.slice(0, OBJECTS_MAX).map(text), ...(list.length > OBJECTS_MAX ? ['…'] : [])];
 }
 
 /** Returns true for a value that says how it is shown, which is how a class hides its secrets. */
@@ -86,7 +93,7 @@ function textOfError(error: Error & { readonly code?: unknown; readonly errors?:
   const { name, message, stack = '', code, cause, errors } = error;
   const lines = [stack !== '' && String(stack).includes(message) ? stack : `${name}: ${message}\n${stack}`];
   if (code !== undefined) lines.push(`code: ${inner(code)}`);
-  if (Array.isArray(errors)) for (const part of errors.slice(0, OBJECTS_MAX)) lines.push(`contains: ${inner(part)}`);
+  if (Array.isArray(errors)) for (const part of firstOf(errors, inner)) lines.push(`contains: ${part}`);
   if (isError(cause)) lines.push(`caused by: ${inner(cause)}`);
   return lines.join('\n');
 }

@@ -62,15 +62,17 @@ test.each(['announced', 'streamed'])('a sender reads the refusal of a body far a
   expect([events, (await call('set', posting(SET))).status]).toEqual([[413], 200]);
 });
 
-test('a refused body that never ends loses its connection', async () => {
+test('a refused body that never ends loses its connection after 5 s', async () => {
   const { base } = await served({ allowChanges: () => true });
   const headers = { 'content-type': 'application/json', 'content-length': 2 ** 30 };
+  const begunMs = performance.now();
   const sending = request(`${base}/api/import`, { method: 'POST', headers }).on('error', () => {});
   const trickle = setInterval(() => sending.write(' '), 50);
   onTestFinished(() => clearInterval(trickle));
   const [response] = await once(sending, 'response');
   expect(response.resume().statusCode).toBe(413);
   await expect.poll(() => sending.socket?.destroyed, { timeout: 20_000 }).toBe(true);
+  expect(performance.now() - begunMs).toBeGreaterThan(4_900);
 });
 
 test("an error of the host's check refuses the change, and goes only to the log", async () => {

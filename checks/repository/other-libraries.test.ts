@@ -294,10 +294,9 @@ describe.each(Object.entries(LOGGERS))('the logger of %s', (_, create) => {
   });
 
   test('gets the lines of a server', async () => {
-    const client = { port: 0, misspelt: true };
+    const client = { port: 0 };
     const text = await logOf(async (logger) => (await startServer({ memory: true, client, logger })).close());
     expect(text).toContain('listening');
-    expect(text).toContain('misspelt is not an option');
   });
 
   test('gets the lines of a client and of a machine', async () => {

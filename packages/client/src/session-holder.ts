@@ -3,9 +3,11 @@
  *
  * `Client` extends this class. It adds the requests to the servers.
  */
+
 import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { type AuthRequest, checkOptions, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { type AuthRequest, checkSignal, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
+import { warnOfUnknown } from './calls/ignored-options.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
 import { type ClientLogger, reportState } from './client-log.js';
@@ -243,8 +245,9 @@ export abstract class SessionHolder {
    * @throws the reason of the signal.
    */
   async close(options?: CallOptions): Promise<void> {
-    checkOptions('close', options, takes('close').options);
+    warnOfUnknown('close', options, takes('close').options, this.logger);
     const signal = options?.signal;
+    checkSignal(signal);
     this.#closed ??= new Promise((resolve) => this.#machine.close(resolve));
     await this.#closed.finally(onAbort(signal, () => this.#machine.abandon()));
     throwIfAborted(signal);

@@ -63,7 +63,8 @@ describe('an option that does not exist', () => {
     expect(methods.filter((name) => !own.includes(name)).sort()).toEqual(Object.keys(calls).sort());
   });
 
-  test.each(Object.entries(calls))('is refused by %s', async (_name, call) => {
+  // A close goes on, so that its session does not stay.
+  test.each(Object.entries(calls).filter(([name]) => name !== 'close'))('is refused by %s', async (_name, call) => {
     await expect((async () => call())()).rejects.toThrow(/^expectedVersion is not an option of .+: these are .*signal/);
   });
 

@@ -4,9 +4,11 @@
  * A lookup cannot be cancelled, and Node runs only two at a time in the whole process. If every
  * dial began its own, those of one dead name would soon queue in front of all others.
  */
+
 import dns, { type LookupAddress, type LookupOptions, type SrvRecord } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
-import { type Clock, nextTick, realClock, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, nextTick, realClock } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { findService } from './service-records.js';
 
 /** The time that a lookup gets before the last answer is used instead, in milliseconds. */
@@ -47,7 +49,7 @@ export class HostResolver {
   readonly #results = new Map<string, Promise<readonly unknown[]>>();
 
   constructor(options: HostResolverOptions = {}) {
-    warnOfUnknown('HostResolver', options, { forgetsRemovedNames: true, onStale: true, clock: true });
+    refuseUnknown('HostResolver', options, { forgetsRemovedNames: true, onStale: true, clock: true });
     this.#options = options;
   }
 

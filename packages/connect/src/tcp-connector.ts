@@ -18,8 +18,8 @@ import {
   RESPONSE_BYTES_MAX,
   type ServerAddress,
 } from '@quorate/client/internal';
-import { type OptionNames, realRandom, type SaslMechanism, warnOfUnknown } from '@quorate/ports/internal';
-import { checkSignal, checkWhole, hostPort } from '@quorate/protocol/internal';
+import { realRandom, type SaslMechanism } from '@quorate/ports/internal';
+import { checkSignal, checkWhole, hostPort, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { HostAddresses } from './host-addresses.js';
 import { HostResolver, isLocalhost } from './host-resolver.js';
@@ -58,7 +58,7 @@ const FRAME_BYTES_LIMIT = 0x7fff_ffff;
  * @throws Error if the `jaas.conf` of the option `sasl` cannot be read, or has a mistake.
  */
 export function tcpConnector(hosts: string, options: TcpConnectorOptions = {}): Connector {
-  warnOfUnknown('tcpConnector', options, TCP_OPTION_NAMES);
+  refuseUnknown('tcpConnector', options, TCP_OPTION_NAMES);
   return connectorTo(targetOf(hosts, options));
 }
 
@@ -79,7 +79,7 @@ export async function connect(
   options: Omit<ClientOptions, 'connector'> & CallOptions & TcpConnectorOptions = {},
 ): Promise<Client> {
   const { responseBytesMax, tls, sasl, ...clientOptions } = options;
-  warnOfUnknown('connect', { tls, logger: options.logger }, { tls: TLS_NAMES, logger: true });
+  refuseUnknown('connect', { tls }, { tls: TLS_NAMES });
   return connectBy(tcpConnector(hosts, { responseBytesMax, tls, sasl }), clientOptions);
 }
 

@@ -7,8 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { isAbsolute, sep } from 'node:path';
 import type { SecureContextOptions, Server } from 'node:tls';
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { pemText } from '@quorate/protocol/internal';
+import { pemText, refuseUnknown } from '@quorate/protocol/internal';
 import { lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';
 
 /** Keys and certificates that may be replaced. */
@@ -39,7 +38,7 @@ export interface TlsFiles {
  * const client = await connect('zk1:2281', { tls });
  */
 export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name in keyof Files & keyof TlsFiles]: string } & RenewableTls {
-  warnOfUnknown<TlsFiles>('tlsFiles', files, { key: true, cert: true, ca: true });
+  refuseUnknown<TlsFiles>('tlsFiles', files, { key: true, cert: true, ca: true });
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
   const parts = names.map((name) => {
     const path = absolute(files[name] as string);

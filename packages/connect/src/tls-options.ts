@@ -1,8 +1,9 @@
 /** Turns TLS settings into options for `node:tls`. All who accept or dial with TLS use this. */
+
 import { X509Certificate } from 'node:crypto';
 import { isIPv6 } from 'node:net';
 import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls';
-import type { OptionNames } from '@quorate/ports/internal';
+import { type OptionNames } from '@quorate/protocol/internal';
 import type { RenewableTls } from './tls-files.js';
 import { trustOptions } from './trust-anchors.js';
 import { checkPair, lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';

@@ -4,8 +4,8 @@ import { createReadStream, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Damage, Inspection } from '@quorate/log';
-import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
-import { formatConfig, InvariantError, isProtocolError, type TxnDigest, type Zxid } from '@quorate/protocol/internal';
+import { DiskError } from '@quorate/ports/internal';
+import { formatConfig, InvariantError, isProtocolError, refuseUnknown, type TxnDigest, type Zxid } from '@quorate/protocol/internal';
 import type { Database } from '@quorate/server';
 import type { ExaminedContents, ExaminedState, OnProgress } from '@quorate/system/internal';
 import {
@@ -74,7 +74,7 @@ const NO_STORE: LiveExamination = { kind: 'quorate', verdict: 'OK', findings: []
  * ApacheFileError UNSUPPORTED, or any error of the file system.
  */
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
-  warnOfUnknown('examineDataDirectory', options, { directory: true, logDirectory: true, ignoreDigest: true, onProgress: true });
+  refuseUnknown('examineDataDirectory', options, { directory: true, logDirectory: true, ignoreDigest: true, onProgress: true });
   const { isInUse, ...examination } = await examineDirectory(options);
   if (isInUse) throw new DiskError('LOCKED', `another process uses this directory, ${options.directory}: stop it first`);
   return examination;

@@ -1,4 +1,5 @@
 /** Opens an ensemble by a setting, so that one program works in process and over the network. */
+
 import {
   CALL_OPTION_NAMES,
   type CallOptions,
@@ -9,7 +10,7 @@ import {
   parseConnectString,
 } from '@quorate/client/internal';
 import { TCP_OPTION_NAMES, type TcpConnectorOptions } from '@quorate/connect/internal';
-import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
+import { type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import type { Logger } from '@quorate/system/internal';
 import { checkLoggerOption, ignoringErrors } from '@quorate/system/internal';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
@@ -51,8 +52,8 @@ const OPTION_NAMES: OptionNames<OpenEnsembleOptions & Pick<PlaceOptions, 'minFen
  * const client = await place.connect();
  */
 export async function openEnsemble(where: Where, options: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {
-  checkLoggerOption('openEnsemble', options);
-  warnOfUnknown('openEnsemble', options, OPTION_NAMES);
+  checkLoggerOption(options);
+  refuseUnknown('openEnsemble', options, OPTION_NAMES);
   const parsed = parse(where);
   return new OpenedEnsemble(await openPlace(parsed, { ...options, logger: placeLogger(parsed, options.logger) }));
 }

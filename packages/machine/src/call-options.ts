@@ -1,12 +1,13 @@
 /** Applies the options of a call, for a replica or a caller. */
 import { onAbort } from '@quorate/client/internal';
-import { checkNames } from '@quorate/protocol/internal';
+import { checkNames, type OptionNames } from '@quorate/protocol/internal';
 import { abortError, badCall, messageOf } from './core/machine-error.js';
 import type { PendingCall } from './core/replica/call.js';
 import { failCall } from './core/replica/outbox.js';
 import type { SubmitOptions, WaitOptions } from './replica-options.js';
 
 export const NO_OPTIONS = {};
+export const WAIT_OPTION_NAMES: OptionNames<WaitOptions> = { signal: true, timeoutMs: true };
 export const SUBMIT_OPTIONS: readonly (keyof SubmitOptions)[] = ['id', 'shrinks', 'signal', 'timeoutMs'];
 
 /** Refuses an unknown option as BAD_CALL. A misspelt `id` would let a retry be applied twice. */

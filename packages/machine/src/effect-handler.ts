@@ -1,5 +1,7 @@
 /** Calls a user's handler of effects for the core, which knows neither promises nor signals. */
+
 import { bindContext } from '@quorate/ports/internal';
+import { callbackArgument } from '@quorate/protocol/internal';
 import type { Handler } from './core/replica/dispatcher.js';
 
 /** The second argument of the handler of an effect. */
@@ -21,14 +23,14 @@ export function attemptsOf(handler: (args: never, context: EffectContext) => unk
   const run = bindContext(handler);
   return ({ args, id, attempt, onEnd }) => {
     const abort = new AbortController();
-    const context = {
+    const context = callbackArgument({
       id,
       attempt,
       // To make a signal costs more than the rest of an effect.
       get signal() {
         return abort.signal;
       },
-    };
+    });
     // The handler may call its replica, which is in the middle of a turn.
     const handled = untilTurn().then(() => run(args as never, context));
     handled.then(

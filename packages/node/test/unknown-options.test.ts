@@ -1,81 +1,65 @@
-import { type OptionNames, realClock, warnOfUnknown } from '@quorate/ports/internal';
+import { MemoryDisk, realClock } from '@quorate/ports/internal';
+import type { OptionNames } from '@quorate/protocol/internal';
 import { MemoryStorage } from '@quorate/zab';
 import { Ensemble, Lock, Semaphore } from 'quorate';
-import { afterEach, beforeEach, expect, expectTypeOf, test, vi } from 'vitest';
-import { listen, openEnsemble, startServer } from '../src/index.js';
+import { expect, expectTypeOf, test } from 'vitest';
+import { connect, listen, openEnsemble, startServer, tcpConnector } from '../src/index.js';
 
-let emitted: string[];
-
-beforeEach(() => {
-  emitted = [];
-  vi.spyOn(process, 'emitWarning').mockImplementation((message) => void emitted.push(String(message)));
-});
-afterEach(() => vi.restoreAllMocks());
-
-/** Returns a logger that keeps the first clause of each warning of an option. */
+/** Returns a logger that keeps the first clause of each warning. */
 function newLogger() {
   const facts: string[] = [];
-  const warn = (fields: object, message: string) => void ('option' in fields && facts.push(message.replace(/,.*/, '')));
-  return { facts, info() {}, warn, error() {} };
+  return { facts, info() {}, warn: (_: object, message: string) => void facts.push(message.replace(/,.*/, '')), error() {} };
 }
 
-test('a core warns the process once, with the key, the function and its options', () => {
-  const options = { clock: realClock, flushMs: 1 };
-  for (let count = 0; count < 2; count++) new MemoryStorage(options).close();
-  expect(emitted).toEqual(['flushMs is not an option of MemoryStorage, so Quorate ignores it: the options are clock']);
+const refusal = (message: string) => expect.objectContaining({ name: 'TypeError', message: expect.stringContaining(message) });
+
+const peer = { sid: 1, host: '127.0.0.1', quorumPort: 1, electionPort: 2 };
+const tls = { minVersoin: 'TLSv1.3' } as never;
+
+test.each<[string, () => unknown]>([
+  ['flushMs is not an option of MemoryStorage: these are clock', () => new MemoryStorage({ clock: realClock, flushMs: 1 } as never)],
+  ['size is not an option of MemoryDisk: these are clock, ', () => new MemoryDisk({ clock: realClock, size: 1 } as never)],
+  ['ssl is not an option of tcpConnector', () => tcpConnector('127.0.0.1:1', { ssl: {} } as never)],
+  ['minVersoin is not an option of tls of connect', () => connect('127.0.0.1:1', { tls })],
+  ['minVersoin is not an option of tls of openEnsemble', () => openEnsemble('127.0.0.1:1', { tls })],
+  ['role is not an option of servers of', () => startServer({ memory: true, servers: [{ ...peer, role: 'voter' } as never] })],
+  ['cnxns is not an option of client of', () => startServer({ memory: true, client: { port: 0, cnxns: 5 } as never })],
+])('%s, each time', async (message, call) => {
+  for (let count = 0; count < 2; count++) await expect(async () => call()).rejects.toEqual(refusal(message));
 });
 
-test('a function with a logger warns only that, and takes an undefined value for absent', async () => {
-  await using ensemble = await Ensemble.start({ servers: 1 });
-  const options = { port: 0, logger: newLogger(), backlog: 5, absent: undefined };
-  await using _listener = await listen(ensemble, options);
-  expect(options.logger.facts).toEqual(['backlog is not an option of listen']);
-  expect(emitted).toEqual([]);
-});
-
-test('a server warns of options within options and lists, and its port takes no server', async () => {
-  const logger = newLogger();
-  const client = { port: 0, maxClientCnxns: 5 };
-  const servers = [{ sid: 1, host: '127.0.0.1', quorumPort: 1, electionPort: 2, role: 'voter' }];
-  await using server = await startServer({ memory: true, logger, client, servers });
-  await using _listener = await listen(server, { port: 0, server: 1, logger });
-  expect(logger.facts).toEqual([
-    'role is not an option of servers of startServer',
-    'maxClientCnxns is not an option of client of startServer',
-    'server is not an option of listen',
-  ]);
-});
-
-test('an object that passes through several functions is reported by the first', async () => {
-  const logger = newLogger();
-  const tls = { ciphers: undefined, rejectUnauthorized: false };
-  await using ensemble = await Ensemble.start({ servers: 1 });
-  await using listener = await listen(ensemble, { port: 0 });
-  await using _opened = await openEnsemble(listener.address, { tls, logger });
-  expect(logger.facts).toEqual(['rejectUnauthorized is not an option of tls of openEnsemble']);
-  expect(emitted).toEqual([]);
+test("an undefined value is absent, and only an ensemble's port takes a server", async () => {
+  await using server = await startServer({ memory: true, client: { port: 0, absent: undefined } as never });
+  await expect(listen(server, { port: 0, server: 1 })).rejects.toEqual(refusal('server is not an option of listen'));
 });
 
 test('only a lock takes within', async () => {
+  await using ensemble = await Ensemble.start({ servers: 1 });
+  const client = await ensemble.connect();
+  const lock = new Lock(client, '/lock');
+  const options = { within: await lock.acquire({ within: undefined }), timeoutMs: 20_000 };
+  await lock.acquire(options);
+  await expect(new Semaphore(client, '/semaphore', { permits: 1 }).acquire(options)).rejects.toEqual(refusal('within is not an option'));
+});
+
+test('a release and a close go on, and warn once', async () => {
+  const logger = newLogger();
+  await using ensemble = await Ensemble.start({ servers: 1 });
+  const [ann, bob] = [await ensemble.connect({ logger }), await ensemble.connect()];
+  const options = { timeoutMs: 20_000, signal: undefined };
+  for (let count = 0; count < 2; count++) await (await new Lock(ann, '/lock').acquire(options)).release(options);
+  expect((await bob.getChildren('/lock')).children).toEqual([]);
+  await new Lock(ann, '/lock').acquire();
+  await ann.close(options);
+  expect(await new Lock(bob, '/lock').tryAcquire()).toBeDefined();
+  expect(logger.facts).toEqual(['timeoutMs is not an option of release', 'timeoutMs is not an option of close']);
+});
+
+test('generated names cause a bounded number of warnings', async () => {
   const logger = newLogger();
   await using ensemble = await Ensemble.start({ servers: 1 });
   const client = await ensemble.connect({ logger });
-  const lock = new Lock(client, '/lock');
-  const options = { within: await lock.acquire(), timeoutMs: 20_000 };
-  await lock.acquire(options);
-  expect(logger.facts).toEqual([]);
-  await new Semaphore(client, '/semaphore', { permits: 1 }).acquire(options);
-  expect(logger.facts).toEqual(['within is not an option of a call that waits']);
-});
-
-test('a logger that throws does not fail the call', () => {
-  warnOfUnknown<object>('f', { a: 1 }, {}, { warn: () => expect.unreachable() });
-  expect(emitted).toHaveLength(1);
-});
-
-test('generated names cause a bounded number of warnings', () => {
-  const logger = newLogger();
-  for (let index = 0; index < 2_000; index++) warnOfUnknown<object>('f', { [index]: 1 }, {}, logger);
+  await client.close({ ...Array(2_000).fill(1) } as object);
   expect(logger.facts).toHaveLength(1_000);
 });
 

@@ -1,6 +1,5 @@
 import type { Clock } from './clock.js';
 import { type Answered, type Disk, DiskError, type DiskFile, type Finished } from './disk.js';
-import { warnOfUnknown } from './platform/unknown-options.js';
 import { oneIn, type Random, randomBelow } from './random.js';
 
 /**
@@ -16,6 +15,8 @@ export interface DiskCall {
 
 /** The fault of a call. A short write leaves the first half of its bytes. */
 export type DiskFault = 'IO' | 'NO_SPACE' | 'SHORT_WRITE';
+
+const OPTION_NAMES = ['clock', 'capacityBytes', 'sectorBytes', 'onCall'];
 
 export interface MemoryDiskOptions {
   /** The clock that defers the callbacks. */
@@ -53,7 +54,8 @@ export class MemoryDisk implements Disk {
   #closed = false;
 
   constructor(options: MemoryDiskOptions) {
-    warnOfUnknown('MemoryDisk', options, { clock: true, capacityBytes: true, sectorBytes: true, onCall: true });
+    const other = Object.keys(options).find((name) => !OPTION_NAMES.includes(name));
+    if (other !== undefined) throw new TypeError(`${other} is not an option of MemoryDisk: these are ${OPTION_NAMES.join(', ')}`);
     this.#options = options;
   }
 

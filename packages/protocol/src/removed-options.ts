@@ -8,9 +8,7 @@ const STEPS = {
   rollingUpgradeFrom: 'remove it, once no process with Quorate 0.1 uses the same path',
 } as const;
 
-export type RemovedOption = keyof typeof STEPS;
-
 /** Returns the step for an option that was removed; undefined for any other name. */
 export function stepForRemoved(name: string): string | undefined {
-  return Object.hasOwn(STEPS, name) ? STEPS[name as RemovedOption] : undefined;
+  return Object.hasOwn(STEPS, name) ? STEPS[name as keyof typeof STEPS] : undefined;
 }

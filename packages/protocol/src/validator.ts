@@ -2,7 +2,7 @@
  * Checks the arguments and options of every package. Each check throws a TypeError that names the
  * argument, its rule and the value that was given.
  */
-import { type RemovedOption, stepForRemoved } from './removed-options.js';
+import { checkNames, refuseName } from './option-names.js';
 
 /** Refuses a value unless the condition holds. The message has the value as text, a list too. */
 export function checkOption(condition: boolean, name: string, rule: string, value: unknown): void {
@@ -35,24 +35,9 @@ export function checkByRules(what: string, options: object, rules: Readonly<Reco
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined) continue;
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
-    if (rule === undefined) refuseName(what, name, Object.keys(rules));
+    if (rule === undefined) refuseName(what, options, name, Object.keys(rules));
     rule(name, value);
   }
-}
-
-/** Refuses an option that does not exist. A misspelt one would otherwise be ignored. */
-export function checkNames(what: string, options: object, names: readonly string[]): void {
-  const other = Object.keys(options).find((name) => !names.includes(name));
-  if (other !== undefined) refuseName(what, other, names);
-}
-
-/** Refuses a removed option, for a function that only warns of unknown ones. */
-export function refuseRemoved(what: string, options: unknown, name: RemovedOption): void {
-  if (Object(options)[name] !== undefined) refuseName(what, name, []);
-}
-
-function refuseName(what: string, name: string, names: readonly string[]): never {
-  throw new TypeError(`${name} is not an option of ${what}: ${stepForRemoved(name) ?? `these are ${names.join(', ')}`}`);
 }
 
 /** Refuses anything but an AbortSignal of any realm, or undefined. */

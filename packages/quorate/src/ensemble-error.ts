@@ -1,5 +1,3 @@
-import { warnOfUnknown } from '@quorate/ports/internal';
-
 /** Why an ensemble could not do what it was asked. The names are stable. */
 export type EnsembleErrorCode =
   /** No server has that sid. */
@@ -34,7 +32,6 @@ export class EnsembleError extends Error {
 
   constructor(code: EnsembleErrorCode, message: string, options: { readonly cause?: unknown } = {}) {
     super(message, options);
-    warnOfUnknown('EnsembleError', options, { cause: true });
     this.code = code;
   }
 }

@@ -38,7 +38,7 @@ export { listenWebSocketWith } from './server/clients/listen-websocket.js';
 export type { LinkPort } from './server/clients/stream-link.js';
 export type { Upgrade, UpgradeRequest } from './server/clients/websocket-upgrade.js';
 export { ensembleConfigOf } from './server/config/ensemble-config.js';
-export { warnOfInnerOptions } from './server/config/inner-options.js';
+export { refuseUnknownWithin } from './server/config/inner-options.js';
 export { checkedServerConfig, checkServerConfig } from './server/config/server-config.js';
 export { readJavaSettings } from './server/config/zoo-cfg.js';
 export { isOverridden } from './server/config/zoo-cfg-notes.js';

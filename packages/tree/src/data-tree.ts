@@ -14,6 +14,7 @@ import {
   ProtocolError,
   QUOTA_PATH,
   refuse,
+  refuseUnknown,
   type Stat,
   type Steps,
   type Txn,
@@ -100,6 +101,7 @@ export class DataTree {
    * @param sum the sum of the digests that the store's rows have. When absent, they are computed.
    */
   constructor(options: DataTreeOptions = {}, store: ZnodeStore = builtInZnodes(options), sum?: TreeDigest) {
+    refuseUnknown('DataTree', options, { digest: true, hashSeed: true, nativeCrc32: true });
     this.store = store;
     this.nativeCrc32 = options.nativeCrc32;
     const quotaRoot = store.find(QUOTA_PATH);

@@ -1,6 +1,5 @@
-import type { OptionNames } from '@quorate/ports/internal';
-
 /** Limits that seldom change. Tests lower them, so that they can reach them quickly. */
+import { type OptionNames } from '@quorate/protocol/internal';
 export interface Limits {
   /**
    * The number of committed txns kept in memory although a snapshot covers them (ZooKeeper's

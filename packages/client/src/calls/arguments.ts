@@ -6,7 +6,6 @@
  * `TypeError`. The message of both names the rule.
  */
 
-import type { OptionNames } from '@quorate/ports/internal';
 import {
   type Acl,
   type CreateMode,
@@ -21,6 +20,7 @@ import {
   isSequential,
   isTtl,
   isWellFormed,
+  type OptionNames,
   refuse,
   TTL_MS_MAX,
   validatePath,

@@ -1,7 +1,6 @@
 /** Backup and restore for the ensemble of a service. The file is that of any Quorate server. */
 import { addAbortSignal, PassThrough } from 'node:stream';
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { checkText, formatZxid } from '@quorate/protocol/internal';
+import { checkText, formatZxid, refuseUnknown } from '@quorate/protocol/internal';
 import { type Backup, readBackup, restoredName, saveBackup, writeBackup } from '@quorate/system/internal';
 import { InstanceFiles } from './instance-files.js';
 import { ACCESS_NAMES, type InstanceAccess, type JoinOptions } from './join-options.js';
@@ -18,7 +17,7 @@ import { ask, SILENCE_MS_MAX } from './operator-requests.js';
  * await backupEnsemble('shop.backup', { name: 'shop', address: '10.0.0.7:2888', secret });
  */
 export async function backupEnsemble(file: string, access: InstanceAccess): Promise<string> {
-  warnOfUnknown('backupEnsemble', access, ACCESS_NAMES);
+  refuseUnknown('backupEnsemble', access, ACCESS_NAMES);
   checkText('file', file);
   const bytes = new PassThrough();
   const [, call] = await ask(access, 'backup', { onBytes: (chunk) => bytes.write(Buffer.from(chunk)), onClose: () => bytes.end() });
@@ -49,7 +48,7 @@ export async function backupEnsemble(file: string, access: InstanceAccess): Prom
  * await restoreEnsemble('shop.backup', { name: 'shop', dataDir: '/var/lib/shop' });
  */
 export async function restoreEnsemble(file: string, options: Pick<JoinOptions, 'name' | 'dataDir'>): Promise<string> {
-  warnOfUnknown('restoreEnsemble', options, { name: true, dataDir: true });
+  refuseUnknown('restoreEnsemble', options, { name: true, dataDir: true });
   const { name, dataDir } = options ?? {};
   for (const [option, value] of Object.entries({ file, name, dataDir })) checkText(option, value);
   const backup = readBackup(file);

@@ -1,8 +1,8 @@
 /** The promises, clients and signals around the core of an instance. */
 
 import { type CallOptions, Client, CONNECT_TIMEOUT_MS, onEnd, waitFor, withSignals } from '@quorate/client/internal';
-import { realClock, warnOfUnknown } from '@quorate/ports/internal';
-import { membersOf } from '@quorate/protocol/internal';
+import { realClock } from '@quorate/ports/internal';
+import { membersOf, refuseUnknown } from '@quorate/protocol/internal';
 import type { ClientLink, Outlook, Presence, Sid, Surroundings } from '@quorate/server/internal';
 import type { LinkPort, RunningServer } from '@quorate/system/internal';
 import { inProcessConnector } from 'quorate';
@@ -130,7 +130,7 @@ export class EnsembleMember {
    * @throws the signal's reason, or an error if the member has retired or stopped.
    */
   async ready(options: Pick<CallOptions, 'signal'> = {}): Promise<void> {
-    warnOfUnknown('EnsembleMember.ready', options, { signal: true }, this.#settings.logger);
+    refuseUnknown('EnsembleMember.ready', options, { signal: true });
     const { signal } = options;
     if (await waitFor<boolean>(signal, (resolve) => this.#instance.awaitReady(resolve))) return;
     if (this.#instance.phase === 'RUNNING') await this.ended;

@@ -1,6 +1,6 @@
 /** Brings the ensemble of a service back after the loss of its majority. */
 
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { ACCESS_NAMES, type InstanceAccess } from './join-options.js';
 import { ask } from './operator-requests.js';
 
@@ -24,7 +24,7 @@ export interface RecoveredEnsemble {
  * const { lastZxid, lostVoters } = await recoverEnsemble({ name: 'shop', address, secret });
  */
 export async function recoverEnsemble(access: InstanceAccess): Promise<RecoveredEnsemble> {
-  warnOfUnknown('recoverEnsemble', access, ACCESS_NAMES);
+  refuseUnknown('recoverEnsemble', access, ACCESS_NAMES);
   const asked: string[] = [];
   for (let address = access?.address; !asked.includes(address); ) {
     asked.push(address);

@@ -1,8 +1,9 @@
 /** An ensemble inside the instances of a service (docs/operating/in-your-service.md). */
+
 import { type Client, throwIfAborted } from '@quorate/client/internal';
 import { TLS_NAMES } from '@quorate/connect/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { warnOfInnerOptions } from '@quorate/system/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
+import { refuseUnknownWithin } from '@quorate/system/internal';
 import { EnsembleMember } from './ensemble-member.js';
 import { InstanceFiles } from './instance-files.js';
 import { type JoinOptions, type JoinSettings, settingsOf } from './join-options.js';
@@ -39,8 +40,8 @@ export function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
 export async function joinWatched(options: JoinOptions, watch: (member: EnsembleMember) => void): Promise<JoinedEnsemble> {
   const settings = settingsOf(options);
   const logger = options.logger;
-  warnOfUnknown('joinEnsemble', { tls: options.tls }, { tls: TLS_NAMES }, logger);
-  warnOfInnerOptions('server of joinEnsemble', options.server ?? {}, logger);
+  refuseUnknown('joinEnsemble', { tls: options.tls }, { tls: TLS_NAMES });
+  refuseUnknownWithin('server of joinEnsemble', options.server ?? {});
   const { signal } = settings;
   throwIfAborted(signal);
   const member = await startMember(settings);

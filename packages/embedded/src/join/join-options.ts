@@ -2,7 +2,7 @@
 
 import type { ClientOptions } from '@quorate/client';
 import { TLS_NAMES } from '@quorate/connect/internal';
-import { checkLogger, type OptionNames } from '@quorate/ports/internal';
+import { checkLogger } from '@quorate/ports/internal';
 import {
   checkBoolean,
   checkByRules,
@@ -12,6 +12,7 @@ import {
   checkSignal,
   checkText,
   checkWhole,
+  type OptionNames,
   type OptionRule,
   SID_MAX,
 } from '@quorate/protocol/internal';
@@ -171,7 +172,7 @@ export function settingsOf(options: JoinOptions): JoinSettings {
   checkObject('the options of joinEnsemble', options);
   for (const required of ['name', 'dataDir', 'listen', 'members'] as const) RULES[required](required, options[required]);
   checkByRules('joinEnsemble', options, RULES);
-  checkLoggerOption('client of joinEnsemble', options.client);
+  checkLoggerOption(options.client);
   checkProtection(options);
   const { members, server } = options;
   const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));

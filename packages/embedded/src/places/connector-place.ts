@@ -1,8 +1,9 @@
 /** Servers behind a connector: separate ones, ours or Apache's, or those of `memory`. */
+
 import { type Client, type Connector, connectTimeoutOf } from '@quorate/client/internal';
 import { connectBy, TLS_NAMES, tcpConnector } from '@quorate/connect/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { digestLogin } from '@quorate/system/internal';
 import type { Ensemble } from 'quorate';
 import { findLeader } from './find-leader.js';
@@ -12,7 +13,7 @@ import type { SecuredServers } from './where.js';
 /** @throws TypeError if the connect string, or the settings of TLS or SASL, are invalid. */
 export function openServers(where: SecuredServers, options: PlaceOptions): Place {
   const { connect, tls = options.tls, sasl = options.sasl, auth, preferLeader = true } = where;
-  warnOfUnknown('{ connect }', { tls }, { tls: TLS_NAMES }, options.logger);
+  refuseUnknown('{ connect }', { tls }, { tls: TLS_NAMES });
   const connector = tcpConnector(connect, { tls, sasl, responseBytesMax: options.responseBytesMax });
   // The count grows if a name turns out to have several addresses.
   const { servers } = connector;

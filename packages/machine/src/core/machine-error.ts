@@ -1,5 +1,3 @@
-import { warnOfUnknown } from '@quorate/ports/internal';
-
 /** Why a call on a replica failed, or why the replica stopped. The names are stable. */
 export type MachineErrorCode =
   /** The command threw. `cause` is a copy of its error. */
@@ -57,7 +55,6 @@ export class MachineError extends Error {
 
   constructor(code: MachineErrorCode, message: string, options: MachineErrorOptions = {}) {
     super(message, options);
-    warnOfUnknown('MachineError', options, { mayHaveBeenApplied: true, cause: true });
     this.code = code;
     this.mayHaveBeenApplied = options.mayHaveBeenApplied ?? false;
     Object.defineProperty(this, BRAND, { value: true });

@@ -1,6 +1,6 @@
-import { knownOf, warnOfUnknown } from '@quorate/ports/internal';
-import { refuseRemoved } from '@quorate/protocol/internal';
+import { knownOf, refuseUnknown } from '@quorate/protocol/internal';
 import type { Replica, Sid } from '@quorate/zab';
+import { WAIT_OPTION_NAMES } from '../call-options.js';
 import { checkMachine, type Machine } from '../core/definition.js';
 import { MachineError } from '../core/machine-error.js';
 import { type PendingCall, rejectCall, resolveCall } from '../core/replica/call.js';
@@ -41,8 +41,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
   constructor(machine: Machine<State, C>, options: MachineMemberOptions) {
     checkMachine(machine);
     checkMemberOptions(options);
-    refuseRemoved('MachineMember', options, 'formatMax');
-    warnOfUnknown('MachineMember', options, MEMBER_OPTION_NAMES);
+    refuseUnknown('MachineMember', options, MEMBER_OPTION_NAMES);
     const log = new ZabLog(machine, options);
     super(machine, log, knownOf(options, REPLICA_OPTION_NAMES));
     this.#log = log;
@@ -85,7 +84,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
    * @throws MachineError
    */
   override async ready(options: WaitOptions = {}): Promise<void> {
-    this.warnOfWaitOptions('ready', options);
+    refuseUnknown('ready', options, WAIT_OPTION_NAMES);
     const { zab } = this.#log;
     const remaining = this.remainderOf(options);
     await this.synced(options);
@@ -99,7 +98,7 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
    * @throws MachineError TIMEOUT, which says what the leader waits for.
    */
   async changeMembers(change: MemberChange, options: WaitOptions = {}): Promise<readonly Sid[]> {
-    this.warnOfWaitOptions('changeMembers', options);
+    refuseUnknown('changeMembers', options, WAIT_OPTION_NAMES);
     const checked = checkedChange(change);
     const remaining = this.remainderOf(options);
     await this.synced(options);

@@ -1,5 +1,4 @@
-import type { OptionNames } from '@quorate/ports/internal';
-import { checkBoolean, checkWhole, type MemberAddress, SID_MAX } from '@quorate/protocol/internal';
+import { checkBoolean, checkWhole, type MemberAddress, type OptionNames, SID_MAX } from '@quorate/protocol/internal';
 import type { DiskTrouble, Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
 import { checkBackupFile } from '../operating/backup-file.js';
 import { type MachineReplicaOptions, REPLICA_OPTION_NAMES } from '../replica-options.js';

@@ -23,7 +23,7 @@ export function warnOnce(logger: WarningLogger | undefined, fact: string, fields
 }
 
 /** Returns true the first time that it gets this owner with this fact. */
-export function isFirst(owner: object, fact: string): boolean {
+function isFirst(owner: object, fact: string): boolean {
   const facts = reported.get(owner) ?? new Set();
   if (facts.has(fact) || facts.size >= FACTS_MAX) return false;
   reported.set(owner, facts.add(fact));

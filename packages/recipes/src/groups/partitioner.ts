@@ -12,8 +12,15 @@ import {
   throwIfAborted,
   untilAborted,
 } from '@quorate/client/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { checkFunction, checkOptions, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
+import {
+  callbackArgument,
+  checkFunction,
+  checkOptions,
+  joinPath,
+  refuseUnknown,
+  validatePath,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { type Hold, runHolding } from '../locks/hold.js';
 import { Lock } from '../locks/lock.js';
 import { deriveSignal } from '../parts/derived-signal.js';
@@ -128,7 +135,7 @@ export class Partitioner {
    * @throws RecipeError CONFLICT if this was called before.
    */
   async run(options: CallOptions = {}): Promise<void> {
-    warnOfUnknown('Partitioner.run', options, CALL_OPTION_NAMES, this.#client.logger);
+    refuseUnknown('Partitioner.run', options, CALL_OPTION_NAMES);
     const { signal } = options;
     if (this.#hasRun) throw new RecipeError('CONFLICT', `this member has taken part in ${this.path} already: make another Partitioner`);
     throwIfAborted(signal);
@@ -226,7 +233,7 @@ export class Partitioner {
     if (held.signal.aborted || claim.aborted) return;
     const { fencingToken } = held;
     const { signal, unfollow } = deriveSignal(held.signal, claim);
-    const owned: OwnedPartition = { partition, fencingToken, signal };
+    const owned: OwnedPartition = callbackArgument({ partition, fencingToken, signal });
     this.#owned.set(partition, owned);
     this.#changes.push({ type: 'ACQUIRED', partition, fencingToken });
     try {

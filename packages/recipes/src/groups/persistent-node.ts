@@ -1,7 +1,14 @@
 /** An ephemeral znode that exists for as long as its owner wants it. */
 import { CALL_OPTION_NAMES, type CallOptions, type Client, type Data, isFinal, unless, type WatchOptions } from '@quorate/client/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { CreateMode, checkOptions, hasSameItems, isZooKeeperError, parentOf, validatePath } from '@quorate/protocol/internal';
+import {
+  CreateMode,
+  checkOptions,
+  hasSameItems,
+  isZooKeeperError,
+  parentOf,
+  refuseUnknown,
+  validatePath,
+} from '@quorate/protocol/internal';
 import { bytesOf, ownData } from '../parts/arguments.js';
 import { Background } from '../parts/background.js';
 import { quietly } from '../parts/clean-up.js';
@@ -84,7 +91,7 @@ export class PersistentNode implements AsyncDisposable {
    * @throws any error of a create, or of the function that connects.
    */
   async created(options?: CallOptions): Promise<void> {
-    warnOfUnknown('PersistentNode.created', options, CALL_OPTION_NAMES, this.#client?.logger);
+    refuseUnknown('PersistentNode.created', options, CALL_OPTION_NAMES);
     await this.#background.until(() => this.isThere || undefined, options);
   }
 
@@ -97,7 +104,7 @@ export class PersistentNode implements AsyncDisposable {
    * @throws any ZooKeeperError of the write.
    */
   async setData(data: Data, options?: CallOptions): Promise<void> {
-    warnOfUnknown('PersistentNode.setData', options, CALL_OPTION_NAMES, this.#client?.logger);
+    refuseUnknown('PersistentNode.setData', options, CALL_OPTION_NAMES);
     if (this.#background.signal.aborted) throw this.#background.signal.reason;
     this.#data = ownData('data', data);
     const owner = this.#owner;

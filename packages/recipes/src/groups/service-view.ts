@@ -1,7 +1,7 @@
 /** The instances of a service, as one caller sees and uses them. */
 import type { Client, StandardSchema } from '@quorate/client';
-import { bindContext, warnOfUnknown } from '@quorate/ports/internal';
-import { checkFunction, checkOptions, checkWhole, joinPath, type Zxid } from '@quorate/protocol/internal';
+import { bindContext } from '@quorate/ports/internal';
+import { checkFunction, checkOptions, checkWhole, joinPath, refuseUnknown, type Zxid } from '@quorate/protocol/internal';
 import { RecipeError } from '../parts/recipe-error.js';
 import { decodeValue } from '../values/schema.js';
 import type { GroupView, MemberInfo } from './group-view.js';
@@ -98,7 +98,7 @@ export class ServiceView<T> implements AsyncDisposable {
    * @throws RecipeError NO_INSTANCE if the service has no instance.
    */
   pick(options: PickOptions = {}): Instance<T> {
-    warnOfUnknown('pick', options, { key: true, except: true }, this.#client.logger);
+    refuseUnknown('pick', options, { key: true, except: true });
     const { key, except } = options;
     const now = this.#client.clock.now();
     const all = [...this.#entries.values()];

@@ -1,7 +1,6 @@
 /** A hold: a recipe gives it to one caller at a time, or to a limited number of callers. */
-import { backOff, CALL_OPTION_NAMES, type CallOptions, type Client, unlessAborted } from '@quorate/client/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { checkFunction, type Zxid } from '@quorate/protocol/internal';
+import { backOff, CALL_OPTION_NAMES, type CallOptions, type Client, unlessAborted, warnOfUnknown } from '@quorate/client/internal';
+import { callbackArgument, checkFunction, type Zxid } from '@quorate/protocol/internal';
 import { briefly, inBackground, quietly } from '../parts/clean-up.js';
 import { type DerivedSignal, deriveSignal } from '../parts/derived-signal.js';
 import { catchUp } from '../parts/persevere.js';
@@ -34,6 +33,10 @@ export class Hold implements AsyncDisposable {
   readonly #giveUp: () => Promise<void>;
   #released: Promise<void> | undefined;
   #signalUses = 0;
+
+  static {
+    callbackArgument(Hold.prototype);
+  }
 
   /** @internal */
   constructor(options: HoldOptions) {
@@ -84,7 +87,7 @@ export class Hold implements AsyncDisposable {
    * the session has ended.
    */
   async release(options?: CallOptions): Promise<void> {
-    warnOfUnknown('release', options, CALL_OPTION_NAMES, this.#client?.logger);
+    warnOfUnknown('release', options, Object.keys(CALL_OPTION_NAMES), this.#client?.logger);
     if (this.#released === undefined) {
       this.#controller.unfollow();
       const reason = new RecipeError('RELEASED', `${this.path} was released`);

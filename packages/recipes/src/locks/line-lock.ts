@@ -1,6 +1,7 @@
 /** The common part of all locks: a client waits in line until no earlier member blocks it. */
+
 import { type CallOptions, type Client, type Data, throwIfAborted } from '@quorate/client/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { obstacleOf } from '../formats/lock-entries.js';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, WAIT_OPTION_NAMES, type WaitOptions } from '../parts/deadline.js';
@@ -58,7 +59,7 @@ export class LineLock<Kind extends string = string> {
    */
   async acquire(options: AcquireOptions = {}): Promise<Hold> {
     if (options?.within !== undefined) {
-      warnOfUnknown('acquire', options, { within: true, ...WAIT_OPTION_NAMES }, this.client.logger);
+      refuseUnknown('acquire', options, { within: true, ...WAIT_OPTION_NAMES });
       return this.#acquireWithin(options.within);
     }
     const { line } = this.#options;

@@ -1,6 +1,8 @@
 /** Several locks as one: a caller gets all of them, or none. */
+
 import type { CallOptions, Client } from '@quorate/client';
 import type { Zxid } from '@quorate/protocol';
+import { callbackArgument } from '@quorate/protocol/internal';
 import { briefly, quietly } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { deriveSignal } from '../parts/derived-signal.js';
@@ -92,6 +94,10 @@ export class MultiHold implements AsyncDisposable {
   readonly #client: Client;
   readonly #signal: AbortSignal;
   #signalUses = 0;
+
+  static {
+    callbackArgument(MultiHold.prototype);
+  }
 
   /** @internal */
   constructor(client: Client, holds: readonly Hold[]) {

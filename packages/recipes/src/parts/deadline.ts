@@ -1,8 +1,7 @@
 /** Limits for calls that wait: the signal of the caller, and a time. */
 
-import { CALL_OPTION_NAMES, type CallOptions, type Client, throwIfAborted } from '@quorate/client/internal';
-import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
-import { checkMs, checkOptions } from '@quorate/protocol/internal';
+import { type CallOptions, type Client, throwIfAborted } from '@quorate/client/internal';
+import { checkMs, checkOptionsObject, checkSignal, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import { type FindHolders, inquiryOf, withInquiry } from './timeout-inquiry.js';
 
 /** Options of a call that waits. */
@@ -14,10 +13,7 @@ export interface WaitOptions extends CallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-export const WAIT_OPTION_NAMES: OptionNames<WaitOptions> = { timeoutMs: true, ...CALL_OPTION_NAMES };
-
-/** The options that are not refused. Only a lock takes `within`, and the other calls warn of it. */
-const WAIT_OPTIONS: readonly string[] = ['signal', 'timeoutMs', 'within', 'retry', 'idempotent'];
+export const WAIT_OPTION_NAMES: OptionNames<WaitOptions> = { signal: true, timeoutMs: true, retry: true, idempotent: true };
 
 /**
  * Runs a task with a signal that aborts when the caller's signal does, or when the time has passed.
@@ -32,9 +28,10 @@ export async function beforeDeadline<T>(
   task: (options: CallOptions) => Promise<T>,
   findHolders?: FindHolders,
 ): Promise<T> {
-  checkOptions('a call that waits', options, WAIT_OPTIONS);
-  warnOfUnknown('a call that waits', options, WAIT_OPTION_NAMES, client.logger);
+  if (options !== undefined) checkOptionsObject('a call that waits', options, Object.keys(WAIT_OPTION_NAMES));
+  refuseUnknown('a call that waits', options, WAIT_OPTION_NAMES);
   const { signal, timeoutMs } = options ?? {};
+  checkSignal(signal);
   if (timeoutMs !== undefined) checkMs('timeoutMs', timeoutMs);
   throwIfAborted(signal);
   if (timeoutMs === undefined) return task({ signal });

@@ -1,6 +1,8 @@
 /** The parts for a user's own recipes. They check options, which our recipes have done earlier. */
+
 import { CALL_OPTION_NAMES, type CallOptions, type Client, pause as pauseUnchecked } from '@quorate/client/internal';
-import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { persevere as persevereUnchecked } from './persevere.js';
 
 /**
@@ -9,7 +11,7 @@ import { persevere as persevereUnchecked } from './persevere.js';
  * @throws the signal's reason.
  */
 export function pause(clock: Clock, ms: number, options?: Pick<CallOptions, 'signal'>): Promise<void> {
-  warnOfUnknown('pause', options, CALL_OPTION_NAMES);
+  refuseUnknown('pause', options, CALL_OPTION_NAMES);
   return pauseUnchecked(clock, ms, options);
 }
 
@@ -25,6 +27,6 @@ export function pause(clock: Clock, ms: number, options?: Pick<CallOptions, 'sig
  * @throws the signal's reason.
  */
 export function persevere<T>(client: Client, call: () => Promise<T>, options?: CallOptions): Promise<T> {
-  warnOfUnknown('persevere', options, CALL_OPTION_NAMES, client.logger);
+  refuseUnknown('persevere', options, CALL_OPTION_NAMES);
   return persevereUnchecked(client, call, options);
 }

@@ -1,5 +1,3 @@
-import { warnOfUnknown } from '@quorate/ports/internal';
-
 const brand: unique symbol = Symbol.for('@quorate/recipes/RecipeError') as never;
 
 /** The reason why a recipe failed, besides ZooKeeper's own error codes. The names are stable. */
@@ -66,7 +64,6 @@ export class RecipeError extends Error {
     options: { readonly cause?: unknown } & Pick<RecipeError, 'reason' | 'holders'> = {},
   ) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
-    warnOfUnknown('RecipeError', options, { cause: true, reason: true, holders: true });
     this.code = code;
     if (options.reason !== undefined) this.reason = options.reason;
     if (options.holders !== undefined) this.holders = options.holders;

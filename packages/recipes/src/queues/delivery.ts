@@ -1,6 +1,8 @@
 /** An item of an `AckQueue` that one consumer has. */
+
 import { type Client, isMultiError, type Operation } from '@quorate/client/internal';
 import { isZooKeeperError, type Stat } from '@quorate/protocol';
+import { callbackArgument } from '@quorate/protocol/internal';
 import { quietly } from '../parts/clean-up.js';
 import { type DerivedSignal, deriveSignal } from '../parts/derived-signal.js';
 import { onOneConnection } from '../parts/one-connection.js';
@@ -49,6 +51,10 @@ export class Delivery implements AsyncDisposable {
   readonly #controller: DerivedSignal;
   readonly #unfollow: () => void;
   #state: 'HELD' | 'ACKNOWLEDGED' | 'RELEASED' = 'HELD';
+
+  static {
+    callbackArgument(Delivery.prototype);
+  }
 
   /** @internal */
   constructor({ client, receipts, item, created, claim, connection, data, attempt }: DeliveryOptions) {

@@ -1,6 +1,6 @@
 /** The options for logins at the client port, and their validation. */
-import { namesOf, type SaslMechanism } from '@quorate/ports/internal';
-import { checkBoolean, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
+import { type SaslMechanism } from '@quorate/ports/internal';
+import { checkBoolean, checkOption, checkOptions, checkString, namesOf } from '@quorate/protocol/internal';
 import { parseAuthToLocal } from './auth-to-local.js';
 
 /** How clients log in by SASL, and which ids they get. All servers need the same settings. */

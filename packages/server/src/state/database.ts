@@ -1,6 +1,5 @@
 /** The replicated state of one server (tree and sessions) and its snapshots (`ZKDatabase`). */
 
-import { warnOfUnknown } from '@quorate/ports/internal';
 import {
   CONFIG_LENGTH_MAX,
   CONFIG_PATH,
@@ -13,6 +12,7 @@ import {
   JuteWriter,
   OpCode,
   ProtocolError,
+  refuseUnknown,
   type Steps,
   type Txn,
   type TxnDigest,
@@ -194,7 +194,7 @@ export class Database {
    * @throws ProtocolError if the bytes are in neither format.
    */
   static deserialize(bytes: Uint8Array, zxid: Zxid, options?: DataTreeOptions): Database {
-    warnOfUnknown('Database.deserialize', options, { digest: true, hashSeed: true, nativeCrc32: true });
+    refuseUnknown('Database.deserialize', options, { digest: true, hashSeed: true, nativeCrc32: true });
     return finish(Database.load({ pieces: [bytes], zxid }, options));
   }
 
@@ -250,7 +250,7 @@ export class Database {
    * @throws ProtocolError if the bytes are not an Apache snapshot.
    */
   static readApache(reader: JuteReader, zxid: Zxid, options?: DataTreeOptions): Database {
-    warnOfUnknown('Database.readApache', options, { digest: true, hashSeed: true, nativeCrc32: true });
+    refuseUnknown('Database.readApache', options, { digest: true, hashSeed: true, nativeCrc32: true });
     reader.acceptSurrogates();
     if (reader.int() !== APACHE_MAGIC) throw new ProtocolError('BAD_VALUE', 'an Apache snapshot must begin with ZKSN');
     const version = reader.int();

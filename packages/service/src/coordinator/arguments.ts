@@ -1,5 +1,8 @@
 /** Checks of the arguments that only a coordinator takes. Each throws a TypeError. */
-import { checkMs, checkOption, checkOptions, checkString } from '@quorate/protocol/internal';
+
+import { warnOfUnknown } from '@quorate/client/internal';
+import { type WarningLogger } from '@quorate/ports/internal';
+import { checkMs, checkOption, checkOptions, checkOptionsObject, checkString } from '@quorate/protocol/internal';
 import { KEY_LENGTH_MAX } from '@quorate/recipes/internal';
 
 /** The options of a call that only takes a signal. */
@@ -18,9 +21,10 @@ export function checkName(what: string, name: unknown): void {
   checkString(`the name of ${what}`, name);
 }
 
-/** Returns the `timeoutMs` of a call that has no other option. */
-export function timeoutOf(call: string, options: { readonly timeoutMs?: number | undefined } = {}): number | undefined {
-  checkOptions(call, options, ['timeoutMs']);
+/** Returns the `timeoutMs` of a call that closes. It goes on in spite of other options. */
+export function timeoutOf(call: string, options: { readonly timeoutMs?: number | undefined }, logger: WarningLogger): number | undefined {
+  checkOptionsObject(call, options, ['timeoutMs']);
+  warnOfUnknown(call, options, ['timeoutMs'], logger);
   if (options.timeoutMs !== undefined) checkMs('timeoutMs', options.timeoutMs);
   return options.timeoutMs;
 }

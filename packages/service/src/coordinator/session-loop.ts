@@ -18,7 +18,7 @@ import {
   waitFor,
   withSignals,
 } from '@quorate/client/internal';
-import { type Acl, isZooKeeperError } from '@quorate/protocol/internal';
+import { type Acl, callbackArgument, isZooKeeperError } from '@quorate/protocol/internal';
 import { isRecipeError, RecipeError } from '@quorate/recipes/internal';
 import { type AbortOptions, checkName, signalOf } from './arguments.js';
 import type { Context } from './context.js';
@@ -184,7 +184,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
     };
     if (task.wasAborted) return;
     try {
-      const value = (await scopes.run(task, () => this.#options.live({ client, signal: task.signal, pathOf, acl }))) as T;
+      const value = (await scopes.run(task, () => this.#options.live(callbackArgument({ client, signal: task.signal, pathOf, acl })))) as T;
       if (task.wasAborted || isFinal(client.state)) return;
       current.result = { value };
       for (const { resolve } of this.#waiters) resolve(value);

@@ -3,8 +3,9 @@
 import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { describeDamage } from '@quorate/log';
-import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
+import { DiskError } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { sync, syncParents } from '../store/locked-directory.js';
 import { makeDirectory } from '../store/make-directory.js';
 import { readStore } from '../store/read-store.js';
@@ -46,7 +47,7 @@ export interface Exported {
  * await exportApache({ dataDir: 'data', directory: '/var/lib/zookeeper' });
  */
 export async function exportApache(options: ExportOptions): Promise<Exported> {
-  warnOfUnknown('exportApache', options, { dataDir: true, directory: true, onProgress: true });
+  refuseUnknown('exportApache', options, { dataDir: true, directory: true, onProgress: true });
   const { dataDir, directory, onProgress = () => {} } = options;
   const folder = join(directory, 'version-2');
   await stat(dataDir);

@@ -1,5 +1,3 @@
-import { warnOfUnknown } from '@quorate/ports/internal';
-
 export type ApacheFileErrorCode =
   /** The data directory, its snapshots or its logs do not exist. */
   | 'NOT_FOUND'
@@ -24,7 +22,6 @@ export class ApacheFileError extends Error {
   constructor(code: ApacheFileErrorCode, place: { readonly file: string; readonly offset?: number }, reason: string) {
     const { file, offset = 0 } = place;
     super('offset' in place ? `${file} at byte ${offset}: ${reason}` : `${file}: ${reason}`);
-    warnOfUnknown('ApacheFileError', place, { file: true, offset: true });
     this.code = code;
     this.file = file;
     this.offset = offset;

@@ -1,9 +1,11 @@
 /** Imports an Apache ZooKeeper data directory into a Quorate store. */
+
 import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Notice } from '@quorate/log';
-import { DiskError, warnOfUnknown } from '@quorate/ports/internal';
+import { DiskError } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import type { Storage } from '@quorate/server';
 import { saveFormerVoters } from '../store/former-voters.js';
 import { isLockName } from '../store/lock/lock-names.js';
@@ -44,7 +46,7 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
  * await importApache({ directory: '/var/lib/zookeeper', dataDir: 'data', ensembleId: 'shop' });
  */
 export async function importApache(options: ImportOptions): Promise<Imported> {
-  warnOfUnknown('importApache', options, {
+  refuseUnknown('importApache', options, {
     dataDir: true,
     ensembleId: true,
     directory: true,

@@ -1,5 +1,4 @@
 import { checkLogger, logTo, printable } from '@quorate/ports/internal';
-import { refuseRemoved } from '@quorate/protocol/internal';
 
 /** A pino-style logger: fields first, then the message. */
 export interface Logger {
@@ -14,9 +13,8 @@ export interface LoggerOptions {
   readonly logger?: Logger | undefined;
 }
 
-/** @throws TypeError if the options have a logger that Quorate cannot call, or have `log`. */
-export function checkLoggerOption(what: string, options: unknown): void {
-  refuseRemoved(what, options, 'log');
+/** @throws TypeError if the options have a logger that Quorate cannot call. */
+export function checkLoggerOption(options: unknown): void {
   const { logger }: LoggerOptions = Object(options);
   if (logger !== undefined) checkLogger('logger', logger);
 }

@@ -2,7 +2,8 @@
 
 import { TLS_NAMES } from '@quorate/connect/internal';
 import { LOG_BYTES, type Machine, MachineMember, MEMBER_OPTION_NAMES, type MemberHost } from '@quorate/machine/internal';
-import { knownOf, realClock, realRandom, warnOfUnknown } from '@quorate/ports/internal';
+import { realClock, realRandom } from '@quorate/ports/internal';
+import { knownOf, refuseUnknown } from '@quorate/protocol/internal';
 import { framed, paced } from '@quorate/zab/internal';
 import { DamageLog } from '../logging/damage-log.js';
 import { loggerOf, silent } from '../logging/logger.js';
@@ -32,7 +33,7 @@ const ROOM_WAIT_MS = 60_000;
  */
 export async function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {
   const addresses = checkedPeers(options);
-  warnOfUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES }, options.logger);
+  refuseUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES });
   const { sid } = options;
   const log = loggerOf(options);
   const name = String(Object(machine).name).slice(0, 64);

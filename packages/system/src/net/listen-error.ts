@@ -1,5 +1,3 @@
-import { warnOfUnknown } from '@quorate/ports/internal';
-
 /** Why a listener could not bind. The names are stable. */
 export type ListenErrorCode =
   /** Another socket is bound to the port. */
@@ -20,7 +18,6 @@ export class ListenError extends Error {
 
   constructor(code: ListenErrorCode, message: string, options: { readonly host: string; readonly port: number; readonly cause: unknown }) {
     super(message, { cause: options.cause });
-    warnOfUnknown('ListenError', options, { host: true, port: true, cause: true });
     this.code = code;
     this.host = options.host;
     this.port = options.port;

@@ -1,7 +1,7 @@
 /** The life of a server in this process: how its core, store and listeners start and stop. */
 import { endsWithin, waitFor, withDeadline } from '@quorate/client/internal';
-import { type Clock, memoryLimits, realClock, realRandom, TickClock, warnOfUnknown } from '@quorate/ports/internal';
-import { ErrorCode, formatConfig, membersOf, type Zxid } from '@quorate/protocol/internal';
+import { type Clock, memoryLimits, realClock, realRandom, TickClock } from '@quorate/ports/internal';
+import { ErrorCode, formatConfig, membersOf, refuseUnknown, type Zxid } from '@quorate/protocol/internal';
 import {
   type ClientLink,
   type ClientPort,
@@ -267,7 +267,7 @@ export class ServerLife {
    * signal, because a rejection that nobody handles would end the process during its shutdown.
    */
   async ready(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    warnOfUnknown('RunningServer.ready', options, { signal: true }, this.#config.logger);
+    refuseUnknown('RunningServer.ready', options, { signal: true });
     if (this.#afterStop === undefined) throw this.#failure ?? new TypeError(`server ${this.sid} is closed: start a new one by startServer`);
     await this.#waitUntil(() => this.#view.isReady(), options.signal);
   }

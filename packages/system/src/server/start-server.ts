@@ -6,7 +6,7 @@ import { isDiskError, realClock } from '@quorate/ports/internal';
 import type { Transport } from '@quorate/server/internal';
 import { checkImported } from '../apache/unimported-data.js';
 import { loggerOf } from '../logging/logger.js';
-import { warnOfInnerOptions } from './config/inner-options.js';
+import { refuseUnknownWithin } from './config/inner-options.js';
 import { checkedServerConfig, isStandalone, type OwnTransportConfig, type ServerConfig } from './config/server-config.js';
 import { RunningServer } from './running-server.js';
 import { ServerJoin } from './server-join.js';
@@ -63,7 +63,7 @@ export async function startWatchedServer(
   const checked = checkedServerConfig(given);
   // The program may change its working directory later.
   const config = await withLogins(checked.dataDir === undefined ? checked : { ...checked, dataDir: resolve(checked.dataDir) });
-  warnOfInnerOptions('startServer', config, config.logger);
+  refuseUnknownWithin('startServer', config);
   if (config.createDataDir === false && config.dataDir !== undefined && !existsSync(config.dataDir))
     throw new Error(`there is no directory ${config.dataDir}, and createDataDir (datadir.autocreate) is false: mount it, or make it`);
   if (config.dataDir !== undefined) await checkImported(config.dataDir);

@@ -11,9 +11,8 @@ import {
   mayBeOpenElsewhere,
   nextTick,
   onceClosed,
-  warnOfUnknown,
 } from '@quorate/ports/internal';
-import { borrowing, refuseRemoved } from '@quorate/protocol/internal';
+import { borrowing, refuseUnknown } from '@quorate/protocol/internal';
 import { fileIdOf, system } from '../system.js';
 import { noteClosing, predecessorsReleased } from './closing-disks.js';
 import { DirectoryGuard, type Look } from './directory-guard.js';
@@ -79,8 +78,7 @@ export class FileDisk implements Disk {
    * A flush is an fdatasync, so it is as reliable as the file system and the device.
    */
   static open(directory: string, options: FileDiskOptions = {}): FileDisk {
-    refuseRemoved('FileDisk.open', options, 'blockingFlush');
-    warnOfUnknown('FileDisk.open', options, { ownsLoop: true });
+    refuseUnknown('FileDisk.open', options, { ownsLoop: true });
     return borrowing(new FileDisk(directory, options));
   }
 

@@ -1,7 +1,6 @@
 /** Arbitraries of the messages between servers. The tests of Zab's codecs use them too. */
 
-import { warnOfUnknown } from '@quorate/ports/internal';
-import { formatConfig, makeZxid, SID_MAX, type Zxid } from '@quorate/protocol/internal';
+import { formatConfig, makeZxid, refuseUnknown, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Message, Notification, Run } from '@quorate/zab';
 import * as fc from 'fast-check';
 import { unicodeText } from './unicode-text.js';
@@ -72,7 +71,7 @@ const configs = fc.record({ ensembleId, committed: configText, pending: configTe
 
 /** Returns an arbitrary of election notifications. With `reconfigures`, some have `configs`. */
 export function notifications(options: { readonly reconfigures?: boolean | undefined } = {}): fc.Arbitrary<Notification> {
-  warnOfUnknown('notifications', options, { reconfigures: true });
+  refuseUnknown('notifications', options, { reconfigures: true });
   if (!options.reconfigures) return notification;
   return fc.tuple(notification, fc.record({ configs }, { requiredKeys: [] })).map(([required, optional]) => ({ ...required, ...optional }));
 }

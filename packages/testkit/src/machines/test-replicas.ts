@@ -2,7 +2,7 @@
 
 import { type Machine, MachineMember, type MachineOptions, type MachineReplicaOptions, type Pending } from '@quorate/machine';
 import { MACHINE_OPTIONS } from '@quorate/machine/internal';
-import { type Clock, platformWarning, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports/internal';
+import { type Clock, type Random, realClock, realRandom, SeededRandom } from '@quorate/ports/internal';
 import { checkNames, checkOption, checkWhole } from '@quorate/protocol/internal';
 import { MemoryNetwork, MemoryStorage, type Sid } from '@quorate/zab';
 import { Verdict } from '../check/verdict.js';
@@ -226,7 +226,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
 
   heal(ignored?: unknown): void {
     if (ignored !== undefined)
-      platformWarning('heal() takes no argument, and has healed everything: call partition again for what is to stay cut');
+      throw new TypeError('heal() takes no argument, and heals everything: then call partition again for what is to stay cut');
     this.#network.heal();
   }
 

@@ -1,6 +1,6 @@
 /** A run as text. */
 
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { type Recorded, type RunEvent, recordOf, type Topic } from '../trace/run-record.js';
 import { foldRepetitions, lastNotes } from './digest.js';
 
@@ -29,7 +29,7 @@ const INTERNAL: readonly Topic[] = ['message', 'vote', 'disk'];
  * @throws TypeError if the run was not recorded.
  */
 export function story(run: Recorded, options: StoryOptions = {}): string {
-  warnOfUnknown('story', options, { messages: true, heartbeats: true, last: true, brief: true });
+  refuseUnknown('story', options, { messages: true, heartbeats: true, last: true, brief: true });
   const { title, lanes, events, txns, violation } = recordOf(run);
   const hasOnlyMessages = txns === undefined && lanes.every(({ kind }) => kind !== 'program');
   const { messages = hasOnlyMessages, heartbeats = false, last = events.length, brief = false } = options;

@@ -7,8 +7,9 @@
  * its hold counts only until the pause began, unless it resumes and acts before the signal has
  * aborted.
  */
+
 import { onAbort } from '@quorate/client/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import type { Hold } from '@quorate/recipes';
 import { millis } from '../world/random-streams.js';
 import type { Actor, Stage } from './scenario.js';
@@ -52,7 +53,7 @@ export class Holders {
    * @param options `release` replaces the release of the hold.
    */
   async keep(actor: Actor, held: Held, options: KeepOptions): Promise<void> {
-    warnOfUnknown('keep', options, { kind: true, forMs: true, release: true });
+    refuseUnknown('keep', options, { kind: true, forMs: true, release: true });
     const { kind = 'holder', forMs, release = () => held.release() } = options;
     const entry = this.#begin(actor, held, kind);
     actor.inviteFault();

@@ -5,7 +5,8 @@
 
 import { Client, type Connector } from '@quorate/client';
 import { endsWithin } from '@quorate/client/internal';
-import { realClock, warnOfUnknown } from '@quorate/ports/internal';
+import { realClock } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { Verdict, type Violation } from '../check/verdict.js';
 import { PROGRAM_FAULT_TYPES } from '../faults/schedule.js';
 import { RandomStreams, STREAMS } from '../world/random-streams.js';
@@ -37,7 +38,7 @@ const ENDING_MS = 30_000;
 
 /** Runs a scenario once. */
 export async function runLive(scenario: Scenario, options: LiveRunOptions): Promise<LiveRun> {
-  warnOfUnknown('runLive', options, { seed: true, connector: true, runMs: true, sessionTimeoutMs: true });
+  refuseUnknown('runLive', options, { seed: true, connector: true, runMs: true, sessionTimeoutMs: true });
   const { seed, connector, runMs, sessionTimeoutMs } = options;
   const clock = realClock;
   const streams = new RandomStreams(seed);

@@ -3,7 +3,7 @@
  * virtual time, and everything follows from one seed.
  */
 
-import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
+import { type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import type { Condition } from '../check/sometimes.js';
 import type { Violation } from '../check/verdict.js';
 import { RandomFaults } from '../faults/random/random-faults.js';
@@ -77,7 +77,7 @@ const SERVER_FAULTS: readonly Condition[] = [
 
 /** Runs a scenario once. */
 export async function runSimulated(scenario: Scenario, options: SimulatedRunOptions): Promise<SimulatedRun> {
-  warnOfUnknown('runSimulated', options, RUN_OPTION_NAMES);
+  refuseUnknown('runSimulated', options, RUN_OPTION_NAMES);
   const { seed, turn, eventsKept = 256, record = false } = options;
   const knobs = scenarioKnobs(options);
   const world = new ScenarioSimulator({ knobs, turn, eventsKept, record, onEffect: (sid, effect) => serverFaults.onEffect(sid, effect) });

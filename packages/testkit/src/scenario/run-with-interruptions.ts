@@ -1,6 +1,6 @@
 /** Runs of a scenario without faults, except that one request is interrupted in each of them. */
 
-import { knownOf, warnOfUnknown } from '@quorate/ports/internal';
+import { knownOf, refuseUnknown } from '@quorate/protocol/internal';
 import { RUN_OPTION_NAMES, runSimulated, type SimulatedRun, type SimulatedRunOptions } from './run-simulated.js';
 import type { Scenario } from './scenario.js';
 import type { Interruption } from './scenario-run.js';
@@ -40,7 +40,7 @@ const WAYS = [
 
 /** Runs a scenario without an interruption, and then once for each interruption. */
 export async function* runWithInterruptions(scenario: Scenario, options: InterruptOptions): AsyncGenerator<InterruptedRun> {
-  warnOfUnknown('runWithInterruptions', options, { every: true, oneWayEach: true, ...RUN_OPTION_NAMES });
+  refuseUnknown('runWithInterruptions', options, { every: true, oneWayEach: true, ...RUN_OPTION_NAMES });
   const { every = 1, runMs = RUN_MS, oneWayEach = false } = options;
   const common = { ...knownOf(options, RUN_OPTION_NAMES), runMs, calm: true };
   const undisturbed = await runSimulated(scenario, common);

@@ -1,5 +1,7 @@
 /** The contract of `Clock`, as tests. None of them limits how late a timer may fire. */
-import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
+
+import { type Clock } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { between } from '../world/random-streams.js';
 import { type Clause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from './suite.js';
 import type { SuiteWorld } from './trial.js';
@@ -13,7 +15,7 @@ export type ClockSuiteOptions = SuiteOptions<ClockSuiteWorld>;
 
 /** Registers the tests that every `Clock` must pass. */
 export function clockSuite(options: ClockSuiteOptions): void {
-  warnOfUnknown('clockSuite', options, SUITE_OPTION_NAMES);
+  refuseUnknown('clockSuite', options, SUITE_OPTION_NAMES);
   registerSuite(
     'Clock',
     defineContract(({ clock }: ClockSuiteWorld) => clock, clauses),

@@ -1,5 +1,5 @@
-import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
-import { borrowing } from '@quorate/protocol/internal';
+import { type Clock } from '@quorate/ports/internal';
+import { borrowing, refuseUnknown } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import type { Sid } from '../membership/config.js';
 import type { Message, Notification } from '../messages.js';
@@ -43,7 +43,7 @@ export class MemoryNetwork {
   #scheduled = false;
 
   constructor(options: { readonly clock: Clock }) {
-    warnOfUnknown('MemoryNetwork', options, { clock: true });
+    refuseUnknown('MemoryNetwork', options, { clock: true });
     this.#clock = options.clock;
   }
 

@@ -1,5 +1,5 @@
-import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
-import { borrowing, isOwn, type Zxid } from '@quorate/protocol/internal';
+import { type Clock } from '@quorate/ports/internal';
+import { borrowing, isOwn, refuseUnknown, type Zxid } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import { Log, type Run } from '../log.js';
 import type { Completion, Mark, Snapshot, Storage, StoredImage } from '../storage.js';
@@ -34,7 +34,7 @@ export class MemoryStorage implements Storage {
   #installs = 0;
 
   constructor(options: { readonly clock: Clock }) {
-    warnOfUnknown('MemoryStorage', options, { clock: true });
+    refuseUnknown('MemoryStorage', options, { clock: true });
     this.#clock = options.clock;
     if (new.target === MemoryStorage) borrowing(this);
   }

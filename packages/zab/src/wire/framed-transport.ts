@@ -1,5 +1,5 @@
-import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
-import { borrowing, JuteWriter } from '@quorate/protocol/internal';
+import { type Clock, type Random } from '@quorate/ports/internal';
+import { borrowing, JuteWriter, refuseUnknown } from '@quorate/protocol/internal';
 import { type Config, checkSid, type Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../transport.js';
@@ -57,7 +57,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5000;
  * clock.advance(1); // → ACK
  */
 export function framed(bytes: ByteTransport, options: FramedOptions): Transport {
-  warnOfUnknown('framed', options, { sid: true, ensembleId: true, clock: true, random: true, answerTimeoutMs: true, onViolation: true });
+  refuseUnknown('framed', options, { sid: true, ensembleId: true, clock: true, random: true, answerTimeoutMs: true, onViolation: true });
   checkSid(options.sid);
   return borrowing(new FramedTransport(bytes, options));
 }

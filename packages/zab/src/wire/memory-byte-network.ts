@@ -2,7 +2,9 @@
  * An in-memory `ByteTransport` for tests. Chunks arrive in order, each in its own task. A test can
  * break the contract with `alter` or `inject`. Every chunk is recorded, so a test can replay it.
  */
-import { type Clock, warnOfUnknown } from '@quorate/ports/internal';
+
+import { type Clock } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import type { Sid } from '../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';
 
@@ -30,7 +32,7 @@ export class MemoryByteNetwork {
   readonly #members = new Map<Sid, MemberTransport>();
 
   constructor(options: { readonly clock: Clock }) {
-    warnOfUnknown('MemoryByteNetwork', options, { clock: true });
+    refuseUnknown('MemoryByteNetwork', options, { clock: true });
     this.clock = options.clock;
   }
 

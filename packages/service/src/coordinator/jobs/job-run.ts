@@ -1,5 +1,5 @@
 /** One run of a job's task in this instance, and the judgement of its outcome. */
-import { assert } from '@quorate/protocol/internal';
+import { assert, callbackArgument } from '@quorate/protocol/internal';
 import { LATE_MS_MAX, type RunRecord } from '@quorate/recipes/internal';
 import { dateOf, TIME_MS_MAX } from '../../dates.js';
 import type { Context } from '../context.js';
@@ -137,7 +137,7 @@ export class Run {
   #argument(): JobRun {
     const { record, fencingToken } = this.#options;
     const attempt = this.#attempt;
-    return {
+    return callbackArgument({
       scheduledAt: dateOf(record.scheduledAtMs),
       attempt: record.attempt,
       fencingToken,
@@ -147,6 +147,6 @@ export class Run {
       get stopping() {
         return attempt.stopping;
       },
-    };
+    });
   }
 }

@@ -1,6 +1,8 @@
 /** Calls a worker's `onFailed` for the notices that it takes from the queue. */
+
 import { onAbort, validate } from '@quorate/client/internal';
 import { inRootContext } from '@quorate/ports/internal';
+import { callbackArgument } from '@quorate/protocol/internal';
 import type { AttemptResult } from '../runs/attempt.js';
 import { errorOf } from '../runs/failure.js';
 import { startInTurn } from '../turns.js';
@@ -103,6 +105,6 @@ export class FailureNotifier {
     const { schema, onFailed } = this.#parts.config;
     const checked = await (async () => validate('its data', schema, JSON.parse(json)))().catch(() => undefined);
     const data: unknown = checked === undefined || checked.issues ? JSON.parse(json) : checked.value;
-    await onFailed?.({ id, data, key, attempt, error: errorOf(failure), signal: run.attempt.signal });
+    await onFailed?.(callbackArgument({ id, data, key, attempt, error: errorOf(failure), signal: run.attempt.signal }));
   }
 }

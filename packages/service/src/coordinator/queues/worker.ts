@@ -84,7 +84,7 @@ export class Worker implements QueueWorker {
   }
 
   async stop(options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    const timeoutMs = timeoutOf('stop', options) ?? this.#context.closeTimeoutMs;
+    const timeoutMs = timeoutOf('stop', options, this.#context.logger) ?? this.#context.closeTimeoutMs;
     this.#stopped ??= this.#stop(timeoutMs);
     if (![...this.#sessions].some((session) => session.isCalledByTask)) await this.#stopped;
   }

@@ -1,5 +1,6 @@
 /** The options and the errors that decide whether, and when, a task that has thrown runs again. */
-import { type Random, warnOfUnknown } from '@quorate/ports/internal';
+import { warnOfUnknown } from '@quorate/client/internal';
+import { type Random } from '@quorate/ports/internal';
 import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { fieldOf } from './failure.js';
 
@@ -47,7 +48,7 @@ export class NonRetriableError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
     Object.defineProperty(this, PAUSE, { value: Infinity });
-    warnOfUnknown('NonRetriableError', options, { cause: true });
+    warnOfUnknown('NonRetriableError', options, ['cause']);
   }
 }
 
@@ -59,7 +60,7 @@ export class RetryAfterError extends Error {
   constructor(message: string, delayMs: number, options?: ErrorOptions) {
     super(message, options);
     checkMs('the delay of a RetryAfterError', delayMs);
-    warnOfUnknown('RetryAfterError', options, { cause: true });
+    warnOfUnknown('RetryAfterError', options, ['cause']);
     this.delayMs = delayMs;
     Object.defineProperty(this, PAUSE, { value: delayMs });
   }
@@ -75,7 +76,7 @@ export class PostponeError extends Error {
   constructor(message: string, delayMs: number, options: ErrorOptions & { readonly wholeQueue?: boolean | undefined } = {}) {
     super(message, options);
     checkMs('the delay of a PostponeError', delayMs);
-    checkOptions('PostponeError', options, ['wholeQueue', 'cause']);
+    warnOfUnknown('PostponeError', options, ['wholeQueue', 'cause']);
     const { wholeQueue = false } = options;
     checkBoolean('wholeQueue', wholeQueue);
     this.delayMs = delayMs;

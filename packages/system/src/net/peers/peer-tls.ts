@@ -6,8 +6,7 @@
 
 import type { Server, TLSSocket, TlsOptions } from 'node:tls';
 import { type RenewableTls, TLS_NAMES, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
-import type { OptionNames } from '@quorate/ports/internal';
-import { checkBoolean, checkOption } from '@quorate/protocol/internal';
+import { checkBoolean, checkOption, type OptionNames } from '@quorate/protocol/internal';
 import { PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import type { PeerAddress } from './peer-address.js';
 

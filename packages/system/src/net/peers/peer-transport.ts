@@ -1,5 +1,4 @@
-import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
-import { borrowing, hostPort } from '@quorate/protocol/internal';
+import { borrowing, hostPort, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import type { Config, Transport } from '@quorate/server';
 import {
   AuthenticatedStreams,
@@ -65,8 +64,8 @@ const OPTION_NAMES: OptionNames<PeerTransportOptions> = {
  * });
  */
 export async function peerTransport(options: PeerTransportOptions): Promise<Transport> {
-  checkLoggerOption('peerTransport', options);
-  warnOfUnknown('peerTransport', options, OPTION_NAMES);
+  checkLoggerOption(options);
+  refuseUnknown('peerTransport', options, OPTION_NAMES);
   const { sid, config, servers, clock, random, payloads, onViolation } = options;
   const text = configText(config, servers);
   const logins = options.sasl && (await peerLoginsOf(options.sasl, sid, loggerOf(options)));

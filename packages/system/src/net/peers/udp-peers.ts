@@ -2,11 +2,13 @@
  * A `ByteTransport` over UDP; `framed` turns it into a `Transport`. A datagram holds a stream id,
  * the sender's side, a segment type, a sequence number and a payload.
  */
+
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { HostResolver } from '@quorate/connect';
-import { type Clock, type Random, warnOfUnknown } from '@quorate/ports/internal';
+import { type Clock, type Random } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX } from '../limits.js';
 import { listenError } from '../listen-error.js';
@@ -39,7 +41,7 @@ const FROM_OPENER = 0x80;
  * @throws ListenError if the port cannot be bound, TypeError if an option is invalid.
  */
 export async function udpPeers(options: UdpPeersOptions): Promise<ByteTransport> {
-  warnOfUnknown('udpPeers', options, { sid: true, servers: true, insecurePeers: true, clock: true, random: true });
+  refuseUnknown('udpPeers', options, { sid: true, servers: true, insecurePeers: true, clock: true, random: true });
   const { sid, servers, insecurePeers = false } = options;
   const own = servers.get(sid);
   if (own === undefined) throw new TypeError(`server ${sid} has no address: name it in servers`);

@@ -2,11 +2,12 @@
  * A `ByteTransport` over WebSocket, for networks that allow only HTTP. `framed` turns it into a
  * `Transport`.
  */
+
 import type { IncomingMessage, Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { HostResolver, TLS_NAMES } from '@quorate/connect/internal';
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import { type ByteChannel, type ByteChannelHandler, type ByteTransport, FRAME_BODY_BYTES_MAX, type Sid } from '@quorate/zab/internal';
 import { ADDRESS_ATTEMPT_SHARE, CONNECTIONS_PER_PEER_MAX, PEER_CONNECT_TIMEOUT_MS } from '../limits.js';
 import { closeServer, listenAt, track } from '../listen-port.js';
@@ -49,7 +50,7 @@ export interface WebsocketPeersOptions {
  * const transport = framed(await websocketPeers({ sid: 1, servers }), options);
  */
 export async function websocketPeers(options: WebsocketPeersOptions): Promise<ByteTransport> {
-  warnOfUnknown('websocketPeers', options, {
+  refuseUnknown('websocketPeers', options, {
     sid: true,
     servers: true,
     bind: { host: true, port: true },

@@ -5,8 +5,7 @@
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket, TlsOptions } from 'node:tls';
 import { type RenewableTls, TLS_NAMES, type TlsProtocols, tlsOptionsOf, withCurrentTls } from '@quorate/connect/internal';
-import type { OptionNames } from '@quorate/ports/internal';
-import { checkBoolean, type Id } from '@quorate/protocol/internal';
+import { checkBoolean, type Id, type OptionNames } from '@quorate/protocol/internal';
 import { plainAddress } from '../plain-address.js';
 import { subjectNames } from './x500-name.js';
 

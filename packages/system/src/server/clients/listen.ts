@@ -2,8 +2,7 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
-import { checkWhole, hostPort } from '@quorate/protocol/internal';
+import { checkWhole, hostPort, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import type { ClientLink, Server as QuorateServer, Sid } from '@quorate/server';
 import { checkLoggerOption, type Logger, loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
@@ -112,15 +111,15 @@ export async function listen(acceptor: Acceptor, options: ListenOptions = {}): P
   return await openClientPort(chosenAcceptor('listen', acceptor, options, { ...PORT_NAMES, words: true }), options);
 }
 
-/** Applies the option `server`, which only an ensemble takes, and warns of unknown options. */
+/** Applies the option `server`, which only an ensemble takes, and refuses unknown options. */
 export function chosenAcceptor<Options extends ListenOptions>(
   what: string,
   acceptor: Acceptor,
   options: Options,
   names: NoInfer<OptionNames<Omit<Options, 'server'>>>,
 ): Acceptor {
-  checkLoggerOption(what, options);
-  warnOfUnknown<object>(what, options, { ...names, ...(acceptor.acceptorOf && { server: true }) });
+  checkLoggerOption(options);
+  refuseUnknown<object>(what, options, { ...names, ...(acceptor.acceptorOf && { server: true }) });
   return options.server === undefined ? acceptor : (acceptor.acceptorOf?.(options.server) ?? acceptor);
 }
 
@@ -190,7 +189,7 @@ export function checkListenOptions(options: ListenOptions): void {
     if (value !== undefined) checkWhole(name, value, min, max);
   }
   if (tls !== undefined) checkClientTls(tls);
-  checkLoggerOption('a listener', options);
+  checkLoggerOption(options);
 }
 
 /** Returns the handler that turns a client's byte stream into a link. */

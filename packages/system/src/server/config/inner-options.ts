@@ -1,8 +1,7 @@
 /** The options within those of a server. `checkServerConfig` refuses unknown ones at the top. */
 
 import { TLS_NAMES } from '@quorate/connect/internal';
-import { knownOf, type OptionNames, warnOfUnknown } from '@quorate/ports/internal';
-import type { Logger } from '../../logging/logger.js';
+import { knownOf, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import { QUORUM_TLS_NAMES } from '../../net/peers/peer-tls.js';
 import { CLIENT_TLS_NAMES } from '../../net/tls/client-tls.js';
 import { PORT_NAMES } from '../clients/listen.js';
@@ -23,6 +22,6 @@ const INNER_NAMES = {
   peerTls: QUORUM_TLS_NAMES,
 } satisfies Partial<OptionNames<ServerConfig>>;
 
-export function warnOfInnerOptions(what: string, config: ServerConfig, logger: Pick<Logger, 'warn'> | undefined): void {
-  warnOfUnknown(what, knownOf(config, INNER_NAMES), INNER_NAMES, logger);
+export function refuseUnknownWithin(what: string, config: ServerConfig): void {
+  refuseUnknown(what, knownOf(config, INNER_NAMES), INNER_NAMES);
 }

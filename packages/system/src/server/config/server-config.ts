@@ -231,7 +231,7 @@ function rulesOf(config: ServerConfig): Record<Exclude<keyof ServerConfig, keyof
 /** @throws TypeError that names an unknown option, or an invalid option and its rule. */
 export function checkServerConfig(config: ServerConfig): void {
   checkByRules('a server', config, { ...CHOSEN_OPTION_RULES, ...rulesOf(config) });
-  for (const port of ['client', 'secureClient', 'webSocket'] as const) checkLoggerOption(`${port} of a server`, config[port]);
+  for (const port of ['client', 'secureClient', 'webSocket'] as const) checkLoggerOption(config[port]);
   checkStore(config);
   if (config.join === undefined && config.servers?.every(({ observer }) => observer === true))
     throw new TypeError('servers: at least one must vote');

@@ -5,7 +5,7 @@
  */
 
 import { readFileSync } from 'node:fs';
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import type { RequestThrottle } from '@quorate/server';
 import { isWildcard } from '../../net/peers/peer-address.js';
 import { addProperties, type JavaSettings, takeJaas } from './java-settings.js';
@@ -48,7 +48,7 @@ const TICKS_MAX = 10_000;
  * const server = await startServer(readZooCfg('/etc/quorate/zoo.cfg').config);
  */
 export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file), java: JavaSettings = {}): ZooCfg {
-  warnOfUnknown('readZooCfg', java, { jaasFile: true, properties: true });
+  refuseUnknown('readZooCfg', java, { jaasFile: true, properties: true });
   const keys = new ZooCfgKeys(path, read);
   keys.add(path);
   const dynamic = keys.take('dynamicConfigFile');

@@ -4,7 +4,7 @@
  * or client does not change the random numbers of the others, so the failure usually survives.
  */
 
-import { warnOfUnknown } from '@quorate/ports/internal';
+import { refuseUnknown } from '@quorate/protocol/internal';
 import type { Knobs } from '../../world/knobs.js';
 import { type SimulationOptions, type SimulationResult, simulate } from './simulation.js';
 
@@ -25,7 +25,7 @@ export interface ShrinkOptions {
 
 /** Shrinks a failing run. `first` is the result of `simulate(options)`. */
 export function shrink(options: SimulationOptions, first: SimulationResult, shrinking: ShrinkOptions): Shrunk {
-  warnOfUnknown('shrink', shrinking, { runsMax: true, onRun: true });
+  refuseUnknown('shrink', shrinking, { runsMax: true, onRun: true });
   const { runsMax, onRun } = shrinking;
   let best = { options: { ...options, onlyFaults: new Set(first.struck) } as SimulationOptions, result: first };
   let runs = 0;

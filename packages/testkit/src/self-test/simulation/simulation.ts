@@ -1,6 +1,6 @@
 /** Runs one seed: sets up the ensemble, the load, the faults and the checkers. */
 
-import { namesOf, warnOfUnknown } from '@quorate/ports/internal';
+import { namesOf, refuseUnknown } from '@quorate/protocol/internal';
 import { LIMIT_NAMES, type Sid, type Storage, type Transport } from '@quorate/zab/internal';
 import { requiredConfigs, settledVersion } from '../../check/config-timeline.js';
 import { isReplaceable, type ProposedTxn } from '../../check/reference-history.js';
@@ -112,7 +112,7 @@ class Simulation extends SimWorld {
   constructor(options: SimulationOptions) {
     const { seed, servers, level } = options;
     const drawn = drawKnobs(seed, { servers });
-    warnOfUnknown('simulate', options, {
+    refuseUnknown('simulate', options, {
       seed: true,
       servers: true,
       level: true,
@@ -245,7 +245,7 @@ class Simulation extends SimWorld {
       sometimes: this.sometimes.entries(),
       unreached: this.sometimes.unreached(conditionsOf(this.#options.level ?? 'server', this.knobs)),
       lastEvents: (count, how) => {
-        warnOfUnknown('lastEvents', how, { all: true });
+        refuseUnknown('lastEvents', how, { all: true });
         return this.trace.last(count, how);
       },
       record: this.trace.recorder?.record({ title: `seed ${this.#options.seed}`, test: seedAsTest(this.#options) }),

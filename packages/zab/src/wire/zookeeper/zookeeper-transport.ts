@@ -1,5 +1,14 @@
-import { type Clock, type Random, type Timer, warnOfUnknown } from '@quorate/ports/internal';
-import { borrowing, encodeUtf8, handOutTo, hostPort, isProtocolError, JuteWriter, membersOf } from '@quorate/protocol/internal';
+import { type Clock, type Random, type Timer } from '@quorate/ports/internal';
+import {
+  borrowing,
+  encodeUtf8,
+  handOutTo,
+  hostPort,
+  isProtocolError,
+  JuteWriter,
+  membersOf,
+  refuseUnknown,
+} from '@quorate/protocol/internal';
 import type { Config, Sid } from '../../membership/config.js';
 import type { Notification } from '../../messages.js';
 import type { Channel, ChannelHandler, Transport, TransportHandler } from '../../transport.js';
@@ -63,7 +72,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5_000;
  * TLS and `AuthenticatedStreams` for that.
  */
 export function zookeeperWire(streams: PeerStreams, options: ZookeeperWireOptions): Transport {
-  warnOfUnknown('zookeeperWire', options, {
+  refuseUnknown('zookeeperWire', options, {
     sid: true,
     peers: true,
     reconfigEnabled: true,

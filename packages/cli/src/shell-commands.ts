@@ -1,6 +1,6 @@
 /** The shell's commands. Their names and options are those of zkCli.sh. */
 import type { ParseArgsConfig } from 'node:util';
-import { allChildren, type Client, pathBatches, type WatchEvent } from '@quorate/client/internal';
+import { allChildren, type Client, inBatches, pathBatches, unless, type WatchEvent } from '@quorate/client/internal';
 import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, WatcherType } from '@quorate/protocol/internal';
 import { FULL_VERSION } from '@quorate/system/internal';
 import { numberOf } from './given-numbers.js';
@@ -42,6 +42,7 @@ const text = (short: string) => ({ type: 'string', short }) as const;
 const STAT = { stat: flag('s') };
 const WATCH = { watch: flag('w') };
 const BASE64 = { base64: flag('b') };
+const RECURSIVE = { recursive: flag('R') };
 const VERSION = { version: text('v') };
 
 /** The default number of znodes that `deleteall` deletes in one multi. */
@@ -56,12 +57,12 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   },
   get: { usage: 'get [-s] [-w] [-b|-x] path', args: [1, 1], options: { ...STAT, ...WATCH, ...BASE64, hex: flag('x') }, run: get },
   set: { usage: 'set [-s] [-b] [-v version] path data', args: [2, 2], options: { ...STAT, ...VERSION, ...BASE64 }, run: set },
-  ls: { usage: 'ls [-s] [-w] [-R] path', args: [1, 1], options: { ...STAT, ...WATCH, recursive: flag('R') }, run: ls },
+  ls: { usage: 'ls [-s] [-w] [-R] path', args: [1, 1], options: { ...STAT, ...WATCH, ...RECURSIVE }, run: ls },
   stat: { usage: 'stat [-w] path', args: [1, 1], options: WATCH, run: stat },
   delete: { usage: 'delete [-v version] path', args: [1, 1], options: VERSION, run: remove },
   deleteall: { usage: 'deleteall [-b batch size] path', args: [1, 1], options: { batch: text('b') }, run: removeAll },
   getAcl: { usage: 'getAcl [-s] path', args: [1, 1], options: STAT, run: getAcl },
-  setAcl: { usage: 'setAcl [-s] [-v version] path acl', args: [2, 2], options: { ...STAT, ...VERSION }, run: setAcl },
+  setAcl: { usage: 'setAcl [-s] [-v version] [-R] path acl', args: [2, 2], options: { ...STAT, ...VERSION, ...RECURSIVE }, run: setAcl },
   addauth: { usage: 'addauth scheme auth', args: [1, 2], run: addAuth },
   sync: { usage: 'sync path', args: [1, 1], run: sync },
   getEphemerals: { usage: 'getEphemerals [path]', args: [0, 1], run: getEphemerals },
@@ -179,8 +180,12 @@ async function getAcl({ client, shown = String, values, args: [path = ''] }: Inv
   return withStat(values, aclText(acl, shown), { acl: acl.map(({ perms, id }) => ({ ...id, perms: permissionLetters(perms) })) }, stat);
 }
 
-async function setAcl({ client, values, args: [path = '', acl = ''] }: Invocation): Promise<Answer> {
-  const stat = await client.setACL(path, aclOf(acl), versionOf(values));
+async function setAcl({ client, values, args: [path = '', given = ''] }: Invocation): Promise<Answer> {
+  const acl = aclOf(given);
+  // The listing comes first, because the new ACL may forbid it.
+  const below = values.recursive === true ? (await descendants(client, path)).slice(1) : [];
+  const stat = await client.setACL(path, acl, versionOf(values));
+  await inBatches(below, (each) => unless('NO_NODE', client.setACL(each, acl)));
   return { text: values.stat === true ? statText(stat) : '', json: { stat: statJson(stat) } };
 }
 

@@ -45,12 +45,12 @@ function dateText(ms: number): string {
 }
 
 /**
- * Parses `scheme:id:perms,…`; an id may contain colons. Returns an error message if the text is
- * invalid.
+ * Parses `scheme:id:perms,…`; an id may contain colons, and the commas of a name like `CN=a,O=b`.
+ * Returns an error message if the text is invalid.
  */
 export function parseAcl(text: string): readonly Acl[] | string {
   const entries: Acl[] = [];
-  for (const part of text.split(',')) {
+  for (const part of text.split(/,(?!\s*[\w.]+=)/)) {
     const match = /^([^:]+):(.*):([cdrwa]+)$/.exec(part.trim());
     if (match === null) return `${JSON.stringify(part)} must be scheme:id:permissions, like world:anyone:cdrwa`;
     const [, scheme = '', id = '', letters = ''] = match;

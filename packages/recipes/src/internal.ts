@@ -20,6 +20,7 @@ export {
   successIn,
   successOf,
 } from './formats/job-record.js';
+export { offsetMinutesOf, shownZone, storedZone } from './formats/job-zone.js';
 export {
   countHolders,
   entryPrefix,

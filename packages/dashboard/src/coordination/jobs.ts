@@ -10,6 +10,7 @@ import {
   type RunRecord,
   type SkipRecord,
   type Success,
+  shownZone,
   speltName,
 } from '@quorate/recipes/internal';
 import type { Job, JobDetail, JobRun, Skip } from '../answers.js';
@@ -102,7 +103,7 @@ function jobOf(record: Fields<JobRecord>, { isRunning, pausedAtMs }: JobChildren
     pausedAtMs === undefined ? Math.max(nextAtMs ?? lastRun?.retryAtMs ?? Infinity, lastRun?.retryAtMs ?? -Infinity) : Infinity;
   return {
     schedule: textIn(record.schedule),
-    timeZone: textIn(record.timeZone),
+    timeZone: textIn(typeof record.timeZone === 'string' ? shownZone(record.timeZone) : undefined),
     nextAtMs,
     isOverdue: !isRunning && nowMs - dueAtMs > LATE_MS_MAX,
     pausedAtMs,

@@ -79,7 +79,7 @@ export interface JobRecord {
   /** The schedule that applies after `throughMs`. */
   readonly schedule?: string | undefined;
   readonly timeZone?: string | undefined;
-  /** The next scheduled time, for display only. */
+  /** The next scheduled time, by the zone data of the instance that has set `throughMs`. */
   readonly nextMs?: number | undefined;
   /** The times that the last update has skipped. A stored record may lack this and all below. */
   readonly skips?: readonly SkipRecord[] | undefined;

@@ -3,6 +3,7 @@ import {
   type CallOptions,
   type Client,
   EventStream,
+  onAbort,
   type StandardSchema,
   throwIfAborted,
   unless,
@@ -25,6 +26,7 @@ import { type AbortOptions, checkName, signalOf } from './arguments.js';
 import type { Context } from './context.js';
 import { Deletion } from './deletion.js';
 import { namedPath, quoted } from './names.js';
+import { ValueLag } from './value-lag.js';
 
 /** The pause after the servers have refused to show the value, in milliseconds. */
 const PAUSE_MS = 5_000;
@@ -54,7 +56,10 @@ type Previous<T, Input> = [Exclude<T, undefined>] extends [Input] ? T : Input | 
  * loop over it gets the current value and each later one.
  */
 export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
-  /** The newest value that this instance knows. It stays during an outage. */
+  /**
+   * The newest value that this instance knows. It stays during an outage. When the callback of a
+   * lock, a limiter, a task, a job or a leader begins, it has the changes from before its grant.
+   */
   readonly current: T;
   /** Returns the value with every change that any instance has made before the call. */
   get(options?: AbortOptions): Promise<T>;
@@ -105,6 +110,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   readonly #shared = new WeakMap<Client, SharedValue<T, Input>>();
   readonly #changes = new EventStream<T>();
   readonly #listeners = new Set<(value: T) => void>();
+  readonly #lag: ValueLag;
   #copy: Copy<T> = { value: undefined as T, version: NO_VERSION, text: '', connection: undefined };
   #czxid: Zxid | undefined;
   /** The value while none is stored: the output of the schema for `initial`. */
@@ -116,6 +122,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     this.#context = context;
     this.#parts = parts;
     this.#path = namedPath(context.root, 'values', parts.name);
+    this.#lag = new ValueLag(context, parts.name);
   }
 
   /** Reads the value, and begins to follow it. */
@@ -202,6 +209,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     if (this.#closing.signal.aborted) return;
     this.#closing.abort(new RecipeError('DISPOSED', `the value ${quoted(this.#parts.name)} was closed`));
     this.#parts.onClose();
+    this.#lag.abandon();
     this.#changes.end();
     await this.#shared.get(this.#context.sessions.client)?.[Symbol.asyncDispose]();
   }
@@ -211,27 +219,54 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   }
 
   async #follow(): Promise<void> {
-    const { sessions, logger } = this.#context;
-    const { name } = this.#parts;
+    const { sessions } = this.#context;
     const { signal } = this.#closing;
-    const report = (err: unknown): void =>
-      logger.error({ err, value: name }, `the value ${quoted(name)} cannot be read, and stays as it was`);
-    const followConnection = async (client: Client, bound: CallOptions): Promise<void> => {
-      for await (const stat of client.watchExists(this.#path, bound)) {
-        const isAnew = this.#czxid !== undefined && this.#czxid !== stat?.czxid && this.#copy.connection?.aborted === false;
-        if (isAnew) this.#copy = { ...this.#copy, version: NO_VERSION };
-        this.#czxid = stat?.czxid;
-        await this.#read(client, bound).catch((error) => (isRecipeError(error, 'INVALID_DATA') ? report(error) : Promise.reject(error)));
-      }
+    const onError = (err: unknown): void => {
+      this.#report(err);
+      this.#lag.abandon();
+    };
+    const followConnection = async (client: Client, bound: AbortSignal): Promise<void> => {
+      for (;;) await this.#readAndWatch(client, bound);
     };
     // Each connection begins with a read, because the store may have lost a write of this instance.
     const followWhileConnected = (client: Client, either: AbortSignal): Promise<void> =>
       unless(
         'CONNECTION_LOSS',
-        withSignals([either, client.connectionSignal], (signal) => followConnection(client, { signal })),
+        withSignals([either, client.connectionSignal], (bound) => followConnection(client, bound)),
       );
-    await sessions.repeat({ signal, pauseMs: PAUSE_MS, onError: report }, () => sessions.run(followWhileConnected, signal));
+    this.#lag.begin();
+    await sessions.repeat({ signal, pauseMs: PAUSE_MS, onError }, () => sessions.run(followWhileConnected, signal));
+    this.#lag.abandon();
     this.#changes.end();
+  }
+
+  /** Reads the value, and waits until it changes or the signal aborts. Both begin a lag at once. */
+  async #readAndWatch(client: Client, signal: AbortSignal): Promise<void> {
+    const endLag = this.#lag.cover();
+    let wake!: () => void;
+    const woken = new Promise<void>((resolve) => (wake = resolve));
+    const watch = (): void => {
+      if (!this.#closing.signal.aborted) this.#lag.begin();
+      wake();
+    };
+    const stopListening = onAbort(signal, watch);
+    try {
+      const stat = await client.exists(this.#path, { signal, watch });
+      const isAnew = this.#czxid !== undefined && this.#czxid !== stat?.czxid && this.#copy.connection?.aborted === false;
+      if (isAnew) this.#copy = { ...this.#copy, version: NO_VERSION };
+      this.#czxid = stat?.czxid;
+      await this.#read(client, { signal }).catch((err) => (isRecipeError(err, 'INVALID_DATA') ? this.#report(err) : Promise.reject(err)));
+      endLag();
+      await woken;
+    } finally {
+      stopListening();
+      client.unwatch(this.#path, watch);
+    }
+  }
+
+  #report(err: unknown): void {
+    const { name } = this.#parts;
+    this.#context.logger.error({ err, value: name }, `the value ${quoted(name)} cannot be read, and stays as it was`);
   }
 
   /** Brings the local copy up to date. If there is no value, it writes the initial one. */
@@ -259,7 +294,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     await client.sync(this.#path, options);
     const found = await unless('NO_NODE', client.getData(this.#path, options));
     if (found === undefined || found.data.length === 0) return { value: this.#fallback, version: NO_VERSION, text: '', connection };
-    const value = await decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>);
+    const value = await this.#lag.limit(decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>));
     return { value, version: found.stat.version, text: String(found.data), connection };
   }
 

@@ -1,4 +1,5 @@
-/** The offsets of an IANA time zone, as the platform's `Intl` knows them. */
+/** The offsets of an IANA time zone, as the platform's `Intl` knows them, or a fixed offset. */
+import { offsetMinutesOf } from '@quorate/recipes/internal';
 
 export const DAY_MS = 86_400_000;
 
@@ -15,13 +16,14 @@ export interface Stretch {
 }
 
 export class TimeZone {
-  /** Undefined for UTC, which spares the process loading the data of `Intl`. */
-  readonly #format: Intl.DateTimeFormat | undefined;
+  readonly #offsetAt: (ms: number) => number;
   #last: Stretch | undefined;
 
   /** @throws RangeError if there is no such zone. */
   constructor(timeZone: string) {
-    this.#format = timeZone === 'UTC' ? undefined : new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+    // UTC spares the process loading the data of `Intl`, which knows no offsets in Node 20.
+    const minutes = timeZone === 'UTC' ? 0 : offsetMinutesOf(timeZone);
+    this.#offsetAt = minutes === undefined ? offsetsOf(timeZone) : () => minutes * 60_000;
   }
 
   around(ms: number): Stretch {
@@ -41,10 +43,13 @@ export class TimeZone {
     }
     return { endMs, changeMs, earlierOffsetMs, laterOffsetMs };
   }
+}
 
-  /** Reads a text such as `1/31/2026, GMT+05:30`. Some engines leave out an offset of zero. */
-  #offsetAt(ms: number): number {
-    const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT(.)(\d+):(\d+)(?::(\d+))?/.exec(this.#format?.format(ms) ?? '') ?? [];
+function offsetsOf(timeZone: string): (ms: number) => number {
+  const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+  return (ms) => {
+    // The text is like `1/31/2026, GMT+05:30`. Some engines leave out an offset of zero.
+    const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT(.)(\d+):(\d+)(?::(\d+))?/.exec(format.format(ms)) ?? [];
     return (sign === '+' ? 1_000 : -1_000) * (3_600 * Number(hours) + 60 * Number(minutes) + Number(seconds));
-  }
+  };
 }

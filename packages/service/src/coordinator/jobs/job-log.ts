@@ -1,5 +1,5 @@
 /** The lines that a job logs about its record. */
-import type { JobRecord, RunRecord, SkipRecord } from '@quorate/recipes/internal';
+import { type JobRecord, type RunRecord, type SkipRecord, shownZone } from '@quorate/recipes/internal';
 import { dateOf } from '../../dates.js';
 import type { Context } from '../context.js';
 import { quoted } from '../names.js';
@@ -68,7 +68,7 @@ function logSkips({ logger, metrics }: Context, job: string, skips: readonly Ski
 }
 
 function nameOf({ schedule, timeZone }: Pick<JobRecord, 'schedule' | 'timeZone'>): string {
-  return `${quoted(String(schedule))} in ${quoted(String(timeZone))}`;
+  return `${quoted(String(schedule))} in ${quoted(shownZone(String(timeZone)))}`;
 }
 
 function isoOf(ms: number): string {

@@ -1,5 +1,7 @@
 /** The schedule and the options of a job, as the application gives them. */
 import { checkBoolean, checkOption, checkOptions } from '@quorate/protocol/internal';
+import { storedZone } from '@quorate/recipes/internal';
+import { refuseForeignHabits } from '../../cron/foreign-habits.js';
 import { plainScheduleOf } from '../../cron/plain-schedules.js';
 import type { ScheduleOf } from '../context.js';
 import { RETRY_OPTIONS, type RetryOptions, retryRulesOf } from '../runs/retries.js';
@@ -9,7 +11,10 @@ import type { NamedRules } from './job-planner.js';
 export type JobSchedule = string | { readonly everyMs: number } | Date;
 
 export interface JobOptions extends RetryOptions {
-  /** The IANA time zone of a cron expression. The default is `'UTC'` on every machine. */
+  /**
+   * The zone of a cron expression: an IANA name like `'Europe/Berlin'`, or a fixed offset like
+   * `'+01:00'`. The default is `'UTC'` on every machine.
+   */
   readonly timeZone?: string | undefined;
   /**
    * The missed times that still run: none (`false`), the last (`true`) or `'all'`. The default is
@@ -23,10 +28,11 @@ export interface JobOptions extends RetryOptions {
   readonly rerun?: boolean | undefined;
 }
 
-/** @throws TypeError if the schedule or an option is invalid. */
+/** @throws TypeError if the schedule or an option is invalid, or can mislead. */
 export function jobRulesOf(given: JobSchedule, options: JobOptions, scheduleOf: ScheduleOf): NamedRules {
   checkOptions('job', options, ['timeZone', 'catchUp', 'rerun', ...RETRY_OPTIONS]);
   const { timeZone = 'UTC' } = options;
+  if (typeof given === 'string') refuseForeignHabits(given, timeZone);
   const { expression, schedule, onlyMs } =
     typeof given === 'string' ? { expression: given, schedule: scheduleOf(given, timeZone), onlyMs: undefined } : plainScheduleOf(given);
   checkOption(typeof given === 'string' || timeZone === 'UTC', 'timeZone', 'left out unless the schedule is a cron expression', timeZone);
@@ -34,5 +40,5 @@ export function jobRulesOf(given: JobSchedule, options: JobOptions, scheduleOf: 
   const { catchUp = onlyMs !== undefined, rerun = retries.attempts > 1 } = options;
   checkOption(typeof catchUp === 'boolean' || catchUp === 'all', 'catchUp', "false, true or 'all'", catchUp);
   checkBoolean('rerun', rerun);
-  return { schedule, expression, timeZone, onlyMs, catchUp, rerun, retries };
+  return { schedule, expression, timeZone: storedZone(timeZone), onlyMs, catchUp, rerun, retries };
 }

@@ -193,7 +193,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   /** Claims a time, and starts its run, unless another instance was first. */
   async #claim(client: Client, before: StoredJob, decision: Extract<Decision, { type: 'claim' }>): Promise<void> {
     const { context } = this.#jobs;
-    const { tasks, instance } = context;
+    const { tasks, instance, freshness } = context;
     const record: RunRecord = { ...decision.run, startedAtMs: client.clock.wallNow(), outcome: 'running', ...instance };
     const claim = await this.store.claim(client, { ...decision.record, run: record }, before);
     if (claim === undefined) return this.#wake();
@@ -201,6 +201,7 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
     this.#log(decision.notice);
     logIfOvertaken(context, this.#name, before.record.run, record);
     const fencingToken = await this.#tokenOf(client, claim);
+    if (!freshness.isFresh) await new Promise<void>((resolve) => freshness.whenFresh(resolve));
     await untilLeaseIsGood(client);
     const task = tasks.begin(client);
     const guard = (): void => this.store.guard(client, claim, task.signal, task.abort);

@@ -1,5 +1,5 @@
 /** The lines of this instance below one parent znode. They outlive sessions. */
-import { onAbort, throwIfAborted } from '@quorate/client/internal';
+import { onAbort, throwIfAborted, waitFor, withSignals } from '@quorate/client/internal';
 import { bindContext, inRootContext } from '@quorate/ports/internal';
 import { assert, TextMap } from '@quorate/protocol/internal';
 import { type LockMode, RecipeError } from '@quorate/recipes/internal';
@@ -94,10 +94,21 @@ export class LockTable {
   async acquire(name: string, wanted: LockRequest): Promise<Grant | undefined> {
     for (;;) {
       const grant = await this.#context.sessions.paced(this.#request(name, wanted));
+      if (grant !== undefined && !this.#context.freshness.isFresh) await this.#untilFresh(grant, wanted);
       // The lock may be lost by the time that its holder may begin.
       if (grant === undefined || grant.task.check()) return grant;
       grant.release();
     }
+  }
+
+  /** Waits for the values, or for the loss of the lock. Releases it if the caller aborts. */
+  async #untilFresh({ task, release }: Grant, { signal }: LockRequest): Promise<void> {
+    const { sessions, freshness } = this.#context;
+    const fresh = withSignals([signal, task.signal], (either) => waitFor<void>(either, (resolve) => freshness.whenFresh(resolve)));
+    await sessions.paced(fresh.catch(() => {}));
+    if (signal?.aborted !== true) return;
+    release();
+    throw signal.reason;
   }
 
   async #request(name: string, wanted: LockRequest): Promise<Grant | undefined> {

@@ -56,7 +56,8 @@ export class MemberGroup<State extends MemberTable, C extends MemberCommands, Q 
     // The replica may have been a stand-in. Its limit must be in the log before its first task.
     this.memory.look();
     const suffix = sessions.client.random.uint32().toString(36);
-    return new Member(await sessions.run((client, signal) => this.#createZnode(client, suffix, signal), opened.ended), opened);
+    const znode = await sessions.run((client, signal) => this.#createZnode(client, suffix, signal), opened.ended);
+    return new Member(znode, opened, this.#context.freshness);
   }
 
   async #createZnode(client: Client, suffix: string, signal: AbortSignal): Promise<MemberZnode> {

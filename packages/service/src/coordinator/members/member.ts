@@ -6,7 +6,9 @@ import { type Client, isFinal, onAbort, onEnd, unless } from '@quorate/client/in
 import type { ArgumentsOf, MachineStatus, ResultOf } from '@quorate/machine';
 import { logTo, pace } from '@quorate/ports/internal';
 import { persevere, RecipeError, untilLeaseIsGood } from '@quorate/recipes/internal';
+import type { Freshness } from '../freshness.js';
 import type { OpenReplica, Submitter } from '../reopening-replica.js';
+import { startInTurn } from '../turns.js';
 import type { LeaveArguments, MemberCommands, MemberTable } from './member-table.js';
 
 type EntryOf<State> = State extends MemberTable<infer Entry> ? Entry : never;
@@ -22,12 +24,14 @@ export interface MemberZnode {
 export class Member<State extends MemberTable, C extends MemberCommands> {
   readonly znode: MemberZnode;
   readonly #opened: OpenReplica<State, C>;
+  readonly #freshness: Freshness;
   readonly #ending = new AbortController();
   #untilLease: Promise<void> | undefined;
 
-  constructor(znode: MemberZnode, opened: OpenReplica<State, C>) {
+  constructor(znode: MemberZnode, opened: OpenReplica<State, C>, freshness: Freshness) {
     this.znode = znode;
     this.#opened = opened;
+    this.#freshness = freshness;
     const { client } = znode;
     const ignoreClient = onEnd(client, () => this.end(client.leaseSignal.reason));
     const ignoreReplica = onAbort(opened.ended, (reason) => this.end(reason));
@@ -67,6 +71,11 @@ export class Member<State extends MemberTable, C extends MemberCommands> {
     if (this.ended.aborted) return;
     onAbort(this.ended, this.#opened.onChange(look));
     look();
+  }
+
+  /** Starts granted work: after the values have caught up, in its turn, and with a good lease. */
+  startSoon(start: () => void): void {
+    this.#freshness.whenFresh(() => startInTurn(this.znode.client.clock, () => this.withLease(start)));
   }
 
   /** Calls a task once the lease of the session is good, unless this member ends first. */

@@ -5,7 +5,6 @@ import { inRootContext } from '@quorate/ports/internal';
 import { callbackArgument } from '@quorate/protocol/internal';
 import type { AttemptResult } from '../runs/attempt.js';
 import { errorOf } from '../runs/failure.js';
-import { startInTurn } from '../turns.js';
 import type { LiveRun } from './live-runs.js';
 import { NOTICE_DEATHS_MAX, nextNotified } from './machine/notices.js';
 import type { FailureNotice, QueueState, WorkerEntry } from './machine/state.js';
@@ -86,7 +85,7 @@ export class FailureNotifier {
 
   /** Resolves after `report`, or if the worker ends first. */
   #callWithLease(notice: FailureNotice, report: (result: AttemptResult) => void): Promise<void> {
-    const { context, member, live } = this.#parts;
+    const { member, live } = this.#parts;
     return new Promise((resolve) => {
       const stopListening = onAbort(member.ended, () => resolve());
       const start = (): void => {
@@ -97,7 +96,7 @@ export class FailureNotifier {
           (result) => resolve(report(result)),
         );
       };
-      startInTurn(context.sessions.clock, () => member.withLease(() => inRootContext(start)));
+      member.startSoon(() => inRootContext(start));
     });
   }
 

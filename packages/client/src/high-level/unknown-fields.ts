@@ -114,7 +114,7 @@ function restored(stored: unknown, input: unknown, paths: readonly Path[]): unkn
 }
 
 /** Returns false for two objects whose state cannot be seen. */
-function isEqual(a: unknown, b: unknown, depth = 0): boolean {
+export function isEqual(a: unknown, b: unknown, depth = 0): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null || depth > DEPTH_MAX) return false;
   if (isFields(a) && isFields(b)) {

@@ -2,8 +2,10 @@
 import {
   checkSchema,
   describeIssues,
+  JsonLoss,
   type SchemaResult,
   type StandardSchema,
+  toJson,
   validate,
   withUnknownFields,
   withUnknownInItems,
@@ -21,7 +23,7 @@ export type ValueSchema<T, Input> = StandardSchema<Input, T> | StandardSchema<un
  * Returns the JSON text of a value, to be stored.
  *
  * @param path the path of the znode, for error messages.
- * @throws RecipeError INVALID_DATA if the schema rejects the value.
+ * @throws RecipeError INVALID_DATA if the schema rejects its JSON, or JSON would lose a part of it.
  * @throws TypeError if JSON cannot represent the value, or if the schema is not a Standard Schema.
  */
 export async function encodeValue(path: string, value: unknown, schema: StandardSchema | undefined): Promise<string> {
@@ -29,7 +31,7 @@ export async function encodeValue(path: string, value: unknown, schema: Standard
 }
 
 /**
- * Returns the JSON text of an input of the schema, and the output for it.
+ * Returns the JSON text of an input of the schema, and the output that readers will get.
  *
  * @throws as `encodeValue`.
  */
@@ -38,16 +40,30 @@ export async function encodeInput<T>(
   value: unknown,
   schema: StandardSchema<unknown, T> | undefined,
 ): Promise<{ readonly text: string; readonly output: T }> {
-  const output = await checked(path, value, schema);
-  return { text: jsonOf(`the value of ${path}`, value), output };
+  let text: string;
+  try {
+    text = jsonOf(`the value of ${path}`, value);
+  } catch (error) {
+    // The faults that the schema finds say more.
+    await checked(path, value, schema);
+    throw error;
+  }
+  return { text, output: await checked(path, JSON.parse(text), schema) };
 }
 
-/** @throws TypeError if the input has no form in JSON. */
-export function jsonOf(subject: string, input: unknown): string {
+/**
+ * Returns the JSON of an input.
+ *
+ * @param isRefused chooses among the parts that JSON would lose. By default all are refused.
+ * @throws RecipeError INVALID_DATA for such a part.
+ * @throws TypeError if the input has no form in JSON.
+ */
+export function jsonOf(subject: string, input: unknown, isRefused?: (part: unknown) => boolean): string {
   let text: string | undefined;
   try {
-    text = JSON.stringify(input);
+    text = toJson(input, isRefused);
   } catch (cause) {
+    if (cause instanceof JsonLoss) throw new RecipeError('INVALID_DATA', `${subject} cannot be stored, because ${cause.message}`);
     throw new TypeError(`${subject} must have a form in JSON: ${(cause as Error).message}`, { cause });
   }
   if (text === undefined) throw new TypeError(`${subject} must have a form in JSON, and ${typeof input} has none`);

@@ -67,13 +67,18 @@ export class Results {
 /** Returns the form in which a worker stores what its task has returned. Never throws. */
 export function storedResultOf(value: unknown): StoredResult {
   try {
-    const json = value === undefined ? undefined : jsonOf('its result', value);
+    const json = value === undefined ? undefined : jsonOf('its result', value, isCollection);
     if (json === undefined || json.length <= DATA_LENGTH_MAX) return { type: 'returned', json };
     const fact = `its result has ${json.length} characters as JSON, and may have ${DATA_LENGTH_MAX}`;
     return { type: 'invalid', failure: { error: `${fact}: store it elsewhere, and return its name` } };
   } catch (error) {
     return { type: 'invalid', failure: failureOf(error) };
   }
+}
+
+/** Returns true for a `Map`, a `Set` and bytes. Many tasks return other things by accident. */
+function isCollection(part: unknown): boolean {
+  return ArrayBuffer.isView(part) || /^\[object (?:Map|Set|(?:Shared)?ArrayBuffer)\]$/.test(Object.prototype.toString.call(part));
 }
 
 /** Returns the result of a call of `run`, or throws its error. */

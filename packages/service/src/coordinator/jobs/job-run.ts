@@ -19,9 +19,12 @@ export interface JobRun {
   readonly signal: AbortSignal;
   /**
    * A signal that aborts when `close` or `stop` is called, while the run still has time to save its
-   * progress. A task that then throws counts as interrupted, and uses up no attempt.
+   * progress. A task that then throws, or reads it and returns, counts as interrupted, and uses up
+   * no attempt.
    */
   readonly stopping: AbortSignal;
+  /** Says that all work is done, so that a return succeeds even after a look at `stopping`. */
+  readonly markComplete: () => void;
   /** A number greater than that of every earlier run. */
   readonly fencingToken: number;
   /** 1, or more if the run is repeated because of `attempts` or `rerun`. */
@@ -141,6 +144,7 @@ export class Run {
       scheduledAt: dateOf(record.scheduledAtMs),
       attempt: record.attempt,
       fencingToken,
+      markComplete: attempt.markComplete,
       get signal() {
         return attempt.signal;
       },

@@ -30,9 +30,12 @@ export interface TaskRun<T> {
   readonly signal: AbortSignal;
   /**
    * A signal that aborts when `close` or `stop` is called, while the run still has time to save its
-   * progress. A task that then throws is given back, and uses up no attempt.
+   * progress. A task that then throws, or reads it and returns, is given back, and uses up no
+   * attempt.
    */
   readonly stopping: AbortSignal;
+  /** Says that all work is done, so that a return succeeds even after a look at `stopping`. */
+  readonly markComplete: () => void;
 }
 
 export interface WorkOptions<T = unknown> extends RetryOptions {

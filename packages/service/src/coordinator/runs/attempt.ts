@@ -3,7 +3,9 @@ import { checkedController, isStall } from '@quorate/client/internal';
 import { bindContext, type Clock, pace, type Timer } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError, RecipeError } from '@quorate/recipes';
+import { abortAndWatch, mayHaveListeners } from '../../signal-listeners.js';
 import { isCausedBy, type Task } from '../tasks.js';
+import { turnsOf } from '../turns.js';
 import { endOf, type RunEnd, type RunFacts, type StopCause } from './ends.js';
 import { causesOf } from './failure.js';
 import { choosesPause, postponedBy } from './retries.js';
@@ -30,12 +32,21 @@ interface AttemptOptions {
   onSignal?(): void;
 }
 
+interface Stopping {
+  readonly signal: AbortSignal;
+  /** Aborts the signal, if that is due. */
+  readonly update: () => void;
+}
+
 /** The signals are costly, so they are made on demand. */
 export class Attempt {
   readonly #options: AttemptOptions;
   #hasGivenSignal = false;
-  #stopping: { readonly signal: AbortSignal; readonly update: () => void } | undefined;
+  #stopping: Stopping | undefined;
   #stopped: { readonly reason: unknown; readonly cause: StopCause } | undefined;
+  /** True during the turn in which `stopping` has called listeners. They may have ended a wait. */
+  #isJustStopped = false;
+  #isComplete = false;
   /** The reason of the abort, if the time limit has caused it. */
   #timeout: RecipeError | undefined;
   #timer: Timer | undefined;
@@ -53,12 +64,7 @@ export class Attempt {
   }
 
   get stopping(): AbortSignal {
-    if (this.#stopping === undefined) {
-      // The listeners must not see the context of the caller of `stop`, which may be another task.
-      const update = bindContext(() => this.#stopped && controller.abort(this.#stopped.reason));
-      const controller: AbortController = checkedController(update);
-      this.#stopping = { signal: controller.signal, update };
-    }
+    this.#stopping ??= this.#newStopping();
     if (this.#stopped !== undefined) this.#stopping.update();
     return this.#stopping.signal;
   }
@@ -66,6 +72,11 @@ export class Attempt {
   get stopCause(): StopCause | undefined {
     return this.#stopped?.cause;
   }
+
+  /** Lets a return count as a success, although the task may have seen the stop. */
+  readonly markComplete = (): void => {
+    this.#isComplete = true;
+  };
 
   /** Aborts `stopping`. */
   stop(reason: unknown, cause: StopCause): void {
@@ -101,6 +112,26 @@ export class Attempt {
     }
   }
 
+  #newStopping(): Stopping {
+    const { clock, task } = this.#options;
+    const onRead = (): void => void (task.hasSeenStop = true);
+    let hasAborted = false;
+    // The listeners must not see the context of the caller of `stop`, which may be another task.
+    const update = bindContext(() => {
+      if (this.#stopped === undefined || hasAborted) return;
+      hasAborted = true;
+      this.#isJustStopped = this.#stopped.cause === 'shutdown' && mayHaveListeners(controller.signal);
+      abortAndWatch(controller, this.#stopped.reason, onRead);
+      if (this.#isJustStopped) turnsOf(clock).atEndOfTurn(() => (this.#isJustStopped = false));
+    });
+    const controller: AbortController = checkedController(() => {
+      if (this.#stopped === undefined || hasAborted) return;
+      update();
+      onRead();
+    });
+    return { signal: controller.signal, update };
+  }
+
   #limited(work: () => unknown): Promise<unknown> {
     const { task, timeoutMs } = this.#options;
     if (timeoutMs !== undefined)
@@ -132,10 +163,15 @@ export class Attempt {
     const signal = task.wasAborted && (thrown !== undefined || noticed !== undefined) ? task.signal : undefined;
     const cause = signal === undefined ? noticed && abortOfHold(noticed.reason) : abortOf(signal.reason);
     const abort = this.#timeout === undefined ? cause : 'timeout';
-    const exit = thrown === undefined ? 'returned' : this.#exitOf(thrown.err);
+    const exit = thrown === undefined ? this.#exitOfReturn() : this.#exitOf(thrown.err);
     const repeatsReason = exit === 'echoed' || (signal !== undefined && thrown !== undefined && isCausedBy(signal, thrown.err));
     const { end, cost } = endOf({ exit, abort, stop: this.stopCause });
     return { end, cost, value, thrown, reason: (signal ?? noticed ?? this.#stopped)?.reason, repeatsReason };
+  }
+
+  #exitOfReturn(): RunFacts['exit'] {
+    const mayHaveLeftEarly = this.#stopped !== undefined && (this.#options.task.hasSeenStop || this.#isJustStopped);
+    return mayHaveLeftEarly && !this.#isComplete ? 'echoed' : 'returned';
   }
 
   #exitOf(err: unknown): RunFacts['exit'] {

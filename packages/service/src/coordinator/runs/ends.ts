@@ -6,8 +6,9 @@
 /** All that is known about a run that is over. */
 export interface RunFacts {
   /**
-   * The task's part. It `echoed` if it threw the reason of `stopping`, and `decided` if it threw a
-   * `NonRetriableError` or a `RetryAfterError`. It is `lost` if its instance has reported nothing.
+   * The task's part. It `echoed` if it threw the reason of `stopping`, or returned after it saw
+   * that abort. It `decided` if it threw a `NonRetriableError` or a `RetryAfterError`. It is `lost`
+   * if its instance has reported nothing.
    */
   readonly exit: 'returned' | 'threw' | 'echoed' | 'decided' | 'postponed' | 'lost';
   /**

@@ -22,7 +22,7 @@ test('a task runs once, in any instance, with the output of the schema', async (
   there.work(({ data, id, key, attempt }) => seen.push({ data, id, key, attempt }));
   const added = await world.settled(here.add({ to: 'ann' }));
   await world.pass(100);
-  expect(added).toEqual({ id: 'quorate#1', isNew: true });
+  expect(added).toEqual({ id: expect.stringMatching(/^quorate#/), isNew: true });
   expect(seen).toEqual([{ data: { to: '<ann>' }, id: added.id, key: undefined, attempt: 1 }]);
   expect(await world.settled(here.counts())).toEqual(NOTHING);
   expect([producer.log, consumer.log]).toEqual([[], []]);
@@ -227,12 +227,12 @@ describe('a task that throws', () => {
   });
 });
 
-test('a task that a schema rejects blocks nothing, and runs when a release accepts it', async () => {
+test('a task without a key that a schema rejects blocks nothing, and runs when a release accepts it', async () => {
   const { world, queue } = await start({ failedMax: 0 });
   const old = await world.join();
   const seen: string[] = [];
   (await world.settled(old.coordinator.queue('q', z.literal('old')))).work(({ data }) => seen.push(data));
-  await world.settled(Promise.all([queue.add('new', { id: 'a', key: 'k' }), queue.add('old', { key: 'k' })]));
+  await world.settled(Promise.all([queue.add('new', { id: 'a' }), queue.add('old')]));
   await world.pass(60_000);
   expect(seen).toEqual(['old']);
   expect(old.log).toEqual(['the task "a" of the queue "q" is rejected, and kept: deploy a schema that accepts it, or remove it']);

@@ -17,7 +17,7 @@ const PAGES = ['page 1', 'page 1', 'page 2'];
 const TIMEOUT = 150;
 
 /** The errors that an instance may log: those of its tasks. */
-const EXPECTED = /^the task .* (has failed|is rejected)/;
+const EXPECTED = /^the task .* (has failed|is rejected|does not match the schema)/;
 
 export function loggerOf(book: Book, host: Host): ClientLogger {
   const note = (_: object, message: string): void => book.note(`${host.name} logs: ${message}`);

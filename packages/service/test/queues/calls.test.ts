@@ -165,11 +165,11 @@ test('tasks and clear cover a long state, and leave later tasks alone', async ()
   const world = await World.start();
   const { queue } = await openQueue(world);
   const added = Array.from({ length: 20_500 }, (_, n) => String(n).padEnd(n < 3 ? 131_000 : 0));
-  await world.settled(Promise.all(added.map((data) => queue.add(data))));
+  const ids = await world.settled(Promise.all(added.map(async (data) => (await queue.add(data)).id)));
   const seen: unknown[] = [];
   const loop = async (): Promise<void> => {
     for await (const { id, data } of queue.tasks('waiting'))
-      if (seen.push(data) === 1) await Promise.all([queue.cancel(id), queue.cancel('quorate#5000'), queue.add('later')]);
+      if (seen.push(data) === 1) await Promise.all([queue.cancel(id), queue.cancel(ids[4_999] as string), queue.add('later')]);
   };
   await world.settled(loop());
   expect(seen.join()).toBe(added.toSpliced(4_999, 1).join());

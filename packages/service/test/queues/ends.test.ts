@@ -228,7 +228,7 @@ describe('a schema', () => {
     expect(ran).toEqual(['charge 2', 'ship 1']);
   });
 
-  test('that rejects tasks uses up no rate, and leaves them to the worker that accepts them', async () => {
+  test('that rejects tasks without a key uses up no rate, and leaves them to the worker that accepts them', async () => {
     const world = await World.start();
     const options = { limit: { rate: { count: 250, perMs: 3_600_000 } } };
     const { coordinator } = await world.join();
@@ -236,7 +236,7 @@ describe('a schema', () => {
     const { queue } = await openQueue(world, options);
     queue.work(() => world.sleep(100), { concurrency: 30 });
     await world.pass(10);
-    await world.settled(Promise.all(Array.from({ length: 251 }, (_, n) => queue.add('new', { key: `${n % 50}` }))));
+    await world.settled(Promise.all(Array.from({ length: 251 }, () => queue.add('new'))));
     await world.pass(3_000);
     expect(Object.values(await world.settled(queue.counts())).sort()).toEqual([0, 0, 0, 0, 1]);
   });

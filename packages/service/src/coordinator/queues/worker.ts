@@ -8,6 +8,7 @@ import type { Bounds } from '../limits/limit.js';
 import type { StopCause } from '../runs/ends.js';
 import type { RetryOptions, RetryRules } from '../runs/retries.js';
 import type { FailedTask } from './failure-notifier.js';
+import type { Capacity } from './machine/admission.js';
 import type { OpenQueue } from './open-queue.js';
 import { tokenAtJoin } from './run-tokens.js';
 import { WorkerSession } from './worker-session.js';
@@ -55,7 +56,7 @@ export interface QueueWorker extends AsyncDisposable {
 }
 
 /** All that the user has chosen for a worker. */
-export interface WorkerConfig {
+export interface WorkerConfig extends Capacity {
   readonly schema: StandardSchema;
   readonly work: (run: TaskRun<unknown>) => unknown;
   readonly onFailed: WorkOptions['onFailed'];

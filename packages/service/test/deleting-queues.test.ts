@@ -73,55 +73,90 @@ describe('queue.delete()', () => {
   });
 });
 
-test.each(SEEDS)('a deletion in any order that stops anywhere leaves a queue and a limiter whole or empty: seed %i', async (seed) => {
-  const random = new SeededRandom(seed);
-  const world = await World.start();
-  const [worker, caller] = [await openQueue(world), await openQueue(world)];
-  const permit = ({ member }: typeof worker) => member.coordinator.limiter('l', { atOnce: 1 }).run(() => 'permitted');
-  worker.queue.work(({ data }) => data);
-  for (let count = 0; count < 3; count++) await world.settled(Promise.all([caller.queue.add('old', { delayMs: 1e9 }), permit(worker)]));
-  const isInUse = seed % 3 > 0;
-  if (!isInUse) for (const { member } of [worker, caller]) await world.settled(member.coordinator.close());
-  const late = await world.join();
-  let opening: Promise<unknown> | undefined;
-  for (const root of [PATH, '/quorate/limiters/l']) {
-    const paths = await world.settled(childrenFirst(world.operator, root, random));
-    for (const path of paths.slice(0, 1 + (random.uint32() % paths.length))) {
-      if (random.uint32() % 8 === 0) opening ??= late.coordinator.queue('q').then(() => undefined, String);
-      caller.queue.add('traffic').catch(() => {});
-      await world.settled(unless('NO_NODE', unless('NOT_EMPTY', world.operator.delete(path))));
-      if (random.uint32() % 6 === 0) await world.pass(300);
+test.each(SEEDS)(
+  'a deletion in any order that stops anywhere leaves a queue and a limiter whole, empty or stopped: seed %i',
+  async (seed) => {
+    const random = new SeededRandom(seed);
+    const world = await World.start();
+    const [worker, caller] = [await openQueue(world), await openQueue(world)];
+    const permit = ({ member }: typeof worker) => member.coordinator.limiter('l', { atOnce: 1 }).run(() => 'permitted');
+    worker.queue.work(({ data }) => data);
+    for (let count = 0; count < 3; count++) await world.settled(Promise.all([caller.queue.add('old', { delayMs: 1e9 }), permit(worker)]));
+    const isInUse = seed % 3 > 0;
+    if (!isInUse) for (const { member } of [worker, caller]) await world.settled(member.coordinator.close());
+    const late = await world.join();
+    let opening: Promise<unknown> | undefined;
+    for (const root of [PATH, '/quorate/limiters/l']) {
+      const paths = await world.settled(childrenFirst(world.operator, root, random));
+      for (const path of paths.slice(0, 1 + (random.uint32() % paths.length))) {
+        if (random.uint32() % 8 === 0) opening ??= late.coordinator.queue('q').then(() => undefined, String);
+        caller.queue.add('traffic').catch(() => {});
+        await world.settled(unless('NO_NODE', unless('NOT_EMPTY', world.operator.delete(path))));
+        if (random.uint32() % 6 === 0) await world.pass(300);
+      }
     }
-  }
-  await world.pass(3_000);
-  // What is accepted from now on must not be lost when the next instance reads the log.
-  if (isInUse) await world.settled(caller.queue.add('new', { delayMs: 1e9 }));
-  const fresh = await openQueue(world);
-  fresh.queue.work(({ data }) => data);
-  for (const instance of isInUse ? [fresh, worker, caller] : [fresh]) {
-    expect(await world.settled(Promise.all([instance.queue.run('ran'), permit(instance)]))).toEqual(['ran', 'permitted']);
-    expect(instance.member.coordinator.health).toEqual({ isReady: true });
-  }
-  const kept = (await world.settled(fresh.queue.list('deferred'))).map(({ data }) => data).join('');
-  expect(kept).toMatch(isInUse ? /^(oldoldold)?new$/ : /^(oldoldold)?$/);
-  expect(await opening).toBeUndefined();
-});
+    await world.pass(3_000);
+    const probe = (await world.join()).coordinator;
+    for (const use of [() => probe.queue('q').then((queue) => queue.counts()), () => probe.limiter('l', { atOnce: 1 }).run(() => {})]) {
+      const advised = await world.settled(
+        use().then(
+          () => undefined,
+          ({ message }) => /"deleteall (.*)"/.exec(message)?.[1] ?? message,
+        ),
+      );
+      if (advised !== undefined) await world.settled(world.operator.deleteSubtree(advised));
+    }
+    await world.settled(probe.close());
+    await world.pass(40_000);
+    // What is accepted from now on must not be lost when the next instance reads the log.
+    if (isInUse) await world.settled(caller.queue.add('new', { delayMs: 1e9 }));
+    const fresh = await openQueue(world);
+    fresh.queue.work(({ data }) => data);
+    for (const instance of isInUse ? [fresh, worker, caller] : [fresh]) {
+      expect(await world.settled(Promise.all([instance.queue.run('ran'), permit(instance)]))).toEqual(['ran', 'permitted']);
+      expect(instance.member.coordinator.health).toEqual({ isReady: true });
+    }
+    const kept = (await world.settled(fresh.queue.list('deferred'))).map(({ data }) => data).join('');
+    expect(kept).toMatch(isInUse ? /^(oldoldold)?new$/ : /^(oldoldold)?$/);
+    expect((await opening) ?? 'deleteall').toContain('deleteall');
+  },
+);
 
-test.each([
-  { part: /\/entry-/, waiting: 0 },
-  { part: /\/snapshots\//, waiting: 0 },
-  { part: /\/replicas$/, waiting: 1 },
-])('a replica notices at once that a znode has gone, and keeps $waiting tasks: %#', async ({ part, waiting }) => {
+/** Deletes the last znode of a queue with one task whose path matches, with all below it. */
+async function afterLossOf(part: RegExp) {
   const world = await World.start();
   const { queue, member } = await openQueue(world);
   await world.pass(100);
   await world.settled(queue.add('a'));
-  const paths = (await world.settled(childrenFirst(world.operator, PATH, new SeededRandom(1)))).sort();
+  const znodes = async () => (await world.settled(childrenFirst(world.operator, PATH, new SeededRandom(1)))).sort();
+  const paths = await znodes();
   const lost = paths.findLast((path) => part.test(path)) as string;
   const deletes = paths.filter((path) => path.startsWith(lost)).map((path) => ({ op: 'delete', path }) as const);
   await world.settled(world.operator.multi(deletes.reverse()));
   await world.pass(10);
-  expect(member.log.some((line) => line.endsWith(`begun to delete its znodes: ${lost} is missing`))).toBe(waiting === 0);
+  return { world, queue, member, lost, znodes, others: paths.filter((path) => !path.startsWith(lost)) };
+}
+
+test.each([/\/entry-/, /\/snapshots\//, /\/snapshots$/, /\/log\/[^/]+$/])(
+  'a queue stops and deletes nothing if it loses %s',
+  async (part) => {
+    const { world, queue, member, znodes, others } = await afterLossOf(part);
+    expect(member.log[0]).toContain('is missing. Nothing else was deleted');
+    await world.pass(60_000);
+    const refusal = { code: 'FAILED', message: expect.stringContaining(`"deleteall ${PATH}"`) };
+    expect(await world.settled(queue.counts().catch((error) => error))).toMatchObject(refusal);
+    expect(await znodes()).toEqual(expect.arrayContaining(others.filter((path) => /\/(head|log|snapshots)/.test(path))));
+    await world.settled(queue.delete());
+    expect(await world.settled(queue.counts())).toEqual(NOTHING);
+  },
+);
+
+test.each([
+  { part: /\/log$/, waiting: 0 },
+  { part: /\/replicas$/, waiting: 1 },
+])('a replica notices at once that a folder has gone, and keeps $waiting tasks', async ({ part, waiting }) => {
+  const { world, queue, member } = await afterLossOf(part);
+  expect(member.log.some((line) => line.includes('begun to delete its znodes'))).toBe(waiting === 0);
   expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, waiting });
   expect(await world.children(`${PATH}/replicas`)).toHaveLength(1);
 });

@@ -5,23 +5,30 @@
  * client may sweep. Each txn of a sweep fails if there is a head, so it spares the next machine.
  *
  * A tool that deletes a subtree takes the znodes in an order of its own, and may stop halfway. No
- * new replica could read what is left. So a replica of a disposable machine completes the deletion.
+ * new replica could read what is left. So a replica of a disposable machine completes the deletion,
+ * once the whole log has gone. A lesser loss may be a slip of the hand, and stops the replica.
  */
 import { type Client, isMultiError, type MultiError, type Operation, pathBatches, unless } from '@quorate/client/internal';
 import { baseNameOf, joinPath } from '@quorate/protocol/internal';
 import { onOneConnection } from '@quorate/recipes/internal';
-import { isMachineError } from '../core/machine-error.js';
+import { isMachineError, MachineError } from '../core/machine-error.js';
 import { entriesOf, type Head, type Position, pieceNamed, ZnodeLayout } from '../core/znode-layout.js';
-import { childrenOf, DELETES_MAX, headOf, type Route } from './requests.js';
+import { type Access, childrenOf, DELETES_MAX, headOf, type Route } from './requests.js';
 
 /** Hears that this replica has completed a deletion, with the path of a znode that had gone. */
 export type OnHalfDeleted = (lost: string) => void;
 
 /** The cause of a failure, if the znodes no longer have the log that was read from them. */
 export class LostLogError extends Error {
-  constructor(fact: string) {
-    super(`${fact}. Somebody has changed its znodes, or the servers have lost data`);
+  constructor(fact: string, explanation = 'Somebody has changed its znodes, or the servers have lost data') {
+    super(`${fact}. ${explanation}`);
   }
+}
+
+/** Returns the failure of a replica that has lost its log. */
+export function damage({ layout, replica }: Access, fact: string, explanation?: string): MachineError {
+  const cause = new LostLogError(fact, explanation);
+  return new MachineError('FAILED', `replica ${replica} of the machine at ${layout.root} has stopped: ${cause.message}`, { cause });
 }
 
 /** Returns true if a replica or a caller has stopped because the log that it knew has gone. */
@@ -100,11 +107,12 @@ async function sweepOnce(route: Route, paths: readonly string[]): Promise<boolea
 }
 
 /**
- * Ends a machine that has lost a part of its log. If it only lacks a folder, that is created again.
+ * Ends a machine that has lost its whole log. If it only lacks a folder, that is created again.
  *
- * @returns the path of the lost part, if this call has ended the machine.
+ * @returns the path of a lost part, if this call has ended the machine.
+ * @throws MachineError if a part is lost, and others are left.
  */
-export async function endIfPartial(route: Route): Promise<string | undefined> {
+export async function endIfPartial(route: Access): Promise<string | undefined> {
   const { layout, acl } = route;
   const head = await headOf(route);
   if (head === undefined) return undefined;
@@ -114,8 +122,14 @@ export async function endIfPartial(route: Route): Promise<string | undefined> {
     ...neededFrom(head).map((position) => lostEntry(route, head.id, position)),
   ]);
   const part = lost.find((path) => path !== undefined);
-  // In a later generation, a replica may have trimmed that part.
-  if (part !== undefined) return (await deleteHead(route, head.id, head.generation)) ? part : undefined;
+  if (part !== undefined) {
+    if (await hasLostAll(route)) return (await deleteHead(route, head.id, head.generation)) ? part : undefined;
+    const now = await headOf(route);
+    // In a later generation, a replica may have trimmed that part.
+    if (now?.id !== head.id || now.generation !== head.generation) return undefined;
+    const step = `Nothing else was deleted. Restore the servers from a backup, or begin empty by "deleteall ${layout.root}" in a shell`;
+    throw damage(route, `${part} is missing`, step);
+  }
   for (const path of [layout.snapshots, layout.replicas].filter((folder) => !folders.includes(baseNameOf(folder)))) {
     await attempt(route, [
       { op: 'check', path: layout.head },
@@ -123,6 +137,14 @@ export async function endIfPartial(route: Route): Promise<string | undefined> {
     ]);
   }
   return undefined;
+}
+
+/** Returns true if no segment is left, or neither an entry nor a piece of a snapshot. */
+async function hasLostAll(route: Route): Promise<boolean> {
+  const { client, layout, once } = route;
+  const segments = (await childrenOf(route, layout.log)).map((name) => joinPath(layout.log, name));
+  const stats = await Promise.all([layout.snapshots, ...segments].map((path) => client.exists(path, once)));
+  return segments.length === 0 || stats.every((stat) => stat === undefined || stat.numChildren === 0);
 }
 
 /** Returns true if a new replica needs a znode, so that no replica trims it in this generation. */

@@ -1,4 +1,5 @@
 /** A log in znodes on one server in virtual time: the replica under test, and a rival. */
+
 import { setImmediate } from 'node:timers/promises';
 import { decodeUtf8 } from '@quorate/protocol/internal';
 import { Client, CreateMode, Ensemble, SeededRandom, VirtualClock } from 'quorate';
@@ -8,6 +9,7 @@ import { type Head, snapshotName, ZnodeLayout } from '../../src/core/znode-layou
 import type { LogHandler } from '../../src/index.js';
 import { compact } from '../../src/znodes/compaction.js';
 import { foundOrFind } from '../../src/znodes/founding.js';
+import { LogReader } from '../../src/znodes/log-reader.js';
 import { type Access, onceOn } from '../../src/znodes/requests.js';
 import { bank } from './bank.js';
 import { TappedConnector } from './tapped-connector.js';
@@ -110,7 +112,14 @@ async function openSite(clock: VirtualClock) {
     async publish(version = 1): Promise<void> {
       const now = await head();
       const entries = (await children(layout.segment(now.id, now.generation))).length;
-      await compact(rival, now, { name: snapshotName(now.generation + 1, 'rival', 1), entries, parts: snapshotOf({ version }) });
+      const writer = new LogReader(new Listener());
+      await writer.catchUp(rival);
+      await compact(rival, now, {
+        name: snapshotName(now.generation + 1, 'rival', 1),
+        entries,
+        epochs: writer.epochs,
+        parts: snapshotOf({ version }),
+      });
     },
   };
 }

@@ -13,7 +13,15 @@ const MARK = /^check \/m\/head, setData \/m\/log\S*$/;
 
 async function write(site: Site, entries: number, { access = site.access, bytes = 0, isCramped = true } = {}): Promise<boolean> {
   const head = await site.head();
-  return compact(access, head, { name: `${head.generation + 1}+own+1`, entries, parts: snapshotOf({ bytes }), isCramped });
+  const writer = new LogReader(new Listener());
+  await writer.catchUp(rivalOf(site).access);
+  return compact(access, head, {
+    name: `${head.generation + 1}+own+1`,
+    entries,
+    epochs: writer.epochs,
+    parts: snapshotOf({ bytes }),
+    isCramped,
+  });
 }
 
 const rivalOf = ({ access, other }: Site): { access: Access } => ({ access: { ...access, client: other, once: {} } });

@@ -16,8 +16,8 @@ import { Listener, layout, snapshotOf } from '../support/znode-site.js';
 
 /**
  * A `cramped` snapshot deletes its entries at once, as below a full quota. An `unlisted` one is
- * written by a replica of a release before 0.10, so the usual writer may fall behind. A `newcomer`
- * replaces that writer.
+ * written by a replica of a release before 0.10, after which a `newcomer` replaces the usual
+ * writer.
  */
 type Step = 'entry' | 'epoch' | 'snapshot' | 'cramped' | 'unlisted' | 'newcomer';
 
@@ -59,6 +59,7 @@ class Servers {
       if (step === 'newcomer') this.#writer = new LogReader(new Listener());
       else if (step === 'epoch') await this.stores.putBack(this.ensemble, await this.stores.copy());
       else await this.visit((access) => this.#write(access, step));
+      if (step === 'unlisted') this.#writer = new LogReader(new Listener());
     }
   }
 
@@ -117,24 +118,18 @@ const epochs = (count: number): Step[] => Array.from({ length: count }, (): Step
 
 /** Returns absences whose restore loses something that the reader has read. */
 function losses(steps: readonly Step[]): fc.Arbitrary<Absence> {
-  return fc.record({ copied: stepsOf(steps), seen: stepsOf(steps).filter(writes), missed: stepsOf(steps), goesBack: fc.constant(true) });
+  return fc.record({ copied: stepsOf(steps), seen: stepsOf(LISTED).filter(writes), missed: stepsOf(steps), goesBack: fc.constant(true) });
 }
 
 test('a reader stops after every restore that loses what it has read', () =>
   fc.assert(
-    fc.asyncProperty(losses(LISTED), async (absence) => (await outcomeOf(absence)) === 'stops'),
-    RUNS,
+    fc.asyncProperty(losses(ANY), async (absence) => (await outcomeOf(absence)) === 'stops'),
+    { numRuns: 2 * RUNS.numRuns },
   ));
 
-test('a reader never keeps a lost state, even beside an earlier release', () =>
-  fc.assert(
-    fc.asyncProperty(losses(ANY), async (absence) => (await outcomeOf(absence)) !== 'goes on'),
-    RUNS,
-  ));
-
-test('a reader that has lost nothing never stops', () => {
-  const [copied, missed] = [stepsOf(ANY), stepsOf(ANY)];
-  const withoutRestore = fc.record({ copied, seen: stepsOf(ANY), missed, goesBack: fc.constant(false) });
+test('a reader that has lost nothing never stops, if each snapshot lists its epochs', () => {
+  const [copied, missed] = [stepsOf(LISTED), stepsOf(LISTED)];
+  const withoutRestore = fc.record({ copied, seen: stepsOf(LISTED), missed, goesBack: fc.constant(false) });
   const withoutLoss = fc.record({ copied, seen: stepsOf(IDLE), missed, goesBack: fc.constant(true) });
   const property = fc.asyncProperty(fc.oneof(withoutRestore, withoutLoss), async (absence) => (await outcomeOf(absence)) !== 'stops');
   return fc.assert(property, { numRuns: 2 * RUNS.numRuns });
@@ -150,26 +145,22 @@ test.each<[string, readonly Step[], readonly Step[]]>([
   ['an epoch that the writer knows only from a snapshot', ['entry'], [...TWO_SNAPSHOTS, 'newcomer', 'snapshot']],
   ['an epoch that the writer has read beside an earlier release', ['entry'], ['entry', 'unlisted', ...TWO_SNAPSHOTS]],
   ['the oldest epoch of a full list', ['entry'], [...epochs(EPOCHS_MAX - 2), ...TWO_SNAPSHOTS]],
+  ['an epoch that is older than the list', ['entry'], [...epochs(EPOCHS_MAX - 1), ...TWO_SNAPSHOTS]],
 ])('a reader stops if the servers have lost %s', async (_, seen, missed) =>
   expect(await outcomeOf({ seen, missed, goesBack: true })).toBe('stops'),
 );
 
 test.each<[string, readonly Step[], readonly Step[]]>([
   ['ends its epoch with its last txn', ['entry'], ['epoch', ...TWO_SNAPSHOTS]],
-  ['begins within its epoch', ['epoch', 'entry'], ['entry', 'unlisted', 'newcomer', ...TWO_SNAPSHOTS]],
-  ['begins after its epoch', ['entry'], ['epoch', 'entry', 'unlisted', 'newcomer', ...TWO_SNAPSHOTS]],
-  ['has more of its epoch than it has', ['epoch', 'entry', 'unlisted', 'unlisted'], TWO_SNAPSHOTS],
-  ['has dropped its epoch', ['entry'], [...epochs(EPOCHS_MAX + 1), ...TWO_SNAPSHOTS]],
+  ['has its epoch as the oldest', ['entry'], [...epochs(EPOCHS_MAX - 1), ...TWO_SNAPSHOTS]],
 ])('a sound reader takes a snapshot whose list %s', async (_, seen, missed) =>
   expect(await outcomeOf({ seen, missed, goesBack: false })).toBe('takes the snapshot'),
 );
 
-test('a writer that has skipped txns of an earlier release lists none before them', async () => {
-  const missed: Step[] = ['epoch', 'unlisted', 'unlisted', ...TWO_SNAPSHOTS];
-  expect(await outcomeOf({ copied: ['entry'], seen: ['entry'], missed, goesBack: false })).toBe('takes the snapshot');
-});
-
-test('a reader cannot tell a restore that is older than the list', async () => {
-  const missed = [...epochs(EPOCHS_MAX - 1), ...TWO_SNAPSHOTS];
-  expect(await outcomeOf({ seen: ['entry'], missed, goesBack: true })).toBe('takes the snapshot');
-});
+test.each<[string, readonly Step[], readonly Step[]]>([
+  ['begins within its epoch', ['epoch', 'entry'], ['entry', 'unlisted', 'newcomer', ...TWO_SNAPSHOTS]],
+  ['begins after its epoch', ['entry'], ['epoch', 'entry', 'unlisted', 'newcomer', ...TWO_SNAPSHOTS]],
+  ['has dropped its epoch', ['entry'], [...epochs(EPOCHS_MAX), ...TWO_SNAPSHOTS]],
+])('a sound reader has no proof, and stops, at a list that %s', async (_, seen, missed) =>
+  expect(await outcomeOf({ seen, missed, goesBack: false })).toBe('stops'),
+);

@@ -1,6 +1,6 @@
 /** Asks one server of a connector for a four-letter word, which needs no session. */
 import type { Connector, ServerAddress } from '@quorate/client/internal';
-import { isTcpConnector } from './tcp-connector.js';
+import { type Destination, isTcpConnector, type TcpConnector } from './tcp-connector.js';
 
 const ANSWER_MS_MAX = 2_000;
 const ANSWER_LENGTH_MAX = 64 * 1024;
@@ -13,7 +13,11 @@ export function addressAt(connector: Connector, index: number): ServerAddress | 
 /** Returns the answer, which is empty if the server gives none in time. Never rejects. */
 export function askWord(connector: Connector, index: number, word: string): Promise<string> {
   const address = addressAt(connector, index);
-  if (address === undefined || !isTcpConnector(connector)) return Promise.resolve('');
+  return address === undefined || !isTcpConnector(connector) ? Promise.resolve('') : askWordAt(connector, address, word);
+}
+
+/** Does the same as `askWord` for an address. */
+export function askWordAt(connector: TcpConnector, address: Destination, word: string): Promise<string> {
   return new Promise((resolve) => {
     connector.dial(address, {
       host: undefined,

@@ -6,20 +6,10 @@
  * in turn.
  */
 import { connect as connectSocket, isIP, type Socket } from 'node:net';
-import { type ConnectionOptions, connect as connectTls, createSecureContext } from 'node:tls';
-import {
-  type CallOptions,
-  Client,
-  type ClientOptions,
-  CONNECT_TIMEOUT_MS,
-  type Connector,
-  forwardAbort,
-  parseConnectString,
-  RESPONSE_BYTES_MAX,
-  type ServerAddress,
-} from '@quorate/client/internal';
+import { type ConnectionOptions, connect as connectTls, createSecureContext, type TLSSocket } from 'node:tls';
+import { type Connector, parseConnectString, RESPONSE_BYTES_MAX, type ServerAddress } from '@quorate/client/internal';
 import { realRandom, type SaslMechanism } from '@quorate/ports/internal';
-import { checkSignal, checkWhole, hostPort, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
+import { checkWhole, hostPort, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
 import { type CertificateError, certificateError, closedAfterHandshake } from './certificate-error.js';
 import { HostAddresses } from './host-addresses.js';
 import { HostResolver, isLocalhost } from './host-resolver.js';
@@ -62,55 +52,6 @@ export function tcpConnector(hosts: string, options: TcpConnectorOptions = {}): 
   return connectorTo(targetOf(hosts, options));
 }
 
-/**
- * Connects a client to one of the servers.
- *
- * Tries for four seconds, or until `signal` aborts if one is given. `connectTimeoutMs: Infinity`
- * tries forever.
- *
- * @throws CertificateError if every server fails a certificate check; any error of `tcpConnector`
- * or `Client.connect`.
- *
- * @example
- * const client = await connect('127.0.0.1:2181', { signal: AbortSignal.timeout(5_000) });
- */
-export async function connect(
-  hosts: string,
-  options: Omit<ClientOptions, 'connector'> & CallOptions & TcpConnectorOptions = {},
-): Promise<Client> {
-  const { responseBytesMax, tls, sasl, ...clientOptions } = options;
-  refuseUnknown('connect', { tls }, { tls: TLS_NAMES });
-  return connectBy(tcpConnector(hosts, { responseBytesMax, tls, sasl }), clientOptions);
-}
-
-/**
- * Connects a client through a connector. Gives up early if every server fails a certificate check.
- *
- * @throws the same errors as `connect`.
- */
-export async function connectBy(connector: Connector, options: Omit<ClientOptions, 'connector'> & CallOptions): Promise<Client> {
-  if (!isTcpConnector(connector)) return Client.connect({ ...options, connector });
-  const { signal } = options;
-  const { target, chroot, sasl, findLeader } = connector;
-  checkSignal(signal);
-  const givingUp = new AbortController();
-  const stopForwarding = forwardAbort(givingUp, signal);
-  try {
-    return await Client.connect({
-      ...options,
-      // The signal below is our own, so it must not switch off the default timeout.
-      connectTimeoutMs: options.connectTimeoutMs ?? (signal === undefined ? CONNECT_TIMEOUT_MS : Number.POSITIVE_INFINITY),
-      connector: Object.assign(
-        connectorTo({ ...target, chroot, sasl }, (error) => givingUp.abort(error)),
-        { findLeader },
-      ),
-      signal: givingUp.signal,
-    });
-  } finally {
-    stopForwarding();
-  }
-}
-
 /** A parsed connect string with its options. */
 interface Target {
   readonly hosts: readonly ServerAddress[];
@@ -133,12 +74,19 @@ function targetOf(text: string, { responseBytesMax = RESPONSE_BYTES_MAX, tls, sa
   return { hosts, service: isService ? hosts[0]?.host : undefined, chroot, responseBytesMax, currentTls, sasl };
 }
 
-interface TcpConnector extends Connector {
+/** A server, or one of the IP addresses of its name. */
+export interface Destination extends ServerAddress {
+  readonly ip?: string | undefined;
+}
+
+export interface TcpConnector extends Connector {
   readonly target: Target;
+  /** The destination that the last connection of a client has reached. */
+  readonly reached: Destination | undefined;
   /** Returns the address of the server at an index; undefined if SRV records must supply it. */
   addressAt(index: number): ServerAddress | undefined;
   /** Opens a socket to a server, with TLS if the clients use it. */
-  dial(address: ServerAddress, carrier: Carrier): void;
+  dial(address: Destination, carrier: Carrier): void;
 }
 
 /** The connection that receives a new socket, or the error if none can be opened. */
@@ -154,7 +102,7 @@ export function isTcpConnector(connector: Connector): connector is TcpConnector 
  * @param onAllRejected called when every server has failed a certificate check. Pass it only if a
  * single client uses the connector.
  */
-function connectorTo(target: Target, onAllRejected?: (error: CertificateError) => void): TcpConnector {
+export function connectorTo(target: Target, onAllRejected?: (error: CertificateError) => void): TcpConnector {
   const { hosts, service, chroot, responseBytesMax } = target;
   const connections = new TcpConnections(target, onAllRejected);
   const isTls = target.currentTls !== undefined;
@@ -171,6 +119,9 @@ function connectorTo(target: Target, onAllRejected?: (error: CertificateError) =
     /** The number of servers known so far. One name may resolve to several. */
     get servers() {
       return connections.servers;
+    },
+    get reached() {
+      return connections.reached;
     },
     ...(knowsPorts && { indexOfMember: members.indexOf.bind(members) }),
     addressAt,
@@ -197,6 +148,7 @@ class TcpConnections {
   readonly #addresses = new HostAddresses(realRandom, this.#resolver);
   /** The number of consecutive connections that failed a certificate check. */
   #certificateFailures = 0;
+  reached: Destination | undefined;
 
   constructor(target: Target, onAllRejected: ((error: CertificateError) => void) | undefined) {
     this.#target = target;
@@ -219,24 +171,25 @@ class TcpConnections {
       .catch((error: Error) => connection.fail(error));
   }
 
-  /** @param isWord true for a four-letter word, whose one attempt tries each address. */
-  open({ host, port }: ServerAddress, connection: Carrier, isWord = false): void {
+  /** @param isWord true for a question to a server, whose one attempt tries each address. */
+  open({ host, port, ip }: Destination, connection: Carrier, isWord = false): void {
     if (connection.isClosed) return;
     connection.host = host;
     const { currentTls } = this.#target;
     const { lookup } = isWord ? this.#resolver : this.#addresses;
     const address = {
-      host,
+      host: ip ?? host,
       port,
       lookup,
       autoSelectFamily: isWord || isLocalhost(host),
       autoSelectFamilyAttemptTimeout: ADDRESS_ATTEMPT_MS,
     };
-    if (currentTls === undefined) return connection.carry(connectSocket({ ...address, noDelay: true }), 'connect');
     // SNI does not allow IP addresses. The certificate is compared with the host as given,
     // without a DNS lookup (CVE-2026-24281).
     const servername = isIP(host) === 0 ? { servername: host } : {};
-    const socket = connectTls({ ...address, ...servername, ...currentTls() }).setNoDelay();
+    const socket = (currentTls ? connectTls({ ...address, ...servername, ...currentTls() }) : connectSocket(address)).setNoDelay();
+    if (!isWord) socket.once('connect', () => (this.reached = { host, port, ip: socket.remoteAddress }));
+    if (currentTls === undefined) return connection.carry(socket, 'connect');
     let failure: Error | undefined;
     let isAnswered = false;
     socket.once('error', (error) => {
@@ -248,7 +201,8 @@ class TcpConnections {
     socket.once('close', () => {
       const server = hostPort(host, port);
       const rejection = failure && certificateError(server, failure);
-      if (rejection === undefined && socket.authorized && !isAnswered) connection.fail(closedAfterHandshake(server, failure));
+      if (rejection === undefined && (socket as TLSSocket).authorized && !isAnswered)
+        connection.fail(closedAfterHandshake(server, failure));
       this.#certificateFailures = rejection === undefined ? 0 : this.#certificateFailures + 1;
       // Servers are tried in turn, so this many failures means that all have failed.
       if (rejection !== undefined && this.#certificateFailures >= this.servers) this.#onAllRejected?.(rejection);

@@ -144,14 +144,13 @@ describe('an error', () => {
     await group.advance(2_000);
   };
 
-  test.each(Object.entries(BUGS))('for %s fails a timer and a monitor, and warns of a call', async (_, slip) => {
+  test.each(Object.entries(BUGS))('for %s fails a timer, a monitor and a call', async (_, slip) => {
     for (const rule of ['Timers', 'Monitors'] as const)
       await expect(play(slip, rule)).rejects.toThrow(new RegExp(`"${rule}".*No caller sees`));
-    await play(slip, 'work');
+    const finding = 'work of m has a bug, which 1 of its 2 runs have met: work(true)';
+    await expect(play(slip, 'work')).rejects.toThrow(finding);
     const options = { ...SHORT, machine: machineOf(slip), calls: [at(900, 'work', false), at(901, 'work', true)] };
-    await replay([], options);
-    await underFaults([], options);
-    expect(warnings).toEqual(Array(3).fill(expect.stringContaining('work of m has a bug, which 1 of its 2 runs have met: work(true)')));
+    for (const run of [replay, underFaults]) await expect(run([], options)).rejects.toThrow(finding);
   });
 
   test.each(REFUSALS)('that a command throws on purpose is no bug: %#', async (refuse) => {

@@ -103,13 +103,7 @@ describe('wiped servers', () => {
   });
 });
 
-test('heal warns of an argument, and still heals everything', async () => {
-  const warnings = recordWarnings();
+test('heal refuses an argument, because it cannot heal one server', async () => {
   await using ensemble = await virtualEnsemble();
-  ensemble.heal();
-  ensemble.partition([1], [2], [3]);
-  await ensemble.advance(60_000);
-  Reflect.apply(ensemble.heal, ensemble, [1]);
-  await ensemble.settle(ensemble.ready({ server: 3 }));
-  expect(warnings).toEqual([expect.stringContaining('heal() takes no argument')]);
+  expect(() => Reflect.apply(ensemble.heal, ensemble, [1])).toThrow('heal() takes no argument');
 });

@@ -156,14 +156,11 @@ describe('the count of outcomes', () => {
     await expect(underFaults([], { ...SHORT, machine, commands: { slip } })).rejects.toThrow('the function commands.slip threw');
   });
 
-  test('only warns of a TypeError among other outcomes, and in calls that are given', async () => {
-    const warnings = listen();
+  test('fails for a TypeError among other outcomes, and in calls that are given', async () => {
     const spend = fc.constant({ wallet: 5, amount: 0 });
-    const { commands } = await underFaults([], { ...SHORT, machine: wallets, commands: { open: none, spend } });
-    expect(Math.min(commands.spend?.succeeded ?? 0, commands.spend?.threw ?? 0)).toBeGreaterThan(0);
     const calls = [{ atMs: 500, replica: 1, command: 'spend', args: { wallet: 5, amount: 0 } }];
-    expect((await underFaults([], { ...SHORT, machine: wallets, calls })).commands.spend).toEqual({ succeeded: 0, threw: 1 });
-    expect(warnings).toEqual(Array(2).fill([expect.stringContaining('command spend of wallets has a bug')]));
+    for (const how of [{ commands: { open: none, spend } }, { calls }])
+      await expect(underFaults([], { ...SHORT, machine: wallets, ...how })).rejects.toThrow('command spend of wallets has a bug');
   });
 });
 

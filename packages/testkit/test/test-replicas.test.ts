@@ -1,7 +1,6 @@
 import { defineMachine, type MachineReplica } from '@quorate/machine';
 import { testReplicas, virtualReplicas } from '@quorate/testkit';
 import { expect, test } from 'vitest';
-import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { counter, counterWith, FAULTY } from './support/faulty-machines.js';
 
 test('three replicas serve in real time, and survive the crash of their leader', async () => {
@@ -100,15 +99,15 @@ test('a command may read the clock if that changes nothing, and the globals stay
 });
 
 test('the copies of a dry run keep what a snapshot keeps', async () => {
-  expectWarnings(/command add of counter has a bug.*read only property 'ring'/);
   const machine = counterWith((state) => {
     const ring = Object.assign([], { 3: new Error('kept'), 4: /x/g, 5: Float32Array.of(1), self: {} });
     Object.assign(state, { ring: Object.assign(ring, { self: ring }) });
     Object.freeze(state);
   });
-  await using group = await virtualReplicas(machine);
+  const group = await virtualReplicas(machine);
   await group.replica(1).submit('add', 1);
   await expect(group.replica(1).submit('add', 1)).rejects.toMatchObject({ cause: { name: 'TypeError' } });
+  await expect(group.close()).rejects.toThrow(/command add of counter has a bug.*read only property 'ring'/);
 });
 
 test('a command calls another through this', async () => {

@@ -110,7 +110,7 @@ async function machineUnderFaults(schedules: Schedules, options: MachineFaultOpt
 
 /** Warns of what makes passed runs doubtful, and returns the last with what none has reached. */
 function conclude(last: MachineRun, passed: readonly Passed[], report: TallyReport): MachineRun {
-  report.warnOfBugs();
+  report.judgeBugs();
   warnIfUnharmed(passed);
   return Object.assign(last, { unreached: [...report.unreached, ...unreachedByAll(passed)] });
 }

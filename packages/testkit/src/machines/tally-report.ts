@@ -30,15 +30,20 @@ export class TallyReport {
     return this.#gaps.map(({ fact }) => fact);
   }
 
-  /** Warns of each command in which the engine has raised an error. */
-  warnOfBugs(): void {
+  /**
+   * Warns of each command of an earlier version in which the engine has raised an error. Released
+   * code must stay as it is.
+   *
+   * @throws Error for such a command of the newest version.
+   */
+  judgeBugs(): void {
     for (const row of this.#tally.rows) {
       const { firstBug, bugs, succeeded, threw } = row.outcomes;
       if (firstBug === undefined) continue;
       const fact = `${this.#nameOf(row)} has a bug, which ${bugs} of its ${succeeded + threw} runs have met`;
-      platformWarning(
-        `${fact}: ${firstBug.call} threw ${String(firstBug.thrown)}. Repair it, or refuse such a call with an error of your own`,
-      );
+      const finding = `${fact}: ${firstBug.call} threw ${String(firstBug.thrown)}`;
+      if (row.version !== this.#newest) platformWarning(finding);
+      else throw new Error(`${finding}. Repair it, or refuse such a call with an error of your own`, { cause: firstBug.thrown });
     }
   }
 

@@ -254,7 +254,7 @@ class ReplicaGroup<State, C> implements TestReplicas<State, C> {
     await Promise.all(members.map(({ ended }) => ended));
     const { violation } = this.#verdict;
     if (violation !== undefined) throw new Error(`"${violation.property}" was violated: ${violation.message}`);
-    this.#report.warnOfBugs();
+    this.#report.judgeBugs();
   }
 
   #host(sid: Sid): Host {

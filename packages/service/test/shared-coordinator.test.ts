@@ -1,8 +1,10 @@
 import { defineMachine } from '@quorate/machine';
 import { startServer } from '@quorate/system';
 import { Registry } from 'prom-client';
+import { OPEN_ACL_UNSAFE, READ_ACL_UNSAFE } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
+import { Authority } from '../../../checks/harness/certificates.ts';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { type CoordinatorOptions, openCoordinator, sharedCoordinator } from '../src/index.js';
 import { World } from './support/world.js';
@@ -47,6 +49,35 @@ test('renewed credentials make no second coordinator', async () => {
   const connect = String(server.clientAddress);
   await using coordinator = await sharedCoordinator({ connect, auth: 'shop:old' });
   expect(await sharedCoordinator({ connect, auth: 'shop:new' })).toBe(coordinator);
+});
+
+test('a later call with another acl is refused each time, and one without any is not', async () => {
+  const { load } = await start();
+  const coordinator = await load();
+  for (let count = 0; count < 2; count++) await expect(load({ acl: READ_ACL_UNSAFE })).rejects.toThrow('open already with another acl');
+  expect([await load({ acl: OPEN_ACL_UNSAFE }), await load()].map((each) => each === coordinator)).toEqual([true, true]);
+});
+
+const [ca, otherCa] = [await Authority.found('one'), await Authority.found('other')];
+const sasl = { mechanism: 'DIGEST-MD5', username: 'shop', password: 'old' } as const;
+const tlsOf = async (name: string, by = ca) => ({ tls: await by.issue(undefined, { commonName: name }) });
+
+test.each<[string, object, object, boolean]>([
+  ['auth', {}, { auth: 'shop:a' }, false],
+  ['auth', { auth: 'shop:a' }, { auth: 'admin:a' }, false],
+  ['auth', { auth: 'shop:a' }, {}, true],
+  ['sasl', { sasl }, { sasl: { ...sasl, username: 'admin' } }, false],
+  ['sasl', { sasl }, { sasl: { ...sasl, password: 'new' } }, true],
+  ['tls', {}, { tls: {} }, false],
+  ['tls', await tlsOf('shop'), await tlsOf('shop', otherCa), false],
+  ['tls', await tlsOf('shop'), await tlsOf('admin'), false],
+  ['tls', await tlsOf('shop'), await tlsOf('shop'), true],
+])('a later call may only renew or leave out its %s (%#)', async (name, first, later, isShared) => {
+  const waiting = new AbortController();
+  const open = (more: object) => sharedCoordinator({ connect: '127.0.0.1:1', ...more }, { signal: waiting.signal }).catch(String);
+  const outcomes = Promise.all([open(first), open(later)]);
+  waiting.abort('waits');
+  expect(await outcomes).toEqual(['waits', isShared ? 'waits' : expect.stringContaining(`open already with another ${name}`)]);
 });
 
 test('a failed open fails all its callers, and the next call tries again', async () => {

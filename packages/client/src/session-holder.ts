@@ -5,7 +5,7 @@
  */
 
 import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { type AuthRequest, checkSignal, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { type AuthRequest, checkOptionsObject, checkSignal, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { warnOfUnknown } from './calls/ignored-options.js';
 import { readableSession } from './calls/readable.js';
@@ -245,7 +245,9 @@ export abstract class SessionHolder {
    * @throws the reason of the signal.
    */
   async close(options?: CallOptions): Promise<void> {
-    warnOfUnknown('close', options, takes('close').options, this.logger);
+    const { options: names } = takes('close');
+    if (options !== undefined) checkOptionsObject('close', options, names);
+    warnOfUnknown('close', options, names, this.logger);
     const signal = options?.signal;
     checkSignal(signal);
     this.#closed ??= new Promise((resolve) => this.#machine.close(resolve));

@@ -36,7 +36,7 @@ import { TxnApplier } from './txn-applier.js';
 import { TxnGuard } from './txn-guard.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
 import { Int, type IntField, Long, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
-import type { ZnodeStore } from './znode-store.js';
+import { type StoreLayout, type ZnodeStore } from './znode-store.js';
 
 /** The number of rows, in all and for each znode, above which a tree is sparse. */
 const SPARSE_ROWS_MIN = 16 * 1024;
@@ -67,6 +67,8 @@ export interface DataTreeOptions {
   /** @internal A quicker way to the same digests. */
   readonly nativeCrc32?: NativeCrc32 | undefined;
 }
+
+const OPTION_NAMES = { digest: true, hashSeed: true, nativeCrc32: true, hash: true, chunkBytes: true } as const;
 
 /**
  * A tree of znodes. A new tree has only the built-in znodes.
@@ -101,7 +103,7 @@ export class DataTree {
    * @param sum the sum of the digests that the store's rows have. When absent, they are computed.
    */
   constructor(options: DataTreeOptions = {}, store: ZnodeStore = builtInZnodes(options), sum?: TreeDigest) {
-    refuseUnknown('DataTree', options, { digest: true, hashSeed: true, nativeCrc32: true });
+    refuseUnknown<DataTreeOptions & StoreLayout>('DataTree', options, OPTION_NAMES);
     this.store = store;
     this.nativeCrc32 = options.nativeCrc32;
     const quotaRoot = store.find(QUOTA_PATH);

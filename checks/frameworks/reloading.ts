@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { run } from '../../scripts/run.ts';
@@ -35,8 +35,8 @@ export async function tryNext(folder: string): Promise<void> {
   saveFiles('Next.js', folder);
   const next = join(folder, 'node_modules/next/dist/bin/next');
   const serve = (mode: string): Promise<App> => App.start(folder, [next, mode, '--hostname', '127.0.0.1'], '/');
+  // The build has no variable QUORATE, so it would fail if it opened a coordinator.
   await run(folder, process.execPath, next, 'build');
-  assert(!existsSync(join(folder, 'dev-only')), 'the build opens no coordinator');
   {
     await using app = await serve('start');
     await app.check('');
@@ -50,7 +50,6 @@ export async function tryNext(folder: string): Promise<void> {
   await run(folder, process.execPath, next, 'build');
   await using app = await App.start(folder, [join(folder, '.next/standalone/server.js')], '/');
   await app.check(` ${SAVES}`);
-  assert(!existsSync(join(folder, '.next/standalone/dev-only')), 'the standalone server keeps its store outside the build');
 }
 
 export async function tryVite(folder: string): Promise<void> {
@@ -97,7 +96,14 @@ class App implements AsyncDisposable {
     const probe = join(folder, 'node_modules/probe.cjs');
     writeFileSync(probe, PROBE);
     const { hostname, port } = new URL(url);
-    const env = { ...process.env, HOSTNAME: hostname, PORT: port, REPORT_AT: '* * * * * *', NODE_OPTIONS: `--require=${probe}` };
+    const env = {
+      ...process.env,
+      HOSTNAME: hostname,
+      PORT: port,
+      REPORT_AT: '* * * * * *',
+      QUORATE: `file:${join(folder, 'dev-only')}`,
+      NODE_OPTIONS: `--require=${probe}`,
+    };
     const child = spawn(process.execPath, command, { cwd: folder, env, detached: true });
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (this.#output += text));
     this.#kill = () => void (child.exitCode === null && process.kill(-(child.pid as number), 'SIGKILL'));

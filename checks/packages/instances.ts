@@ -17,7 +17,7 @@ export class Instances {
   }
 
   async start(port: number, variables: Readonly<Record<string, string>> = {}): Promise<void> {
-    const env = { ...process.env, ...variables, PORT: String(port), QUORATE: undefined };
+    const env = { ...process.env, ...variables, PORT: String(port), QUORATE: 'file:./dev-only' };
     this.#children.set(port, spawn(process.execPath, [this.#program], { cwd: this.#cwd, env, stdio: ['ignore', 'ignore', 'inherit'] }));
     await until(
       `${this.#program} is ready`,

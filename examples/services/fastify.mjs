@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { charge, sendReport } from './shop.mjs';
 
 const app = Fastify({ logger: true });
-const coordinator = await openCoordinator(process.env.QUORATE ?? 'file:./dev-only', { logger: app.log });
+const coordinator = await openCoordinator(process.env.QUORATE, { logger: app.log });
 app.addHook('onClose', () => coordinator.close());
 
 const flags = await coordinator.value('flags', z.object({ discount: z.boolean() }), { initial: { discount: false } });

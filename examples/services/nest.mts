@@ -12,7 +12,7 @@ class Coordination {
   flags!: Value<z.infer<typeof Flags>>;
 
   async onModuleInit() {
-    this.coordinator = await openCoordinator(process.env.QUORATE ?? 'file:./dev-only', { logger: fromNest(new Logger('Quorate')) });
+    this.coordinator = await openCoordinator(process.env.QUORATE as string, { logger: fromNest(new Logger('Quorate')) });
     this.flags = await this.coordinator.value('flags', Flags, { initial: { discount: false } });
     this.coordinator.job('report', process.env.REPORT_AT ?? '0 3 * * *', ({ scheduledAt }) => sendReport(scheduledAt));
   }

@@ -6,7 +6,7 @@ import { charge, renderInvoice, sendMail } from './providers.mjs';
 const REMIND_AFTER_MS = Number(process.env.REMIND_AFTER_MS ?? 24 * 3_600_000);
 
 const app = Fastify({ logger: true });
-const coordinator = await openCoordinator(process.env.QUORATE ?? 'file:./dev-only', { logger: app.log });
+const coordinator = await openCoordinator(process.env.QUORATE, { logger: app.log });
 app.addHook('onClose', () => coordinator.close());
 
 // One instance sends the report each night, and tries again if that fails.

@@ -48,7 +48,7 @@ const OPTION_NAMES: OptionNames<OpenEnsembleOptions & Pick<PlaceOptions, 'minFen
  * @throws TypeError if the place is invalid; any error of starting its server.
  *
  * @example
- * await using place = await openEnsemble(process.env.QUORATE ?? 'memory:3/app');
+ * await using place = await openEnsemble('memory:3/app');
  * const client = await place.connect();
  */
 export async function openEnsemble(where: Where, options: OpenEnsembleOptions = {}): Promise<OpenedEnsemble> {

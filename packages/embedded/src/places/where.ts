@@ -65,6 +65,7 @@ const FORMS =
 export function parseWhere(where: Where): ParsedWhere {
   if (typeof where === 'string') return parseText(where.trim());
   if (isUrl(where)) return parseText(where.href);
+  if (where === undefined) throw wrong("undefined. If it comes from a variable, set that: 'file:./dev-only' serves for development");
   if (typeof where !== 'object' || where === null) throw wrong(typeof where === 'function' ? 'a function' : String(where));
   if (Array.isArray(where)) throw wrong('an array');
   if ('then' in where) throw wrong('a promise: await it first');

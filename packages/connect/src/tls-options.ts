@@ -3,7 +3,7 @@
 import { X509Certificate } from 'node:crypto';
 import { isIPv6 } from 'node:net';
 import { checkServerIdentity, createSecureContext, type PeerCertificate } from 'node:tls';
-import { type OptionNames } from '@quorate/protocol/internal';
+import type { OptionNames } from '@quorate/protocol/internal';
 import type { RenewableTls } from './tls-files.js';
 import { trustOptions } from './trust-anchors.js';
 import { checkPair, lastUsable, type TlsIdentity, warnOfRenewal } from './usable-identity.js';

@@ -1,7 +1,7 @@
 /** The options of the calls on an ensemble. */
 
 import { CALL_OPTION_NAMES, type CallOptions, type ClientOptions } from '@quorate/client/internal';
-import { type OptionNames } from '@quorate/protocol/internal';
+import type { OptionNames } from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
 
 /** The options of `connect`. */

@@ -36,7 +36,7 @@ import { TxnApplier } from './txn-applier.js';
 import { TxnGuard } from './txn-guard.js';
 import type { ChangeListener, TxnResult } from './txn-result.js';
 import { Int, type IntField, Long, NO_NODE, type NodeHandle, type ZnodePages } from './znode-pages.js';
-import { type StoreLayout, type ZnodeStore } from './znode-store.js';
+import type { StoreLayout, ZnodeStore } from './znode-store.js';
 
 /** The number of rows, in all and for each znode, above which a tree is sparse. */
 const SPARSE_ROWS_MIN = 16 * 1024;

@@ -1,5 +1,5 @@
 /** Limits that seldom change. Tests lower them, so that they can reach them quickly. */
-import { type OptionNames } from '@quorate/protocol/internal';
+import type { OptionNames } from '@quorate/protocol/internal';
 export interface Limits {
   /**
    * The number of committed txns kept in memory although a snapshot covers them (ZooKeeper's

@@ -1,7 +1,7 @@
 /** The parts for a user's own recipes. They check options, which our recipes have done earlier. */
 
 import { CALL_OPTION_NAMES, type CallOptions, type Client, pause as pauseUnchecked } from '@quorate/client/internal';
-import { type Clock } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports/internal';
 import { refuseUnknown } from '@quorate/protocol/internal';
 import { persevere as persevereUnchecked } from './persevere.js';
 

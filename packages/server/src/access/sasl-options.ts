@@ -1,5 +1,5 @@
 /** The options for logins at the client port, and their validation. */
-import { type SaslMechanism } from '@quorate/ports/internal';
+import type { SaslMechanism } from '@quorate/ports/internal';
 import { checkBoolean, checkOption, checkOptions, checkString, namesOf } from '@quorate/protocol/internal';
 import { parseAuthToLocal } from './auth-to-local.js';
 

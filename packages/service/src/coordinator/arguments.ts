@@ -1,7 +1,7 @@
 /** Checks of the arguments that only a coordinator takes. Each throws a TypeError. */
 
 import { warnOfUnknown } from '@quorate/client/internal';
-import { type WarningLogger } from '@quorate/ports/internal';
+import type { WarningLogger } from '@quorate/ports/internal';
 import { checkMs, checkOption, checkOptions, checkOptionsObject, checkString } from '@quorate/protocol/internal';
 import { KEY_LENGTH_MAX } from '@quorate/recipes/internal';
 

@@ -1,6 +1,6 @@
 /** The contract of `Clock`, as tests. None of them limits how late a timer may fire. */
 
-import { type Clock } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports/internal';
 import { refuseUnknown } from '@quorate/protocol/internal';
 import { between } from '../world/random-streams.js';
 import { type Clause, defineContract, registerSuite, SUITE_OPTION_NAMES, type SuiteOptions } from './suite.js';

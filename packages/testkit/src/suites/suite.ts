@@ -1,7 +1,7 @@
 /** The shape that all contract suites share: a list of clauses, each of which becomes a test. */
 
 import { platformWarning } from '@quorate/ports/internal';
-import { type OptionNames } from '@quorate/protocol/internal';
+import type { OptionNames } from '@quorate/protocol/internal';
 import { ContractError } from '../monitors/contract-error.js';
 import { nextTurn } from '../scenario/next-turn.js';
 import { type RunOptions, type SuiteWorld, Trial, type TrialOptions } from './trial.js';

@@ -1,4 +1,4 @@
-import { type Clock } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports/internal';
 import { borrowing, refuseUnknown } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import type { Sid } from '../membership/config.js';

@@ -1,4 +1,4 @@
-import { type Clock } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports/internal';
 import { borrowing, isOwn, refuseUnknown, type Zxid } from '@quorate/protocol/internal';
 import { empty } from '../empty.js';
 import { Log, type Run } from '../log.js';

@@ -1,4 +1,4 @@
-import { type Clock, type Random } from '@quorate/ports/internal';
+import type { Clock, Random } from '@quorate/ports/internal';
 import { borrowing, JuteWriter, refuseUnknown } from '@quorate/protocol/internal';
 import { type Config, checkSid, type Sid } from '../membership/config.js';
 import type { Notification } from '../messages.js';

@@ -3,7 +3,7 @@
  * break the contract with `alter` or `inject`. Every chunk is recorded, so a test can replay it.
  */
 
-import { type Clock } from '@quorate/ports/internal';
+import type { Clock } from '@quorate/ports/internal';
 import { refuseUnknown } from '@quorate/protocol/internal';
 import type { Sid } from '../membership/config.js';
 import type { ByteChannel, ByteChannelHandler, ByteTransport } from './byte-transport.js';

@@ -1,6 +1,6 @@
 /** The options and the errors that decide whether, and when, a task that has thrown runs again. */
 import { warnOfUnknown } from '@quorate/client/internal';
-import { type Random } from '@quorate/ports/internal';
+import type { Random } from '@quorate/ports/internal';
 import { checkBoolean, checkMs, checkOption, checkOptions, checkWhole } from '@quorate/protocol/internal';
 import { fieldOf } from './failure.js';
 

@@ -7,7 +7,7 @@ import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { HostResolver } from '@quorate/connect';
-import { type Clock, type Random } from '@quorate/ports/internal';
+import type { Clock, Random } from '@quorate/ports/internal';
 import { refuseUnknown } from '@quorate/protocol/internal';
 import type { ByteChannel, ByteChannelHandler, ByteTransport, Sid } from '@quorate/zab';
 import { CONNECTIONS_PER_PEER_MAX } from '../limits.js';

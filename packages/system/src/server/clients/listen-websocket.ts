@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { TLS_NAMES } from '@quorate/connect/internal';
-import { type OptionNames } from '@quorate/protocol/internal';
+import type { OptionNames } from '@quorate/protocol/internal';
 import { loggerOf } from '../../logging/logger.js';
 import { type ClientTls, certificateFault, tlsServer } from '../../net/tls/client-tls.js';
 import { TlsFailures } from '../../net/tls/tls-failures.js';

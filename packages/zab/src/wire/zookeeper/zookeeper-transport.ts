@@ -1,4 +1,4 @@
-import { type Clock, type Random, type Timer } from '@quorate/ports/internal';
+import type { Clock, Random, Timer } from '@quorate/ports/internal';
 import {
   borrowing,
   encodeUtf8,

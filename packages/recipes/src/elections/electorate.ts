@@ -2,8 +2,9 @@
 import type { CallOptions, Client } from '@quorate/client';
 import { checkString, decodeUtf8, joinPath, validatePath } from '@quorate/protocol/internal';
 import type { Hold } from '../locks/hold.js';
-import { Line, type LineNames } from '../locks/line.js';
-import { LineLock, LOCK_NAMES } from '../locks/line-lock.js';
+import type { Line, Member } from '../locks/line.js';
+import { LineLock } from '../locks/line-lock.js';
+import { type LockKind, lockLine } from '../locks/lock-lines.js';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { catchUp, standAgain } from '../parts/persevere.js';
 import type { Holder } from '../parts/recipe-error.js';
@@ -15,26 +16,20 @@ export interface CandidateOptions extends ZnodeOptions {
   readonly id?: string | undefined;
 }
 
-/**
- * The names of the candidates' znodes. Latches and selectors see each other, whatever program they
- * belong to: Curator names the znode of a selector like that of a lock.
- */
-const NAMES: LineNames<'latch' | 'selector'> = { latch: ['latch-'], selector: [...LOCK_NAMES] };
-
 /** The candidates at a path. The first in line leads. */
 export class Electorate {
   readonly path: string;
   readonly #client: Client;
-  readonly #line: Line<'latch' | 'selector'>;
-  readonly #lock: LineLock<'latch' | 'selector'>;
+  readonly #line: Line<LockKind>;
+  readonly #lock: LineLock<LockKind>;
 
-  constructor(client: Client, path: string, kind: 'latch' | 'selector', { id = '', acl }: CandidateOptions) {
+  constructor(client: Client, path: string, recipe: 'LeaderLatch' | 'LeaderSelector', { id = '', acl }: CandidateOptions) {
     validatePath(path);
     checkString('id', id);
     this.path = path;
     this.#client = client;
-    this.#line = new Line(client, path, NAMES, { acl });
-    this.#lock = new LineLock({ client, line: this.#line, kind, data: id });
+    this.#line = lockLine(client, path, { acl });
+    this.#lock = new LineLock({ client, line: this.#line, kind: recipe === 'LeaderLatch' ? 'latch' : 'lock', recipe, data: id });
   }
 
   /**
@@ -55,7 +50,7 @@ export class Electorate {
   async leader(options?: CallOptions): Promise<string | undefined> {
     await catchUp(this.#client, this.path, options);
     for (;;) {
-      const [first] = await this.#line.members(options);
+      const [first] = await this.#candidates(options);
       if (first === undefined) return undefined;
       const id = await this.#readId(first.name, options);
       if (id !== undefined) return id;
@@ -65,9 +60,13 @@ export class Electorate {
   /** Returns the ids of all candidates, the leader first. */
   async participants(options?: CallOptions): Promise<string[]> {
     await catchUp(this.#client, this.path, options);
-    const members = await this.#line.members(options);
+    const members = await this.#candidates(options);
     const ids = await Promise.all(members.map(({ name }) => this.#readId(name, options)));
     return ids.filter((id) => id !== undefined);
+  }
+
+  async #candidates(options: CallOptions | undefined): Promise<Member<LockKind>[]> {
+    return (await this.#line.members(options)).filter(({ kind }) => kind === 'latch' || kind === 'lock');
   }
 
   /** Returns the id of a candidate; undefined if it has left. */

@@ -39,7 +39,7 @@ export class LeaderLatch extends Candidate {
    * @throws TypeError if an option is wrong.
    */
   constructor(client: Client, path: string, options: CandidateOptions = {}) {
-    const electorate = new Electorate(client, path, 'latch', options);
+    const electorate = new Electorate(client, path, 'LeaderLatch', options);
     checkOptions('LeaderLatch', options, ['id', 'acl']);
     const background = new Background(
       (signal) => this.#standUntilClosed(signal),

@@ -8,9 +8,7 @@ import { beforeDeadline, WAIT_OPTION_NAMES, type WaitOptions } from '../parts/de
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import type { Line, OwnMember } from './line.js';
-
-/** The names of Curator's `InterProcessMutex` and of kazoo's `Lock`. */
-export const LOCK_NAMES = ['lock-', '__lock__'] as const;
+import { OwnRequests, type Recipe } from './own-requests.js';
 
 /** Options of `acquire`. */
 export interface AcquireOptions extends WaitOptions {
@@ -25,8 +23,9 @@ export interface AcquireOptions extends WaitOptions {
 /** The parts of a lock over a line. */
 export interface LineLockOptions<Kind extends string> {
   readonly client: Client;
-  readonly line: Line<Kind>;
+  readonly line: Line<string>;
   readonly kind: Kind;
+  readonly recipe: Recipe;
   /** The data of the znode that stands in line. */
   readonly data: Data | undefined;
   /** A lock whose holds cover calls of this one too, as `within`. */
@@ -38,12 +37,14 @@ export class LineLock<Kind extends string = string> {
   readonly client: Client;
   readonly path: string;
   readonly #options: LineLockOptions<Kind>;
+  readonly #requests: OwnRequests;
   readonly #holds = new WeakSet<Hold>();
 
   /** @internal */
   constructor(options: LineLockOptions<Kind>) {
     this.client = options.client;
     this.path = options.line.directory;
+    this.#requests = new OwnRequests(this.client, this.path, options.recipe);
     const { data } = options;
     this.#options = { ...options, data: data === undefined ? undefined : ownData('data', data) };
   }
@@ -54,6 +55,7 @@ export class LineLock<Kind extends string = string> {
    * @throws RecipeError TIMEOUT if `timeoutMs` has passed. Its `reason` and `holders` say why.
    * @throws RecipeError LOST if somebody has removed the place, or if `within` is not safe any
    * more.
+   * @throws RecipeError CONFLICT if this client holds or awaits another recipe at the path.
    * @throws the signal's reason.
    * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
    */
@@ -69,7 +71,9 @@ export class LineLock<Kind extends string = string> {
         await untilLeaseIsGood(this.client, bounds);
         return this.#makeHold(place);
       }, bounds);
-    return beforeDeadline(this.client, `waiting for the lock ${this.path}`, options, wait, (bounds) => this.holders(bounds));
+    return this.#requests.whileWaiting(() =>
+      beforeDeadline(this.client, `waiting for the lock ${this.path}`, options, wait, (bounds) => this.holders(bounds)),
+    );
   }
 
   /**
@@ -102,7 +106,8 @@ export class LineLock<Kind extends string = string> {
   }
 
   #makeHold(place: OwnMember): Hold {
-    return this.#register(new Hold(ephemeralHold(this.client, place)));
+    const parts = ephemeralHold(this.client, place);
+    return this.#register(new Hold({ ...parts, giveUp: this.#requests.untilGivenUp(parts.giveUp) }));
   }
 
   /** Returns a hold within another one: the caller has the lock already. */

@@ -1,14 +1,15 @@
 /** A semaphore: a limited number of permits. */
 import { type CallOptions, type Client, type Data, throwIfAborted, type WatchOptions } from '@quorate/client/internal';
-import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
+import { checkOptions, checkWhole, joinPath, parentOf, validatePath } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
-import { untilFound } from '../parts/znode-waits.js';
+import { untilFound, untilGone } from '../parts/znode-waits.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
-import { Line, type OwnMember } from './line.js';
-import { LOCK_NAMES } from './line-lock.js';
+import type { Line, Member, OwnMember } from './line.js';
 import { Lock, type LockOptions } from './lock.js';
+import { type LockKind, leaseLine, lockLine } from './lock-lines.js';
+import { OwnRequests } from './own-requests.js';
 
 /** Options of a semaphore. */
 export interface SemaphoreOptions extends LockOptions {
@@ -36,8 +37,11 @@ export class Semaphore {
   /** The lock of the first client in `locks`. Only its holder waits for a free permit. */
   readonly #gate: Lock;
   /** The same line as that of the gate, to count the clients that wait. */
-  readonly #waiting: Line<'lock'>;
+  readonly #waiting: Line<LockKind>;
   readonly #leases: Line<'lease'>;
+  /** The line of other recipes at the same path. A permit waits for those that came earlier. */
+  readonly #others: Line<LockKind>;
+  readonly #requests: OwnRequests;
   readonly #data: Data | undefined;
 
   /**
@@ -53,8 +57,10 @@ export class Semaphore {
     this.permits = permits;
     this.#client = client;
     this.#gate = new Lock(client, joinPath(path, 'locks'), { data, acl });
-    this.#waiting = new Line(client, joinPath(path, 'locks'), { lock: LOCK_NAMES });
-    this.#leases = new Line(client, joinPath(path, 'leases'), { lease: ['lease-'] }, { acl });
+    this.#waiting = lockLine(client, joinPath(path, 'locks'));
+    this.#leases = leaseLine(client, path, { acl });
+    this.#others = lockLine(client, path);
+    this.#requests = new OwnRequests(client, path, 'Semaphore');
     this.#data = data === undefined ? undefined : ownData('data', data);
   }
 
@@ -63,14 +69,20 @@ export class Semaphore {
    *
    * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
    * @throws RecipeError LOST if somebody has removed the client's place in line.
+   * @throws RecipeError CONFLICT if this client holds or awaits another recipe at the path.
    * @throws the signal's reason.
    * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
    */
   acquire(options: WaitOptions = {}): Promise<Hold> {
     const wait = async (bounds: CallOptions): Promise<Hold> =>
       this.#takeLease(await this.#gate.acquire(bounds), (place) => this.#waitForPermit(place, bounds), bounds);
-    const findHolders: FindHolders = (bounds) => this.#leases.holders(bounds, this.permits);
-    return beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, wait, findHolders);
+    const findHolders: FindHolders = async (bounds) => {
+      const own = await this.#leases.holders(bounds, this.permits);
+      return own.length > 0 ? own : (await this.#others.holders(bounds)).filter(({ path }) => parentOf(path) === this.path);
+    };
+    return this.#requests.whileWaiting(() =>
+      beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, wait, findHolders),
+    );
   }
 
   /**
@@ -105,9 +117,20 @@ export class Semaphore {
 
   async #waitForPermit(place: OwnMember, options: CallOptions): Promise<Hold> {
     const isFree = async (watching: WatchOptions): Promise<boolean> => (await this.#leases.before(place, watching)).length < this.permits;
-    await untilFound(this.#client, this.#leases.directory, isFree, options);
+    const findOther = (): Promise<Member<LockKind> | undefined> => this.#others.lastBefore(place.czxid, options);
+    const [, first] = await Promise.all([untilFound(this.#client, this.#leases.directory, isFree, options), findOther()]);
+    for (let other = first; other !== undefined; other = await findOther()) {
+      await untilGone(this.#client, joinPath(this.path, other.name), options);
+      // Somebody may have removed the place meanwhile.
+      await this.#leases.before(place, options);
+    }
     await untilLeaseIsGood(this.#client, options);
-    return new Hold(ephemeralHold(this.#client, place));
+    return this.#makeHold(place);
+  }
+
+  #makeHold(place: OwnMember): Hold {
+    const parts = ephemeralHold(this.#client, place);
+    return new Hold({ ...parts, giveUp: this.#requests.untilGivenUp(parts.giveUp) });
   }
 
   /**
@@ -118,10 +141,9 @@ export class Semaphore {
    * otherwise those that try at the same time would refuse each other.
    */
   async #takeIfLeft(place: OwnMember, options: CallOptions): Promise<Hold | undefined> {
-    const before = await this.#leases.before(place, options);
+    const [before, other] = await Promise.all([this.#leases.before(place, options), this.#others.lastBefore(place.czxid, options)]);
+    if (other !== undefined) return undefined;
     const waiting = Math.max(0, (await this.#waiting.members(options)).length - 1);
-    return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted
-      ? new Hold(ephemeralHold(this.#client, place))
-      : undefined;
+    return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
   }
 }

@@ -36,7 +36,7 @@ const lenientDecoder = new TextDecoder('utf-8', { ignoreBOM: true });
  */
 export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): string {
   try {
-    return shortAscii(bytes, start, end) ?? strictDecoder.decode(bytes.subarray(start, end));
+    return shortAscii(bytes, start, end) ?? strictDecoder.decode(end - start === bytes.length ? bytes : bytes.subarray(start, end));
   } catch {
     throw new ProtocolError('BAD_UTF8', 'a string is not valid UTF-8');
   }

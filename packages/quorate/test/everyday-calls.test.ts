@@ -58,6 +58,12 @@ describe('a result', () => {
     expect(structuredClone({ data, stat })).toStrictEqual({ data, stat });
   });
 
+  test('is cut and searched like a Buffer', async () => {
+    await client.create('/master', 'v1:db-2');
+    const { data } = await client.getData('/master');
+    expect([`${data.subarray(3)}`, `${data.slice(0, 2)}`, data.includes('db-2'), data.indexOf(':')]).toEqual(['db-2', 'v1', true, 2]);
+  });
+
   test('a session can be taken up from its JSON', async () => {
     await client.create('/mine', '', { mode: CreateMode.EPHEMERAL });
     const next = await ensemble.connect({ session: JSON.parse(JSON.stringify(client.session)) });

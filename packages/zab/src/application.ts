@@ -15,7 +15,8 @@ export interface Application {
   /**
    * Applies txns that are committed and durable. They arrive in zxid order, each exactly once since
    * the start or the last `restore`. This method must not fail. It may keep the payloads, but must
-   * not change them: the log holds the same bytes.
+   * not change them: the log holds the same bytes. `payload.toString()` returns the text of one,
+   * unless `copyBytes` is false.
    */
   deliver(run: Run): NoPromise;
   /**

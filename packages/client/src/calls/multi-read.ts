@@ -58,7 +58,7 @@ function resultOf({ type, path }: MultiReadOp, result: ReadResult | undefined): 
     });
   switch (result.type) {
     case OpCode.getData:
-      return { op: 'getData', data: readableData(result.data ?? new Uint8Array(0)), stat: readableStat(result.stat) };
+      return { op: 'getData', data: readableData(result.data), stat: readableStat(result.stat) };
     case OpCode.getChildren:
       return { op: 'getChildren', children: result.children as string[] };
     case OpCode.error: {

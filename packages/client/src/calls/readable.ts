@@ -4,20 +4,11 @@
  * Data stay plain `Uint8Array`s, and a Stat stays a plain object with a bigint. The added methods
  * are not enumerable. So comparisons, copies and messages to workers do not see them.
  */
-import { decodeUtf8Leniently, type Stat } from '@quorate/protocol/internal';
+import { hex, type ReadableBytes, readable, type Stat } from '@quorate/protocol/internal';
 import type { SessionIdentity } from '../connection/client-session.js';
 
-/** The encodings that `toString` of data knows. */
-export type DataEncoding = 'utf8' | 'utf-8' | 'hex';
-
-/** The data of a znode. */
-export interface ZnodeData extends Uint8Array {
-  /**
-   * Returns the data as text, in UTF-8 if `encoding` is absent. Bytes that are not valid UTF-8
-   * become U+FFFD, as in a Node Buffer.
-   */
-  toString(encoding?: DataEncoding): string;
-}
+/** The data of a znode. They are read as text, cut and searched like a Node Buffer. */
+export type ZnodeData = ReadableBytes;
 
 /** The id and the password of a session as `JSON.stringify` writes them. */
 export interface SessionJson {
@@ -27,13 +18,9 @@ export interface SessionJson {
   readonly password: string;
 }
 
-/**
- * Adds the methods `toString` and `toJSON` to data. `JSON.stringify` then writes them as it writes
- * a Node Buffer, and `Buffer.from` reads that.
- */
-export function readableData(data: Uint8Array): ZnodeData {
-  Object.defineProperty(data, 'toString', dataToString);
-  return Object.defineProperty(data, 'toJSON', dataToJson) as ZnodeData;
+/** Returns the data of a reply as the caller gets them. Those of null are empty. */
+export function readableData(data: Uint8Array | null): ZnodeData {
+  return readable(data ?? new Uint8Array(0));
 }
 
 /**
@@ -56,24 +43,6 @@ function method(value: (this: never, ...args: never[]) => unknown): PropertyDesc
   return { value, writable: true, configurable: true };
 }
 
-const dataToString = method(function (this: Uint8Array, encoding: unknown = 'utf8'): string {
-  switch (encoding) {
-    case 'utf8':
-    case 'utf-8':
-      return decodeUtf8Leniently(this);
-    case 'hex':
-      return hex(this);
-    default:
-      throw new TypeError(
-        `the encoding of data must be 'utf8' or 'hex', not ${String(encoding)}: for others write Buffer.from(data).toString(encoding)`,
-      );
-  }
-});
-
-const dataToJson = method(function (this: Uint8Array) {
-  return { type: 'Buffer', data: Array.from(this) };
-});
-
 const statToJson = method(function (this: Stat) {
   return { ...this, ephemeralOwner: String(this.ephemeralOwner) };
 });
@@ -81,7 +50,3 @@ const statToJson = method(function (this: Stat) {
 const sessionToJson = method(function (this: SessionIdentity): SessionJson {
   return { id: String(this.id), password: hex(this.password) };
 });
-
-function hex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}

@@ -37,7 +37,7 @@ export function stat(body: Body): Stat {
 
 export function data(body: Body): { data: ZnodeData; stat: Stat } {
   const { data, stat } = body as GetDataResponse;
-  return { data: readableData(data ?? new Uint8Array(0)), stat: readableStat(stat) };
+  return { data: readableData(data), stat: readableStat(stat) };
 }
 
 export function dataOrNull(body: Body): { data: Uint8Array | null; stat: Stat } {

@@ -66,8 +66,8 @@ export class GuardedApplication {
     const { pieces, zxid } = snapshot;
     this.#reconfiguration?.onRestored(snapshot);
     this.#found.clear();
-    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(pieces.map(this.#bytes.exactPiece), zxid);
-    const own = pieces.map(this.#bytes.copy);
+    const own = this.#bytes.pieces(pieces);
+    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(own, zxid);
     checkFinished('restore', this.#application.restore(own, zxid));
     return undefined;
   }

@@ -3,7 +3,7 @@ import type { Zxid } from '@quorate/protocol';
 const NOTHING = new Uint8Array(0);
 
 /** The size to which a larger piece is cut, so that it fits in a message and delays no PING. */
-const PIECE_BYTES_MAX = 64 * 1024;
+export const PIECE_BYTES_MAX = 64 * 1024;
 
 /** Reads a snapshot piece by piece. It reads one piece ahead to recognize the last. */
 export class SnapshotReader {

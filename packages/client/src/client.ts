@@ -346,8 +346,8 @@ export class Client extends SessionHolder {
   }
 
   /**
-   * Returns an empty transaction. Its methods add operations, and `commit` performs them as `multi`
-   * does.
+   * Returns an empty transaction. Each of its methods returns a transaction with one more
+   * operation, and `commit` performs them as `multi` does.
    */
   transaction(): Transaction {
     return new Transaction(undefined, (operations, options) => this.multi(operations, options));

@@ -51,10 +51,34 @@ describe('a transaction', () => {
       ]
     >();
     expect(results).toMatchObject([{ op: 'check' }, { op: 'create', path: '/b' }, { stat: { version: 1 } }, { op: 'delete' }]);
-    // The shorter transaction is unchanged, and can be extended on its own.
-    await expect(begun.create('/c').commit()).rejects.toMatchObject({ code: 'BAD_VERSION', index: 0, path: '/a' });
-    expect(await client.exists('/c')).toBeUndefined();
     expect(await client.transaction().commit()).toEqual([]);
+  });
+});
+
+describe('a transaction that was extended', () => {
+  const refusal = /lacks the create that was added .* Write tx = tx\.create\(…\)/;
+
+  test('is not committed without that step', async () => {
+    const transaction = client.transaction().create('/a');
+    transaction.create('/b');
+    await expect(transaction.commit()).rejects.toThrow(refusal);
+    expect(await client.exists('/a')).toBeUndefined();
+  });
+
+  test('is not extended again, and its extension stays good', async () => {
+    const begun = client.transaction();
+    const extended = begun.create('/a');
+    expect(() => begun.check('/b')).toThrow(refusal);
+    expect(await extended.commit()).toEqual([{ op: 'create', path: '/a' }]);
+  });
+
+  test('is not one whose step was refused, or that was only committed', async () => {
+    const transaction = client.transaction().check('/a');
+    expect(() => transaction.create('/b', {} as never)).toThrow('data must be');
+    await expect(transaction.commit()).rejects.toMatchObject({ code: 'NO_NODE' });
+    await client.create('/a');
+    expect(await transaction.commit()).toHaveLength(1);
+    expect(await transaction.delete('/a').commit()).toHaveLength(2);
   });
 });
 

@@ -18,8 +18,10 @@ type Commit = <const Operations extends readonly Operation[]>(
 
 /**
  * Writes that are performed all together, or not at all. `Client.transaction` makes an empty one.
- * Adding an operation returns a new transaction and leaves the old one as it is, so several
- * transactions may begin with the same operations.
+ *
+ * Adding an operation returns a new transaction, so keep the result: `tx = tx.create(…)`. The old
+ * one lacks that operation, and to extend or commit it is a `TypeError`. If several transactions
+ * begin with the same operations, let a function return that beginning.
  *
  * @example
  * const [, created, { stat }] = await client
@@ -30,12 +32,11 @@ type Commit = <const Operations extends readonly Operation[]>(
  *   .commit();
  */
 export class Transaction<Operations extends readonly Operation[] = []> {
-  /**
-   * The last step; undefined in an empty transaction. Transactions that begin with the same
-   * operations share these steps.
-   */
+  /** The last step; undefined in an empty transaction. */
   readonly #last: Step | undefined;
   readonly #commit: Commit;
+  /** The operation by which this transaction was extended, if it was. */
+  #next: Operation['op'] | undefined;
 
   /** @internal */
   constructor(last: Step | undefined, commit: Commit) {
@@ -79,15 +80,26 @@ export class Transaction<Operations extends readonly Operation[] = []> {
   /**
    * Performs all operations, or none of them.
    *
+   * @throws TypeError if this transaction was extended.
    * @throws as `Client.multi`.
    */
   commit(options?: CallOptions): Promise<MultiResults<Operations>> {
+    if (this.#next !== undefined) return Promise.reject(alreadyExtended(this.#next));
     return this.#commit(this.operations, options);
   }
 
   #add<Next extends Operation>(operation: Next): Transaction<[...Operations, Next]> {
+    if (this.#next !== undefined) throw alreadyExtended(this.#next);
+    this.#next = operation.op;
     return new Transaction<[...Operations, Next]>({ operation, previous: this.#last }, this.#commit);
   }
+}
+
+function alreadyExtended(op: Operation['op']): TypeError {
+  return new TypeError(
+    `this transaction lacks the ${op} that was added to it, because each step returns a new transaction. ` +
+      `Write tx = tx.${op}(…), or begin another one with client.transaction()`,
+  );
 }
 
 /** Copies bytes when their operation is added. The caller may write to them before the commit. */

@@ -224,7 +224,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: RECEIPT,
-        find: 'return version === before + 1;',
+        find: 'return version === once;',
         replace: 'return false;',
       },
     ],
@@ -237,7 +237,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: RECEIPT,
-        find: 'return version === before + 1;',
+        find: 'return version === once;',
         replace: 'return true;',
       },
     ],
@@ -273,7 +273,13 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'an update is written without a version check',
     origin: 'lost updates',
     level: 'recipe counter',
-    edits: [{ file: CELL, find: "{ op: 'setData', path: this.path, data, version }", replace: "{ op: 'setData', path: this.path, data }" }],
+    edits: [
+      {
+        file: CELL,
+        find: "{ op: 'setData', path: this.path, data, version: version | 0 }",
+        replace: "{ op: 'setData', path: this.path, data }",
+      },
+    ],
   },
   {
     id: 'barrier-unsynced',

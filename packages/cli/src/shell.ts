@@ -263,6 +263,9 @@ function parsed(words: readonly string[], options: NonNullable<Command['options'
   // zkCli.sh writes long options with one dash, as in `reconfig -add`.
   const long = Object.keys(options).filter((name) => options[name]?.short === undefined);
   const args = words.map((word) => (long.some((name) => word === `-${name}`) ? `-${word}` : word));
+  // A version may be negative, and `parseArgs` takes a value with a dash only in the same word.
+  const at = args.indexOf('-v');
+  if (at !== -1 && /^-\d+$/.test(args[at + 1] ?? '')) args.splice(at, 2, `-v${args[at + 1]}`);
   try {
     return parseArgs({ args, options, allowPositionals: true });
   } catch (error) {

@@ -113,7 +113,7 @@ export interface RemoveWatchesOptions extends WatcherTypeOptions {
 export interface VersionOptions extends CallOptions {
   /**
    * The version that the znode must have. If it has another, the call rejects with BAD_VERSION.
-   * When this is absent or −1, any version matches.
+   * When this is absent or −1, any version matches. After 2^31 changes a version is negative.
    */
   readonly version?: number | undefined;
 }
@@ -183,12 +183,12 @@ export function checkMode(mode: CreateMode, ttlMs: number | undefined): void {
   }
 }
 
-/** @throws ZooKeeperError BAD_ARGUMENTS if the version is neither −1 nor an int32 of 0 or more. */
+/** @throws ZooKeeperError BAD_ARGUMENTS if the version is no int32. */
 export function checkVersion(version: number): void {
-  if (Number.isInteger(version) && version >= -1 && version <= 0x7fff_ffff) return;
+  if (Number.isInteger(version) && version === (version | 0)) return;
   throw new ZooKeeperError(
     'BAD_ARGUMENTS',
-    `version must be -1, for any, or a whole number from 0 to 2^31 - 1, not ${describeValue(version)}`,
+    `version must be -1, for any, or the version of a Stat, from -2^31 to 2^31 - 1, not ${describeValue(version)}`,
   );
 }
 

@@ -26,6 +26,7 @@ import {
   encodeUtf8,
   joinPath,
   NO_ZXID,
+  nextVersion,
   type Stat,
   validatePath,
   type Zxid,
@@ -256,7 +257,7 @@ export class DoubleBarrier {
     const [first, last] = [members[0], members.at(-1)];
     if (first === undefined || last === undefined || members.length < this.#size) return true;
     const paths = members.map(({ name }) => joinPath(this.path, name));
-    const round: Round = { version: version + 1, directory: czxid, keeper: joinPath(this.path, first.name), last: last.number };
+    const round: Round = { version: nextVersion(version), directory: czxid, keeper: joinPath(this.path, first.name), last: last.number };
     const refusal = await this.#tryMulti([
       { op: 'setData', path: this.path, data: '', version },
       { op: 'create', path: this.#readyPath, data: JSON.stringify(round), ...this.#options },

@@ -16,7 +16,7 @@
 
 import { type Client, isMultiError, isTransient, type Operation, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
 import { logTo } from '@quorate/ports/internal';
-import { CreateMode, isZooKeeperError, joinPath } from '@quorate/protocol';
+import { CreateMode, isZooKeeperError, joinPath, nextVersion } from '@quorate/protocol/internal';
 import { briefly, inBackground } from './clean-up.js';
 import { makeZnode, type ZnodeOptions } from './parents.js';
 import { persevere, retry } from './persevere.js';
@@ -89,7 +89,7 @@ export class Receipt {
     throwIfAborted(basis);
     try {
       await this.#client.multi([stamp(path, this.#version), ...operations], { signal: basis });
-      this.#version++;
+      this.#version = nextVersion(this.#version);
     } catch (error) {
       if (isTransient(error) && (await this.#wasPerformed(path))) return;
       if (!isMultiError(error) || error.index !== 0) throw error;
@@ -104,10 +104,12 @@ export class Receipt {
   async #wasPerformed(path: string): Promise<boolean> {
     const client = this.#client;
     const before = this.#version;
+    const once = nextVersion(before);
+    const twice = nextVersion(once);
     const fence = async (): Promise<number | undefined> => {
       try {
-        await client.multi([stamp(path, before), stamp(path, before + 1)]);
-        return before + 2;
+        await client.multi([stamp(path, before), stamp(path, once)]);
+        return twice;
       } catch (error) {
         if (!isZooKeeperError(error, 'BAD_VERSION') && !isZooKeeperError(error, 'NO_NODE')) throw error;
         return (await client.exists(path))?.version;
@@ -119,9 +121,9 @@ export class Receipt {
       const what = `${path} would have told whether a txn was performed before the connection was lost`;
       throw new RecipeError('LOST', `${what}, but somebody has removed it, or the servers have gone back to an earlier state`);
     }
-    if (version === before + 1 || version === before + 2) this.#version = version;
+    if (version === once || version === twice) this.#version = version;
     else this.#discard(path);
-    return version === before + 1;
+    return version === once;
   }
 
   /** Gives up a receipt whose version is not the one that this client has left. */

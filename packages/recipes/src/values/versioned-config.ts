@@ -5,7 +5,7 @@ import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { catchUp, readNewest } from '../parts/persevere.js';
 import { isRecipeError, RecipeError } from '../parts/recipe-error.js';
 import { childrenOf, deleteIfExists, statOf } from '../parts/znodes.js';
-import { Cell, type Changer, type Content } from './cell.js';
+import { Cell, type Changer, type Content, versionAfter } from './cell.js';
 import { decodeValue, encodeValue } from './schema.js';
 import { parseValue, type SharedValueOptions, type VersionedValue } from './shared-value.js';
 
@@ -108,7 +108,7 @@ export class VersionedConfig<T, Input = T> implements AsyncDisposable {
     let isNext = true;
     const change: Changer = async ({ version }) => {
       isNext = after === undefined || after === version;
-      return isNext ? { data, alongside: await this.#historyOperations(data, version + 1, options) } : undefined;
+      return isNext ? { data, alongside: await this.#historyOperations(data, versionAfter(version), options) } : undefined;
     };
     // The directory is missing before the first version, and after somebody else has tidied up.
     const makeHistory = (): Promise<void> =>

@@ -295,7 +295,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     const found = await unless('NO_NODE', client.getData(this.#path, options));
     if (found === undefined || found.data.length === 0) return { value: this.#fallback, version: NO_VERSION, text: '', connection };
     const value = await this.#lag.limit(decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>));
-    return { value, version: found.stat.version, text: String(found.data), connection };
+    return { value, version: found.stat.version >>> 0, text: String(found.data), connection };
   }
 
   #write(
@@ -311,7 +311,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
         const written = await write(this.#sharedOf(client), signal);
         const connection = client.connectionSignal;
         this.#learn({ ...written, connection });
-        assert(connection.aborted || this.#copy.version >= written.version, 'an instance sees its own change');
+        assert(connection.aborted || !isNewer(written, this.#copy), 'an instance sees its own change');
         return written.value;
       } catch (error) {
         if (!isZooKeeperError(error, 'SESSION_EXPIRED')) return sessions.explain(error);
@@ -335,7 +335,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
 
   #learn(found: Copy<T>): void {
     const isOfLaterConnection = found.connection !== this.#copy.connection && found.connection?.aborted === false;
-    if (isOfLaterConnection || found.version > this.#copy.version) this.#take(found);
+    if (isOfLaterConnection || isNewer(found, this.#copy)) this.#take(found);
   }
 
   #take(found: Copy<T>): void {
@@ -346,7 +346,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       if (found.connection !== before.connection) this.#copy = { ...before, connection: found.connection };
       return;
     }
-    if (found.connection !== before.connection && found.version <= before.version) this.#warnOfLoss();
+    if (found.connection !== before.connection && !isNewer(found, before)) this.#warnOfLoss();
     this.#copy = found;
     this.#changes.push(found.value);
     for (const listener of [...this.#listeners])
@@ -372,4 +372,9 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     this.#shared.set(client, shared);
     return shared;
   }
+}
+
+/** Returns true if a copy has a later version than another. Versions wrap after 2^32 changes. */
+function isNewer({ version }: Pick<Copy<unknown>, 'version'>, other: Pick<Copy<unknown>, 'version'>): boolean {
+  return version !== NO_VERSION && (other.version === NO_VERSION || ((version - other.version) | 0) > 0);
 }

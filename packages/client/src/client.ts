@@ -157,7 +157,7 @@ export class Client extends SessionHolder {
 
   /**
    * Creates the znode at a path and its parents, unless they exist. The new znodes have no data.
-   * Other clients may create the same znodes at the same time.
+   * Other clients may create the same znodes at the same time. A path that exists needs no rights.
    *
    * @param options `acl` is the ACL of each znode that is created.
    */

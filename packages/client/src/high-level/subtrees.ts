@@ -15,8 +15,24 @@ const DELETIONS_MAX = 1000;
 export async function createPath(client: Client, path: string, acl: CreateOptions['acl'], options: CallOptions): Promise<void> {
   // The root of the servers is always there. The root of a client with a chroot may be missing.
   if (path === '/' && client.chroot === '/') return;
-  const create = (): Promise<unknown> => unless('NODE_EXISTS', client.create(path, '', { acl, ...options, idempotent: true }));
+  const create = (): Promise<unknown> =>
+    unlessExists(client, path, client.create(path, '', { acl, ...options, idempotent: true }), options);
   await (path === '/' ? create() : retryAfterNoNode(create, () => createPath(client, parentOf(path), acl, options)));
+}
+
+/**
+ * Waits for the create of a znode, and ignores its refusal if the znode exists. A server checks the
+ * ACL of the parent first, so it answers NO_AUTH also for a znode that is there.
+ */
+export async function unlessExists(client: Client, path: string, create: Promise<unknown>, options?: CallOptions): Promise<void> {
+  try {
+    await unless('NODE_EXISTS', create);
+  } catch (error) {
+    if (!isZooKeeperError(error, 'NO_AUTH')) throw error;
+    // Only a znode that exists has an ACL, by which it can refuse to be read.
+    const isMissing = client.exists(path, options).then((stat) => stat === undefined);
+    if (await unless('NO_AUTH', isMissing)) throw error;
+  }
 }
 
 /**

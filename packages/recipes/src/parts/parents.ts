@@ -1,5 +1,5 @@
 /** Creation of znodes and of the missing znodes above them. */
-import { type CallOptions, type Client, retryAfterNoNode, unless, unlessAborted } from '@quorate/client/internal';
+import { type CallOptions, type Client, retryAfterNoNode, unlessAborted, unlessExists } from '@quorate/client/internal';
 import { type Acl, CreateMode, parentOf } from '@quorate/protocol';
 import { makeDirectory } from './directories.js';
 import { persevere } from './persevere.js';
@@ -23,9 +23,11 @@ export function withParents<T>(client: Client, parent: string, create: () => Pro
 
 /** Creates a znode without data, and the missing znodes above it. Does nothing if it exists. */
 export async function makeZnode(client: Client, path: string, mode: CreateMode, options?: CallOptions & ZnodeOptions): Promise<void> {
+  const { acl, ...bounds } = options ?? {};
   const create = (): Promise<unknown> =>
     mode === CreateMode.CONTAINER
-      ? unlessAborted(makeDirectory(client, path, options?.acl), options)
-      : persevere(client, () => client.create(path, undefined, { mode, ...options }), options);
-  await unless('NODE_EXISTS', withParents(client, parentOf(path), create, options));
+      ? unlessAborted(makeDirectory(client, path, acl), options)
+      : client.create(path, undefined, { mode, ...options });
+  const make = (): Promise<void> => persevere(client, () => unlessExists(client, path, create(), bounds), options);
+  await withParents(client, parentOf(path), make, options);
 }

@@ -48,6 +48,9 @@ export const shellOptions = {
 export const shellWords: readonly string[] = [...commands.keys()];
 
 const SESSION_TIMEOUT_MS = 30_000;
+
+/** The logger of the shell's client. The shell reports the states of its session itself. */
+const SILENT = { info() {}, warn() {}, error() {} };
 const HISTORY_LINES = 1_000;
 
 /** The line that the shell prints when its connection changes. */
@@ -71,7 +74,7 @@ export async function shell(args: readonly string[], io: Io): Promise<ExitCode> 
   const { where, values, sessionTimeoutMs, canBeReadOnly, command } = options;
   await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
   // Like zkCli.sh, the shell stays with the servers that the operator has named.
-  const client = await openSession(reached, io, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false });
+  const client = await openSession(reached, io, { sessionTimeoutMs, canBeReadOnly, followEnsemble: false, logger: SILENT });
   client.onState((state) => {
     if (!isFinal(state)) io.stderr.write(`${STATE_TEXTS[state]}\n`);
   });

@@ -7,7 +7,7 @@
  * - `tracing:quorate:client.call:start`, `:asyncEnd`, `:error` and so on (a `TracingChannel`) have
  *   messages for each call, with its `operation`, `path` and `sessionId`.
  */
-import { diagnosticsChannel, logTo, tracingChannel } from '@quorate/ports/internal';
+import { diagnosticsChannel, logTo, tracingChannel, warnOnce } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol';
 import type { ClientState } from './connection/client-state.js';
 import { messageOf } from './connection/failure-reasons.js';
@@ -39,4 +39,12 @@ export function reportState(logger: ClientLogger | undefined, state: ClientState
   if (logger === undefined) return;
   const session = formatSessionId(sessionId);
   logTo(logger, levels[state], { state, session, ...(reason && { reason: messageOf(reason) }) }, `the ZooKeeper client is ${state}`);
+}
+
+/** Warns that a session, and so a lock, survives only a shorter outage than the client expects. */
+export function reportShortSession(logger: ClientLogger | undefined, times: { requestedMs: number; grantedMs: number }): void {
+  const message =
+    `sessionTimeoutMs is ${times.requestedMs}, but the servers have granted only ${times.grantedMs} ms: ` +
+    'ask for less, or raise their maxSessionTimeoutMs (maxSessionTimeout in zoo.cfg)';
+  warnOnce(logger, message, times, message);
 }

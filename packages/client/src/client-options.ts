@@ -48,7 +48,7 @@ export interface ClientOptions {
   readonly random?: Random | undefined;
   /**
    * The session timeout that the client asks for, in milliseconds, 1 to 2^31 − 1; 10,000 when
-   * absent. The server may choose another.
+   * absent. The server may choose another. If that is shorter than this option, the log says so.
    */
   readonly sessionTimeoutMs?: number | undefined;
   /**

@@ -10,7 +10,7 @@ import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { warnOfUnknown } from './calls/ignored-options.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
-import { type ClientLogger, reportState } from './client-log.js';
+import { type ClientLogger, reportShortSession, reportState } from './client-log.js';
 import { type ClientOptions, checkClientOptions, SESSION_TIMEOUT_MS, sessionOf } from './client-options.js';
 import { chrootConnector, configPath } from './connection/chroot.js';
 import type { SessionIdentity } from './connection/client-session.js';
@@ -70,6 +70,8 @@ export abstract class SessionHolder {
   protected readonly watches: PersistentWatches;
   readonly #connector: Connector;
   readonly #releaseConnector: (() => void) | undefined;
+  /** True if the option `sessionTimeoutMs` was given. */
+  readonly #reportsShortSession: boolean;
   #closed: Promise<void> | undefined;
 
   /**
@@ -86,6 +88,7 @@ export abstract class SessionHolder {
     this.#connector = connector;
     this.logger = options.logger;
     this.requestedTimeoutMs = sessionTimeoutMs;
+    this.#reportsShortSession = options.sessionTimeoutMs !== undefined;
     this.clock = options.clock ?? realClock;
     this.random = options.random ?? realRandom;
     this.chroot = chroot ?? '/';
@@ -262,6 +265,8 @@ export abstract class SessionHolder {
   #onState(state: ClientState): void {
     this.#connection.onState(this.disconnectReason);
     reportState(this.logger, state, this.sessionId, this.disconnectReason);
+    const times = { requestedMs: this.requestedTimeoutMs, grantedMs: this.sessionTimeoutMs };
+    if (isConnected(state) && times.grantedMs < times.requestedMs && this.#reportsShortSession) reportShortSession(this.logger, times);
     this.#states.push(state);
     if (isFinal(state)) {
       this.#states.end();

@@ -95,7 +95,7 @@ describe('a call is retried', () => {
 
   /** Returns the send times of a call that is always throttled. */
   function times(policy: RetryPolicy): number[] {
-    const { clock, ensemble, client } = setUp({ sessionTimeoutMs: 1_000_000 });
+    const { clock, ensemble, client } = setUp();
     const seen: number[] = [];
     client.setData('/a', '', { retry: policy }).catch(ignore);
     for (let step = 0; step < 2_000; step++) {

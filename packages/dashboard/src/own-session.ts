@@ -6,8 +6,6 @@ import { type Blueprint, Client, type ClientOptions, type Connector, closeWithin
 import { formatSessionId } from '@quorate/protocol';
 import { ApiError } from './api-error.js';
 
-const SESSION_TIMEOUT_MS = 10_000;
-
 /** The time that a call waits for a connection. It is longer than an election. */
 const CONNECT_MS_MAX = 2_000;
 
@@ -39,7 +37,7 @@ export class OwnSession {
     if (old?.state === 'AUTH_FAILED' && old.clock.now() - this.#openedAtMs < REFUSED_PAUSE_MS) return old;
     if (old !== undefined && !isFinal(old.state)) return old;
     const { connector, credentials, chroot, clock, random } = this.#blueprint();
-    const options = { clock, random, chroot, sessionTimeoutMs: SESSION_TIMEOUT_MS, connectTimeoutMs: Infinity };
+    const options = { clock, random, chroot, connectTimeoutMs: Infinity };
     const client = new Client({ ...options, connector: withoutChroot(connector), ...this.#options });
     // A refusal ends the client, so the next call reports it.
     for (const { scheme, auth } of credentials) client.addAuth(scheme, auth).catch(() => {});

@@ -34,6 +34,8 @@ export class DrivenClient {
       clock: this.#clock,
       random: trial.random,
       sessionTimeoutMs: SESSION_TIMEOUT_MS,
+      // The servers under test may grant a shorter session, which needs no warning.
+      logger: { info() {}, warn() {}, error() {} },
     });
     trial.onCleanUp(() => this.#link?.connection.close());
   }

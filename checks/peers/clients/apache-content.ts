@@ -1,5 +1,5 @@
 /** Fills a server with sample znodes and reads its tree, so that two servers can be compared. */
-import type { Client } from '@quorate/client';
+import { asStored, type Client } from '@quorate/client/internal';
 import { CreateMode } from '@quorate/protocol';
 
 /**
@@ -24,10 +24,13 @@ export async function fill(client: Client): Promise<void> {
     await client.setData('/a', `change ${i}`);
   }
   await client.create('/session', 'mine', { mode: CreateMode.EPHEMERAL });
-  await client.setACL('/a/nothing', [
-    { perms: 31, id: { scheme: 'digest', id: 'bob:hash' } },
-    { perms: 1, id: { scheme: 'world', id: 'anyone' } },
-  ]);
+  await client.setACL(
+    '/a/nothing',
+    asStored([
+      { perms: 31, id: { scheme: 'digest', id: 'bob:hash' } },
+      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+    ]),
+  );
   await client.multi([
     { op: 'create', path: '/m', data: 'multi' },
     { op: 'setData', path: '/a', data: 'in a multi' },

@@ -5,6 +5,7 @@ import {
   type ErrorName,
   formatSessionId,
   formatZxid,
+  hasDigestHash,
   isZooKeeperError,
   permissionLetters,
   permissionsOf,
@@ -54,6 +55,8 @@ export function parseAcl(text: string): readonly Acl[] | string {
     const match = /^([^:]+):(.*):([cdrwa]+)$/.exec(part.trim());
     if (match === null) return `${JSON.stringify(part)} must be scheme:id:permissions, like world:anyone:cdrwa`;
     const [, scheme = '', id = '', letters = ''] = match;
+    if (scheme === 'digest' && !hasDigestHash(id))
+      return 'a digest id must be user:hash, and this prints the hash: printf %s USER:PASSWORD | openssl sha1 -binary | base64';
     const perms = permissionsOf(letters);
     entries.push({ perms, id: { scheme, id } });
   }

@@ -26,7 +26,7 @@ async function logged(logOf: (stream: PassThrough) => Logger) {
 test('a user and an ACL stay in their fields of the audit log (CVE-2026-84439)', async () => {
   const { client, lines } = await logged(jsonLog);
   await client.addAuth('digest', `${FORGED}:secret`);
-  await client.setACL('/', [{ perms: 1, id: { scheme: 'digest', id: `${FORGED}:hash` } }]);
+  await client.setACL('/', [{ perms: 1, id: { scheme: 'digest', id: `${FORGED}:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=` } }]);
   expect(lines().flatMap((line) => JSON.parse(line).audit ?? [])).toMatchObject([
     { user: FORGED, acl: `digest:${FORGED}:x:r`, result: 'success' },
   ]);

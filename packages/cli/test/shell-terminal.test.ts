@@ -12,7 +12,9 @@ let server: RunningServer;
 beforeAll(async () => {
   server = await startServer({ memory: true, client: { port: 0 } });
   await using client = await connect(server.clientAddress as string);
-  await client.create('/a', TEXT, { acl: [...OPEN_ACL_UNSAFE, { perms: 1, id: { scheme: 'digest', id: `${TEXT}:x` } }] });
+  await client.create('/a', TEXT, {
+    acl: [...OPEN_ACL_UNSAFE, { perms: 1, id: { scheme: 'digest', id: `${TEXT}:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=` } }],
+  });
 });
 
 afterAll(() => server.close());
@@ -23,6 +25,13 @@ async function outputOf(line: string, isTTY: boolean): Promise<string> {
   await main(args, { stdin: new PassThrough(), stdout, stderr: stdout, stop: new AbortController().signal });
   return stdout.read();
 }
+
+test.each(['set -v -2147483648 /a x', 'delete -v -2 /a', 'setAcl -v -2 /a world:anyone:r'])(
+  '%s sends its negative version',
+  async (line) => {
+    expect(await outputOf(`shell PLACE ${line}`, false)).toContain('version No is not valid');
+  },
+);
 
 test.each(['shell PLACE get /a', 'shell PLACE getAcl /a', 'shell PLACE --json get /a'])('%s escapes for a terminal', async (line) => {
   expect(await outputOf(line, true)).toContain(SHOWN);

@@ -24,12 +24,16 @@ describe('a line', () => {
 });
 
 test('an ACL may have colons in its ids', () => {
-  expect(parseAcl('world:anyone:cdrwa,digest:bob:hash=:r,ip:::1:w')).toEqual([
+  expect(parseAcl('world:anyone:cdrwa,digest:bob:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=:r,ip:::1:w')).toEqual([
     { perms: 31, id: { scheme: 'world', id: 'anyone' } },
-    { perms: 1, id: { scheme: 'digest', id: 'bob:hash=' } },
+    { perms: 1, id: { scheme: 'digest', id: 'bob:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=' } },
     { perms: 2, id: { scheme: 'ip', id: '::1' } },
   ]);
   expect(parseAcl('world:anyone')).toBe('"world:anyone" must be scheme:id:permissions, like world:anyone:cdrwa');
+});
+
+test('a digest id with a password is refused, and not repeated', () => {
+  expect(parseAcl('digest:bob:secret:r')).toMatch(/^a digest id must be user:hash(?!.*secret).*openssl/);
 });
 
 test('TAB completes commands and paths', async () => {

@@ -142,7 +142,7 @@ export class Client extends SessionHolder {
    * @throws ZooKeeperError NODE_EXISTS if there is a znode at the path.
    * @throws ZooKeeperError NO_NODE if the parent does not exist.
    * @throws ZooKeeperError NO_CHILDREN_FOR_EPHEMERALS if the parent is ephemeral.
-   * @throws ZooKeeperError INVALID_ACL.
+   * @throws ZooKeeperError INVALID_ACL, also for a digest id that has no hash: see `digestId`.
    */
   create(path: string, data?: Data, options?: CreateCallOptions): Promise<Created> {
     return attempt(() => {
@@ -269,7 +269,7 @@ export class Client extends SessionHolder {
    *
    * @throws ZooKeeperError NO_NODE if there is no znode at the path.
    * @throws ZooKeeperError BAD_VERSION if the ACL has another version.
-   * @throws ZooKeeperError INVALID_ACL.
+   * @throws ZooKeeperError INVALID_ACL, as `create`. Entries of `getACL` pass as they are.
    */
   setACL(path: string, acl: readonly Acl[], options?: VersionOptions): Promise<Stat> {
     return attempt(() => this.dispatch.call(setAclRequest(path, acl, options?.version), select.stat, options));

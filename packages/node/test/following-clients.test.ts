@@ -10,7 +10,7 @@ test('a TCP client with a chroot leaves the only server of its connect string', 
   const [one, two] = [await addressOf(1), await addressOf(2)];
   const founder = await ensemble.start(one);
   await founder.ready();
-  await using client = await connect(`${founder.clientAddress}/app`, { connectTimeoutMs: Infinity, sessionTimeoutMs: 60_000 });
+  await using client = await connect(`${founder.clientAddress}/app`, { connectTimeoutMs: Infinity, sessionTimeoutMs: 30_000 });
   await client.create('/', '', { mode: CreateMode.EPHEMERAL });
   let hasLeft = false;
   client.onState(() => {

@@ -28,6 +28,17 @@ export const CREATOR_ALL_ACL: readonly Acl[] = list(Permission.ALL, 'auth', '');
 /** Everybody may read. */
 export const READ_ACL_UNSAFE: readonly Acl[] = list(Permission.READ, 'world', 'anyone');
 
+/** The lengths in bytes of the hashes that Apache's `digestAlg` can choose, MD5 to SHA-512. */
+const HASH_BYTES: readonly number[] = [16, 20, 28, 32, 48, 64];
+
+/** Returns true if a digest id is a user name, a colon, and what may be a hash in base64. */
+export function hasDigestHash(id: string): boolean {
+  const [, digits = '', padding = ''] = /^[^:]*:([A-Za-z\d+/]+)(={0,2})$/.exec(id) ?? [];
+  // 64 hexadecimal digits are a common password, and have the length of SHA-384 in base64.
+  if (/^[\da-f]{64}$/i.test(digits)) return false;
+  return (digits.length + padding.length) % 4 === 0 && HASH_BYTES.includes(Math.floor((digits.length * 3) / 4));
+}
+
 /** The schemes for which ZooKeeper rejects a null id with MARSHALLINGERROR, not INVALIDACL. */
 const NEEDS_ID: ReadonlySet<string> = new Set(['world', 'digest', 'ip', 'x509']);
 

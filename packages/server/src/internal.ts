@@ -26,6 +26,7 @@ export { maskDigests } from './access/acl.js';
 export { adminRank } from './access/admin-rank.js';
 export { parseAuthToLocal } from './access/auth-to-local.js';
 export { authenticate } from './access/authentication.js';
+export { digestId } from './access/digest-auth.js';
 export { AUTH_SCHEMES } from './access/sasl-options.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';

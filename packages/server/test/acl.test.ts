@@ -166,9 +166,10 @@ describe('ip', () => {
 describe('digest', () => {
   it('hashes all of user:password, as ZooKeeper does', () => {
     // The example of ZooKeeper's own tests for the super user.
-    expect(digestId(bytes('super:test'))).toBe('super:D/InIHSb7yEEbrWz8b9l71RjZJU=');
-    expect(digestId(bytes('a:b:c')).startsWith('a:')).toBe(true);
-    expect(digestId(bytes('nobody')).startsWith('nobody:')).toBe(true);
+    expect(digestId('super:test')).toBe('super:D/InIHSb7yEEbrWz8b9l71RjZJU=');
+    expect(digestId('a:b:c').startsWith('a:')).toBe(true);
+    expect(addDigestAuth([], bytes('nobody'), undefined)[0]?.id).toMatch(/^nobody:/);
+    expect(() => digestId('nobody')).toThrow("digestId takes one string, 'user:password'");
   });
 
   it('adds an id once, and super if the digest is the configured one', () => {

@@ -365,7 +365,7 @@ test('no secret gets into a log, a metric, a word, the admin port or an error (C
   closers.push(() => names.map((name) => unsubscribe(name, keep)));
   const log = { info: keep, warn: keep, error: keep };
   const logWithMessage = { info: (f: object, m: string) => keep([f, m]), warn: log.warn, error: log.error };
-  const superDigest = 'super:CANARY/superdigest=';
+  const superDigest = 'super:CANARY/superdigest/00000000=';
   const server = await started({ superDigest, audit: true, logger: logWithMessage, words: ['*'], admin: { port: 0, unrestricted: true } });
   const client = await connected(server);
   await client.addAuth('digest', 'alice:CANARYpassword');

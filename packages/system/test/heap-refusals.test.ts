@@ -6,7 +6,7 @@ import { CreateMode } from '@quorate/protocol';
 import { expect, test, vi } from 'vitest';
 import { startServer } from '../src/index.js';
 
-const aclOf = (name: string) => [{ perms: 31, id: { scheme: 'digest', id: `${name}:x` } }];
+const aclOf = (name: string) => [{ perms: 31, id: { scheme: 'digest', id: `${name}:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=` } }];
 
 test.each<[string, (client: Client, path: string) => Promise<unknown>]>([
   ['a new ACL does not fit', (client, path) => client.create(path, '', { acl: aclOf(path) })],

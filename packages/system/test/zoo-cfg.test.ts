@@ -33,7 +33,7 @@ describe('a key with the prefix zookeeper.', () => {
 
   test.each([
     ...['superUser=admin', 'superUser.ops=ops', 'letAnySaslUserDoX=all', 'X509AuthenticationProvider.superUser=CN=root'],
-    ...['DigestAuthenticationProvider.superDigest=super:canary', 'SASLAuthenticationProvider.superPassword=canary'],
+    ...['DigestAuthenticationProvider.superDigest=super:canary/00000000000000000000=', 'SASLAuthenticationProvider.superPassword=canary'],
     ...['allowSaslFailedClients=true', 'security.auth_to_local=DEFAULT', 'kerberos.removeRealmFromPrincipal=true'],
     ...['4lw.commands.whitelist=*', 'admin.enableServer=true', 'admin.snapshot.enabled=true', 'ssl.clientAuth=none'],
     ...['ssl.quorum.hostnameVerification=false', 'sessionRequireClientSASLAuth=false', 'reconfigEnabled=true'],
@@ -166,7 +166,7 @@ describe('a standalone server', () => {
         'digest.enabled=false',
         'audit.enable=true',
         'db.autocreate=false',
-        'DigestAuthenticationProvider.superDigest=super:abc',
+        'DigestAuthenticationProvider.superDigest=super:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=',
         'globalOutstandingLimit=1000',
         'electionAlg=3',
         'forceSync=yes',
@@ -199,7 +199,7 @@ describe('a standalone server', () => {
       enforceQuota: true,
       digest: false,
       audit: true,
-      superDigest: 'super:abc',
+      superDigest: 'super:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=',
       requestThrottle: { requestsMax: 1000 },
     });
     expect(notes).toEqual([

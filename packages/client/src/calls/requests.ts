@@ -36,6 +36,7 @@ import {
   type Takes,
   takes,
 } from './arguments.js';
+import { copyId } from './digest-ids.js';
 
 const ANY_VERSION = -1;
 const NO_DATA = new Uint8Array(0);
@@ -142,7 +143,7 @@ export function operationOf(request: Request): string {
 
 /** Returns a copy of an ACL, so that later changes of the original do not matter. */
 export function copyAcl(acl: readonly Acl[]): Acl[] {
-  return acl.map(({ perms, id }) => ({ perms, id: { scheme: id.scheme, id: id.id } }));
+  return acl.map(({ perms, id }) => ({ perms, id: copyId(id) }));
 }
 
 /**

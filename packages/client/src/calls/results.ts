@@ -19,6 +19,7 @@ import type {
   StatResponse,
   WhoAmIResponse,
 } from '@quorate/protocol';
+import { asStored } from './digest-ids.js';
 import { readableData, readableStat, type ZnodeData } from './readable.js';
 import { copyAcl } from './requests.js';
 
@@ -52,7 +53,7 @@ export function children(body: Body): { children: string[]; stat: Stat } {
 
 export function acl(body: Body): { acl: Acl[]; stat: Stat } {
   const { acl, stat } = body as GetAclResponse;
-  return { acl: copyAcl(acl), stat: readableStat(stat) };
+  return { acl: asStored(copyAcl(acl)), stat: readableStat(stat) };
 }
 
 export function ephemerals(body: Body): string[] {

@@ -1,6 +1,7 @@
 /** A multi whose operations are added one by one. */
 import { type Acl, checkOptionsObject } from '@quorate/protocol/internal';
 import { type CallOptions, type CreateOptions, type Data, ownBytes } from './arguments.js';
+import { copyId } from './digest-ids.js';
 import type { MultiResults, Operation } from './multi.js';
 
 /** An operation, and the step before it. */
@@ -63,7 +64,7 @@ export class Transaction<Operations extends readonly Operation[] = []> {
   create(path: string, data?: Data, options?: CreateOptions): Transaction<[...Operations, Of<'create'>]> {
     if (options !== undefined) checkOptionsObject('create', options, ['mode', 'ttlMs', 'acl']);
     const copy = { ...options };
-    if (Array.isArray(options?.acl)) copy.acl = options.acl.map((entry: Acl) => ({ ...entry, id: { ...entry?.id } }));
+    if (Array.isArray(options?.acl)) copy.acl = options.acl.map((entry: Acl) => ({ ...entry, id: copyId(entry?.id) }));
     return this.#add({ ...copy, op: 'create', path, data: copyOf(data) });
   }
 

@@ -6,6 +6,7 @@ import type { Clock, Random } from '@quorate/ports';
 import { type AuthRequest, checkBoolean, type Request } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf } from '../calls/arguments.js';
 import type { Call } from '../calls/call.js';
+import { checkDigestIds } from '../calls/digest-ids.js';
 import { type CallTerms, PromiseCall, type Select } from '../calls/promise-call.js';
 import { checkSize, operationOf, takenBy } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
@@ -99,6 +100,7 @@ export class Dispatch {
    * Checks a request and the options of its call.
    *
    * @throws ZooKeeperError BAD_ARGUMENTS if the request is longer than a server accepts.
+   * @throws ZooKeeperError INVALID_ACL if a digest id has no hash.
    * @throws TypeError if an option is wrong.
    * @throws the reason of the signal if it is already aborted.
    */
@@ -106,6 +108,7 @@ export class Dispatch {
     if (options !== undefined) signalOf(options, takenBy(request));
     if (options?.idempotent !== undefined) checkBoolean('idempotent', options.idempotent);
     if (options?.retry !== undefined) retryRule(options.retry);
+    checkDigestIds(request, this.machine.credentials);
     checkSize(this.chroot === undefined ? request : requestBelow(this.chroot, request), this.#requestBytesMax);
   }
 

@@ -1,4 +1,5 @@
 /** The znodes of an import. Their data are decoded anew for each pass, a few at a time. */
+import { asStored } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import { ApiError, badRequest } from '../api-error.js';
@@ -93,7 +94,7 @@ export class SubtreeFile {
       pathInFile: path,
       data: isNull ? null : data,
       isExact: this.#nullData !== undefined,
-      acl: acl === undefined ? undefined : parseAcl(acl, where),
+      acl: acl === undefined ? undefined : asStored(parseAcl(acl, where)),
     };
   }
 }

@@ -6,18 +6,29 @@
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import type { Id } from '@quorate/protocol';
-import { base64, decodeUtf8 } from '@quorate/protocol/internal';
+import { base64, decodeUtf8, encodeUtf8 } from '@quorate/protocol/internal';
 import { type AuthIds, SUPER_SCHEME } from '../messages/auth-ids.js';
 
 const COLON = 0x3a;
 
 /**
- * Returns the ACL id for "user:password". The hash covers the whole input, and the user name ends
- * at the first colon.
+ * Returns the id by which an ACL names the login `addAuth('digest', login)`: the user name and a
+ * SHA-1 hash of the whole login. The user name ends at the first colon.
  *
- * @throws ProtocolError if the user name is not UTF-8.
+ * @param login `user:password`.
+ * @throws TypeError if the login has no colon.
+ *
+ * @example
+ * const id = { scheme: 'digest', id: digestId('billing:secret') };
+ * await client.create('/billing', '', { acl: [{ perms: Permission.ALL, id }] });
  */
-export function digestId(auth: Uint8Array): string {
+export function digestId(login: string): string {
+  if (typeof login !== 'string' || !login.includes(':')) throw new TypeError("digestId takes one string, 'user:password'");
+  return idOfAuth(encodeUtf8(login));
+}
+
+/** @throws ProtocolError if the user name is not UTF-8. */
+function idOfAuth(auth: Uint8Array): string {
   const colon = auth.indexOf(COLON);
   const user = decodeUtf8(colon === -1 ? auth : auth.subarray(0, colon));
   return `${user}:${base64(sha1(auth))}`;
@@ -25,7 +36,7 @@ export function digestId(auth: Uint8Array): string {
 
 /** Returns a connection's ids after a `digest` addauth. `superDigest` is the superuser's id. */
 export function addDigestAuth(ids: AuthIds, auth: Uint8Array, superDigest: string | undefined): AuthIds {
-  const id = digestId(auth);
+  const id = idOfAuth(auth);
   const added = id === superDigest?.trim() ? withId(ids, { scheme: SUPER_SCHEME, id: '' }) : ids;
   return withId(added, { scheme: 'digest', id });
 }

@@ -70,7 +70,7 @@ export interface ChosenOptions {
   readonly multiReadBytesMax?: number | undefined;
   /** The rate limit for new connections; none when absent. Each number must be above 0. */
   readonly connectionThrottle?: Omit<ConnectionThrottle, 'random'> | undefined;
-  /** The superuser's digest id: `super:` and a base64 hash. There is no superuser when absent. */
+  /** The superuser's id, `digestId('super:password')`. There is no superuser when absent. */
   readonly superDigest?: string | undefined;
   /** The subject of the superuser's certificate (`X509AuthenticationProvider.superUser`). */
   readonly superX509?: string | undefined;

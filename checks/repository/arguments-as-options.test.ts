@@ -1,4 +1,4 @@
-/** What Quorate gives to a callback passes as options. Other unknown options are refused. */
+/** The argument of a callback passes as options. Other unknown options are refused. */
 import { defineMachine } from '@quorate/machine';
 import { AckQueue, Lock, MultiLock, Partitioner, pause } from '@quorate/recipes';
 import { type Coordinator, NonRetriableError, openCoordinator, PostponeError, RetryAfterError } from '@quorate/service';

@@ -24,7 +24,7 @@ type Session = Pick<ConnectResponse, 'sessionId' | 'passwd'>;
 
 const NEW_SESSION: Session = { sessionId: 0n, passwd: new Uint8Array(16) };
 
-/** @throws ZooKeeperError CONNECTION_LOSS if a standalone server was reached, and there is another. */
+/** @throws ZooKeeperError CONNECTION_LOSS if the server is standalone, and there is another. */
 export async function refuseSeparateServers(connector: TcpConnector): Promise<void> {
   const { reached, servers, target } = connector;
   if (reached === undefined || servers < 2 || (target.hosts.length === 1 && isLocalhost(reached.host))) return;
@@ -42,7 +42,7 @@ export async function refuseSeparateServers(connector: TcpConnector): Promise<vo
   throw new ZooKeeperError('CONNECTION_LOSS', `${fact}: ${step}`);
 }
 
-/** Returns each address of the connect string. It omits a name that DNS does not resolve in time. */
+/** Returns each address of the connect string. It omits a name that is not resolved in time. */
 async function destinationsOf({ target: { hosts, service } }: TcpConnector): Promise<Destination[]> {
   const resolver = new HostResolver();
   const found = async <T>(lookup: Promise<readonly T[]>): Promise<readonly T[]> => (await inTime(lookup.catch(() => []))) ?? [];

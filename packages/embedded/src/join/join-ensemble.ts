@@ -39,7 +39,6 @@ export function joinEnsemble(options: JoinOptions): Promise<JoinedEnsemble> {
 /** Joins like `joinEnsemble`, and shows the member to `watch` before it is ready. */
 export async function joinWatched(options: JoinOptions, watch: (member: EnsembleMember) => void): Promise<JoinedEnsemble> {
   const settings = settingsOf(options);
-  const logger = options.logger;
   refuseUnknown('joinEnsemble', { tls: options.tls }, { tls: TLS_NAMES });
   refuseUnknownWithin('server of joinEnsemble', options.server ?? {});
   const { signal } = settings;

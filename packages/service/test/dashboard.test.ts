@@ -58,10 +58,10 @@ test('a job has its schedule, its last and next run, and is overdue if nobody sc
   const [{ coordinator }, doomed] = [await world.join(), await world.join()];
   const { inspector } = partsOf(coordinator);
   const look = async (ms: number) => world.pass(ms).then(async () => (await world.settled(inspector.coordination())).jobs[0]);
-  const first = coordinator.job('report', '0 5 * * *', () => {}, { timeZone: 'Asia/Tokyo' });
+  const first = coordinator.job('report', '0 5 * * *', () => {}, { timeZone: '+09:00' });
   expect(await look(1_000)).toMatchObject({
     name: 'report',
-    timeZone: 'Asia/Tokyo',
+    timeZone: '+09:00',
     nextAtMs: START_MS + 20 * HOUR_MS,
     lastRun: undefined,
   });

@@ -110,6 +110,31 @@ test('a lock reads no value that has not changed', async () => {
   expect(requests).toEqual([expect.stringMatching(/^multi create/)]);
 });
 
+test('a change by this instance is not read back', async () => {
+  const { world, coordinator, wire, value } = await start();
+  await world.settled(value.set(1));
+  await world.pass(10);
+  const answers: string[] = [];
+  wire.answers.delay(1, (name) => answers.push(name));
+  await world.settled(value.set(2));
+  answers.length = 0;
+  await world.settled(coordinator.locks.request('a', () => {}));
+  await world.pass(10);
+  expect(answers.filter((name) => name.endsWith(PATH))).toEqual([`exists ${PATH}`]);
+});
+
+test('a value that is replaced by one of the same version is read', async () => {
+  const { world, coordinator, value } = await start();
+  await world.settled(value.set(1));
+  await world.pass(10);
+  const { operator } = world;
+  const { version } = (await world.settled(operator.getData(PATH))).stat;
+  const removals = (await world.children(PATH)).map((child) => ({ op: 'delete', path: `${PATH}/${child}` }) as const);
+  const writes = Array.from({ length: version }, () => ({ op: 'setData', path: PATH, data: '7' }) as const);
+  await world.settled(operator.multi([...removals, { op: 'delete', path: PATH }, { op: 'create', path: PATH, data: '7' }, ...writes]));
+  expect(await world.settled(coordinator.locks.request('a', () => value.current))).toBe(7);
+});
+
 test('a value that changes all the time does not starve a lock', async () => {
   const { world, coordinator, change } = await start();
   let hasBegun = false;

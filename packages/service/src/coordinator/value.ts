@@ -249,13 +249,17 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       if (!this.#closing.signal.aborted) this.#lag.begin();
       wake();
     };
+    const reportInvalid = (err: unknown): unknown => (isRecipeError(err, 'INVALID_DATA') ? this.#report(err) : Promise.reject(err));
     const stopListening = onAbort(signal, watch);
     try {
       const stat = await client.exists(this.#path, { signal, watch });
       const isAnew = this.#czxid !== undefined && this.#czxid !== stat?.czxid && this.#copy.connection?.aborted === false;
+      const isSameZnode = this.#czxid === stat?.czxid && this.#copy.connection === client.connectionSignal;
+      // The watch also fires for a write of this instance, which the copy has already.
+      const isKnown = isSameZnode && stat?.version === this.#copy.version;
       if (isAnew) this.#copy = { ...this.#copy, version: NO_VERSION };
       this.#czxid = stat?.czxid;
-      await this.#read(client, { signal }).catch((err) => (isRecipeError(err, 'INVALID_DATA') ? this.#report(err) : Promise.reject(err)));
+      if (!isKnown) await this.#read(client, { signal }).catch(reportInvalid);
       endLag();
       await woken;
     } finally {

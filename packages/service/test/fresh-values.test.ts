@@ -26,12 +26,14 @@ async function start() {
   return { ...member, world, value, change };
 }
 
+type Callback = (held: { readonly signal: AbortSignal }) => unknown;
+
 /** For each kind of callback, a function that prepares it, and returns the cause of a grant. */
-const KINDS: Record<string, (coordinator: Coordinator, callback: () => unknown) => Promise<() => unknown>> = {
+const KINDS: Record<string, (coordinator: Coordinator, callback: Callback) => Promise<() => unknown>> = {
   lock: async (it, callback) => () => it.locks.request('a', callback),
   limiter: async (it, callback) => () => it.limiter('a', { atOnce: 1 }).run(callback),
   leader: async (it, callback) => () => {
-    const leadership = it.lead('a', () => Promise.all([callback(), leadership.stop()]));
+    const leadership = it.lead('a', (term) => Promise.all([callback(term), leadership.stop()]));
   },
   job: async (it, callback) => {
     const job = it.job('a', '@yearly', callback);
@@ -56,20 +58,20 @@ describe.each(Object.entries(KINDS))('the callback of a %s', (_, prepare) => {
     expect([seen, log]).toEqual([[1], []]);
   });
 
-  test('does not begin without its grant, if that is lost during the wait', async () => {
-    const { world, coordinator, wire, change, client } = await start();
-    const wasSafe: boolean[] = [];
-    const grant = await world.settled(prepare(coordinator, () => wasSafe.push(!client().leaseSignal.aborted)));
+  test.each(['silence', 'expiry'])('does not begin with a grant that it loses during the wait, by %s', async (loss) => {
+    const { world, coordinator, wire, change, expire } = await start();
+    const wasAborted: boolean[] = [];
+    const grant = await world.settled(prepare(coordinator, ({ signal }) => wasAborted.push(signal.aborted)));
     await world.pass(100);
     await change(1, 3_500);
     grant();
     await world.pass(100);
-    wire.answers.hold();
-    await world.pass(3_600);
-    expect(wasSafe).toEqual([]);
+    if (loss === 'expiry') expire();
+    else wire.answers.hold();
+    await world.pass(4_500);
     wire.answers.release();
     await world.pass(20_000);
-    expect(wasSafe).not.toContain(false);
+    expect(wasAborted).not.toContain(true);
   });
 });
 

@@ -12,8 +12,3 @@ export function dateOf(ms: number): Date {
 export function msOfDate(date: unknown): number {
   return types.isDate(date) ? date.getTime() : Number.NaN;
 }
-
-/** Returns the time of a text in ISO 8601, or NaN. */
-export function msOfText(text: string): number {
-  return Date.parse(text);
-}

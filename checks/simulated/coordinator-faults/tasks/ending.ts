@@ -27,19 +27,28 @@ export async function drain(book: Book, host: Host, shop: Shop): Promise<void> {
   for (const untilMs = host.now() + DRAIN * unitMs; ; await host.pause(LOOK * unitMs)) {
     const counts = await shop.queue.counts();
     const { size } = shop.calls;
-    if (counts.waiting + counts.deferred + counts.running + size === 0) return;
+    const left = await tasksLeft(shop, counts);
+    // A call of `run` may wait for a task whose key is held.
+    if (left?.length === 0 && (size === 0 || counts.waiting + counts.deferred > 0)) return;
     // An instance may have died during its pause.
     if (counts.running === 0 && counts.waiting > 0 && (await shop.queue.isPaused())) await shop.resume();
-    book.areOthersDone ||= await areAllStubborn(book, shop, counts);
+    book.areOthersDone ||= left?.every(({ nature }) => nature === 'stubborn') === true;
     if (host.now() > untilMs) return book.fail('Progress', `${host.name} has ${size} open calls, and the queue has ${inspect(counts)}`);
   }
 }
 
-async function areAllStubborn({ tasks }: Book, shop: Shop, { waiting, deferred, running }: TaskCounts): Promise<boolean> {
-  const isStubborn = ({ nature }: Task): boolean => nature === 'stubborn';
-  if (waiting + deferred + running > tasks.filter(isStubborn).length) return false;
-  const lists = await Promise.all((['waiting', 'deferred', 'running'] as const).map((state) => shop.queue.list(state)));
-  return lists.flat().every(({ data }) => isStubborn(shop.taskOf(data)));
+/**
+ * Returns the tasks that are still to run; undefined if some have moved while they were listed. A
+ * key is left out if it waits for a later release, because this one refuses a task of it.
+ */
+async function tasksLeft(shop: Shop, { waiting, deferred, running }: TaskCounts): Promise<Task[] | undefined> {
+  if (waiting + deferred + running === 0) return [];
+  const lists = await Promise.all((['waiting', 'deferred', 'running'] as const).map((state) => shop.queue.list(state, { limit: 1_000 })));
+  const all = lists.flat();
+  if (new Set(all.map(({ id }) => id)).size < waiting + deferred + running) return undefined;
+  const refused = (await shop.queue.list('rejected', { limit: 1_000 })).filter(({ data }) => !shop.accepts(data));
+  const heldKeys = new Set(refused.map(({ key }) => key));
+  return all.filter(({ key }) => key === undefined || !heldKeys.has(key)).map(({ data }) => shop.taskOf(data));
 }
 
 /** Lets the only instance, whose schema accepts every task, run the rest. Then judges the book. */

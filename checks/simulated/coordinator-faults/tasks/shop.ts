@@ -17,7 +17,7 @@ const PAGES = ['page 1', 'page 1', 'page 2'];
 const TIMEOUT = 150;
 
 /** The errors that an instance may log: those of its tasks. */
-const EXPECTED = /^the task .* (has failed|is rejected|does not match the schema)/;
+const EXPECTED = /^the task .* (has failed|is rejected)/;
 
 export function loggerOf(book: Book, host: Host): ClientLogger {
   const note = (_: object, message: string): void => book.note(`${host.name} logs: ${message}`);
@@ -52,6 +52,11 @@ export class Shop {
       replaceWorker: () => this.#replaceWorker(),
       lookUp: (id) => this.#track(this.#lookUp(id)),
     });
+  }
+
+  /** Returns true if the schema of this instance accepts some data. */
+  accepts({ release }: Data): boolean {
+    return release <= this.#release.number;
   }
 
   static async open(book: Book, host: Host, release: Release, coordinator: Coordinator): Promise<Shop> {

@@ -29,9 +29,8 @@ function only<T>(some: Situation[], value: T, otherwise: T): Record<Situation, T
 }
 
 /**
- * Brings a task into each situation, whose name is its id and its key. Only a task without a key is
- * rejected at once. Then it makes a call for each, and lets a new release run all that is left. The
- * running task takes two seconds.
+ * Brings a task into each situation, whose name is its id and its key. Then it makes a call for
+ * each, and lets a new release run all that is left. The running task takes two seconds.
  */
 async function attempt<T>(isClosing: boolean, call: (queue: Queue<string>, id: Situation) => Promise<T>) {
   const world = await World.start();
@@ -53,7 +52,7 @@ async function attempt<T>(isClosing: boolean, call: (queue: Queue<string>, id: S
   await world.pass(10);
   const queue = await world.settled(caller.coordinator.queue('q', z.string()));
   const add = (id: Situation) =>
-    id === 'rejected' ? queue.add('unknown', { id }) : queue.add('old', { id, key: id, delayMs: id === 'delayed' ? DELAY_MS : 0 });
+    queue.add(id === 'rejected' ? 'unknown' : 'old', { id, key: id, delayMs: id === 'delayed' ? DELAY_MS : 0 });
   await world.settled(
     Promise.all(
       NAMES.toReversed()

@@ -1,0 +1,100 @@
+/**
+ * Keeps the later tasks of a key behind a rejected one. The machine frees the key of a rejected
+ * task, so during a deployment the next task would overtake one in a new format. Each worker
+ * therefore postpones such a task instead of starting it. When its pause ends, the key is free for
+ * a moment, and the machine serves the claims of rejected tasks first (rejected-search.ts).
+ */
+import type { Clock } from '@quorate/ports';
+import type { QueueState, StoredTask } from './machine/state.js';
+
+/** The time for which a rejected task holds up its key. */
+const HOLD_MS = 3_600_000;
+
+/**
+ * The time for which a rejected task decides about its key. In the second hour no other task holds
+ * the key, or fifty invalid tasks would do so for fifty hours.
+ */
+const DECIDES_MS = 2 * HOLD_MS;
+
+/** The bounds of a pause, which grows with the wait. A claim often comes at once. */
+const PAUSE_MS_MIN = 100;
+const PAUSE_MS_MAX = 5_000;
+
+/** The least time between the ends of any two pauses, because each costs writes. */
+const SPACING_MS = 5;
+
+/** The starts that the queue's rate allows for each pause, of which the pause uses up one. */
+const STARTS_PER_PAUSE = 4;
+
+/** The number of outdated entries that the index may have in any case. */
+const OUTDATED_MAX = 1_000;
+
+export interface Hold {
+  readonly behind: StoredTask;
+  readonly pauseMs: number;
+}
+
+export class HeldKeys {
+  readonly #clock: Clock;
+  /** The rejected tasks of each key, the oldest first. Some may have left that state. */
+  readonly #byKey = new Map<string, Set<StoredTask>>();
+  /** The place up to which the rejected tasks are indexed. It sees those that are added later. */
+  #cursor: { readonly of: QueueState['rejected']; tasks: Iterator<StoredTask, undefined>; count: number } | undefined;
+  /** The ordinal up to which they are indexed. */
+  #through = 0;
+  /** The time at which the last spaced pause of this worker ends. */
+  #plannedMs = -Infinity;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Returns the reason and the pause, if a task that was just assigned must not start yet. */
+  holdOf(state: QueueState, { sequence, extras, atMs: nowMs }: StoredTask): Hold | undefined {
+    if (extras?.key === undefined || state.rejected.size === 0) return undefined;
+    this.#index(state);
+    const tasks = this.#byKey.get(extras.key);
+    for (const behind of tasks ?? []) {
+      const ageMs = nowMs - behind.atMs;
+      if (ageMs >= DECIDES_MS || state.rejected.get(behind.sequence) !== behind) tasks?.delete(behind);
+      else return ageMs < HOLD_MS && behind.sequence < sequence ? { behind, pauseMs: this.#pauseMs(state, ageMs) } : undefined;
+    }
+    return undefined;
+  }
+
+  #index({ rejected, lastRejected }: QueueState): void {
+    if (this.#cursor?.of !== rejected || this.#cursor.count > 2 * rejected.size + OUTDATED_MAX) {
+      this.#byKey.clear();
+      this.#cursor = { of: rejected, tasks: rejected.values(), count: 0 };
+      this.#through = 0;
+    }
+    const cursor = this.#cursor;
+    while (this.#through < lastRejected) {
+      const task = cursor.tasks.next().value;
+      // The newest has gone again, and an iterator that has ended sees no later task.
+      if (task === undefined) cursor.tasks = rejected.values();
+      else if (task.ordinal > this.#through) this.#add(task);
+      else continue;
+      this.#through = task?.ordinal ?? lastRejected;
+      cursor.count++;
+    }
+  }
+
+  #add(task: StoredTask): void {
+    const key = task.extras?.key;
+    if (key === undefined) return;
+    const tasks = this.#byKey.get(key) ?? new Set();
+    // A task that is rejected again goes to the end.
+    tasks.delete(task);
+    this.#byKey.set(key, tasks.add(task));
+  }
+
+  /** Plans a pause, so that many held keys take little of the writes and of the rate. */
+  #pauseMs({ limit }: QueueState, ageMs: number): number {
+    const nowMs = this.#clock.now();
+    const spacingMs = Math.max(SPACING_MS, (STARTS_PER_PAUSE * limit.perMs) / limit.count);
+    this.#plannedMs = Math.min(Math.max(nowMs, this.#plannedMs + spacingMs), nowMs + HOLD_MS);
+    const ownMs = Math.min(Math.max(ageMs, PAUSE_MS_MIN), PAUSE_MS_MAX);
+    return Math.ceil(Math.min(Math.max(ownMs, this.#plannedMs - nowMs), HOLD_MS - ageMs));
+  }
+}

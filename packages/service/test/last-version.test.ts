@@ -15,7 +15,8 @@ test.each([2 ** 31 - 2, -3])('a value is followed while its version wraps, from 
   const [writer, reader] = [await open(), await open()];
   for (const count of [1, 2, 3]) {
     await world.settled(writer.update((old = 0) => old + 1));
+    expect(writer.current).toBe(count);
     await world.pass(100);
-    expect([writer.current, reader.current]).toEqual([count, count]);
+    expect(reader.current).toBe(count);
   }
 });

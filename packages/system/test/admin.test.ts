@@ -157,7 +157,7 @@ describe('the admin port', () => {
     const { MemoryNetwork, realClock } = await import('quorate');
     const servers = [1, 2].map((sid) => ({ sid, host: '10.0.0.1', quorumPort: 2_000 + sid, electionPort: 3_000 + sid }));
     const network = new MemoryNetwork({ clock: realClock });
-    const config = { tickTimeMs: 500, servers, admin: { port: 0, unrestricted: true } };
+    const config = { tickTimeMs: 500, maxSessionTimeoutMs: 30_000, servers, admin: { port: 0, unrestricted: true } };
     const [one, two] = (await Promise.all([1, 2].map((sid) => started({ ...config, sid, transport: () => network.transport(sid) })))) as [
       RunningServer,
       RunningServer,

@@ -14,6 +14,6 @@ test.each([true, false])('setAcl reaches the children only with -R (%s), and pas
 });
 
 test('a comma ends an entry of an ACL, unless it is within a distinguished name', () => {
-  expect(parseAcl('x509:CN=a,O=b:r,digest:ann:aGFzaA==:w')).toMatchObject([{ id: { id: 'CN=a,O=b' } }, { id: { id: 'ann:aGFzaA==' } }]);
+  expect(parseAcl('x509:CN=a,O=b:r,ip:10.0.0.1:w')).toMatchObject([{ id: { id: 'CN=a,O=b' } }, { id: { id: '10.0.0.1' } }]);
   expect(parseAcl('sasl:ann:rx,sasl:bob:r')).toContain('must be scheme:id:permissions');
 });

@@ -45,7 +45,7 @@ test('auth stands for a certificate, but not for an address', () => {
 test('an id in one scheme proves nothing in another', () => {
   const ids = [idOf('sasl CN=root')];
   expect([addAuth(ids, 'ip'), addAuth(ids, 'x509'), withSuperX509(ids, 'CN=root')]).toEqual([undefined, undefined, ids]);
-  expect(addAuth([{ scheme: 'sasl', id: digestId(encodeUtf8('ann:one')) }], 'digest', 'ann:one')).toHaveLength(2);
+  expect(addAuth([{ scheme: 'sasl', id: digestId('ann:one') }], 'digest', 'ann:one')).toHaveLength(2);
 });
 
 test('a login fails if its id would not fit into a forwarded write', () => {

@@ -54,7 +54,12 @@ describe('a job', () => {
   test('can be deleted by its own run, also during a shutdown', async () => {
     const world = await World.start();
     const { coordinator, log } = await world.join();
-    const job: Job = coordinator.job('j', EACH_SECOND, ({ stopping }) => world.sleep(Infinity, stopping).then(() => job.delete()));
+    const job: Job = coordinator.job('j', EACH_SECOND, ({ stopping, markComplete }) =>
+      world
+        .sleep(Infinity, stopping)
+        .then(() => job.delete())
+        .then(markComplete),
+    );
     await world.pass(2_000);
     await world.settled(coordinator.close());
     expect([await storedJobs(world), log]).toEqual([[], []]);

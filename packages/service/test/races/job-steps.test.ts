@@ -27,7 +27,7 @@ test.each(['stop', 'close'])('%s() during a claim tells the run, and waits until
   wire.answers.release();
   await world.settled<unknown>(ended);
   expect(task).toHaveResolvedWith(true);
-  expect((await recordAt('/quorate/jobs/j')).run.outcome).toBe('succeeded');
+  expect((await recordAt('/quorate/jobs/j')).run.outcome).toBe('interrupted');
 });
 
 test('close() during a claim excuses the run at once, because the process may be killed', async () => {

@@ -184,8 +184,9 @@ async function setAcl({ client, values, args: [path = '', given = ''] }: Invocat
   const acl = aclOf(given);
   // The listing comes first, because the new ACL may forbid it.
   const below = values.recursive === true ? (await descendants(client, path)).slice(1) : [];
+  // Children come first, so that a znode with the new ACL shows that all below it have it too.
+  await inBatches(below.reverse(), (each) => unless('NO_NODE', client.setACL(each, acl, versionOf(values))));
   const stat = await client.setACL(path, acl, versionOf(values));
-  await inBatches(below, (each) => unless('NO_NODE', client.setACL(each, acl)));
   return { text: values.stat === true ? statText(stat) : '', json: { stat: statJson(stat) } };
 }
 

@@ -13,6 +13,15 @@ test.each([true, false])('setAcl reaches the children only with -R (%s), and pas
   expect((await client.getACL('/a/b/c')).acl[0]?.perms).toBe(recursive ? 1 : 31);
 });
 
+test('setAcl -R changes a znode only after its children, in case it is interrupted', async () => {
+  await using ensemble = await Ensemble.start({ servers: 1 });
+  const client = await ensemble.connect();
+  await client.ensurePath('/a/b/c');
+  const setACL = vi.spyOn(client, 'setACL');
+  await commands.get('setAcl')?.run({ client, values: { recursive: true }, args: ['/a', 'world:anyone:r'], onEvent: () => {} });
+  expect(setACL.mock.calls.map(([path]) => path)).toEqual(['/a/b/c', '/a/b', '/a']);
+});
+
 test('a comma ends an entry of an ACL, unless it is within a distinguished name', () => {
   expect(parseAcl('x509:CN=a,O=b:r,ip:10.0.0.1:w')).toMatchObject([{ id: { id: 'CN=a,O=b' } }, { id: { id: '10.0.0.1' } }]);
   expect(parseAcl('sasl:ann:rx,sasl:bob:r')).toContain('must be scheme:id:permissions');

@@ -17,8 +17,14 @@ import type { Destination, TcpConnector } from './tcp-connector.js';
 /** The longest wait for an address, or for DNS. What is silent proves nothing. */
 const ANSWER_MS_MAX = 1_000;
 
+/** The step of that wait. An event loop that is blocked uses up only one. */
+const STEP_MS = 100;
+
 /** The timeout that the trial session asks for. It must outlast the waits. */
 const TRIAL_TIMEOUT_MS = 10_000;
+
+/** The checks of this process. Clients share them, since servers limit a host's connections. */
+const inFlight = new Map<string, Promise<void>>();
 
 type Session = Pick<ConnectResponse, 'sessionId' | 'passwd'>;
 
@@ -28,6 +34,13 @@ const NEW_SESSION: Session = { sessionId: 0n, passwd: new Uint8Array(16) };
 export async function refuseSeparateServers(connector: TcpConnector): Promise<void> {
   const { reached, servers, target } = connector;
   if (reached === undefined || servers < 2 || (target.hosts.length === 1 && isLocalhost(reached.host))) return;
+  const key = JSON.stringify([target.hosts, reached]);
+  const check = inFlight.get(key) ?? compare(connector, reached).finally(() => inFlight.delete(key));
+  inFlight.set(key, check);
+  await check;
+}
+
+async function compare(connector: TcpConnector, reached: Destination): Promise<void> {
   if (!/^Mode: standalone$/m.test((await inTime(askWordAt(connector, reached, 'srvr'))) ?? '')) return;
   const all = await destinationsOf(connector);
   const session = await greet(connector, reached, NEW_SESSION);
@@ -96,7 +109,8 @@ function isRefusal(answer: ConnectResponse | undefined): boolean {
 }
 
 async function inTime<T>(work: Promise<T>): Promise<T | undefined> {
-  return (await endsWithin(realClock, ANSWER_MS_MAX, work)) ? work : undefined;
+  for (let waitedMs = 0; waitedMs < ANSWER_MS_MAX; waitedMs += STEP_MS) if (await endsWithin(realClock, STEP_MS, work)) return work;
+  return undefined;
 }
 
 function nameOf({ host, port, ip = host }: Destination): string {

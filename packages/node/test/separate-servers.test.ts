@@ -2,7 +2,7 @@
 
 import dns from 'node:dns';
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, createServer, Socket } from 'node:net';
 import { askWord } from '@quorate/connect/internal';
 import { Ensemble } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -23,6 +23,24 @@ test('are refused each time, by a client and by a place', async () => {
   await using place = await openEnsemble(hosts);
   const attempts = [...Array.from({ length: 6 }, () => connect(hosts)), place.connect()];
   expect(await Promise.all(attempts.map((attempt) => attempt.catch((error) => error)))).toMatchObject(Array(7).fill(REFUSAL));
+});
+
+test('are refused in a burst that nearly uses up the connections of a host', async () => {
+  const config = { client: { host: '127.0.0.1', port: 0, connectionsPerAddressMax: 26 } };
+  const hosts = [await standalone(config), await standalone(config)].map(({ address }) => address).join();
+  const attempts = Array.from({ length: 20 }, () => connect(hosts, { firstServer: 0 }).catch((error) => error));
+  expect(await Promise.all(attempts)).toMatchObject(Array(20).fill(REFUSAL));
+});
+
+test('are refused if the event loop is blocked for longer than an address may take', async () => {
+  const hosts = [await standalone(), await standalone()].map(({ address }) => address).join();
+  const { write } = Socket.prototype;
+  const spy = vi.spyOn(Socket.prototype, 'write').mockImplementation(function (this: Socket, ...args) {
+    if (args[0] === 'srvr') Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_100);
+    return write.apply(this, args);
+  });
+  onTestFinished(() => spy.mockRestore());
+  await expect(connect(hosts)).rejects.toMatchObject(REFUSAL);
 });
 
 test.runIf(IS_LINUX)('are refused behind one name', async () => {

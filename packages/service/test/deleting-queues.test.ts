@@ -122,26 +122,27 @@ test.each(SEEDS)(
   },
 );
 
-/** Deletes the last znode of a queue with one task whose path matches, with all below it. */
-async function afterLossOf(part: RegExp) {
+/** Deletes the last znode of a queue with one task that matches each pattern, with all below it. */
+async function afterLossOf(...parts: RegExp[]) {
   const world = await World.start();
   const { queue, member } = await openQueue(world);
   await world.pass(100);
   await world.settled(queue.add('a'));
   const znodes = async () => (await world.settled(childrenFirst(world.operator, PATH, new SeededRandom(1)))).sort();
   const paths = await znodes();
-  const lost = paths.findLast((path) => part.test(path)) as string;
-  const deletes = paths.filter((path) => path.startsWith(lost)).map((path) => ({ op: 'delete', path }) as const);
+  const lost = parts.map((part) => paths.findLast((path) => part.test(path)) as string);
+  const isLost = (path: string): boolean => lost.some((each) => path.startsWith(each));
+  const deletes = paths.filter(isLost).map((path) => ({ op: 'delete', path }) as const);
   await world.settled(world.operator.multi(deletes.reverse()));
   await world.pass(10);
-  return { world, queue, member, lost, znodes, others: paths.filter((path) => !path.startsWith(lost)) };
+  return { world, queue, member, znodes, others: paths.filter((path) => !isLost(path)) };
 }
 
 test.each([/\/entry-/, /\/snapshots\//, /\/snapshots$/, /\/log\/[^/]+$/])(
   'a queue stops and deletes nothing if it loses %s',
   async (part) => {
     const { world, queue, member, znodes, others } = await afterLossOf(part);
-    expect(member.log[0]).toContain('is missing. Nothing else was deleted');
+    expect(member.log[0]).toContain('is missing. Quorate has deleted nothing');
     await world.pass(60_000);
     const refusal = { code: 'FAILED', message: expect.stringContaining(`"deleteall ${PATH}"`) };
     expect(await world.settled(queue.counts().catch((error) => error))).toMatchObject(refusal);
@@ -152,10 +153,11 @@ test.each([/\/entry-/, /\/snapshots\//, /\/snapshots$/, /\/log\/[^/]+$/])(
 );
 
 test.each([
-  { part: /\/log$/, waiting: 0 },
-  { part: /\/replicas$/, waiting: 1 },
-])('a replica notices at once that a folder has gone, and keeps $waiting tasks', async ({ part, waiting }) => {
-  const { world, queue, member } = await afterLossOf(part);
+  { parts: [/\/log$/], waiting: 0 },
+  { parts: [/\/snapshots$/, /\/entry-/], waiting: 0 },
+  { parts: [/\/replicas$/], waiting: 1 },
+])('a replica notices at once that $parts have gone, and keeps $waiting tasks', async ({ parts, waiting }) => {
+  const { world, queue, member } = await afterLossOf(...parts);
   expect(member.log.some((line) => line.includes('begun to delete its znodes'))).toBe(waiting === 0);
   expect(await world.settled(queue.counts())).toEqual({ ...NOTHING, waiting });
   expect(await world.children(`${PATH}/replicas`)).toHaveLength(1);

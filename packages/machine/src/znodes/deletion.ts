@@ -6,7 +6,8 @@
  *
  * A tool that deletes a subtree takes the znodes in an order of its own, and may stop halfway. No
  * new replica could read what is left. So a replica of a disposable machine completes the deletion,
- * once the whole log has gone. A lesser loss may be a slip of the hand, and stops the replica.
+ * once the whole log has gone, or parts of both the log and the snapshot. A lesser loss may be a
+ * slip of the hand, and stops the replica.
  */
 import { type Client, isMultiError, type MultiError, type Operation, pathBatches, unless } from '@quorate/client/internal';
 import { baseNameOf, joinPath } from '@quorate/protocol/internal';
@@ -59,7 +60,7 @@ async function deleteHead(route: Route, id: string, version = -1): Promise<boole
   const { client, layout, once } = route;
   for (;;) {
     const [log, head] = await Promise.all([unless('NO_NODE', client.getChildren(layout.log, once)), headOf(route)]);
-    if (head?.id !== id || (version >= 0 && head.generation !== version)) return false;
+    if (head?.id !== id || (version !== -1 && head.generation !== version)) return false;
     // No txn can check the id. But the next machine has segments, and none of the present ones.
     const segment = log?.children[0];
     const isSame: Operation[] =
@@ -107,27 +108,29 @@ async function sweepOnce(route: Route, paths: readonly string[]): Promise<boolea
 }
 
 /**
- * Ends a machine that has lost its whole log. If it only lacks a folder, that is created again.
+ * Ends a machine that somebody has begun to delete. A folder that it only lacks is created again.
  *
  * @returns the path of a lost part, if this call has ended the machine.
- * @throws MachineError if a part is lost, and others are left.
+ * @throws MachineError if the loss is too small to show that.
  */
 export async function endIfPartial(route: Access): Promise<string | undefined> {
   const { layout, acl } = route;
   const head = await headOf(route);
   if (head === undefined) return undefined;
-  const [folders, ...lost] = await Promise.all([
+  const [folders, piece, ...entries] = await Promise.all([
     childrenOf(route, layout.root),
     lostPiece(route, head),
     ...neededFrom(head).map((position) => lostEntry(route, head.id, position)),
   ]);
-  const part = lost.find((path) => path !== undefined);
+  const entry = entries.find((path) => path !== undefined);
+  const part = piece ?? entry;
   if (part !== undefined) {
-    if (await hasLostAll(route)) return (await deleteHead(route, head.id, head.generation)) ? part : undefined;
+    const isDeletion = (piece !== undefined && entry !== undefined) || (await childrenOf(route, layout.log)).length === 0;
+    if (isDeletion) return (await deleteHead(route, head.id, head.generation)) ? part : undefined;
     const now = await headOf(route);
     // In a later generation, a replica may have trimmed that part.
     if (now?.id !== head.id || now.generation !== head.generation) return undefined;
-    const step = `Nothing else was deleted. Restore the servers from a backup, or begin empty by "deleteall ${layout.root}" in a shell`;
+    const step = `Quorate has deleted nothing. Restore the servers from a backup, or begin empty by "deleteall ${layout.root}" in a shell`;
     throw damage(route, `${part} is missing`, step);
   }
   for (const path of [layout.snapshots, layout.replicas].filter((folder) => !folders.includes(baseNameOf(folder)))) {
@@ -137,14 +140,6 @@ export async function endIfPartial(route: Access): Promise<string | undefined> {
     ]);
   }
   return undefined;
-}
-
-/** Returns true if no segment is left, or neither an entry nor a piece of a snapshot. */
-async function hasLostAll(route: Route): Promise<boolean> {
-  const { client, layout, once } = route;
-  const segments = (await childrenOf(route, layout.log)).map((name) => joinPath(layout.log, name));
-  const stats = await Promise.all([layout.snapshots, ...segments].map((path) => client.exists(path, once)));
-  return segments.length === 0 || stats.every((stat) => stat === undefined || stat.numChildren === 0);
 }
 
 /** Returns true if a new replica needs a znode, so that no replica trims it in this generation. */

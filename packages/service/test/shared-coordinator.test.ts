@@ -69,6 +69,8 @@ test.each<[string, object, object, boolean]>([
   ['sasl', { sasl }, { sasl: { ...sasl, username: 'admin' } }, false],
   ['sasl', { sasl }, { sasl: { ...sasl, password: 'new' } }, true],
   ['tls', {}, { tls: {} }, false],
+  ['tls', { tls: {} }, { tls: {} }, true],
+  ['tls', { tls: { ca: ca.cert } }, { tls: { ca: `${otherCa.cert}\n${ca.cert}` } }, true],
   ['tls', await tlsOf('shop'), await tlsOf('shop', otherCa), false],
   ['tls', await tlsOf('shop'), await tlsOf('admin'), false],
   ['tls', await tlsOf('shop'), await tlsOf('shop'), true],

@@ -36,6 +36,7 @@ test.each([
   ['0 12 ? * 2', 'Mon, 30 Mar 12:00'],
   ['0 0 12 ? * 2,7', 'Mon, 30 Mar 12:00'],
   ['0 0 12 ? * 1 *', 'Sun, 29 Mar 12:00'],
+  ['cron(0 12 ? * L *)', 'Sat, 04 Apr 12:00'],
 ])('"%s" of AWS or Quartz is refused, and the advice runs on %s', async (schedule, meant) => {
   const [, advised = ''] = /write '(.+?)'/.exec(await refusalOf(schedule)) ?? [];
   expect(await nextTimeOf(advised)).toBe(meant);

@@ -23,7 +23,7 @@ async function start() {
     delaysMs.push(checkMs);
     return world.settled(world.operator.setData(PATH, String(next)));
   };
-  return { ...member, world, value, change };
+  return { ...member, world, value, change, delaysMs };
 }
 
 type Callback = (held: { readonly signal: AbortSignal }) => unknown;
@@ -183,4 +183,13 @@ test.each([
   await world.pass(1_000);
   await change(2, 100);
   expect(await read()).toBe(2);
+});
+
+test('a call of get that hangs in the schema leaves the holders fresh', async () => {
+  const { world, coordinator, value, change, delaysMs, log } = await start();
+  delaysMs.push(Infinity);
+  value.get().catch(() => {});
+  await world.pass(6_000);
+  await change(1, 100);
+  expect([await world.settled(coordinator.locks.request('a', () => value.current)), log]).toEqual([1, []]);
 });

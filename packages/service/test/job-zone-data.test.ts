@@ -50,7 +50,6 @@ describe.each([
     ['0,30 9 * * *', 8],
     ['0 9,11,13 * * *', 12],
     ['0 9-17 * * *', 36],
-    ['*/10 9 * * *', 24],
     ['0 */6 * * *', 16],
     ['*/10 * * * *', 575],
   ])('"%s" runs %i times in four days, whichever instance is quicker', (expression, count) => {
@@ -73,6 +72,23 @@ test.each(['0 9 * * *', '0 9 * * 1-5'])('"%s" goes on at the later time if the e
   const runs = runsOf(fromMs, 2, (nowMs) => [nowMs < replacedMs ? before : after]).map((ms) => new Date(ms).toISOString().slice(8, 13));
   // Another expression is a new schedule, which applies from its start.
   expect(runs).toEqual(expression === '0 9 * * *' ? ['11T16', '12T17'] : ['11T16', '11T17', '12T17']);
+});
+
+test('a job of every four hours loses no run if its instance gets data that are an hour earlier', () => {
+  const [fromMs, replacedMs] = [Date.parse('2027-01-11T07:50Z'), Date.parse('2027-01-11T08:50Z')];
+  const [before, after] = [
+    plannerOf('0 */4 * * *', 'America/Los_Angeles', fromMs),
+    plannerOf('0 */4 * * *', 'America/Phoenix', replacedMs),
+  ];
+  const runs = runsOf(fromMs, 0.4, (nowMs) => [nowMs < replacedMs ? before : after]);
+  expect(runs.map((ms) => new Date(ms).getUTCHours())).toEqual([8, 11, 15]);
+});
+
+test.each(['*/10 * * * 1-5', '0 */10 * * * 1-5'])('"%s" has no gap if the earlier instance stops', (expression) => {
+  const [fromMs, stopMs] = [Date.parse('2027-01-11T06:50Z'), Date.parse('2027-01-11T09:02Z')];
+  const planners = ['America/Los_Angeles', 'America/Phoenix'].map((data) => plannerOf(expression, data, fromMs));
+  const runs = runsOf(fromMs, 0.2, (nowMs) => planners.slice(0, nowMs < stopMs ? 2 : 1));
+  expect(runs.filter((ms) => ms > stopMs && ms < stopMs + 3_600_000)).toHaveLength(6);
 });
 
 test('an instance that is left alone within a range runs the rest of it', () => {

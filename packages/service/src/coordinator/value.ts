@@ -259,7 +259,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       const isKnown = isSameZnode && stat?.version === this.#copy.version;
       if (isAnew) this.#copy = { ...this.#copy, version: NO_VERSION };
       this.#czxid = stat?.czxid;
-      if (!isKnown) await this.#read(client, { signal }).catch(reportInvalid);
+      if (!isKnown) await this.#read(client, { signal }, this.#lag).catch(reportInvalid);
       endLag();
       await woken;
     } finally {
@@ -273,16 +273,20 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     this.#context.logger.error({ err, value: name }, `the value ${quoted(name)} cannot be read, and stays as it was`);
   }
 
-  /** Brings the local copy up to date. If there is no value, it writes the initial one. */
-  #read(client: Client, options: CallOptions): Promise<void> {
+  /**
+   * Brings the local copy up to date. If there is no value, it writes the initial one.
+   *
+   * @param lag is given if callbacks wait for this read.
+   */
+  #read(client: Client, options: CallOptions, lag?: ValueLag): Promise<void> {
     const { initial } = this.#parts;
     const read = async (bound: CallOptions): Promise<void> => {
       const before = this.#copy;
-      let found = await this.#fetch(client, bound);
+      let found = await this.#fetch(client, bound, lag);
       for (let attempt = 0; found.version === NO_VERSION && initial !== undefined && !this.#isDeleted; attempt++) {
         if (attempt === INITIAL_WRITES_MAX) throw new RecipeError('INVALID_DATA', `${this.#path} must have JSON as its data, and is empty`);
         await this.#sharedOf(client).compareAndSet(0, initial, bound);
-        found = await this.#fetch(client, bound);
+        found = await this.#fetch(client, bound, lag);
       }
       // The connection may have ended while a slow schema was checking the value.
       throwIfAborted(bound.signal);
@@ -293,12 +297,13 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     return onOneConnection(client, read, options);
   }
 
-  async #fetch(client: Client, options: CallOptions): Promise<Copy<T>> {
+  async #fetch(client: Client, options: CallOptions, lag: ValueLag | undefined): Promise<Copy<T>> {
     const connection = client.connectionSignal;
     await client.sync(this.#path, options);
     const found = await unless('NO_NODE', client.getData(this.#path, options));
     if (found === undefined || found.data.length === 0) return { value: this.#fallback, version: NO_VERSION, text: '', connection };
-    const value = await this.#lag.limit(decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>));
+    const decoding = decodeValue(this.#path, found.data, this.#parts.schema as StandardSchema<unknown, T>);
+    const value = await (lag?.limit(decoding) ?? decoding);
     return { value, version: found.stat.version >>> 0, text: String(found.data), connection };
   }
 

@@ -26,9 +26,12 @@ const WEEKDAY_NUMBER = /(?<![#/\d])[0-7](?!\d)/g;
 
 /** @throws TypeError if an expression or a zone can mislead. It names what was probably meant. */
 export function refuseForeignHabits(expression: string, timeZone: unknown): void {
-  const fields = expression.trim().split(/\s+/);
+  const fields = expression
+    .trim()
+    .replace(/^cron\((.*)\)$/, '$1')
+    .split(/\s+/);
   const habit = awsHabit(fields) ?? weekdayHabit(fields);
-  if (habit !== undefined) throw new TypeError(`the schedule '${fields.join(' ')}' ${habit}`);
+  if (habit !== undefined) throw new TypeError(`the schedule '${expression}' ${habit}`);
   const zoneHabit = typeof timeZone === 'string' ? (nameHabit(timeZone) ?? signHabit(timeZone)) : undefined;
   if (zoneHabit !== undefined) throw new TypeError(`the timeZone '${timeZone}' ${zoneHabit}`);
 }
@@ -37,7 +40,7 @@ export function refuseForeignHabits(expression: string, timeZone: unknown): void
 function awsHabit(fields: readonly string[]): string | undefined {
   const [minute, hour, day, month, weekday = '', year] = fields;
   if (fields.length !== 6 || (day !== '?' && weekday !== '?')) return undefined;
-  const five = [minute, hour, day, month, named(weekday, 1)].join(' ');
+  const five = [minute, hour, day, month, weekday === 'L' ? 'SAT' : named(weekday, 1)].join(' ');
   return `looks like one of AWS, but here the first of six fields is the second: write '${year === '*' ? five : `0 ${five} ${year}`}'`;
 }
 

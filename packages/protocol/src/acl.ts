@@ -39,6 +39,11 @@ export function hasDigestHash(id: string): boolean {
   return (digits.length + padding.length) % 4 === 0 && HASH_BYTES.includes(Math.floor((digits.length * 3) / 4));
 }
 
+/** Returns true if a digest id has a hash of SHA-1, the only one that Quorate's servers compute. */
+export function hasSha1Hash(id: string): boolean {
+  return /^[^:]*:[A-Za-z\d+/]{27}=$/.test(id);
+}
+
 /** The schemes for which ZooKeeper rejects a null id with MARSHALLINGERROR, not INVALIDACL. */
 const NEEDS_ID: ReadonlySet<string> = new Set(['world', 'digest', 'ip', 'x509']);
 

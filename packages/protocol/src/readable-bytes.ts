@@ -78,7 +78,7 @@ function keepingMethods(name: 'subarray' | 'slice' | 'filter' | 'map'): Method {
   const plain = Uint8Array.prototype[name] as Method;
   return function (...args) {
     const result = plain.apply(this, args) as Uint8Array;
-    return this instanceof ReadableArray ? Object.setPrototypeOf(result, ReadableArray.prototype) : readable(result);
+    return this instanceof ReadableArray ? Object.setPrototypeOf(result, Object.getPrototypeOf(this)) : readable(result);
   };
 }
 
@@ -102,8 +102,11 @@ function search(bytes: Uint8Array, step: 1 | -1, [sought, from, encoding]: reado
   let at = given < 0 ? given + bytes.length : given;
   if (Number.isNaN(at)) at = step === 1 ? 0 : last;
   if (wanted.length === 0) return Math.min(Math.max(at, 0), last);
+  const findByte = step === 1 ? Uint8Array.prototype.indexOf : Uint8Array.prototype.lastIndexOf;
   for (at = step === 1 ? Math.max(at, 0) : Math.min(at, last); at >= 0 && at <= last; at += step) {
-    let same = 0;
+    at = findByte.call(bytes, wanted[0] as number, at);
+    if (at === -1) break;
+    let same = 1;
     while (same < wanted.length && bytes[at + same] === wanted[same]) same++;
     if (same === wanted.length) return at;
   }

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { ReadableArray, type ReadableBytes, readable } from '../src/readable-bytes.js';
 
 const text = fc.string({ unit: fc.constantFrom('a', 'b', 'ü', ':'), maxLength: 8 });
@@ -37,6 +37,15 @@ describe.each<[string, (text: string) => ReadableBytes]>([
     );
     fc.assert(property, { numRuns: 1_000 });
     expectAsBuffer('a:b', (bytes) => [bytes.indexOf('3A62', 0, 'hex'), bytes.indexOf('62', 'hex' as never)]);
+  });
+
+  test('leaves it to the engine to skip bytes that begin no match', () => {
+    const bytes = make(`${'a'.repeat(100)}:b${'a'.repeat(100)}`);
+    const spies = [vi.spyOn(Uint8Array.prototype, 'indexOf'), vi.spyOn(Uint8Array.prototype, 'lastIndexOf')];
+    const found = [bytes.indexOf(':b'), bytes.lastIndexOf(58)];
+    const calls = spies.map(({ mock }) => mock.calls.length);
+    for (const spy of spies) spy.mockRestore();
+    expect({ found, calls }).toEqual({ found: [100, 100], calls: [1, 1] });
   });
 
   test('refuses what it cannot do as a Buffer does', () => {

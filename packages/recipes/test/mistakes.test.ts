@@ -68,10 +68,16 @@ describe('a digest id', () => {
     await expect(settled(other.setACL('/', acl))).rejects.toMatchObject(refusal);
   });
 
-  test('is demanded of superDigest', async () => {
-    const start = async (): Promise<unknown> => Ensemble.start({ servers: 1, clock: place.clock, superDigest: 'super:sesame' });
-    await expect(settled(start())).rejects.toThrow(/^superDigest must have a hash(?!.*sesame)/);
+  test.each(['sesame', hashOf('md5', 'base64'), hashOf('sha256', 'base64')])('of a superuser needs SHA-1, and not %j', async (hash) => {
+    const start = async (): Promise<unknown> => Ensemble.start({ servers: 1, clock: place.clock, superDigest: `super:${hash}` });
+    await expect(settled(start())).rejects.toThrow(/^superDigest must have a SHA-1 hash(?!.*sesame)/);
   });
+});
+
+test('the operations of a transaction that was extended are refused', () => {
+  const empty = place.client.transaction();
+  expect(empty.create('/a').operations).toHaveLength(1);
+  expect(() => empty.operations).toThrow('tx = tx.create(…)');
 });
 
 test.each([-(2 ** 31), -2, 2 ** 31 - 1])('the version %i is compared by the server', async (version) => {

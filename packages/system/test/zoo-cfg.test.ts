@@ -28,6 +28,11 @@ function read(files: Readonly<Record<string, string>> | string): ZooCfg {
   return { config: given(config), notes };
 }
 
+test.each(['canary', `canary${'0'.repeat(37)}=`])('a superDigest with %j for a SHA-1 hash is refused, and not repeated', (hash) => {
+  const reading = (): ZooCfg => read(`dataDir=/data\nclientPort=2181\nDigestAuthenticationProvider.superDigest=super:${hash}`);
+  expect(reading).toThrow(/^(?!.*canary).*superDigest must be super: and the output of: .*openssl sha1/s);
+});
+
 describe('a key with the prefix zookeeper.', () => {
   const CFG = 'dataDir=/data\nclientPort=2181\n';
 

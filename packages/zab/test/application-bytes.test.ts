@@ -1,8 +1,8 @@
 /** The bytes that an application gets do not depend on the way by which they have come. */
-import type { Run } from '@quorate/zab';
+import { CUT_BYTES_MAX } from '@quorate/protocol/internal';
+import type { ReplicaOptions, Run, Storage } from '@quorate/zab';
 import { expect, test } from 'vitest';
 import { applicationBytes } from '../src/driver/application-bytes.js';
-import { PIECE_BYTES_MAX } from '../src/driver/snapshot-reader.js';
 import { type Texts, TextsEnsemble } from './support/texts.js';
 
 const plain = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -34,7 +34,7 @@ test.each([plain, Buffer.from])('a payload of %o reads as text on every replica,
 
 test('a large piece is whole for a replica that gets it from the leader, as after a restart', () => {
   const ensemble = readingText({ snapshotEvery: 2 });
-  const texts = ['a', `x${'ü'.repeat(PIECE_BYTES_MAX)}`, ...'bcdefgh'];
+  const texts = ['a', `x${'ü'.repeat(CUT_BYTES_MAX)}`, ...'bcdefgh'];
   for (const text of texts) {
     ensemble.leader.propose(plain(text));
     ensemble.settle();
@@ -49,27 +49,77 @@ test('a large piece is whole for a replica that gets it from the leader, as afte
 
 test.each([
   [
-    [PIECE_BYTES_MAX - 1, 1],
-    [PIECE_BYTES_MAX - 1, 1],
+    [CUT_BYTES_MAX - 1, 1],
+    [CUT_BYTES_MAX - 1, 1],
   ],
   [
-    [PIECE_BYTES_MAX, 1, 2],
-    [PIECE_BYTES_MAX + 1, 2],
+    [CUT_BYTES_MAX, 1, 2],
+    [CUT_BYTES_MAX + 1, 2],
   ],
   [
-    [PIECE_BYTES_MAX + 1, 0, 2],
-    [PIECE_BYTES_MAX + 1, 2],
+    [CUT_BYTES_MAX + 1, 0, 2],
+    [CUT_BYTES_MAX + 1, 2],
   ],
-  [[PIECE_BYTES_MAX, PIECE_BYTES_MAX], [2 * PIECE_BYTES_MAX]],
-  [[2 ** 28 + 1], [2 ** 28, 1]],
+  [[CUT_BYTES_MAX, CUT_BYTES_MAX], [2 * CUT_BYTES_MAX]],
+  [[2 ** 21 + 1], [2 ** 21, 1]],
+  [
+    [CUT_BYTES_MAX, 2 ** 21],
+    [2 ** 21, CUT_BYTES_MAX],
+  ],
 ])('pieces of %j bytes are restored as %j', (given, restored) => {
-  const { pieces } = applicationBytes({ transport: {}, storage: {} } as never);
-  expect(pieces(given.map((length) => new Uint8Array(length))).map(({ length }) => length)).toEqual(restored);
+  const { exactPieces, ownPieces } = applicationBytes({} as never);
+  const pieces = given.map((length) => new Uint8Array(length));
+  for (const got of [exactPieces(pieces), ownPieces(pieces)]) expect(got.map(({ length }) => length)).toEqual(restored);
+});
+
+test('a piece that is whole and exact is copied only for an application that may change it', () => {
+  const { exactPieces, ownPieces } = applicationBytes({} as never);
+  const given = [new Uint8Array(2 ** 21), new Uint8Array(CUT_BYTES_MAX + 1), new Uint8Array(1_000).subarray(1)];
+  const shared = (pieces: Uint8Array[]): boolean[] => pieces.map(({ buffer }, at) => buffer === given[at]?.buffer);
+  expect(shared(exactPieces(given))).toEqual([true, true, false]);
+  expect(shared(ownPieces(given))).toEqual([false, false, false]);
 });
 
 test('without copyBytes, the arrays stay those that were given', () => {
-  const { copy, exact, pieces } = applicationBytes({ copyBytes: false } as never);
-  const given = [Buffer.alloc(PIECE_BYTES_MAX), Buffer.alloc(0)];
-  for (const got of [given.map(copy), given.map(exact), pieces(given)])
+  const { copy, exact, own, exactPieces, ownPieces } = applicationBytes({ copyBytes: false } as never);
+  const given = [Buffer.alloc(CUT_BYTES_MAX), Buffer.alloc(0)];
+  for (const got of [given.map(copy), given.map(exact), given.map(own), exactPieces(given), ownPieces(given)])
     expect(got.map((bytes, at) => bytes === given[at])).toEqual([true, true]);
+});
+
+test.each([plain, Buffer.from])("a user's store gets the class of %o, also for bytes that the application passes on", (encode) => {
+  const seen = new Set<string>();
+  const see = (what: string, arrays: Iterable<Uint8Array>): void => {
+    for (const bytes of arrays) seen.add(`${what} ${(bytes as Buffer).toString('base64')}`);
+  };
+  const change = ({ storage }: ReplicaOptions): object => {
+    const watching: Storage = {
+      ...storage,
+      append(run, done) {
+        see('txn', run.payloads);
+        storage.append(run, done);
+      },
+      saveSnapshot(zxid, pieces, done) {
+        const all = [...pieces];
+        see('piece', all);
+        storage.saveSnapshot(zxid, all, done);
+      },
+    };
+    return { reconfiguration: undefined, snapshotEvery: 2, storage: watching };
+  };
+  const methods = {
+    deliver() {},
+    snapshot: () => [encode('state')],
+    onRequest(this: Texts, _from: number, payload: Uint8Array) {
+      this.replica.propose(payload.subarray(1));
+    },
+  };
+  const ensemble = new TextsEnsemble({ methods, change });
+  for (let round = 0; round < 4; round++) {
+    ensemble.leader.propose(encode('ann'));
+    ensemble.at(1).replica.request(encode('>bob'));
+    ensemble.settle();
+  }
+  const shown = (text: string): string => (encode(text) as Buffer).toString('base64');
+  expect(seen).toEqual(new Set([`txn ${shown('ann')}`, `txn ${shown('bob')}`, `piece ${shown('state')}`]));
 });

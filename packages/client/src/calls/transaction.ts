@@ -45,8 +45,13 @@ export class Transaction<Operations extends readonly Operation[] = []> {
     this.#commit = commit;
   }
 
-  /** The operations in the order in which they were added. */
+  /**
+   * The operations in the order in which they were added.
+   *
+   * @throws TypeError if this transaction was extended.
+   */
   get operations(): Operations {
+    if (this.#next !== undefined) throw alreadyExtended(this.#next);
     const operations: Operation[] = [];
     for (let step = this.#last; step !== undefined; step = step.previous) operations.push(step.operation);
     return operations.reverse() as readonly Operation[] as Operations;

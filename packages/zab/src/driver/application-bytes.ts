@@ -1,56 +1,77 @@
 /**
  * The bytes that pass between an application and its driver. What the application gets must not
- * depend on the transport, the store or a restart, or else its replicas could diverge.
+ * depend on the transport, the store or a restart, or else its replicas could diverge. A transport
+ * and a store get the class of bytes that was given, because they may use the methods of a Buffer.
  */
-import { borrows, ReadableArray } from '@quorate/protocol/internal';
+import { CUT_BYTES_MAX, copyOfBytes, isWholePiece, NodeBuffer, ReadableArray } from '@quorate/protocol/internal';
 import type { ReplicaOptions } from './replica-options.js';
-import { PIECE_BYTES_MAX } from './snapshot-reader.js';
 
-/** The most cuts that are joined into one piece: 256 MiB, which fit into a string. */
-const JOINED_CUTS_MAX = 4096;
+/** The most bytes that V8 keeps within an array. To copy them is quicker than to read `buffer`. */
+const INLINE_BYTES_MAX = 64;
+
+type Convert = (bytes: Uint8Array) => Uint8Array;
 
 /** The copies that the option `copyBytes` asks for. Without it, all return their argument. */
 export interface ApplicationBytes {
-  /** Returns readable bytes that later changes of the original do not reach. */
-  readonly copy: (bytes: Uint8Array) => Uint8Array;
-  /** Returns a readable payload that fills its `ArrayBuffer`. The log may hold the same array. */
-  readonly exact: (payload: Uint8Array) => Uint8Array;
-  /** Returns readable copies of a snapshot's pieces, split in the same way on every server. */
-  readonly pieces: (pieces: readonly Uint8Array[]) => Uint8Array[];
+  /** Returns bytes for the transport and the store. Later changes of the original miss them. */
+  readonly copy: Convert;
+  /** Returns readable bytes that fill their `ArrayBuffer`. The log may hold the same memory. */
+  readonly exact: Convert;
+  /** Returns a readable copy. */
+  readonly own: Convert;
+  /** Does as `exact` for a snapshot's pieces, and splits them in the same way on every server. */
+  readonly exactPieces: (pieces: readonly Uint8Array[]) => Uint8Array[];
+  /** Does the same with copies. */
+  readonly ownPieces: (pieces: readonly Uint8Array[]) => Uint8Array[];
 }
 
-export function applicationBytes({ copyBytes = true, transport, storage }: ReplicaOptions): ApplicationBytes {
-  if (!copyBytes) return { copy: unchanged, exact: unchanged, pieces: (pieces) => [...pieces] };
-  return { copy, exact: borrows(transport) && borrows(storage) ? trimmedByOffset : trimmed, pieces: rejoined };
+/** A readable array made from a Buffer. It becomes one again if the application passes it on. */
+class ReadableBuffer extends ReadableArray {
+  static {
+    Reflect.deleteProperty(ReadableBuffer.prototype, 'constructor');
+  }
+}
+
+export function applicationBytes({ copyBytes = true }: ReplicaOptions): ApplicationBytes {
+  if (!copyBytes) return { copy: unchanged, exact: unchanged, own: unchanged, exactPieces: listed, ownPieces: listed };
+  return { copy, exact, own, exactPieces: (pieces) => rejoined(pieces, exact), ownPieces: (pieces) => rejoined(pieces, own) };
 }
 
 function copy(bytes: Uint8Array): Uint8Array {
-  return new ReadableArray(bytes);
+  const copied = copyOfBytes(bytes);
+  return bytes instanceof ReadableBuffer && NodeBuffer !== undefined ? NodeBuffer.from(copied.buffer) : copied;
 }
 
-function trimmed(bytes: Uint8Array): Uint8Array {
-  return bytes instanceof ReadableArray && bytes.length === bytes.buffer.byteLength ? bytes : copy(bytes);
+function exact(bytes: Uint8Array): Uint8Array {
+  if (bytes.length <= INLINE_BYTES_MAX || bytes.length !== bytes.buffer.byteLength) return own(bytes);
+  return new (readableClassOf(bytes))(bytes.buffer as ArrayBuffer);
+}
+
+function own(bytes: Uint8Array): Uint8Array {
+  return new (readableClassOf(bytes))(bytes);
+}
+
+function readableClassOf(bytes: Uint8Array): typeof ReadableArray {
+  return NodeBuffer?.isBuffer(bytes) === true ? ReadableBuffer : ReadableArray;
 }
 
 /**
- * Trims a payload of Quorate's own adapters, whose views all follow the header of a message or a
- * record. Reading `buffer` of a small array would take longer than a commit in memory.
+ * Undoes the cuts that a leader or a store has made in large pieces, perhaps within a character.
+ * Empty pieces are left out.
+ *
+ * @param convert gets each piece that stays as it is.
  */
-function trimmedByOffset(payload: Uint8Array): Uint8Array {
-  return payload instanceof ReadableArray && payload.byteOffset === 0 ? payload : copy(payload);
-}
-
-/**
- * Undoes the cuts that a leader or a store has made in large pieces, perhaps within a character. A
- * cut of the full size is taken to continue in the next one. Empty pieces are left out.
- */
-function rejoined(pieces: readonly Uint8Array[]): Uint8Array[] {
+function rejoined(pieces: readonly Uint8Array[], convert: Convert): Uint8Array[] {
   const whole: Uint8Array[] = [];
   const cuts: Uint8Array[] = [];
   for (const piece of pieces) {
-    for (let at = 0; at < piece.length; at += PIECE_BYTES_MAX) {
-      cuts.push(piece.subarray(at, at + PIECE_BYTES_MAX));
-      if (piece.length - at < PIECE_BYTES_MAX || cuts.length === JOINED_CUTS_MAX) whole.push(joined(cuts.splice(0)));
+    const beginsHere = cuts.length === 0;
+    const cutsOfPiece = Math.ceil(piece.length / CUT_BYTES_MAX);
+    for (let at = 0; at < piece.length; at += CUT_BYTES_MAX) {
+      cuts.push(piece.subarray(at, at + CUT_BYTES_MAX));
+      if (!isWholePiece(cuts)) continue;
+      whole.push(beginsHere && cuts.length === cutsOfPiece ? convert(piece) : joined(cuts));
+      cuts.length = 0;
     }
   }
   if (cuts.length > 0) whole.push(joined(cuts));
@@ -58,11 +79,15 @@ function rejoined(pieces: readonly Uint8Array[]): Uint8Array[] {
 }
 
 function joined(cuts: readonly Uint8Array[]): Uint8Array {
-  const piece = new ReadableArray(cuts.reduce((length, cut) => length + cut.length, 0));
-  for (const [index, cut] of cuts.entries()) piece.set(cut, index * PIECE_BYTES_MAX);
+  const piece = new (readableClassOf(cuts[0] as Uint8Array))(cuts.reduce((length, cut) => length + cut.length, 0));
+  for (const [index, cut] of cuts.entries()) piece.set(cut, index * CUT_BYTES_MAX);
   return piece;
 }
 
 function unchanged(bytes: Uint8Array): Uint8Array {
   return bytes;
+}
+
+function listed(pieces: readonly Uint8Array[]): Uint8Array[] {
+  return [...pieces];
 }

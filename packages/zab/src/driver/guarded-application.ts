@@ -66,8 +66,8 @@ export class GuardedApplication {
     const { pieces, zxid } = snapshot;
     this.#reconfiguration?.onRestored(snapshot);
     this.#found.clear();
-    const own = this.#bytes.pieces(pieces);
-    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(own, zxid);
+    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(this.#bytes.exactPieces(pieces), zxid);
+    const own = this.#bytes.ownPieces(pieces);
     checkFinished('restore', this.#application.restore(own, zxid));
     return undefined;
   }

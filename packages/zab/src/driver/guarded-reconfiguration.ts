@@ -65,7 +65,7 @@ export class GuardedReconfiguration implements ConfigReader {
   }
 
   inSnapshot({ zxid, pieces }: Snapshot): Config | undefined {
-    return this.#given.inSnapshot({ zxid, pieces: this.#bytes.pieces(pieces) }) || undefined;
+    return this.#given.inSnapshot({ zxid, pieces: this.#bytes.exactPieces(pieces) }) || undefined;
   }
 
   /** @param committed the newest committed configuration. Later runs need not be searched. */

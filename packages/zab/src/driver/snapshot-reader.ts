@@ -1,9 +1,9 @@
-import type { Zxid } from '@quorate/protocol';
+import { CUT_BYTES_MAX, type Zxid } from '@quorate/protocol/internal';
 
 const NOTHING = new Uint8Array(0);
 
 /** The size to which a larger piece is cut, so that it fits in a message and delays no PING. */
-export const PIECE_BYTES_MAX = 64 * 1024;
+const PIECE_BYTES_MAX = CUT_BYTES_MAX;
 
 /** Reads a snapshot piece by piece. It reads one piece ahead to recognize the last. */
 export class SnapshotReader {

@@ -5,7 +5,7 @@
 
 import { CLIENT_PORT_NAMES, type JaasFile, saslAcceptor } from '@quorate/connect/internal';
 import type { SaslMechanism } from '@quorate/ports';
-import { hasDigestHash } from '@quorate/protocol/internal';
+import { hasSha1Hash } from '@quorate/protocol/internal';
 import { AUTH_SCHEMES, type AuthScheme, parseAuthToLocal, type SaslServerOptions } from '@quorate/server/internal';
 import { SERVER_SECTION } from '../clients/sasl-acceptors.js';
 import type { JavaSettings } from './java-settings.js';
@@ -71,7 +71,7 @@ function takeSuperDigest(keys: ZooCfgKeys): string | undefined {
   const entry = keys.take('DigestAuthenticationProvider.superDigest');
   // The digest is a secret, so the message does not repeat it.
   if (entry !== undefined && !entry.value.startsWith('super:')) keys.refuse(entry, `${entry.key} must be super: and a digest`);
-  if (entry !== undefined && !hasDigestHash(entry.value.trim()))
+  if (entry !== undefined && !hasSha1Hash(entry.value.trim()))
     keys.refuse(entry, `${entry.key} must be super: and the output of: printf %s super:PASSWORD | openssl sha1 -binary | base64`);
   return entry?.value;
 }

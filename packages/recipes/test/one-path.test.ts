@@ -1,11 +1,17 @@
 /** Different recipes that meet at one path, as while a deployment replaces one by another. */
-import type { Client } from 'quorate';
-import { describe, expect, it } from 'vitest';
+import { type Client, CREATOR_ALL_ACL, CreateMode } from 'quorate';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { recordWarnings } from '../../../checks/harness/warnings.ts';
 import { LeaderLatch, LeaderSelector, Lease, Lock, ReadWriteLock, Semaphore } from '../src/index.js';
 import { virtualEnsemble } from './virtual-ensemble.js';
 
 const place = virtualEnsemble();
 const { settled } = place;
+
+let warnings: readonly string[];
+beforeEach(() => {
+  warnings = recordWarnings();
+});
 
 const lockOf = {
   Lock: (client: Client) => new Lock(client, '/p'),
@@ -19,7 +25,10 @@ type Name = keyof typeof lockOf | 'LeaderLatch' | 'Lease';
 async function hold(name: Name, client: Client): Promise<() => Promise<void>> {
   if (name === 'LeaderLatch') {
     const latch = new LeaderLatch(client, '/p').start();
-    await latch.leadership();
+    await latch.leadership().catch(async (error) => {
+      await latch.close();
+      throw error;
+    });
     return () => latch.close();
   }
   const held = await (name === 'Lease' ? new Lease(client, '/p', { durationMs: 60_000 }) : lockOf[name](client)).acquire();
@@ -36,11 +45,15 @@ function outcomeOf(promise: Promise<unknown>): Promise<unknown> {
 const NAMES: readonly Name[] = ['Lock', 'Lease', 'reader', 'writer', 'Semaphore', 'LeaderLatch'];
 const shares = (first: Name, second: Name): boolean => first === second && (first === 'reader' || first === 'Semaphore');
 
+const recipeOf = (name: Name): string => name.replace('Lease', 'Lock').replace('writer', 'reader');
+
 describe.each(NAMES)("behind another client's %s", (first) => {
   it.each(NAMES)('a %s waits, unless the two share', async (second) => {
     const release = await settled(hold(first, place.client));
     const holding = hold(second, await connect());
     expect(await outcomeOf(holding)).toBe(shares(first, second) ? 'holds' : 'waits');
+    const warning = expect.stringMatching(/waits for \/p\/\S+\d{10}, a znode of another recipe.*a path of its own/);
+    expect(warnings).toEqual(recipeOf(first) === recipeOf(second) ? [] : [warning]);
     await settled(release());
     await settled((await settled(holding))());
   });
@@ -79,6 +92,8 @@ describe('behind its own client', () => {
     ['Lock', 'Semaphore', /Semaphore at \/p would wait for the Lock/],
     ['Semaphore', 'writer', /ReadWriteLock at \/p would wait for the Semaphore/],
     ['LeaderLatch', 'Lock', /Lock at \/p would wait for the LeaderLatch/],
+    ['writer', 'LeaderLatch', /LeaderLatch at \/p would wait for the ReadWriteLock/],
+    ['Semaphore', 'LeaderLatch', /LeaderLatch at \/p would wait for the Semaphore/],
   ] as const)('with a %s, a %s is refused until the release', async (first, second, message) => {
     const holding = hold(first, place.client);
     const release = await settled(holding);
@@ -88,6 +103,30 @@ describe('behind its own client', () => {
     });
     await settled(release());
     expect(await outcomeOf(hold(second, place.client))).toBe('holds');
+  });
+
+  it.each([
+    ['Lock', 'writer'],
+    ['LeaderLatch', 'Lock'],
+    ['LeaderLatch', 'Semaphore'],
+  ] as const)('with a %s, a %s that only tries is refused too', async (first, second) => {
+    const release = await settled(hold(first, place.client));
+    await expect(settled(lockOf[second](place.client).tryAcquire())).rejects.toMatchObject({ code: 'CONFLICT' });
+    await settled(release());
+    expect(await settled(lockOf[second](place.client).tryAcquire())).toBeDefined();
+  });
+
+  it('a latch that nobody awaits takes its turn, and one that leads gives its term', async () => {
+    const release = await settled(hold('writer', place.client));
+    const latch = new LeaderLatch(place.client, '/p').start();
+    const selector = new LeaderSelector(place.client, '/p', async () => {}, { requeue: false });
+    const leads = new Promise((resolve) => latch.onChange(resolve));
+    expect(await outcomeOf(leads)).toBe('waits');
+    selector.start();
+    await settled(release());
+    expect(await settled(leads)).toBe(await settled(latch.leadership()));
+    await settled(latch.close());
+    await settled(selector.ended());
   });
 
   it('a recipe is refused while the other still waits, and not after that has failed', async () => {
@@ -102,7 +141,6 @@ describe('behind its own client', () => {
     ['Lock', 'Lock'],
     ['Lock', 'Lease'],
     ['reader', 'writer'],
-    ['writer', 'LeaderLatch'],
   ] as const)('with a %s, a %s takes its turn', async (first, second) => {
     const release = await settled(hold(first, place.client));
     const holding = hold(second, place.client);
@@ -126,4 +164,28 @@ it('a reader is no candidate, and a folder named leases is no semaphore', async 
   await outcomeOf(latch.leadership().catch(() => {}));
   expect(await settled(latch.participants())).toEqual(['ann']);
   await settled(latch.close());
+});
+
+it('a wait warns once, also if the other recipe is not next to it in line', async () => {
+  const release = await settled(hold('LeaderLatch', place.client));
+  const [second, third] = [lockOf.Lock(await connect()), lockOf.Lock(await connect())];
+  const givesUp = second.acquire({ timeoutMs: 1_500 }).catch(() => {});
+  await outcomeOf(givesUp);
+  expect(await outcomeOf(third.run(() => {}))).toBe('waits');
+  expect(warnings).toEqual([expect.stringContaining('-latch-'), expect.stringContaining('-latch-')]);
+  await settled(release());
+});
+
+it("kazoo's writer is no other recipe to a reader", async () => {
+  await settled(place.client.create('/p'));
+  await settled(place.client.create(`/p/${'0'.repeat(32)}__lock__`, '', { mode: CreateMode.EPHEMERAL_SEQUENTIAL }));
+  await expect(settled(lockOf.reader(place.client).acquire({ timeoutMs: 500 }))).rejects.toMatchObject({ code: 'TIMEOUT' });
+  expect(warnings).toEqual([]);
+});
+
+it('a Lock that may not read the permits at its path is refused', async () => {
+  await settled(place.client.addAuth('digest', 'ann:sesame'));
+  await settled(place.client.create('/p'));
+  await settled(new Semaphore(place.client, '/p', { permits: 1, acl: CREATOR_ALL_ACL }).acquire());
+  await expect(outcomeOf(hold('Lock', await connect()))).rejects.toMatchObject({ code: 'NO_AUTH', path: '/p/leases' });
 });

@@ -41,6 +41,11 @@ export class Electorate {
     return standAgain(this.#client, () => this.#lock.acquire(options), options);
   }
 
+  /** @throws RecipeError CONFLICT if this client holds or awaits another recipe at the path. */
+  refuseConflict(): void {
+    this.#lock.refuseConflict();
+  }
+
   /** Returns the candidate that leads, for the error of a wait that times out. */
   holders(options: CallOptions): Promise<readonly Holder[]> {
     return this.#lock.holders(options);

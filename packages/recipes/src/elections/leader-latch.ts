@@ -76,12 +76,17 @@ export class LeaderLatch extends Candidate {
    *
    * @throws RecipeError TIMEOUT if `timeoutMs` has passed.
    * @throws RecipeError DISPOSED if the latch is closed, or was not started.
+   * @throws RecipeError CONFLICT if this client holds or awaits another recipe at the path. The
+   * latch still stands.
    * @throws the signal's reason.
    * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
    */
   leadership(options: WaitOptions = {}): Promise<Hold> {
     const { path } = this.#electorate;
-    const wait = (bounds: CallOptions): Promise<Hold> => this.#background.until(() => this.term, bounds);
+    const wait = (bounds: CallOptions): Promise<Hold> => {
+      if (this.isStanding && this.term === undefined) this.#electorate.refuseConflict();
+      return this.#background.until(() => this.term, bounds);
+    };
     return beforeDeadline(this.#client, `waiting to lead ${path}`, options, wait, (bounds) => this.#electorate.holders(bounds));
   }
 

@@ -8,6 +8,7 @@ import { beforeDeadline, WAIT_OPTION_NAMES, type WaitOptions } from '../parts/de
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import type { Line, OwnMember } from './line.js';
+import { warnOfOtherRecipe } from './lock-lines.js';
 import { OwnRequests, type Recipe } from './own-requests.js';
 
 /** Options of `acquire`. */
@@ -67,7 +68,7 @@ export class LineLock<Kind extends string = string> {
     const { line } = this.#options;
     const wait = (bounds: CallOptions): Promise<Hold> =>
       this.#standInLine(async (place) => {
-        await line.untilTurn(place, bounds);
+        await line.untilTurn(place, bounds, (before) => warnOfOtherRecipe(this.client, this.path, place.kind, before));
         await untilLeaseIsGood(this.client, bounds);
         return this.#makeHold(place);
       }, bounds);
@@ -84,10 +85,11 @@ export class LineLock<Kind extends string = string> {
   async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
     throwIfAborted(options.signal);
     const { line } = this.#options;
-    return this.#standInLine(async (place) => {
+    const takeIfFree = async (place: OwnMember): Promise<Hold | undefined> => {
       const isFree = obstacleOf(await line.before(place, options), place.mode) === undefined;
       return isFree && !this.client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
-    }, options);
+    };
+    return this.#requests.whileWaiting(() => this.#standInLine(takeIfFree, options));
   }
 
   /**
@@ -132,6 +134,15 @@ export class LineLock<Kind extends string = string> {
    */
   holders(options: CallOptions): Promise<readonly Holder[]> {
     return this.#options.line.holders(options);
+  }
+
+  /**
+   * Throws CONFLICT if this client holds or awaits another recipe at the path.
+   *
+   * @internal
+   */
+  refuseConflict(): void {
+    this.#requests.refuseConflict();
   }
 
   /** @internal */

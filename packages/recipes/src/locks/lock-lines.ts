@@ -4,9 +4,10 @@
  * line below it.
  */
 import type { Client } from '@quorate/client';
+import { logTo, platformWarning } from '@quorate/ports/internal';
 import { joinPath } from '@quorate/protocol';
 import type { ZnodeOptions } from '../parts/parents.js';
-import { Line, type LineNames } from './line.js';
+import { Line, type LineNames, type Member } from './line.js';
 
 export type LockKind = 'lock' | 'latch' | 'read' | 'write';
 
@@ -26,7 +27,35 @@ export function lockLine(client: Client, path: string, options: ZnodeOptions = {
   return new Line(client, path, LOCK_NAMES, { ...options, inner: leaseLine(client, path) });
 }
 
+/** Returns the same line without the permits below it, for a semaphore to look at. */
+export function bareLockLine(client: Client, path: string): Line<LockKind> {
+  return new Line(client, path, LOCK_NAMES);
+}
+
 /** Returns the line of the clients that have a permit of the semaphore at a path. */
 export function leaseLine(client: Client, path: string, options?: ZnodeOptions): Line<'lease'> {
   return new Line(client, joinPath(path, 'leases'), { lease: ['lease-'] }, options);
+}
+
+/**
+ * Warns if a wait begins behind another recipe. That wait may never end: a latch leads for good,
+ * and a holder may be waiting for a recipe that stands further back.
+ *
+ * @param kind that of the member that waits.
+ */
+export function warnOfOtherRecipe({ logger }: Client, path: string, kind: string, before: readonly Member<string>[]): void {
+  const other = before.find((member) => !isSameRecipe(kind, member));
+  if (other === undefined) return;
+  const znode = joinPath(path, other.name);
+  const message =
+    `a request at ${path} waits for ${znode}, a znode of another recipe, and may wait for ever. ` +
+    'Unless one recipe is replacing the other, give each a path of its own';
+  if (logger === undefined) platformWarning(message);
+  else logTo(logger, 'warn', { path, znode }, message);
+}
+
+function isSameRecipe(kind: string, other: Member<string>): boolean {
+  if (kind !== 'read' && kind !== 'write') return other.kind === kind;
+  // kazoo's writer has the name of its lock.
+  return other.kind === 'read' || other.kind === 'write' || other.name.includes('__lock__');
 }

@@ -23,17 +23,23 @@ export class OwnRequests {
     this.#recipe = recipe;
   }
 
-  /**
-   * Counts a request while it waits.
-   *
-   * @throws RecipeError CONFLICT if it would wait behind another recipe of the same client.
-   */
-  async whileWaiting<T>(wait: () => Promise<T>): Promise<T> {
+  /** @throws RecipeError CONFLICT if a caller would wait behind another recipe of its client. */
+  refuseConflict(): void {
     for (const other of this.#byPath.get(this.#path)?.keys() ?? []) {
-      if (mayWaitBehind(this.#recipe, other)) continue;
+      if (takeTurns(this.#recipe, other)) continue;
       const fact = `the ${this.#recipe} at ${this.#path} would wait for the ${other} that this client holds or awaits there`;
       throw new RecipeError('CONFLICT', `${fact}: give each a path of its own, or use one recipe for both`);
     }
+  }
+
+  /**
+   * Counts a request while it waits or tries.
+   *
+   * @throws as `refuseConflict`, except for a candidate. That waits in the background, where it
+   * holds up no caller.
+   */
+  async whileWaiting<T>(wait: () => Promise<T>): Promise<T> {
+    if (this.#recipe !== 'LeaderLatch' && this.#recipe !== 'LeaderSelector') this.refuseConflict();
     this.#count(1);
     try {
       return await wait();
@@ -61,10 +67,7 @@ export class OwnRequests {
   }
 }
 
-/**
- * Returns true if the two take turns. A candidate waits in the background, where it holds up no
- * caller. A selector is a lock with a task.
- */
-function mayWaitBehind(recipe: Recipe, other: Recipe): boolean {
-  return recipe === other || recipe === 'LeaderLatch' || recipe === 'LeaderSelector' || (recipe === 'Lock' && other === 'LeaderSelector');
+/** Returns true if the two are one recipe. A selector is a lock with a task. */
+function takeTurns(recipe: Recipe, other: Recipe): boolean {
+  return recipe === other || (recipe === 'Lock' && other === 'LeaderSelector');
 }

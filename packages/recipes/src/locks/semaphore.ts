@@ -1,6 +1,6 @@
 /** A semaphore: a limited number of permits. */
 import { type CallOptions, type Client, type Data, throwIfAborted, type WatchOptions } from '@quorate/client/internal';
-import { checkOptions, checkWhole, joinPath, parentOf, validatePath } from '@quorate/protocol/internal';
+import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
@@ -8,7 +8,7 @@ import { untilFound, untilGone } from '../parts/znode-waits.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
 import type { Line, Member, OwnMember } from './line.js';
 import { Lock, type LockOptions } from './lock.js';
-import { type LockKind, leaseLine, lockLine } from './lock-lines.js';
+import { bareLockLine, type LockKind, leaseLine, warnOfOtherRecipe } from './lock-lines.js';
 import { OwnRequests } from './own-requests.js';
 
 /** Options of a semaphore. */
@@ -57,9 +57,9 @@ export class Semaphore {
     this.permits = permits;
     this.#client = client;
     this.#gate = new Lock(client, joinPath(path, 'locks'), { data, acl });
-    this.#waiting = lockLine(client, joinPath(path, 'locks'));
+    this.#waiting = bareLockLine(client, joinPath(path, 'locks'));
     this.#leases = leaseLine(client, path, { acl });
-    this.#others = lockLine(client, path);
+    this.#others = bareLockLine(client, path);
     this.#requests = new OwnRequests(client, path, 'Semaphore');
     this.#data = data === undefined ? undefined : ownData('data', data);
   }
@@ -71,6 +71,7 @@ export class Semaphore {
    * @throws RecipeError LOST if somebody has removed the client's place in line.
    * @throws RecipeError CONFLICT if this client holds or awaits another recipe at the path.
    * @throws the signal's reason.
+   * @throws ZooKeeperError NO_AUTH if the client may not list the path.
    * @throws ZooKeeperError SESSION_EXPIRED, and any error of a create.
    */
   acquire(options: WaitOptions = {}): Promise<Hold> {
@@ -78,7 +79,7 @@ export class Semaphore {
       this.#takeLease(await this.#gate.acquire(bounds), (place) => this.#waitForPermit(place, bounds), bounds);
     const findHolders: FindHolders = async (bounds) => {
       const own = await this.#leases.holders(bounds, this.permits);
-      return own.length > 0 ? own : (await this.#others.holders(bounds)).filter(({ path }) => parentOf(path) === this.path);
+      return own.length > 0 ? own : this.#others.holders(bounds);
     };
     return this.#requests.whileWaiting(() =>
       beforeDeadline(this.#client, `waiting for a permit of ${this.path}`, options, wait, findHolders),
@@ -92,7 +93,7 @@ export class Semaphore {
    */
   async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
     throwIfAborted(options.signal);
-    return this.#leases.stand('lease', this.#data, (place) => this.#takeIfLeft(place, options), options);
+    return this.#requests.whileWaiting(() => this.#leases.stand('lease', this.#data, (place) => this.#takeIfLeft(place, options), options));
   }
 
   /**
@@ -119,6 +120,7 @@ export class Semaphore {
     const isFree = async (watching: WatchOptions): Promise<boolean> => (await this.#leases.before(place, watching)).length < this.permits;
     const findOther = (): Promise<Member<LockKind> | undefined> => this.#others.lastBefore(place.czxid, options);
     const [, first] = await Promise.all([untilFound(this.#client, this.#leases.directory, isFree, options), findOther()]);
+    if (first !== undefined) warnOfOtherRecipe(this.#client, this.path, place.kind, [first]);
     for (let other = first; other !== undefined; other = await findOther()) {
       await untilGone(this.#client, joinPath(this.path, other.name), options);
       // Somebody may have removed the place meanwhile.

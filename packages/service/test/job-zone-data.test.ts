@@ -86,8 +86,8 @@ test('a job of every four hours loses no run if its instance gets data that are 
 
 test.each(['*/10 * * * 1-5', '0 */10 * * * 1-5'])('"%s" has no gap if the earlier instance stops', (expression) => {
   const [fromMs, stopMs] = [Date.parse('2027-01-11T06:50Z'), Date.parse('2027-01-11T09:02Z')];
-  const planners = ['America/Los_Angeles', 'America/Phoenix'].map((data) => plannerOf(expression, data, fromMs));
-  const runs = runsOf(fromMs, 0.2, (nowMs) => planners.slice(0, nowMs < stopMs ? 2 : 1));
+  const planners = ['America/Phoenix', 'America/Los_Angeles'].map((data) => plannerOf(expression, data, fromMs));
+  const runs = runsOf(fromMs, 0.2, (nowMs) => planners.slice(nowMs < stopMs ? 0 : 1));
   expect(runs.filter((ms) => ms > stopMs && ms < stopMs + 3_600_000)).toHaveLength(6);
 });
 

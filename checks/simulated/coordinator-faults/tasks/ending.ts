@@ -8,6 +8,7 @@ import { queueMachine } from '../../../../packages/service/src/coordinator/queue
 import { DAY_MS } from '../../../harness/cron-oracle.ts';
 import type { Book, Host, Task } from './book.ts';
 import { judge } from './judge.ts';
+import type { Data } from './releases.ts';
 import { LIMITER, QUEUE, type Shop } from './shop.ts';
 
 /** The time that the work may take after the faults, and that between two looks, in units. */
@@ -46,7 +47,7 @@ async function tasksLeft(shop: Shop, { waiting, deferred, running }: TaskCounts)
   const lists = await Promise.all((['waiting', 'deferred', 'running'] as const).map((state) => shop.queue.list(state, { limit: 1_000 })));
   const all = lists.flat();
   if (new Set(all.map(({ id }) => id)).size < waiting + deferred + running) return undefined;
-  const refused = (await shop.queue.list('rejected', { limit: 1_000 })).filter(({ data }) => !shop.accepts(data));
+  const refused = (await shop.queue.list('rejected', { limit: 1_000 })).filter(({ data }) => !shop.accepts(data as Data));
   const heldKeys = new Set(refused.map(({ key }) => key));
   return all.filter(({ key }) => key === undefined || !heldKeys.has(key)).map(({ data }) => shop.taskOf(data));
 }

@@ -51,7 +51,7 @@ test('a key goes on after an hour, and can be held again after another', async (
   expect(await counts()).toEqual({ ...NOTHING, rejected: 1, deferred: 1, waiting: 2 });
   await world.pass(2_000);
   expect(ran).toEqual(['later 1', 'later 2']);
-  await world.pass(2 * HOUR_MS - 5_000);
+  await world.pass(HOUR_MS - 5_000);
   await add(['new 3', 'later 3']);
   await world.pass(6_000);
   await add(['later 4']);
@@ -93,4 +93,63 @@ test.each<[string, QueueOptions, number, number]>([
   await world.pass(90_000);
   expect(ran).toHaveLength(2 * count);
   expect(ran.filter((data, at) => data.startsWith('later') && ran.indexOf(data.replace('later', 'new')) > at)).toEqual([]);
+});
+
+test('the held keys of four workers leave most of the rate to other tasks', async () => {
+  const { world, queue, ran, add, startOld } = await start({ limit: { rate: { count: 10, perMs: 1_000 } } });
+  for (let more = 0; more < 3; more++) startOld();
+  for (const data of ['new', 'later']) {
+    await world.settled(Promise.all(Array.from({ length: 60 }, (_, key) => queue.add(data, { key: String(key) }))));
+    await world.pass(15_000);
+  }
+  for (let second = 0; second < 30; second++) {
+    await add(Array(6).fill('other'), `other ${second}`);
+    await world.pass(1_000);
+  }
+  expect(ran.length).toBeGreaterThan(170);
+});
+
+test('a task that is older, but has joined the line later, waits too', async () => {
+  const { world, queue, ran, add, startNew } = await start();
+  await world.settled(queue.add('delayed', { key: 'ann', delayMs: 5_000 }));
+  await world.settled(queue.add('first', { key: 'ann', id: 'debounced', delayMs: 60_000 }));
+  await add(['new']);
+  await world.settled(queue.add('replaced', { key: 'ann', id: 'debounced', replace: true }));
+  await world.pass(10_000);
+  startNew();
+  await world.pass(6_000);
+  expect(ran).toEqual(['new', 'replaced', 'delayed']);
+});
+
+test('two rejected tasks of a key do not wait for each other', async () => {
+  const { world, ran, add, startNew } = await start();
+  await add(['new 1']);
+  await world.pass(HOUR_MS + 1_000);
+  await add(['new 2']);
+  await world.pass(1_000);
+  startNew();
+  await world.pass(1_000);
+  expect(ran).toEqual(['new 1', 'new 2']);
+});
+
+test('an old rejected task that has held up nothing leaves its key protected', async () => {
+  const { world, ran, add } = await start();
+  await add(['new 1']);
+  await world.pass(1.5 * HOUR_MS);
+  await add(['new 2', 'later']);
+  await world.pass(10_000);
+  expect(ran).toEqual([]);
+});
+
+test('claims that wait for held keys do not delay a rejected task without a key', async () => {
+  const { world, queue, ran, startNew } = await start({ limit: { rate: { count: 1_000, perMs: HOUR_MS } } });
+  for (const data of ['new', 'later']) {
+    await world.settled(Promise.all(Array.from({ length: 250 }, (_, key) => queue.add(data, { key: String(key) }))));
+    await world.pass(5_000);
+  }
+  await world.settled(queue.add('new, without a key'));
+  await world.pass(1_000);
+  startNew();
+  await world.pass(1_000);
+  expect(ran).toContain('new, without a key');
 });

@@ -11,8 +11,8 @@ import type { QueueState, StoredTask } from './machine/state.js';
 const HOLD_MS = 3_600_000;
 
 /**
- * The time for which a rejected task decides about its key. In the second hour no other task holds
- * the key, or fifty invalid tasks would do so for fifty hours.
+ * The time for which a rejected task decides about its key. If it has held up the key, no other
+ * task does so in the second hour, or fifty invalid tasks would cost fifty hours.
  */
 const DECIDES_MS = 2 * HOLD_MS;
 
@@ -34,14 +34,23 @@ export interface Hold {
   readonly pauseMs: number;
 }
 
+/** The place up to which the rejected tasks are indexed. */
+interface Cursor {
+  readonly of: QueueState['rejected'];
+  /** An iterator of a `Map` also sees the entries that are added later, until it has ended. */
+  tasks: Iterator<StoredTask, undefined>;
+  /** The ordinal of the last task that it has passed. */
+  through: number;
+  count: number;
+}
+
 export class HeldKeys {
   readonly #clock: Clock;
   /** The rejected tasks of each key, the oldest first. Some may have left that state. */
   readonly #byKey = new Map<string, Set<StoredTask>>();
-  /** The place up to which the rejected tasks are indexed. It sees those that are added later. */
-  #cursor: { readonly of: QueueState['rejected']; tasks: Iterator<StoredTask, undefined>; count: number } | undefined;
-  /** The ordinal up to which they are indexed. */
-  #through = 0;
+  /** The rejected tasks behind which this worker has held one. The state does not record that. */
+  readonly #blockers = new WeakSet<StoredTask>();
+  #cursor: Cursor | undefined;
   /** The time at which the last spaced pause of this worker ends. */
   #plannedMs = -Infinity;
 
@@ -50,33 +59,43 @@ export class HeldKeys {
   }
 
   /** Returns the reason and the pause, if a task that was just assigned must not start yet. */
-  holdOf(state: QueueState, { sequence, extras, atMs: nowMs }: StoredTask): Hold | undefined {
-    if (extras?.key === undefined || state.rejected.size === 0) return undefined;
+  holdOf(state: QueueState, task: StoredTask): Hold | undefined {
+    const key = task.extras?.key;
+    if (key === undefined || state.rejected.size === 0) return undefined;
     this.#index(state);
-    const tasks = this.#byKey.get(extras.key);
+    const tasks = this.#byKey.get(key);
     for (const behind of tasks ?? []) {
-      const ageMs = nowMs - behind.atMs;
-      if (ageMs >= DECIDES_MS || state.rejected.get(behind.sequence) !== behind) tasks?.delete(behind);
-      else return ageMs < HOLD_MS && behind.sequence < sequence ? { behind, pauseMs: this.#pauseMs(state, ageMs) } : undefined;
+      const ageMs = task.atMs - behind.atMs;
+      const decidesMs = this.#blockers.has(behind) ? DECIDES_MS : HOLD_MS;
+      if (ageMs >= decidesMs || state.rejected.get(behind.sequence) !== behind) {
+        tasks?.delete(behind);
+        continue;
+      }
+      if (ageMs >= HOLD_MS || isAhead(task, behind)) return undefined;
+      this.#blockers.add(behind);
+      return { behind, pauseMs: this.#pauseMs(state, ageMs) };
     }
     return undefined;
   }
 
+  /** Adds the tasks that were rejected since the last call. */
   #index({ rejected, lastRejected }: QueueState): void {
     if (this.#cursor?.of !== rejected || this.#cursor.count > 2 * rejected.size + OUTDATED_MAX) {
       this.#byKey.clear();
-      this.#cursor = { of: rejected, tasks: rejected.values(), count: 0 };
-      this.#through = 0;
+      this.#cursor = { of: rejected, tasks: rejected.values(), through: 0, count: 0 };
     }
     const cursor = this.#cursor;
-    while (this.#through < lastRejected) {
+    while (cursor.through < lastRejected) {
       const task = cursor.tasks.next().value;
-      // The newest has gone again, and an iterator that has ended sees no later task.
-      if (task === undefined) cursor.tasks = rejected.values();
-      else if (task.ordinal > this.#through) this.#add(task);
-      else continue;
-      this.#through = task?.ordinal ?? lastRejected;
-      cursor.count++;
+      if (task === undefined) {
+        // The newest has gone again, so the iterator has ended.
+        cursor.tasks = rejected.values();
+        cursor.through = lastRejected;
+      } else if (task.ordinal > cursor.through) {
+        this.#add(task);
+        cursor.through = task.ordinal;
+        cursor.count++;
+      }
     }
   }
 
@@ -90,11 +109,20 @@ export class HeldKeys {
   }
 
   /** Plans a pause, so that many held keys take little of the writes and of the rate. */
-  #pauseMs({ limit }: QueueState, ageMs: number): number {
+  #pauseMs({ limit, members }: QueueState, ageMs: number): number {
     const nowMs = this.#clock.now();
-    const spacingMs = Math.max(SPACING_MS, (STARTS_PER_PAUSE * limit.perMs) / limit.count);
+    // All workers share the rate, and each plans by itself.
+    const spacingMs = Math.max(SPACING_MS, (members.size * STARTS_PER_PAUSE * limit.perMs) / limit.count);
     this.#plannedMs = Math.min(Math.max(nowMs, this.#plannedMs + spacingMs), nowMs + HOLD_MS);
     const ownMs = Math.min(Math.max(ageMs, PAUSE_MS_MIN), PAUSE_MS_MAX);
     return Math.ceil(Math.min(Math.max(ownMs, this.#plannedMs - nowMs), HOLD_MS - ageMs));
   }
+}
+
+/**
+ * Returns true if a task comes before a rejected one. That one was at the front of the line, so
+ * only a task that was rejected too can do so.
+ */
+function isAhead(task: StoredTask, rejected: StoredTask): boolean {
+  return task.extras?.rejectedBy !== undefined && task.sequence < rejected.sequence;
 }

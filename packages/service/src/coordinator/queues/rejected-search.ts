@@ -13,6 +13,9 @@ import { indexOf } from './queries.js';
 /** The number of claims from which a worker makes no further ones. Each assignment reads them. */
 const CLAIMS_MAX = 100;
 
+/** The same if claims that wait for their keys count too. They can do so for a long time. */
+const ALL_CLAIMS_MAX = 2_000;
+
 /** The least time between two searches, because each passes over all rejected tasks. */
 const PAUSE_MS = 50;
 
@@ -42,7 +45,7 @@ export class RejectedSearch {
     if (this.#isBusy || this.#newest === undefined || this.#member.ended.aborted) return;
     const { worker, state } = this.#newest;
     const hasWork = this.#unseen.length > 0 || (state.lastRejected > this.#through && state.rejected.size > 0);
-    if (!hasWork || worker.slots === 0 || worker.claims.size >= CLAIMS_MAX) return;
+    if (!hasWork || worker.slots === 0 || hasEnoughClaims(worker, state)) return;
     this.#isBusy = true;
     void this.#step(state).then(() => {
       this.#isBusy = false;
@@ -75,4 +78,12 @@ export class RejectedSearch {
       }),
     );
   }
+}
+
+function hasEnoughClaims({ claims }: WorkerEntry, { rejected, lines }: QueueState): boolean {
+  const isKeyFree = (sequence: number): boolean => {
+    const key = rejected.get(sequence)?.extras?.key;
+    return key === undefined || (lines.get(key)?.holder ?? null) === null;
+  };
+  return claims.size >= ALL_CLAIMS_MAX || [...claims].filter(isKeyFree).length >= CLAIMS_MAX;
 }

@@ -15,7 +15,16 @@ class Customer {
   greet = (): string => this.name;
 }
 
+class Money {
+  readonly #cents = 850;
+  get cents(): number {
+    return this.#cents;
+  }
+}
+
 test.each<[unknown, string]>([
+  [new (class extends Money {})(), 'an object with getters and no public field'],
+  [{ toJSON: () => new Map() }, 'of the type Map'],
   [new Set(), 'of the type Set'],
   [Object.assign(new Map([[1, 2]]), { field: 1 }), 'of the type Map'],
   [Uint8Array.of(1), 'of the type Uint8Array'],
@@ -91,4 +100,43 @@ test('an update may return a Set of the schema unchanged, but not changed', asyn
   await world.settled(value.create([1]));
   expect(await world.settled(value.update((old) => old))).toMatchObject({ value: [1] });
   expect(await world.failure(value.update((old) => old?.add(2)))).toMatchObject({ code: 'INVALID_VALUE' });
+});
+
+test('the result of toJSON is searched, and may be the object itself or have its methods', async () => {
+  const { world, queue } = await start();
+  queue.work(({ data }) => data);
+  const cart = { toJSON: () => ({ items: new Map() }) };
+  expect(await world.failure(queue.add({ cart }))).toMatchObject({ message: expect.stringContaining('cart.items is of the type Map') });
+  const [same, copied] = [new Customer(), new Customer()];
+  Object.assign(same, { toJSON: () => same });
+  Object.defineProperty(copied, 'toJSON', { value: () => ({ ...copied }) });
+  const kept = [same, copied, Object.assign(new Money(), { unit: 'EUR' }), new (class {})()];
+  expect(await world.settled(queue.run(kept))).toEqual([{ name: 'ann' }, { name: 'ann' }, { unit: 'EUR' }, {}]);
+});
+
+test('an update keeps an Infinity that the schema makes of null, and refuses another', async () => {
+  const { world, coordinator } = await start();
+  const schema: z.ZodType<object, object> = z.object({ n: z.unknown(), max: z.number().catch(Infinity) });
+  const initial = { n: 1, max: null };
+  const values = [
+    await world.settled(coordinator.value('v', schema, { initial })),
+    new SharedValue(world.operator, '/shared', { schema }),
+    world.operator.value('/typed', schema),
+  ];
+  for (const value of values) {
+    const update = (fields: object): Promise<unknown> => value.update((old: object | undefined) => ({ ...old, ...fields }));
+    await world.settled(update(initial));
+    await world.settled(update({ n: 2 }));
+    expect(await world.failure(update({ n: Infinity }))).toMatchObject({ message: expect.stringContaining('n is Infinity') });
+  }
+  for (const path of ['/quorate/values/v', '/shared', '/typed'])
+    expect(String((await world.settled(world.operator.getData(path))).data)).toBe('{"n":2,"max":null}');
+});
+
+test.each([(text: string) => new RegExp(text), (text: string) => () => text])('an update may return output %# unchanged', async (make) => {
+  const { world } = await start();
+  const value = world.operator.value<unknown, { n: number }>('/v', z.object({ n: z.number(), rule: z.string().transform<unknown>(make) }));
+  await world.settled(value.create({ n: 1, rule: 'a' }));
+  expect(await world.settled(value.update((old) => old))).toMatchObject({ value: { n: 1, rule: 'a' } });
+  expect(await world.failure(value.update((old) => Object.assign(old ?? {}, { n: 2 })))).toMatchObject({ code: 'INVALID_VALUE' });
 });

@@ -25,8 +25,8 @@ interface Loss {
 }
 
 /**
- * Works like `JSON.stringify`, but an `Error` keeps its name and message. An error, and whatever
- * has `toJSON`, passes with all that it contains.
+ * Works like `JSON.stringify`, but an `Error` keeps its name and message. An error passes with
+ * all that it contains.
  *
  * @param isRefused chooses among the parts that JSON would lose. By default all are refused.
  * @throws JsonLoss for such a part, or as `JSON.stringify`.
@@ -36,24 +36,40 @@ export function toJson(value: unknown, isRefused: Search['isRefused'] = () => tr
   const text = JSON.stringify(value);
   if (text === undefined) return text;
   const search = { isRefused, hasError: false };
-  const loss = findLoss(value, search);
+  const loss = findLoss(value, '', search);
   if (loss !== undefined) throw new JsonLoss(`${loss.names.length === 0 ? 'it' : loss.names.reverse().join('.')} is ${loss.what}`);
   return search.hasError ? JSON.stringify(value, withErrorText) : text;
 }
 
-function findLoss(value: unknown, search: Search): Loss | undefined {
+/** Returns a text that changes with a value, even within a `Set`; undefined for a cycle. */
+export function fingerprintOf(value: unknown): string | undefined {
+  try {
+    return JSON.stringify(value, (_, part: unknown) => {
+      if (typeof part !== 'object') return `${typeof part} ${String(part)}`;
+      // Reading an iterator would use it up.
+      const isCollection = part !== null && !Array.isArray(part) && Symbol.iterator in part && !('next' in part);
+      return isCollection ? [...(part as Iterable<unknown>)] : part;
+    });
+  } catch {
+    return undefined;
+  }
+}
+
+function findLoss(given: unknown, key: string | number, search: Search): Loss | undefined {
+  const isConverted = hasToJson(given) && !isError(given) && describeLoss(given) === undefined;
+  const value = isConverted ? given.toJSON(String(key)) : given;
   if (isError(value)) {
     search.hasError = true;
     return undefined;
   }
   const what = describeLoss(value);
   if (what !== undefined && search.isRefused(value)) return { names: [], what };
-  if (typeof value !== 'object' || value === null || hasToJson(value)) return undefined;
+  if (typeof value !== 'object' || value === null) return undefined;
   for (const name of Array.isArray(value) ? value.keys() : Object.keys(value)) {
     const part: unknown = (value as Record<string, unknown>)[name];
-    // A function in an instance of a class is a method, and no data.
-    if (typeof part === 'string' || (typeof part === 'function' && isInstance(value))) continue;
-    const loss = findLoss(part, search);
+    // A function in an instance of a class is a method, and no data. `toJSON` may have copied it.
+    if (typeof part === 'string' || (typeof part === 'function' && (isConverted || isInstance(value)))) continue;
+    const loss = findLoss(part, name, search);
     loss?.names.push(name);
     if (loss !== undefined) return loss;
   }
@@ -70,7 +86,8 @@ function describeLoss(value: unknown): string | undefined {
   if (hasToJson(value)) return undefined;
   if (typeof (value as Partial<PromiseLike<unknown>>).then === 'function') return lost('a promise', 'await it');
   if (Symbol.asyncIterator in value) return lost('a stream', 'read it first');
-  if (tag === '[object Object]') return undefined;
+  if (tag === '[object Object]')
+    return hasOnlyGetters(value) ? lost('an object with getters and no public field', 'give its class a toJSON') : undefined;
   const kind = tag.slice('[object '.length, -1);
   if (ArrayBuffer.isView(value) || kind.endsWith('ArrayBuffer')) return lost(`of the type ${kind}`, BYTES_STEP);
   // Other objects of the platform, such as `Headers`, have no fields, and would become `{}`.
@@ -91,8 +108,18 @@ function isError(value: unknown): value is Error {
   return typeof value === 'object' && (value instanceof Error || Object.prototype.toString.call(value) === '[object Error]');
 }
 
-function hasToJson(value: NonNullable<unknown>): boolean {
-  return typeof (value as { toJSON?: unknown }).toJSON === 'function';
+function hasToJson(value: unknown): value is { toJSON(key: string): unknown } {
+  return typeof (value as { toJSON?: unknown } | null | undefined)?.toJSON === 'function';
+}
+
+/** Returns true for an instance that would become `{}`, although its class has getters. */
+function hasOnlyGetters(value: object): boolean {
+  if (!isInstance(value) || Object.values(value).some((field) => field !== undefined && typeof field !== 'function')) return false;
+  // The last prototype has the getter `__proto__`.
+  for (let owner = value; isInstance(owner); owner = Object.getPrototypeOf(owner))
+    if (Object.values(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(owner))).some((member) => member.get !== undefined))
+      return true;
+  return false;
 }
 
 function isInstance(value: object): boolean {

@@ -5,6 +5,7 @@
  * Standard Schema cannot list the fields of a schema. So a field counts as unknown if the output
  * lacks it, and is the same with and without it. Nothing here changes what this release reads.
  */
+import { toJson } from './json.js';
 import { type StandardSchema, validate } from './standard-schema.js';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -45,6 +46,26 @@ export async function withUnknownFields<Input>(schema: StandardSchema, stored: u
     if (isEqual(await outputOf(schema, tried), wanted)) kept = tried;
   }
   return kept as Input;
+}
+
+/**
+ * Returns an input with null for each number that is not finite, if the schema reads both alike. It
+ * may have made an `Infinity` of a stored null. Otherwise it returns the input itself.
+ */
+export async function withNulls(schema: StandardSchema, input: unknown): Promise<unknown> {
+  const lost: unknown[] = [];
+  let text: string;
+  try {
+    text = toJson(input, (part) => {
+      lost.push(part);
+      return typeof part !== 'number';
+    });
+  } catch {
+    return input;
+  }
+  if (lost.length === 0) return input;
+  const wanted = await outputOf(schema, input);
+  return wanted !== REJECTED && isEqual(await outputOf(schema, JSON.parse(text)), wanted) ? JSON.parse(text) : input;
 }
 
 async function outputOf(schema: StandardSchema, input: unknown): Promise<unknown> {
@@ -114,7 +135,7 @@ function restored(stored: unknown, input: unknown, paths: readonly Path[]): unkn
 }
 
 /** Returns false for two objects whose state cannot be seen. */
-export function isEqual(a: unknown, b: unknown, depth = 0): boolean {
+function isEqual(a: unknown, b: unknown, depth = 0): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null || depth > DEPTH_MAX) return false;
   if (isFields(a) && isFields(b)) {

@@ -20,6 +20,9 @@ interface Listeners {
  */
 const listenersBySignal = new WeakMap<AbortSignal, Listeners>();
 
+/** The arguments of `watchWaits`. */
+const watchers = new WeakMap<AbortSignal, () => () => void>();
+
 /** The errors that stand for the reasons of polyfilled signals, one for each signal. */
 const polyfillReasons = new WeakMap<AbortSignal, Error>();
 
@@ -52,12 +55,25 @@ export function onAbort(signal: AbortSignal | undefined, listener: (reason: unkn
     return nothing;
   }
   const { all, callAll } = listenersOf(signal);
-  const call = (): void => listener(abortReason(signal));
+  const onCutShort = watchers.get(signal)?.();
+  const call = (): void => {
+    onCutShort?.();
+    listener(abortReason(signal));
+  };
   if (all.size === 0) signal.addEventListener('abort', callAll, { once: true });
   all.add(call);
   return () => {
     if (all.delete(call) && all.size === 0) signal.removeEventListener('abort', callAll);
   };
+}
+
+/**
+ * Shows the owner of a signal the waits that its abort ends.
+ *
+ * @param onBegin is called by each `onAbort`. Its result is called if that listener is.
+ */
+export function watchWaits(signal: AbortSignal, onBegin: () => () => void): void {
+  watchers.set(signal, onBegin);
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   type StandardSchema,
   toJson,
   validate,
+  withNulls,
   withUnknownFields,
   withUnknownInItems,
 } from '@quorate/client/internal';
@@ -105,10 +106,13 @@ export async function decodeInput(path: string, data: Uint8Array, schema: Standa
   return (await isOwnInput(path, output, schema)) ? withUnknownInItems(schema, stored, output) : stored;
 }
 
-/** Returns an input with those fields of the stored JSON that the schema does not know. */
+/**
+ * Returns an input with those fields of the stored JSON that the schema does not know, and with the
+ * nulls that it reads as `Infinity`.
+ */
 export async function keepUnknown(path: string, data: Uint8Array, input: unknown, schema: StandardSchema | undefined): Promise<unknown> {
   if (schema === undefined || data.length === 0) return input;
-  return withUnknownFields(schema, await decodeValue(path, data, undefined), input);
+  return withNulls(schema, await withUnknownFields(schema, await decodeValue(path, data, undefined), input));
 }
 
 /** Returns true if writing a value and reading it again gives the same value. */

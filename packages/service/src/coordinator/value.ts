@@ -8,6 +8,7 @@ import {
   throwIfAborted,
   unless,
   validate,
+  withNulls,
   withSignals,
 } from '@quorate/client/internal';
 import { bindContext, pace } from '@quorate/ports/internal';
@@ -162,7 +163,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       let checked: Pick<Copy<T>, 'value'> | undefined;
       const next = async (previous: unknown): Promise<Input> => {
         const input = await change((previous === undefined ? this.#parts.initial : previous) as Previous<T, Input>);
-        checked = await this.#check(input);
+        checked = await this.#check(await withNulls(this.#parts.schema, input));
         return input;
       };
       const { text, version } = await shared.rewrite(next, { signal });
@@ -369,7 +370,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
   }
 
   /** Returns the JSON of an input, and what every instance will read. JSON may change it. */
-  async #check(input: Input): Promise<Pick<Copy<T>, 'value' | 'text'>> {
+  async #check(input: unknown): Promise<Pick<Copy<T>, 'value' | 'text'>> {
     const { name, schema } = this.#parts;
     const subject = `the value ${quoted(name)}`;
     const text = jsonOf(subject, input);

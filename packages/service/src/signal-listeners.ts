@@ -6,6 +6,14 @@
  * every signal counts as followed.
  */
 import { getEventListeners } from 'node:events';
+import { watchWaits } from '@quorate/client/internal';
+
+/** A task that may use a signal. */
+interface User {
+  hasSeenStop: boolean;
+}
+
+type Listening = Parameters<AbortSignal['addEventListener']>;
 
 /** The properties that are undefined in a signal until it gets a follower. */
 const FOLLOWER_KEYS = ((): readonly PropertyKey[] => {
@@ -20,24 +28,52 @@ export function mayHaveListeners(signal: AbortSignal): boolean {
 }
 
 /**
- * Aborts a signal, and calls `onRead` at each later use of it, or of a follower that can be found.
- * The reads of its listeners do not count, because a listener may be left over from finished work.
+ * Returns a function that aborts a signal, and marks the users that learn of it. They do so by a
+ * later use of the signal, or of a follower that can be found, or if a call of Quorate is cut short.
+ *
+ * What a listener does during the abort does not count, because it may be left over from finished
+ * work, as that of `fetch` is. An operation that was under way removes its listener afterwards.
  */
-export function abortAndWatch(controller: AbortController, reason: unknown, onRead: () => void): void {
-  const signals = [controller.signal, ...followersOf(controller.signal).filter(({ aborted }) => !aborted)];
-  controller.abort(reason);
-  const watched = (value: unknown): PropertyDescriptor => ({
-    configurable: true,
-    get() {
-      onRead();
-      return value;
-    },
-  });
-  const throwReason = (): never => {
-    throw reason;
+export function watchedAbort(controller: AbortController, currentUser: () => User | undefined): (reason: unknown) => void {
+  const { signal } = controller;
+  // An operation may end in the context of the abort, as `pipeline` does.
+  const usersByListener = new WeakMap<object, User | undefined>();
+  const addEventListener = (...args: Listening): void => {
+    if (args[1]) usersByListener.set(args[1], currentUser());
+    EventTarget.prototype.addEventListener.apply(signal, args);
   };
-  const members = { aborted: watched(true), reason: watched(reason), throwIfAborted: watched(throwReason) };
-  for (const signal of signals) Object.defineProperties(signal, members);
+  Object.defineProperty(signal, 'addEventListener', method(addEventListener));
+  watchWaits(signal, () => mark.bind(undefined, currentUser()));
+  return (reason) => {
+    const signals = [signal, ...followersOf(signal).filter(({ aborted }) => !aborted)];
+    controller.abort(reason);
+    const watched = (value: unknown): PropertyDescriptor => ({
+      configurable: true,
+      get() {
+        mark(currentUser());
+        return value;
+      },
+    });
+    const throwReason = (): never => {
+      throw reason;
+    };
+    const reads = { aborted: watched(true), reason: watched(reason), throwIfAborted: watched(throwReason) };
+    for (const each of signals) {
+      const removeEventListener = (...args: Listening): void => {
+        mark(usersByListener.get(args[1]) ?? currentUser());
+        EventTarget.prototype.removeEventListener.apply(each, args);
+      };
+      Object.defineProperties(each, { ...reads, removeEventListener: method(removeEventListener) });
+    }
+  };
+}
+
+function mark(user: User | undefined): void {
+  if (user !== undefined) user.hasSeenStop = true;
+}
+
+function method(value: unknown): PropertyDescriptor {
+  return { configurable: true, writable: true, value };
 }
 
 /** Returns the followers of a signal, if the runtime keeps weak references, as Node does. */

@@ -1,4 +1,8 @@
 /** A run that may have left its work because of a shutdown is not done. */
+import { PassThrough } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { pause } from '@quorate/client/internal';
 import { describe, expect, test } from 'vitest';
 import type { Coordinator, TaskRun } from '../../src/index.js';
 import { openQueue } from '../support/queues.js';
@@ -54,6 +58,23 @@ describe('a task that returns during a shutdown', () => {
         return world.sleep(2_000);
       },
     ],
+    [
+      'has given stopping and closing to calls that were granted before',
+      async ({ stopping }, world, coordinator) => {
+        const limiter = await coordinator.limiter('l', { atOnce: 1 });
+        const signal = coordinator.closing;
+        await pause(world.clock, 10, { signal });
+        await coordinator.locks.request('l', { signal: stopping }, () => limiter.run(() => world.sleep(2_000), { signal }));
+      },
+    ],
+    [
+      'has begun loops that end at closing',
+      (_, world, coordinator) => {
+        coordinator.lead('l', () => {});
+        coordinator.forEachSession(() => {});
+        return world.sleep(2_000);
+      },
+    ],
     ['has called markComplete', ({ stopping, markComplete }, world) => loopUntil(stopping, world).then(markComplete)],
   ])('is done if it %s', async (_, work) => {
     expect(await isGivenBack(work)).toBe(false);
@@ -73,4 +94,27 @@ test.each([
   await world.pass(62_000);
   await world.settled(coordinator.close());
   expect(await world.settled(other.coordinator.job('letters').lastRun())).toMatchObject({ outcome });
+});
+
+describe.each(['stopping', 'closing'] as const)('a task that catches the abort of %s, saves its progress and returns', (name) => {
+  test.each<[string, (signal: AbortSignal, world: World) => Promise<unknown>]>([
+    ['a timer of Node', (signal) => sleep(60_000, undefined, { signal })],
+    ['a pipeline', (signal) => pipeline(new PassThrough(), new PassThrough(), { signal })],
+    ['a call of Quorate', (signal, world) => pause(world.clock, 60_000, { signal })],
+  ])('runs again after %s', async (_, wait) => {
+    const work: Work = async ({ stopping }, world, { closing }) => {
+      await wait({ stopping, closing }[name], world).catch(() => {});
+      await world.sleep(500);
+    };
+    expect(await isGivenBack(work)).toBe(true);
+  });
+});
+
+test('a task that learns of the stop only by its own listener counts as done', async () => {
+  const work: Work = ({ stopping }, world) => {
+    const own = new AbortController();
+    stopping.addEventListener('abort', () => own.abort());
+    return loopUntil(own.signal, world);
+  };
+  expect(await isGivenBack(work)).toBe(false);
 });

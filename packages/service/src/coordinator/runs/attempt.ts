@@ -3,7 +3,7 @@ import { checkedController, isStall } from '@quorate/client/internal';
 import { bindContext, type Clock, pace, type Timer } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { isRecipeError, RecipeError } from '@quorate/recipes';
-import { abortAndWatch, mayHaveListeners } from '../../signal-listeners.js';
+import { mayHaveListeners, watchedAbort } from '../../signal-listeners.js';
 import { isCausedBy, type Task } from '../tasks.js';
 import { turnsOf } from '../turns.js';
 import { endOf, type RunEnd, type RunFacts, type StopCause } from './ends.js';
@@ -114,20 +114,21 @@ export class Attempt {
 
   #newStopping(): Stopping {
     const { clock, task } = this.#options;
-    const onRead = (): void => void (task.hasSeenStop = true);
     let hasAborted = false;
+    // Many signals are aborted in turns, so a task may read this one before its turn has come.
+    const controller = checkedController(() => {
+      if (this.#stopped === undefined || hasAborted) return;
+      task.hasSeenStop = true;
+      update();
+    });
+    const abort = watchedAbort(controller, () => task);
     // The listeners must not see the context of the caller of `stop`, which may be another task.
-    const update = bindContext(() => {
+    const update = bindContext((): void => {
       if (this.#stopped === undefined || hasAborted) return;
       hasAborted = true;
       this.#isJustStopped = this.#stopped.cause === 'shutdown' && mayHaveListeners(controller.signal);
-      abortAndWatch(controller, this.#stopped.reason, onRead);
+      abort(this.#stopped.reason);
       if (this.#isJustStopped) turnsOf(clock).atEndOfTurn(() => (this.#isJustStopped = false));
-    });
-    const controller: AbortController = checkedController(() => {
-      if (this.#stopped === undefined || hasAborted) return;
-      update();
-      onRead();
     });
     return { signal: controller.signal, update };
   }

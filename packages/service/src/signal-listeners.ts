@@ -29,7 +29,7 @@ export function mayHaveListeners(signal: AbortSignal): boolean {
 
 /**
  * Returns a function that aborts a signal, and marks the users that learn of it. They do so by a
- * later use of the signal, or of a follower that can be found, or if a call of Quorate is cut short.
+ * later use of the signal, or of a follower that can be found, or if it ends a call of Quorate.
  *
  * What a listener does during the abort does not count, because it may be left over from finished
  * work, as that of `fetch` is. An operation that was under way removes its listener afterwards.

@@ -117,13 +117,14 @@ test.each([
   }
 });
 
-test('a task learns of a shutdown while it can still use its locks, and is done if it returns', async () => {
+test('a task learns of a shutdown while it can still use its locks, and is done if it says so', async () => {
   const world = await SlowWorld.open();
   const instance = await world.join();
   const { coordinator } = instance;
   const seen: unknown[] = [];
-  coordinator.job('import', '* * * * *', { rerun: true }, async ({ stopping, signal }) => {
+  coordinator.job('import', '* * * * *', { rerun: true }, async ({ stopping, signal, markComplete }) => {
     await world.sleep(instance, HOUR_MS, stopping);
+    markComplete();
     seen.push(
       stopping.reason.code,
       coordinator.closing.aborted,

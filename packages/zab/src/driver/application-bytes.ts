@@ -1,9 +1,9 @@
 /**
  * The bytes that pass between an application and its driver. What the application gets must not
  * depend on the transport, the store or a restart, or else its replicas could diverge. A transport
- * and a store get the class of bytes that was given, because they may use the methods of a Buffer.
+ * and a store may use the methods of a Buffer, so a readable array that is passed on becomes one.
  */
-import { CUT_BYTES_MAX, copyOfBytes, isWholePiece, NodeBuffer, ReadableArray } from '@quorate/protocol/internal';
+import { CUT_BYTES_MAX, copyOfBytes, isWholePiece, JOINED_BYTES_MAX, NodeBuffer, ReadableArray } from '@quorate/protocol/internal';
 import type { ReplicaOptions } from './replica-options.js';
 
 /** The most bytes that V8 keeps within an array. To copy them is quicker than to read `buffer`. */
@@ -25,39 +25,32 @@ export interface ApplicationBytes {
   readonly ownPieces: (pieces: readonly Uint8Array[]) => Uint8Array[];
 }
 
-/** A readable array made from a Buffer. It becomes one again if the application passes it on. */
-class ReadableBuffer extends ReadableArray {
-  static {
-    Reflect.deleteProperty(ReadableBuffer.prototype, 'constructor');
-  }
-}
-
 export function applicationBytes({ copyBytes = true }: ReplicaOptions): ApplicationBytes {
   if (!copyBytes) return { copy: unchanged, exact: unchanged, own: unchanged, exactPieces: listed, ownPieces: listed };
   return { copy, exact, own, exactPieces: (pieces) => rejoined(pieces, exact), ownPieces: (pieces) => rejoined(pieces, own) };
 }
 
+/** Returns the same memory for a transport or a store. */
+export function passedOn(bytes: Uint8Array): Uint8Array {
+  return bytes instanceof ReadableArray ? (NodeBuffer?.from(bytes.buffer, bytes.byteOffset, bytes.length) ?? bytes) : bytes;
+}
+
 function copy(bytes: Uint8Array): Uint8Array {
-  const copied = copyOfBytes(bytes);
-  return bytes instanceof ReadableBuffer && NodeBuffer !== undefined ? NodeBuffer.from(copied.buffer) : copied;
+  return copyOfBytes(passedOn(bytes));
 }
 
 function exact(bytes: Uint8Array): Uint8Array {
   if (bytes.length <= INLINE_BYTES_MAX || bytes.length !== bytes.buffer.byteLength) return own(bytes);
-  return new (readableClassOf(bytes))(bytes.buffer as ArrayBuffer);
+  return new ReadableArray(bytes.buffer as ArrayBuffer);
 }
 
 function own(bytes: Uint8Array): Uint8Array {
-  return new (readableClassOf(bytes))(bytes);
-}
-
-function readableClassOf(bytes: Uint8Array): typeof ReadableArray {
-  return NodeBuffer?.isBuffer(bytes) === true ? ReadableBuffer : ReadableArray;
+  return new ReadableArray(bytes);
 }
 
 /**
  * Undoes the cuts that a leader or a store has made in large pieces, perhaps within a character.
- * Empty pieces are left out.
+ * Empty pieces are left out. A piece that has come whole is never cut.
  *
  * @param convert gets each piece that stays as it is.
  */
@@ -65,21 +58,19 @@ function rejoined(pieces: readonly Uint8Array[], convert: Convert): Uint8Array[]
   const whole: Uint8Array[] = [];
   const cuts: Uint8Array[] = [];
   for (const piece of pieces) {
-    const beginsHere = cuts.length === 0;
-    const cutsOfPiece = Math.ceil(piece.length / CUT_BYTES_MAX);
-    for (let at = 0; at < piece.length; at += CUT_BYTES_MAX) {
-      cuts.push(piece.subarray(at, at + CUT_BYTES_MAX));
-      if (!isWholePiece(cuts)) continue;
-      whole.push(beginsHere && cuts.length === cutsOfPiece ? convert(piece) : joined(cuts));
-      cuts.length = 0;
-    }
+    if (cuts.length === 0 && (piece.length % CUT_BYTES_MAX > 0 || piece.length >= JOINED_BYTES_MAX)) whole.push(convert(piece));
+    else
+      for (let at = 0; at < piece.length; at += CUT_BYTES_MAX) {
+        cuts.push(piece.subarray(at, at + CUT_BYTES_MAX));
+        if (isWholePiece(cuts)) whole.push(joined(cuts.splice(0)));
+      }
   }
   if (cuts.length > 0) whole.push(joined(cuts));
   return whole;
 }
 
 function joined(cuts: readonly Uint8Array[]): Uint8Array {
-  const piece = new (readableClassOf(cuts[0] as Uint8Array))(cuts.reduce((length, cut) => length + cut.length, 0));
+  const piece = new ReadableArray(cuts.reduce((length, cut) => length + cut.length, 0));
   for (const [index, cut] of cuts.entries()) piece.set(cut, index * CUT_BYTES_MAX);
   return piece;
 }

@@ -52,7 +52,7 @@ describe.each(NAMES)("behind another client's %s", (first) => {
     const release = await settled(hold(first, place.client));
     const holding = hold(second, await connect());
     expect(await outcomeOf(holding)).toBe(shares(first, second) ? 'holds' : 'waits');
-    const warning = expect.stringMatching(/waits for \/p\/\S+\d{10}, a znode of another recipe.*a path of its own/);
+    const warning = expect.stringMatching(/stands behind \/p\/\S+\d{10}, a znode of another recipe.*a path of its own/);
     expect(warnings).toEqual(recipeOf(first) === recipeOf(second) ? [] : [warning]);
     await settled(release());
     await settled((await settled(holding))());
@@ -61,7 +61,9 @@ describe.each(NAMES)("behind another client's %s", (first) => {
   it.each(['Lock', 'reader', 'writer', 'Semaphore'] as const)('a %s that tries or times out names the holder', async (second) => {
     const release = await settled(hold(first, place.client));
     const lock = lockOf[second](await connect());
-    expect((await settled(lock.tryAcquire())) !== undefined).toBe(shares(first, second));
+    for (let tries = 0; tries < (shares(first, second) ? 1 : 2); tries++)
+      expect((await settled(lock.tryAcquire())) !== undefined).toBe(shares(first, second));
+    expect(warnings).toHaveLength(recipeOf(first) === recipeOf(second) ? 0 : 1);
     if (!shares(first, second))
       await expect(settled(lock.acquire({ timeoutMs: 2_000 }))).rejects.toMatchObject({ reason: 'HELD', holders: [{}] });
     await settled(release());

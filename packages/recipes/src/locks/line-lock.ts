@@ -86,7 +86,9 @@ export class LineLock<Kind extends string = string> {
     throwIfAborted(options.signal);
     const { line } = this.#options;
     const takeIfFree = async (place: OwnMember): Promise<Hold | undefined> => {
-      const isFree = obstacleOf(await line.before(place, options), place.mode) === undefined;
+      const before = await line.before(place, options);
+      const isFree = obstacleOf(before, place.mode) === undefined;
+      if (!isFree) warnOfOtherRecipe(this.client, this.path, place.kind, before);
       return isFree && !this.client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
     };
     return this.#requests.whileWaiting(() => this.#standInLine(takeIfFree, options));

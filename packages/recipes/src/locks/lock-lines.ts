@@ -22,6 +22,9 @@ const LOCK_NAMES: LineNames<LockKind> = {
   write: ['__WRIT__', 'write-'],
 };
 
+/** The znode of which each client has last warned. A caller may try again and again. */
+const lastWarned = new WeakMap<Client, string>();
+
 /** Returns the line of the locks and the candidates at a path. */
 export function lockLine(client: Client, path: string, options: ZnodeOptions = {}): Line<LockKind> {
   return new Line(client, path, LOCK_NAMES, { ...options, inner: leaseLine(client, path) });
@@ -38,17 +41,20 @@ export function leaseLine(client: Client, path: string, options?: ZnodeOptions):
 }
 
 /**
- * Warns if a wait begins behind another recipe. That wait may never end: a latch leads for good,
- * and a holder may be waiting for a recipe that stands further back.
+ * Warns if a request stands behind another recipe. It may never hold: a latch leads for good, and
+ * a holder may be waiting for a recipe that stands further back.
  *
  * @param kind that of the member that waits.
  */
-export function warnOfOtherRecipe({ logger }: Client, path: string, kind: string, before: readonly Member<string>[]): void {
+export function warnOfOtherRecipe(client: Client, path: string, kind: string, before: readonly Member<string>[]): void {
   const other = before.find((member) => !isSameRecipe(kind, member));
   if (other === undefined) return;
   const znode = joinPath(path, other.name);
+  if (lastWarned.get(client) === znode) return;
+  lastWarned.set(client, znode);
+  const { logger } = client;
   const message =
-    `a request at ${path} waits for ${znode}, a znode of another recipe, and may wait for ever. ` +
+    `a request at ${path} stands behind ${znode}, a znode of another recipe, and may never hold. ` +
     'Unless one recipe is replacing the other, give each a path of its own';
   if (logger === undefined) platformWarning(message);
   else logTo(logger, 'warn', { path, znode }, message);

@@ -144,7 +144,10 @@ export class Semaphore {
    */
   async #takeIfLeft(place: OwnMember, options: CallOptions): Promise<Hold | undefined> {
     const [before, other] = await Promise.all([this.#leases.before(place, options), this.#others.lastBefore(place.czxid, options)]);
-    if (other !== undefined) return undefined;
+    if (other !== undefined) {
+      warnOfOtherRecipe(this.#client, this.path, place.kind, [other]);
+      return undefined;
+    }
     const waiting = Math.max(0, (await this.#waiting.members(options)).length - 1);
     return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
   }

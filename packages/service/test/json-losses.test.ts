@@ -110,8 +110,14 @@ test('the result of toJSON is searched, and may be the object itself or have its
   const [same, copied] = [new Customer(), new Customer()];
   Object.assign(same, { toJSON: () => same });
   Object.defineProperty(copied, 'toJSON', { value: () => ({ ...copied }) });
-  const kept = [same, copied, Object.assign(new Money(), { unit: 'EUR' }), new (class {})()];
-  expect(await world.settled(queue.run(kept))).toEqual([{ name: 'ann' }, { name: 'ann' }, { unit: 'EUR' }, {}]);
+  const kept = [
+    same,
+    copied,
+    Object.assign(new Money(), { unit: 'EUR' }),
+    new (class {})(),
+    Object.assign(new Money(), { unit: undefined }),
+  ];
+  expect(await world.settled(queue.run(kept))).toEqual([{ name: 'ann' }, { name: 'ann' }, { unit: 'EUR' }, {}, {}]);
 });
 
 test('an update keeps an Infinity that the schema makes of null, and refuses another', async () => {

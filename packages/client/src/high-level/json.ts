@@ -46,9 +46,12 @@ export function fingerprintOf(value: unknown): string | undefined {
   try {
     return JSON.stringify(value, (_, part: unknown) => {
       if (typeof part !== 'object') return `${typeof part} ${String(part)}`;
+      if (part === null || Array.isArray(part) || !isInstance(part)) return part;
       // Reading an iterator would use it up.
-      const isCollection = part !== null && !Array.isArray(part) && Symbol.iterator in part && !('next' in part);
-      return isCollection ? [...(part as Iterable<unknown>)] : part;
+      if (Symbol.iterator in part && !('next' in part)) return [...(part as Iterable<unknown>)];
+      // Getters show private fields. One that returns an object may make a new one at each level.
+      const shown = gettersOf(part).map((name): unknown => Reflect.get(part, name));
+      return [{ ...part }, shown.filter((each) => typeof each !== 'object')];
     });
   } catch {
     return undefined;
@@ -114,12 +117,17 @@ function hasToJson(value: unknown): value is { toJSON(key: string): unknown } {
 
 /** Returns true for an instance that would become `{}`, although its class has getters. */
 function hasOnlyGetters(value: object): boolean {
-  if (!isInstance(value) || Object.values(value).some((field) => field !== undefined && typeof field !== 'function')) return false;
+  if (!isInstance(value) || Object.values(value).some((field) => typeof field !== 'function')) return false;
+  return gettersOf(value).length > 0;
+}
+
+/** Returns the names of the getters of an object's classes. */
+function gettersOf(value: object): string[] {
   // The last prototype has the getter `__proto__`.
-  for (let owner = value; isInstance(owner); owner = Object.getPrototypeOf(owner))
-    if (Object.values(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(owner))).some((member) => member.get !== undefined))
-      return true;
-  return false;
+  if (!isInstance(value)) return [];
+  const prototype: object = Object.getPrototypeOf(value);
+  const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  return [...members.flatMap(([name, { get }]) => (get === undefined ? [] : [name])), ...gettersOf(prototype)];
 }
 
 function isInstance(value: object): boolean {

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { fingerprintOf } from '../src/high-level/json.js';
+
+class Money {
+  readonly #cents: number;
+  constructor(cents: number) {
+    this.#cents = cents;
+  }
+  get cents(): number {
+    return this.#cents;
+  }
+  get negated(): Money {
+    return new Money(-this.#cents);
+  }
+}
+
+test.each<(number: number) => unknown>([(cents) => new Money(cents), (count) => new RegExp(`a{${count}}`), (item) => new Set([item])])(
+  'a fingerprint changes only with a state that JSON does not show (%#)',
+  (make) => {
+    const [first, same, other] = [1, 1, 2].map((number) => fingerprintOf({ part: make(number) }));
+    expect([same === first, other === first]).toEqual([true, false]);
+  },
+);

@@ -182,10 +182,11 @@ async function getAcl({ client, shown = String, values, args: [path = ''] }: Inv
 
 async function setAcl({ client, values, args: [path = '', given = ''] }: Invocation): Promise<Answer> {
   const acl = aclOf(given);
+  if (values.recursive === true && values.version !== undefined) throw new UsageError('-v guards one znode: leave it out with -R');
   // The listing comes first, because the new ACL may forbid it.
   const below = values.recursive === true ? (await descendants(client, path)).slice(1) : [];
   // Children come first, so that a znode with the new ACL shows that all below it have it too.
-  await inBatches(below.reverse(), (each) => unless('NO_NODE', client.setACL(each, acl, versionOf(values))));
+  await inBatches(below.reverse(), (each) => unless('NO_NODE', client.setACL(each, acl)));
   const stat = await client.setACL(path, acl, versionOf(values));
   return { text: values.stat === true ? statText(stat) : '', json: { stat: statJson(stat) } };
 }

@@ -18,6 +18,10 @@ test('setAcl -R changes a znode only after its children, in case it is interrupt
   const client = await ensemble.connect();
   await client.ensurePath('/a/b/c');
   const setACL = vi.spyOn(client, 'setACL');
+  const guarded = commands
+    .get('setAcl')
+    ?.run({ client, values: { recursive: true, version: '0' }, args: ['/a', 'world:anyone:r'], onEvent: () => {} });
+  await expect(guarded).rejects.toThrow('leave it out with -R');
   await commands.get('setAcl')?.run({ client, values: { recursive: true }, args: ['/a', 'world:anyone:r'], onEvent: () => {} });
   expect(setACL.mock.calls.map(([path]) => path)).toEqual(['/a/b/c', '/a/b', '/a']);
 });

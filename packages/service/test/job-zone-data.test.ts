@@ -84,12 +84,15 @@ test('a job of every four hours loses no run if its instance gets data that are 
   expect(runs.map((ms) => new Date(ms).getUTCHours())).toEqual([8, 11, 15]);
 });
 
-test.each(['*/10 * * * 1-5', '0 */10 * * * 1-5'])('"%s" has no gap if the earlier instance stops', (expression) => {
-  const [fromMs, stopMs] = [Date.parse('2027-01-11T06:50Z'), Date.parse('2027-01-11T09:02Z')];
-  const planners = ['America/Phoenix', 'America/Los_Angeles'].map((data) => plannerOf(expression, data, fromMs));
-  const runs = runsOf(fromMs, 0.2, (nowMs) => planners.slice(nowMs < stopMs ? 0 : 1));
-  expect(runs.filter((ms) => ms > stopMs && ms < stopMs + 3_600_000)).toHaveLength(6);
-});
+test.each(['*/10 * * * 1-5', '0 */10 * * * 1-5', '0,10,20,30,40,50 * * * 1-5'])(
+  '"%s" has no gap if the earlier instance stops',
+  (expression) => {
+    const [fromMs, stopMs] = [Date.parse('2027-01-11T06:50Z'), Date.parse('2027-01-11T09:02Z')];
+    const planners = ['America/Phoenix', 'America/Los_Angeles'].map((data) => plannerOf(expression, data, fromMs));
+    const runs = runsOf(fromMs, 0.2, (nowMs) => planners.slice(nowMs < stopMs ? 0 : 1));
+    expect(runs.filter((ms) => ms > stopMs && ms < stopMs + 3_600_000)).toHaveLength(6);
+  },
+);
 
 test('an instance that is left alone within a range runs the rest of it', () => {
   const fromMs = Date.parse('2027-01-11T10:00Z');

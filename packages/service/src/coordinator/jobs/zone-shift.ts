@@ -40,7 +40,7 @@ export function zoneShiftMs(schedule: Schedule, record: JobRecord, knownMs: numb
 /** Returns true for a job that runs every few minutes. A shift would stop it for an hour. */
 function hasIntervalOfMinutes(expression = ''): boolean {
   const fields = expression.trim().split(/\s+/);
-  return /[*/]/.test(fields[fields.length > 5 ? 1 : 0] ?? '');
+  return /[*/-]|,.*,/.test(fields[fields.length > 5 ? 1 : 0] ?? '');
 }
 
 /** Returns a schedule without its times up to the given one. */

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { CUT_BYTES_MAX } from '@quorate/protocol/internal';
 import type { ReplicaOptions, Run, Storage } from '@quorate/zab';
 import { expect, test } from 'vitest';
-import { applicationBytes, passedOn } from '../src/driver/application-bytes.js';
+import { applicationBytes } from '../src/driver/application-bytes.js';
 import { type Texts, TextsEnsemble } from './support/texts.js';
 
 const plain = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -83,10 +83,11 @@ test('a piece that is whole and exact is copied only for an application that may
   expect(shared(ownPieces(given))).toEqual([false, false, false]);
 });
 
-test('bytes are equal whatever class they had before, and are passed on as a Buffer', () => {
-  const { exact } = applicationBytes({} as never);
+test('bytes are equal whatever class they had before, and are passed on as a Buffer after one', () => {
+  const { exact, passOn } = applicationBytes({} as never);
+  expect(Buffer.isBuffer(passOn(exact(plain('ann'))))).toBe(false);
   expect(isDeepStrictEqual(exact(Buffer.from('ann')), exact(plain('ann')))).toBe(true);
-  expect((passedOn(exact(plain('>ann')).subarray(1)) as Buffer).toString('base64')).toBe(btoa('ann'));
+  expect((passOn(exact(plain('>ann')).subarray(1)) as Buffer).toString('base64')).toBe(btoa('ann'));
 });
 
 test('without copyBytes, the arrays stay those that were given', () => {
@@ -96,7 +97,7 @@ test('without copyBytes, the arrays stay those that were given', () => {
     expect(got.map((bytes, at) => bytes === given[at])).toEqual([true, true]);
 });
 
-test.each([plain, Buffer.from])("a user's store gets the class of %o, and a Buffer for bytes that the application passes on", (encode) => {
+test.each([plain, Buffer.from])("a user's store gets the class of %o, also for bytes that the application passes on", (encode) => {
   const seen = new Set<string>();
   const see = (what: string, arrays: Iterable<Uint8Array>): void => {
     for (const bytes of arrays) seen.add(`${what} ${(bytes as Buffer).toString('base64')}`);
@@ -130,5 +131,5 @@ test.each([plain, Buffer.from])("a user's store gets the class of %o, and a Buff
     ensemble.settle();
   }
   const shown = (text: string): string => (encode(text) as Buffer).toString('base64');
-  expect(seen).toEqual(new Set([`txn ${shown('ann')}`, `txn ${btoa('bob')}`, `piece ${shown('state')}`]));
+  expect(seen).toEqual(new Set([`txn ${shown('ann')}`, `txn ${shown('bob')}`, `piece ${shown('state')}`]));
 });

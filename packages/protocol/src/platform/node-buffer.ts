@@ -1,5 +1,6 @@
 /** Node's `Buffer`, as far as it is needed to hand bytes to a user's transport or store. */
 interface BufferClass {
+  isBuffer(bytes: Uint8Array): boolean;
   from(buffer: ArrayBufferLike, byteOffset: number, length: number): Uint8Array;
 }
 

@@ -1,7 +1,7 @@
 /**
  * The bytes that pass between an application and its driver. What the application gets must not
  * depend on the transport, the store or a restart, or else its replicas could diverge. A transport
- * and a store may use the methods of a Buffer, so a readable array that is passed on becomes one.
+ * and a store may depend on the class of bytes, so what is passed on is a Buffer if others were.
  */
 import { CUT_BYTES_MAX, copyOfBytes, isWholePiece, JOINED_BYTES_MAX, NodeBuffer, ReadableArray } from '@quorate/protocol/internal';
 import type { ReplicaOptions } from './replica-options.js';
@@ -15,6 +15,8 @@ type Convert = (bytes: Uint8Array) => Uint8Array;
 export interface ApplicationBytes {
   /** Returns bytes for the transport and the store. Later changes of the original miss them. */
   readonly copy: Convert;
+  /** Does the same without a copy. */
+  readonly passOn: Convert;
   /** Returns readable bytes that fill their `ArrayBuffer`. The log may hold the same memory. */
   readonly exact: Convert;
   /** Returns a readable copy. */
@@ -26,17 +28,24 @@ export interface ApplicationBytes {
 }
 
 export function applicationBytes({ copyBytes = true }: ReplicaOptions): ApplicationBytes {
-  if (!copyBytes) return { copy: unchanged, exact: unchanged, own: unchanged, exactPieces: listed, ownPieces: listed };
-  return { copy, exact, own, exactPieces: (pieces) => rejoined(pieces, exact), ownPieces: (pieces) => rejoined(pieces, own) };
-}
-
-/** Returns the same memory for a transport or a store. */
-export function passedOn(bytes: Uint8Array): Uint8Array {
-  return bytes instanceof ReadableArray ? (NodeBuffer?.from(bytes.buffer, bytes.byteOffset, bytes.length) ?? bytes) : bytes;
-}
-
-function copy(bytes: Uint8Array): Uint8Array {
-  return copyOfBytes(passedOn(bytes));
+  if (!copyBytes) return { copy: unchanged, passOn: unchanged, exact: unchanged, own: unchanged, exactPieces: listed, ownPieces: listed };
+  let hasSeenBuffer = false;
+  const see = (bytes: Uint8Array): Uint8Array => {
+    hasSeenBuffer ||= NodeBuffer?.isBuffer(bytes) === true;
+    return bytes;
+  };
+  const passOn = (bytes: Uint8Array): Uint8Array =>
+    hasSeenBuffer && bytes instanceof ReadableArray
+      ? (NodeBuffer?.from(bytes.buffer, bytes.byteOffset, bytes.length) ?? bytes)
+      : see(bytes);
+  return {
+    copy: (bytes) => copyOfBytes(passOn(bytes)),
+    passOn,
+    exact: (bytes) => exact(see(bytes)),
+    own: (bytes) => own(see(bytes)),
+    exactPieces: (pieces) => rejoined(pieces.map(see), exact),
+    ownPieces: (pieces) => rejoined(pieces.map(see), own),
+  };
 }
 
 function exact(bytes: Uint8Array): Uint8Array {
@@ -50,7 +59,7 @@ function own(bytes: Uint8Array): Uint8Array {
 
 /**
  * Undoes the cuts that a leader or a store has made in large pieces, perhaps within a character.
- * Empty pieces are left out. A piece that has come whole is never cut.
+ * Empty pieces are left out. A whole piece is cut only if it is joined to the one before.
  *
  * @param convert gets each piece that stays as it is.
  */

@@ -7,7 +7,7 @@ import type { Application, QuickRestart } from '../application.js';
 import type { Run } from '../log.js';
 import type { Config } from '../membership/config.js';
 import type { Snapshot } from '../storage.js';
-import { type ApplicationBytes, passedOn } from './application-bytes.js';
+import type { ApplicationBytes } from './application-bytes.js';
 import { checkBytes, checkFinished, checkMethods, checkSynchronous, isBytes, isGeneratorMethod, typeName } from './arguments.js';
 import type { GuardedReconfiguration } from './guarded-reconfiguration.js';
 import { LazyPieces } from './lazy-pieces.js';
@@ -94,7 +94,7 @@ export class GuardedApplication {
     const guarded = new LazyPieces(pieces, {
       onPiece: (piece) => {
         checkBytes('each piece of a snapshot', piece);
-        const own = isLazy && method === 'localSnapshot' ? passedOn(piece) : this.#bytes.copy(piece);
+        const own = isLazy && method === 'localSnapshot' ? this.#bytes.passOn(piece) : this.#bytes.copy(piece);
         if (isSearched) kept.push(own);
         return own;
       },

@@ -14,10 +14,22 @@ class Money {
   }
 }
 
-test.each<(number: number) => unknown>([(cents) => new Money(cents), (count) => new RegExp(`a{${count}}`), (item) => new Set([item])])(
-  'a fingerprint changes only with a state that JSON does not show (%#)',
-  (make) => {
-    const [first, same, other] = [1, 1, 2].map((number) => fingerprintOf({ part: make(number) }));
-    expect([same === first, other === first]).toEqual([true, false]);
-  },
-);
+class Tags {
+  readonly #all: number[];
+  constructor(tag: number) {
+    this.#all = [tag];
+  }
+  get all(): number[] {
+    return this.#all;
+  }
+}
+
+test.each<(number: number) => unknown>([
+  (cents) => new Money(cents),
+  (tag) => new Tags(tag),
+  (count) => new RegExp(`a{${count}}`),
+  (item) => new Set([item]),
+])('a fingerprint changes only with a state that JSON does not show (%#)', (make) => {
+  const [first, same, other] = [1, 1, 2].map((number) => fingerprintOf({ part: make(number) }));
+  expect([same === first, other === first]).toEqual([true, false]);
+});

@@ -49,9 +49,9 @@ export function fingerprintOf(value: unknown): string | undefined {
       if (part === null || Array.isArray(part) || !isInstance(part)) return part;
       // Reading an iterator would use it up.
       if (Symbol.iterator in part && !('next' in part)) return [...(part as Iterable<unknown>)];
-      // Getters show private fields. One that returns an object may make a new one at each level.
+      // Getters show private fields. One may make a new object of its own class at each level.
       const shown = gettersOf(part).map((name): unknown => Reflect.get(part, name));
-      return [{ ...part }, shown.filter((each) => typeof each !== 'object')];
+      return [{ ...part }, shown.filter((each) => Object(each).constructor !== part.constructor)];
     });
   } catch {
     return undefined;

@@ -83,11 +83,11 @@ test('a piece that is whole and exact is copied only for an application that may
   expect(shared(ownPieces(given))).toEqual([false, false, false]);
 });
 
-test('bytes are equal whatever class they had before, and are passed on as a Buffer after one', () => {
+test('bytes are equal whatever class they had before, and only those of a Buffer are passed on as one', () => {
   const { exact, passOn } = applicationBytes({} as never);
-  expect(Buffer.isBuffer(passOn(exact(plain('ann'))))).toBe(false);
   expect(isDeepStrictEqual(exact(Buffer.from('ann')), exact(plain('ann')))).toBe(true);
-  expect((passOn(exact(plain('>ann')).subarray(1)) as Buffer).toString('base64')).toBe(btoa('ann'));
+  expect(Buffer.isBuffer(passOn(exact(plain('ann'))))).toBe(false);
+  expect((passOn(exact(Buffer.from('>ann')).subarray(1)) as Buffer).toString('base64')).toBe(btoa('ann'));
 });
 
 test('without copyBytes, the arrays stay those that were given', () => {

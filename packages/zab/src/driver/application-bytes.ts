@@ -1,13 +1,16 @@
 /**
  * The bytes that pass between an application and its driver. What the application gets must not
  * depend on the transport, the store or a restart, or else its replicas could diverge. A transport
- * and a store may depend on the class of bytes, so what is passed on is a Buffer if others were.
+ * and a store may depend on the class of bytes, so what came as a Buffer is passed on as one.
  */
 import { CUT_BYTES_MAX, copyOfBytes, isWholePiece, JOINED_BYTES_MAX, NodeBuffer, ReadableArray } from '@quorate/protocol/internal';
 import type { ReplicaOptions } from './replica-options.js';
 
 /** The most bytes that V8 keeps within an array. To copy them is quicker than to read `buffer`. */
 const INLINE_BYTES_MAX = 64;
+
+/** The memory of the readable arrays that were made from a Buffer. Their parts share it. */
+const fromBuffers = new WeakSet<ArrayBufferLike>();
 
 type Convert = (bytes: Uint8Array) => Uint8Array;
 
@@ -29,32 +32,30 @@ export interface ApplicationBytes {
 
 export function applicationBytes({ copyBytes = true }: ReplicaOptions): ApplicationBytes {
   if (!copyBytes) return { copy: unchanged, passOn: unchanged, exact: unchanged, own: unchanged, exactPieces: listed, ownPieces: listed };
-  let hasSeenBuffer = false;
-  const see = (bytes: Uint8Array): Uint8Array => {
-    hasSeenBuffer ||= NodeBuffer?.isBuffer(bytes) === true;
-    return bytes;
-  };
-  const passOn = (bytes: Uint8Array): Uint8Array =>
-    hasSeenBuffer && bytes instanceof ReadableArray
-      ? (NodeBuffer?.from(bytes.buffer, bytes.byteOffset, bytes.length) ?? bytes)
-      : see(bytes);
-  return {
-    copy: (bytes) => copyOfBytes(passOn(bytes)),
-    passOn,
-    exact: (bytes) => exact(see(bytes)),
-    own: (bytes) => own(see(bytes)),
-    exactPieces: (pieces) => rejoined(pieces.map(see), exact),
-    ownPieces: (pieces) => rejoined(pieces.map(see), own),
-  };
+  return { copy, passOn, exact, own, exactPieces: (pieces) => rejoined(pieces, exact), ownPieces: (pieces) => rejoined(pieces, own) };
+}
+
+function copy(bytes: Uint8Array): Uint8Array {
+  return copyOfBytes(passOn(bytes));
+}
+
+function passOn(bytes: Uint8Array): Uint8Array {
+  if (NodeBuffer === undefined || !(bytes instanceof ReadableArray) || !fromBuffers.has(bytes.buffer)) return bytes;
+  return NodeBuffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
 function exact(bytes: Uint8Array): Uint8Array {
   if (bytes.length <= INLINE_BYTES_MAX || bytes.length !== bytes.buffer.byteLength) return own(bytes);
-  return new ReadableArray(bytes.buffer as ArrayBuffer);
+  return madeFrom(bytes, new ReadableArray(bytes.buffer as ArrayBuffer));
 }
 
 function own(bytes: Uint8Array): Uint8Array {
-  return new ReadableArray(bytes);
+  return madeFrom(bytes, new ReadableArray(bytes));
+}
+
+function madeFrom(source: Uint8Array, readable: Uint8Array): Uint8Array {
+  if (NodeBuffer?.isBuffer(source) === true) fromBuffers.add(readable.buffer);
+  return readable;
 }
 
 /**
@@ -81,7 +82,7 @@ function rejoined(pieces: readonly Uint8Array[], convert: Convert): Uint8Array[]
 function joined(cuts: readonly Uint8Array[]): Uint8Array {
   const piece = new ReadableArray(cuts.reduce((length, cut) => length + cut.length, 0));
   for (const [index, cut] of cuts.entries()) piece.set(cut, index * CUT_BYTES_MAX);
-  return piece;
+  return madeFrom(cuts[0] as Uint8Array, piece);
 }
 
 function unchanged(bytes: Uint8Array): Uint8Array {

@@ -33,3 +33,19 @@ test.each<(number: number) => unknown>([
   const [first, same, other] = [1, 1, 2].map((number) => fingerprintOf({ part: make(number) }));
   expect([same === first, other === first]).toEqual([true, false]);
 });
+
+test('a getter that leads back to its owner is followed once', () => {
+  class Page {
+    readonly #book = book;
+    get book(): unknown {
+      return this.#book;
+    }
+  }
+  const book: object = new (class {
+    get pages(): Page[] {
+      return [page];
+    }
+  })();
+  const page = new Page();
+  expect(fingerprintOf(book)).toContain('instance 0');
+});

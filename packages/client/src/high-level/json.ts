@@ -43,10 +43,14 @@ export function toJson(value: unknown, isRefused: Search['isRefused'] = () => tr
 
 /** Returns a text that changes with a value, even within a `Set`; undefined for a cycle. */
 export function fingerprintOf(value: unknown): string | undefined {
+  const seen = new Map<object, number>();
   try {
     return JSON.stringify(value, (_, part: unknown) => {
       if (typeof part !== 'object') return `${typeof part} ${String(part)}`;
       if (part === null || Array.isArray(part) || !isInstance(part)) return part;
+      // A getter may lead back to its owner, by a cycle that `JSON.stringify` does not see.
+      if (seen.has(part)) return `instance ${seen.get(part)}`;
+      seen.set(part, seen.size);
       // Reading an iterator would use it up.
       if (Symbol.iterator in part && !('next' in part)) return [...(part as Iterable<unknown>)];
       // Getters show private fields. One may make a new object of its own class at each level.

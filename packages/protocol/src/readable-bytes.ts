@@ -3,6 +3,7 @@
  * of the same names, which give other results in silence: its `toString` lists numbers, and its
  * `includes` never finds a string.
  */
+import { NodeBuffer } from './platform/node-buffer.js';
 import { decodeUtf8Leniently, encodeUtf8 } from './utf8.js';
 
 /** The encodings that the methods of data know. */
@@ -64,8 +65,21 @@ export function readable(bytes: Uint8Array): ReadableBytes {
  * which a microsecond counts. Its `constructor` is `Uint8Array`, by which libraries know bytes.
  */
 export class ReadableArray extends Uint8Array {
+  /** True if the bytes came as a Node Buffer. It is private, so that no comparison sees it. */
+  #wasBuffer = false;
+
   static {
     Reflect.deleteProperty(readable(ReadableArray.prototype), 'constructor');
+  }
+
+  static wasBuffer(bytes: Uint8Array): boolean {
+    return #wasBuffer in bytes && bytes.#wasBuffer;
+  }
+
+  /** Notes whether an array was made from a Buffer, or from an array that was. Returns it. */
+  static madeFrom(source: Uint8Array, array: ReadableArray): ReadableArray {
+    array.#wasBuffer = NodeBuffer?.isBuffer(source) === true || ReadableArray.wasBuffer(source);
+    return array;
   }
 }
 
@@ -78,7 +92,8 @@ function keepingMethods(name: 'subarray' | 'slice' | 'filter' | 'map'): Method {
   const plain = Uint8Array.prototype[name] as Method;
   return function (...args) {
     const result = plain.apply(this, args) as Uint8Array;
-    return this instanceof ReadableArray ? Object.setPrototypeOf(result, Object.getPrototypeOf(this)) : readable(result);
+    if (!(this instanceof ReadableArray)) return readable(result);
+    return ReadableArray.madeFrom(this, new ReadableArray(result.buffer as ArrayBuffer, result.byteOffset, result.length));
   };
 }
 

@@ -87,7 +87,8 @@ test('bytes are equal whatever class they had before, and only those of a Buffer
   const { exact, passOn } = applicationBytes({} as never);
   expect(isDeepStrictEqual(exact(Buffer.from('ann')), exact(plain('ann')))).toBe(true);
   expect(Buffer.isBuffer(passOn(exact(plain('ann'))))).toBe(false);
-  expect((passOn(exact(Buffer.from('>ann')).subarray(1)) as Buffer).toString('base64')).toBe(btoa('ann'));
+  for (const cut of ['subarray', 'slice'] as const)
+    expect((passOn(exact(Buffer.from('>ann'))[cut](1)) as Buffer).toString('base64')).toBe(btoa('ann'));
 });
 
 test('without copyBytes, the arrays stay those that were given', () => {

@@ -9,9 +9,6 @@ import type { ReplicaOptions } from './replica-options.js';
 /** The most bytes that V8 keeps within an array. To copy them is quicker than to read `buffer`. */
 const INLINE_BYTES_MAX = 64;
 
-/** The memory of the readable arrays that were made from a Buffer. Their parts share it. */
-const fromBuffers = new WeakSet<ArrayBufferLike>();
-
 type Convert = (bytes: Uint8Array) => Uint8Array;
 
 /** The copies that the option `copyBytes` asks for. Without it, all return their argument. */
@@ -40,22 +37,17 @@ function copy(bytes: Uint8Array): Uint8Array {
 }
 
 function passOn(bytes: Uint8Array): Uint8Array {
-  if (NodeBuffer === undefined || !(bytes instanceof ReadableArray) || !fromBuffers.has(bytes.buffer)) return bytes;
+  if (NodeBuffer === undefined || !ReadableArray.wasBuffer(bytes)) return bytes;
   return NodeBuffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
 function exact(bytes: Uint8Array): Uint8Array {
   if (bytes.length <= INLINE_BYTES_MAX || bytes.length !== bytes.buffer.byteLength) return own(bytes);
-  return madeFrom(bytes, new ReadableArray(bytes.buffer as ArrayBuffer));
+  return ReadableArray.madeFrom(bytes, new ReadableArray(bytes.buffer as ArrayBuffer));
 }
 
 function own(bytes: Uint8Array): Uint8Array {
-  return madeFrom(bytes, new ReadableArray(bytes));
-}
-
-function madeFrom(source: Uint8Array, readable: Uint8Array): Uint8Array {
-  if (NodeBuffer?.isBuffer(source) === true) fromBuffers.add(readable.buffer);
-  return readable;
+  return ReadableArray.madeFrom(bytes, new ReadableArray(bytes));
 }
 
 /**
@@ -82,7 +74,7 @@ function rejoined(pieces: readonly Uint8Array[], convert: Convert): Uint8Array[]
 function joined(cuts: readonly Uint8Array[]): Uint8Array {
   const piece = new ReadableArray(cuts.reduce((length, cut) => length + cut.length, 0));
   for (const [index, cut] of cuts.entries()) piece.set(cut, index * CUT_BYTES_MAX);
-  return madeFrom(cuts[0] as Uint8Array, piece);
+  return ReadableArray.madeFrom(cuts[0] as Uint8Array, piece);
 }
 
 function unchanged(bytes: Uint8Array): Uint8Array {

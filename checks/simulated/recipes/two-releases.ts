@@ -5,7 +5,8 @@ import { releasedPackages } from '../../harness/released.ts';
 
 /** Returns a plugin that gives the scenarios `either` for each class that both releases have. */
 export async function twoReleases(release: string, folder: string): Promise<Plugin> {
-  const earlier = join(releasedPackages(release, folder), 'recipes/src/index.ts');
+  const packages = releasedPackages(release, folder);
+  const earlier = join(packages, 'recipes/src/index.ts');
   const classes = Object.keys(await import('@quorate/recipes')).filter((name) => /^[A-Z][a-z]/.test(name));
   const contents = [
     `import * as earlier from ${JSON.stringify(earlier)};`,
@@ -21,8 +22,10 @@ export async function twoReleases(release: string, folder: string): Promise<Plug
     setup({ onLoad, onResolve, resolve }) {
       onResolve({ filter: /^@quorate\// }, ({ path, importer, kind }) => {
         if (path === '@quorate/recipes' && importer.includes('testkit/src/self-test/recipes/')) return { path, namespace: 'both' };
+        if (!importer.startsWith(folder)) return undefined;
+        if (path === '@quorate/ports/internal') return { path: join(packages, 'ports/src/internal.ts') };
         // The simulator makes the clients, so the earlier recipes get today's.
-        return importer.startsWith(folder) ? resolve(path, { kind, resolveDir }) : undefined;
+        return resolve(path, { kind, resolveDir });
       });
       onLoad({ filter: /./, namespace: 'both' }, () => ({ contents, resolveDir }));
     },

@@ -1,22 +1,31 @@
 /** A znode that seems to have been written billions of times. */
 import type { Client, Operation } from '@quorate/client';
-import { nextVersion } from '@quorate/protocol/internal';
+import { nextVersion, type Stat } from '@quorate/protocol/internal';
 import { expect } from 'vitest';
 
-/** Lets the version 0 of a znode appear as `first` to a client's `getData` and `multi`. */
-export function aged(client: Client, path: string, first: number): Client {
+/** Lets the version 0 of each znode whose path ends in `end` appear as `first` to a client. */
+export function aged(client: Client, end: string, first: number): Client {
   const versions = [first];
   while (versions.length < 9) versions.push(nextVersion(versions.at(-1) as number));
-  const [getData, multi] = [client.getData.bind(client), client.multi.bind(client)];
+  const { create, exists, getData, multi } = client;
+  const shown = (path: string, stat: Stat): Stat => (path.endsWith(end) ? { ...stat, version: versions[stat.version] as number } : stat);
   const real = (one: Operation): Operation => {
-    if (one.op !== 'setData' || one.path !== path) return one;
+    if ((one.op !== 'setData' && one.op !== 'check') || !one.path.endsWith(end)) return one;
     expect(versions).toContain(one.version);
     return { ...one, version: versions.indexOf(one.version as number) };
   };
-  client.getData = async (at, options) => {
-    const { data, stat } = await getData(at, options);
-    return { data, stat: at === path ? { ...stat, version: versions[stat.version] as number } : stat };
+  client.create = async (...args) => {
+    const created = await create.apply(client, args);
+    return { ...created, stat: shown(created.path, created.stat) };
   };
-  client.multi = (operations, options) => multi(operations.map(real), options) as never;
+  client.exists = async (path, options) => {
+    const stat = await exists.call(client, path, options);
+    return stat && shown(path, stat);
+  };
+  client.getData = async (path, options) => {
+    const { data, stat } = await getData.call(client, path, options);
+    return { data, stat: shown(path, stat) };
+  };
+  client.multi = (operations, options) => multi.call(client, operations.map(real), options) as never;
   return client;
 }

@@ -6,7 +6,7 @@
  * session sends nothing before its user can log in.
  */
 
-import { endsWithin, RESPONSE_BYTES_MAX } from '@quorate/client/internal';
+import { endsWithinRunning, RESPONSE_BYTES_MAX } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import { type ConnectResponse, hostPort, NO_ZXID, OpCode, ZooKeeperError } from '@quorate/protocol/internal';
 import { askWordAt } from './four-letter-word.js';
@@ -16,9 +16,6 @@ import type { Destination, TcpConnector } from './tcp-connector.js';
 
 /** The longest wait for an address, or for DNS. What is silent proves nothing. */
 const ANSWER_MS_MAX = 1_000;
-
-/** The step of that wait. An event loop that is blocked uses up only one. */
-const STEP_MS = 100;
 
 /** The timeout that the trial session asks for. It must outlast the waits. */
 const TRIAL_TIMEOUT_MS = 10_000;
@@ -109,8 +106,7 @@ function isRefusal(answer: ConnectResponse | undefined): boolean {
 }
 
 async function inTime<T>(work: Promise<T>): Promise<T | undefined> {
-  for (let waitedMs = 0; waitedMs < ANSWER_MS_MAX; waitedMs += STEP_MS) if (await endsWithin(realClock, STEP_MS, work)) return work;
-  return undefined;
+  return (await endsWithinRunning(realClock, ANSWER_MS_MAX, work)) ? work : undefined;
 }
 
 function nameOf({ host, port, ip = host }: Destination): string {

@@ -21,8 +21,8 @@ export function callbackArgument<Argument extends { readonly signal: unknown }>(
 
 /** Refuses a key that is not among the names, whatever its value is. */
 export function checkNames(what: string, options: object, names: readonly string[]): void {
-  const [other] = unknownNames(options, names);
-  if (other !== undefined) refuseName(what, options, other, names);
+  const other = Object.keys(options).find((name) => !names.includes(name));
+  if (other !== undefined && !standsForSignal(options, names)) refuseName(what, options, other, names);
 }
 
 /** Returns the keys that a call does not take. */

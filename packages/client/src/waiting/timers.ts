@@ -2,6 +2,8 @@
 import { type Clock, type Random, randomBelow, spreadingMs } from '@quorate/ports/internal';
 import { type Abortable, forwardAbort, waitFor } from './aborts.js';
 
+const RUNNING_STEP_MS = 100;
+
 /** The upper limit of the first pause between two attempts. It doubles with each further one. */
 const BACK_OFF_MS = 20;
 
@@ -71,4 +73,10 @@ export function endsWithin(clock: Clock, ms: number, work: Promise<unknown>): Pr
     work.then(end, end);
     return () => timer.cancel();
   });
+}
+
+/** Waits as `endsWithin` does, but in steps, so that a blocked or frozen process uses up only one. */
+export async function endsWithinRunning(clock: Clock, ms: number, work: Promise<unknown>): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs < ms; waitedMs += RUNNING_STEP_MS) if (await endsWithin(clock, RUNNING_STEP_MS, work)) return true;
+  return false;
 }

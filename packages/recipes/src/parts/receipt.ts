@@ -139,7 +139,7 @@ export class Receipt {
     const options = { mode: CreateMode.EPHEMERAL, protected: true, ...this.#options };
     const makeParent = (): Promise<void> => makeZnode(this.#client, this.#directory, this.#directoryMode, this.#options);
     const created = await retryAfterNoNode(() => this.#client.create(path, undefined, options), makeParent);
-    this.#version = 0;
+    this.#version = created.stat.version;
     return created.path;
   }
 }

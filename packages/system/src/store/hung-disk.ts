@@ -3,15 +3,12 @@
  * Node joins every thread before it exits. So only a signal ends a process with a call that hangs.
  */
 import { write } from 'node:fs';
-import { endsWithin } from '@quorate/client/internal';
+import { endsWithinRunning } from '@quorate/client/internal';
 import { realClock } from '@quorate/ports';
 import type { Logger } from '../logging/logger.js';
 
 /** The time for which a close waits for the calls that are under way. */
 export const DISK_WAIT_MS = 2_000;
-
-/** A wait is counted in steps of this length, so that a freeze of the process uses up only one. */
-const STEP_MS = 100;
 
 /** The time that the last line gets before a kill. */
 const LAST_LINE_MS = 200;
@@ -39,9 +36,8 @@ export async function awaitRelease(released: Promise<unknown>, { dataDir, log, m
 }
 
 /** Returns true if work ends within the time that a sound disk needs. */
-export async function endsWithinDiskWait(work: Promise<unknown>, ms = DISK_WAIT_MS): Promise<boolean> {
-  for (let waitedMs = 0; waitedMs < ms; waitedMs += STEP_MS) if (await endsWithin(realClock, STEP_MS, work)) return true;
-  return false;
+export function endsWithinDiskWait(work: Promise<unknown>, ms = DISK_WAIT_MS): Promise<boolean> {
+  return endsWithinRunning(realClock, ms, work);
 }
 
 /** Returns true if a close has left a call behind, for which `process.exit` would wait. */

@@ -7,7 +7,7 @@ import tls from 'node:tls';
 import { tlsOptionsOf } from '@quorate/connect/internal';
 import type { JoinOptions } from '@quorate/embedded/internal';
 import { realClock, realRandom } from '@quorate/ports';
-import { bindPeerStreams, checkExposure, memberSockets } from '@quorate/system/internal';
+import { bindPeerStreams, checkExposure, checkedServerConfig, memberSockets } from '@quorate/system/internal';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { CLIENT_GREETING, electionGreeting, isAdmitted } from '../../../checks/harness/admission.ts';
 import { Authority } from '../../../checks/harness/certificates.ts';
@@ -178,4 +178,16 @@ test('a server that uses TLS before the others says that TLS is the trouble', as
   await restart(1, 'sslQuorum=true');
   await until(() => warnings.some((text) => text.includes('the TLS handshake failed')));
   expect(warnings).toContainEqual(expect.stringMatching(/^server \d cannot be reached at .*: the TLS handshake failed/));
+});
+
+test.each(['secureClient', 'webSocket'] as const)('%s with TLS has no plain port beside it, unless an option names one', async (name) => {
+  const options = { memory: true, [name]: { port: 0, tls: await (await Authority.found('ours')).issue() } };
+  const servers = [{ sid: 1, host: '127.0.0.1', quorumPort: 1, electionPort: 2, client: { host: '127.0.0.1', port: 2181 } }];
+  // These would bind the default port.
+  for (const config of [{ memory: true }, { memory: true, webSocket: { port: 0 } }, { ...options, servers }])
+    expect(checkedServerConfig(config).client).toBeUndefined();
+  expect(checkedServerConfig(options).client).toBe(false);
+  await using alone = await startServer(options);
+  await using both = await startServer({ ...options, client: { port: 0 } });
+  expect([alone.clientAddress, both.clientAddress]).toEqual([undefined, expect.any(String)]);
 });

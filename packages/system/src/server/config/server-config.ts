@@ -127,8 +127,8 @@ export interface ServerConfig extends ChosenOptions {
    */
   readonly abandonVoters?: boolean | undefined;
   /**
-   * The client port; 127.0.0.1:2181 by default, or false for none. With `tls.alsoPlain` it accepts
-   * both TLS and plain clients (`client.portUnification`).
+   * The client port, or false for none. The default is 127.0.0.1:2181, but none beside a port with
+   * TLS. With `tls.alsoPlain` it accepts both TLS and plain clients (`client.portUnification`).
    */
   readonly client?: Omit<ListenOptions, 'server' | 'words'> | false | undefined;
   /** A TLS client port (`secureClientPort`); none by default. */
@@ -183,9 +183,15 @@ export const NO_ADDRESS: PeerAddress = { host: '', quorumPort: 0, electionPort: 
  * @throws the errors of `checkServerConfig`.
  */
 export function checkedServerConfig(given: ServerConfig | OwnTransportConfig): ServerConfig {
-  const config = given as ServerConfig;
-  checkServerConfig(config);
+  checkServerConfig(given as ServerConfig);
+  const config = (asksOnlyForTls(given as ServerConfig) ? { ...given, client: false } : given) as ServerConfig;
   return needsAddresses(config) ? config : { ...config, servers: config.servers?.map((server) => ({ ...server, ...NO_ADDRESS })) };
+}
+
+/** Returns true if the options name a client port with TLS, and no plain one. */
+function asksOnlyForTls({ sid = 1, servers, client, secureClient, webSocket }: ServerConfig): boolean {
+  const plain = client ?? servers?.find((server) => server.sid === sid)?.client;
+  return plain === undefined && (secureClient ?? webSocket?.tls) !== undefined;
 }
 
 /** Returns false for an own transport whose servers name no address. Either all do, or none. */

@@ -7,6 +7,7 @@ import { pathFault } from '@quorate/protocol';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError, writeLines } from './io.js';
+import { keepOutputPrivate } from './private-output.js';
 
 const ZNODES_MAX = 1_000_000;
 const BYTES_MAX = 128 * 2 ** 20;
@@ -41,6 +42,7 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
     throw new UsageError('export-tree takes HOSTS and PATH, like 127.0.0.1:2181 /config, or another PLACE and PATH');
   const [where, path] = positionals as [string, string];
   checkPath(path);
+  keepOutputPrivate(io);
   const { exportSubtree, exportText } = await import('./dashboard-parts.js');
   const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
   const subtree = await withClient(where, values, io, (client) => exportSubtree(client, path, options));

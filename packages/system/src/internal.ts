@@ -72,6 +72,7 @@ export { tampered } from './store/disk-errors.js';
 export { DiskThreads, diskThreads } from './store/disk-threads.js';
 export type { ExaminedContents } from './store/examined-state.js';
 export { type CallName, callHere } from './store/file-call.js';
+export { closeFileToOthers, closeToOthers, DATA_MODE } from './store/file-modes.js';
 export { saveFormerVoters } from './store/former-voters.js';
 export { hasOnlyOwnFiles, ignoreInGit, isLostWrites, isStoreFile } from './store/git-ignore.js';
 export { awaitRelease, DISK_WAIT_MS, hasHungDisk, killProcess } from './store/hung-disk.js';

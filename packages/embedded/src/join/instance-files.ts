@@ -5,6 +5,7 @@ import { realClock, realRandom } from '@quorate/ports';
 import { onceClosed } from '@quorate/ports/internal';
 import {
   completed,
+  DATA_MODE,
   DiskCalls,
   detachedImage,
   fillStore,
@@ -67,7 +68,7 @@ export class InstanceFiles {
 
   async saveIdentity(identity: Identity): Promise<void> {
     const { name, text } = changeFor(identity, this.#stored);
-    await this.#change((directory) => this.#replaceFile(join(directory, name), [Buffer.from(text)], 0o666));
+    await this.#change((directory) => this.#replaceFile(join(directory, name), [Buffer.from(text)], DATA_MODE));
     this.#stored.set(name, text);
     this.#identity = identity;
     if (name === TERMS_FILE || !this.#stored.has(TERMS_FILE)) return;

@@ -3,7 +3,7 @@
 import { type Client, throwIfAborted } from '@quorate/client/internal';
 import { TLS_NAMES } from '@quorate/connect/internal';
 import { refuseUnknown } from '@quorate/protocol/internal';
-import { refuseUnknownWithin } from '@quorate/system/internal';
+import { closeToOthers, loggerOf, refuseUnknownWithin } from '@quorate/system/internal';
 import { EnsembleMember } from './ensemble-member.js';
 import { InstanceFiles } from './instance-files.js';
 import { type JoinOptions, type JoinSettings, settingsOf } from './join-options.js';
@@ -58,6 +58,8 @@ export async function joinWatched(options: JoinOptions, watch: (member: Ensemble
 async function startMember(settings: JoinSettings): Promise<EnsembleMember> {
   const files = await InstanceFiles.open(settings);
   try {
+    // The server may start much later, and knows only its own store.
+    for (const directory of [settings.dataDir, files.storeDir]) closeToOthers(directory, loggerOf(settings));
     return await EnsembleMember.start(settings, files);
   } catch (error) {
     await files.close();

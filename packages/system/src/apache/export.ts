@@ -6,6 +6,7 @@ import { describeDamage } from '@quorate/log';
 import { DiskError } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
 import { refuseUnknown } from '@quorate/protocol/internal';
+import { DATA_MODE } from '../store/file-modes.js';
 import { sync, syncParents } from '../store/locked-directory.js';
 import { makeDirectory } from '../store/make-directory.js';
 import { readStore } from '../store/read-store.js';
@@ -81,5 +82,5 @@ export async function exportApache(options: ExportOptions): Promise<Exported> {
 }
 
 function writeFlushed(file: string, data: string | Uint8Array | Iterable<Uint8Array>): Promise<void> {
-  return writeFile(file, data, { flag: 'wx', flush: true });
+  return writeFile(file, data, { flag: 'wx', flush: true, mode: DATA_MODE });
 }

@@ -8,6 +8,7 @@ import { type Logger, warnAloud } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { buildFolderWarning } from './build-folder.js';
 import { FileDisk } from './file-disk.js';
+import { closeToOthers } from './file-modes.js';
 
 /** The time for which a server with a full disk waits for commits that let it free its log. */
 const ROOM_WAIT_MS = 5_000;
@@ -29,6 +30,7 @@ export function openDirectoryStore(
 ): { readonly storage: Storage; readonly released: Promise<void> } {
   const warning = buildFolderWarning(dataDir);
   if (warning !== undefined) warnAloud(log, { sid, dataDir }, warning);
+  closeToOthers(dataDir, log);
   const disk = FileDisk.open(dataDir, { ownsLoop });
   const limited = withoutRepeats(log, { keyOf: (_, message) => message });
   const onNotice = (notice: Notice): void => {

@@ -20,6 +20,7 @@ import { DiskCalls } from './disk-calls.js';
 import { diskError } from './disk-errors.js';
 import { diskThreads } from './disk-threads.js';
 import type { Callback, CallName, FileCall, FileResults } from './file-call.js';
+import { DATA_MODE } from './file-modes.js';
 import { isLockName } from './lock/lock-names.js';
 import { LockedDirectory } from './locked-directory.js';
 import { OrderedFile } from './ordered-file.js';
@@ -119,7 +120,7 @@ export class FileDisk implements Disk {
 
   create(name: string, done: Answered<DiskFile>): void {
     this.#callByName<DiskFile>(name, done, (callback) =>
-      this.#change({ name: 'open', args: [join(this.#anchor, name), 'wx+'] }, {}, this.#adopting(name, callback)),
+      this.#change({ name: 'open', args: [join(this.#anchor, name), 'wx+', DATA_MODE] }, {}, this.#adopting(name, callback)),
     );
   }
 

@@ -6,6 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Sid } from '@quorate/server';
 import { removeFile } from '../system.js';
+import { DATA_MODE } from './file-modes.js';
 import { sync } from './locked-directory.js';
 
 const NOTE_FILE = 'former-voters';
@@ -45,7 +46,7 @@ export function removeNote(dataDir: string): void {
 
 async function saveNote(dataDir: string, prefix: string, voters: readonly Sid[]): Promise<void> {
   if (voters.length < 2) removeNote(dataDir);
-  else writeFileSync(join(dataDir, NOTE_FILE), `${prefix}${voters.join(' ')}\n`, { flush: true });
+  else writeFileSync(join(dataDir, NOTE_FILE), `${prefix}${voters.join(' ')}\n`, { flush: true, mode: DATA_MODE });
   await sync(dataDir);
 }
 

@@ -2,12 +2,12 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 /**
- * Creates a directory and its parents, unless they exist.
+ * Creates a directory and its parents, unless they exist. No umask lets others write to them.
  *
  * @throws the error of the file system. Node's recursive `mkdir` reports ENOENT in place of some
  * errors, such as EROFS and EDQUOT, so those are found by creating one directory at a time.
  */
-export function makeDirectory(path: string, mode = 0o777): void {
+export function makeDirectory(path: string, mode = 0o775): void {
   try {
     mkdirSync(path, { recursive: true, mode });
   } catch (error) {

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { crc32, encodeUtf8, type Zxid } from '@quorate/protocol/internal';
 import type { KnownCommit } from '@quorate/zab/internal';
 import type { DiskCalls } from '../../store/disk-calls.js';
+import { DATA_MODE } from '../../store/file-modes.js';
 
 /** At the ending `.json` alone, nodemon would restart a service. */
 const FILE = 'servedcommit.json.new';
@@ -52,7 +53,7 @@ export class CommitNote {
     this.#next = undefined;
     const calls = this.#calls;
     try {
-      const descriptor = await calls.promise('open', [this.#path, constants.O_WRONLY | constants.O_CREAT]);
+      const descriptor = await calls.promise('open', [this.#path, constants.O_WRONLY | constants.O_CREAT, DATA_MODE]);
       await calls.promise('write', [descriptor, 0], encodeUtf8(text)).finally(() => calls.promise('close', [descriptor]));
     } catch {
       // The store reports a disk that fails. The next tick tries again.

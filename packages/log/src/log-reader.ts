@@ -4,6 +4,7 @@ import type { Zxid } from '@quorate/protocol';
 import type { Run } from '@quorate/zab';
 import { fileName } from './file-names.js';
 import { lastZxidIn, type SegmentPosition } from './record.js';
+import type { Damage } from './recovery.js';
 import { type Segment, segmentAfter } from './segment.js';
 import { placeAfter, SegmentReader } from './segment-reader.js';
 import { type Steps, withFile } from './steps.js';
@@ -15,6 +16,9 @@ export interface LogRange {
   readonly bytesMax: number;
 }
 
+/** The reason why a read cannot go on. */
+type Stop = 'ABSENT' | Damage;
+
 /** The part of a range that was read so far. */
 interface Progress {
   /** The last entry read; initially the entry just before the range. */
@@ -24,10 +28,10 @@ interface Progress {
 }
 
 /**
- * Returns the entries after `after`, the oldest first. Returns undefined if the log does not have
- * that place, or cannot be read there.
+ * Returns the entries after `after`, the oldest first, or the damage that hides the first of them.
+ * Returns undefined if the place is outside the log, or two neighbouring records jump over it.
  */
-export function* readLog(disk: Disk, segments: readonly Segment[], range: LogRange): Steps<readonly Run[] | undefined> {
+export function* readLog(disk: Disk, segments: readonly Segment[], range: LogRange): Steps<readonly Run[] | Damage | undefined> {
   const { after, through, bytesMax } = range;
   if (after === through) return [];
   const first = segmentAfter(segments, after);
@@ -36,44 +40,47 @@ export function* readLog(disk: Disk, segments: readonly Segment[], range: LogRan
   for (const segment of segments.slice(first)) {
     // Skip a segment that ends at the last entry read. The wanted entries begin in the next.
     if (segment.end.zxid === progress.at) continue;
-    if (!(yield* readSegment(disk, segment, range, progress))) break;
-    if (progress.at >= through || progress.bytes >= bytesMax) break;
+    const stop = yield* readSegment(disk, segment, range, progress);
+    if (stop !== undefined && progress.runs.length === 0) return stop === 'ABSENT' ? undefined : stop;
+    if (stop !== undefined || progress.at >= through || progress.bytes >= bytesMax) break;
   }
   return progress.runs.length > 0 ? progress.runs : undefined;
 }
 
-/**
- * Reads the entries of one segment. Returns false if the place does not exist or cannot be read.
- */
-function* readSegment(disk: Disk, segment: Segment, range: LogRange, progress: Progress): Steps<boolean> {
-  const { id } = segment;
+/** Reads the entries of one segment. */
+function* readSegment(disk: Disk, segment: Segment, range: LogRange, progress: Progress): Steps<Stop | undefined> {
+  const name = fileName('segment', segment.id);
   try {
-    return yield* withFile(disk, fileName('segment', id), (file) => readRecords(new SegmentReader(file, id), segment, range, progress));
+    return yield* withFile(disk, name, (file) => readRecords(new SegmentReader(file, segment.id), segment, range, progress));
   } catch (error) {
-    // The file has since been removed, because a newer snapshot covers it.
-    if (isDiskError(error) && error.code === 'NOT_FOUND') return false;
+    if (isDiskError(error) && error.code === 'NOT_FOUND') return { file: name, offset: 0, reason: 'the file is missing' };
     throw error;
   }
 }
 
-function* readRecords(reader: SegmentReader, segment: Segment, { through, bytesMax }: LogRange, progress: Progress): Steps<boolean> {
+function* readRecords(
+  reader: SegmentReader,
+  segment: Segment,
+  { through, bytesMax }: LogRange,
+  progress: Progress,
+): Steps<Stop | undefined> {
   const { end } = segment;
   const landmark = segment.landmarkBefore(progress.at);
   let place: SegmentPosition = landmark;
   let previous = landmark.zxid;
   while (place.offset < end.offset && progress.at < through && progress.bytes < bytesMax) {
     const read = yield* reader.next(place);
-    if (read === undefined) return false;
+    if (read === undefined) return { file: fileName('segment', segment.id), offset: place.offset, reason: 'a record cannot be read' };
     const { record, payloads } = read;
     segment.pass({ ...place, zxid: previous });
     place = { offset: record.end, chain: record.chain };
     const last = Math.min(lastZxidIn(record), end.zxid, through) as Zxid;
     // Zxids jump between epochs. A jump is valid only from the entry just before this record.
-    if (progress.at < record.zxid && progress.at !== previous) return false;
+    if (progress.at < record.zxid && progress.at !== previous) return 'ABSENT';
     if (last > progress.at) takeEntries({ zxid: record.zxid, payloads }, last, bytesMax, progress);
     previous = lastZxidIn(record);
   }
-  return true;
+  return undefined;
 }
 
 /** Adds the unread entries up to `last`, within the size limit. */

@@ -13,4 +13,6 @@ export type Notice =
    */
   | { readonly type: 'snapshotSkipped'; readonly zxid: Zxid }
   /** Some data is unreadable, but another file holds the same data. The store uses that instead. */
-  | { readonly type: 'spared'; readonly damage: Damage };
+  | { readonly type: 'spared'; readonly damage: Damage }
+  /** A part of the log that a peer needs is unreadable. The peer gets a snapshot instead. */
+  | { readonly type: 'unreadable'; readonly damage: Damage };

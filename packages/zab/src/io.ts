@@ -65,7 +65,13 @@ export type Input =
   /** Application, after the effect `readSnapshot`: the next piece of its state as of `zxid`. */
   | { readonly type: 'snapshotRead'; readonly channel: ChannelId; readonly zxid: Zxid; readonly bytes: Uint8Array; readonly last: boolean }
   /** Storage, after the effect `readLog`: the result. */
-  | { readonly type: 'logRead'; readonly channel: ChannelId; readonly runs: readonly Run[] | undefined }
+  | {
+      readonly type: 'logRead';
+      readonly channel: ChannelId;
+      readonly runs: readonly Run[] | undefined;
+      /** True if there are no runs because the log is damaged at that place. */
+      readonly isUnreadable?: boolean;
+    }
   /** Storage: a local snapshot is durable. A restart no longer needs the log below it. */
   | { readonly type: 'snapshotSaved'; readonly zxid: Zxid }
   /** Driver: a local snapshot makes no progress, so `snapshotSaved` may never come. */

@@ -8,6 +8,7 @@ import {
   type Sid,
   type Storage,
   type StoredImage,
+  UnreadableLogError,
 } from '@quorate/zab/internal';
 import { describe, expect, test } from 'vitest';
 import { recordWarnings } from '../../../checks/harness/warnings.ts';
@@ -292,7 +293,7 @@ describe('Rule 61', () => {
     expect([reads > 0, scene.backups, scene.served]).toEqual([true, [], OLD]);
   });
 
-  test.each([true, false])('Rule 61: damage below a snapshot looks like a loss, and costs only a backup: %s', (isDamaged) => {
+  test.each([true, false])('Rule 61: damage below a snapshot is no loss, and stops no leader: %s', (isDamaged) => {
     const scene = new Scene({ snapshotEvery: 1 });
     scene.write('last');
     const texts = [...OLD, 'last'];
@@ -300,12 +301,22 @@ describe('Rule 61', () => {
     scene.readLog = (after, _, done) => {
       const payloads = readable.slice(counterOf(after));
       const runs = [{ zxid: makeZxid(1, counterOf(after) + 1), payloads }];
-      scene.ensemble.clock.defer(() => done(epochOf(after) === 1 && payloads.length > 0 ? runs : undefined));
+      const none = isDamaged && after === makeZxid(1, readable.length) ? new UnreadableLogError('rot') : undefined;
+      scene.ensemble.clock.defer(() => done(epochOf(after) === 1 && payloads.length > 0 ? runs : none));
     };
     scene.note = scene.ensemble.at(1).replica.knownCommit;
     scene.stop(1, 2, 3);
     scene.start(1, 3);
-    expect([scene.backups, scene.served]).toEqual([isDamaged ? [texts] : [], texts]);
+    expect([scene.backups, scene.served]).toEqual([[], texts]);
+  });
+
+  test('a learner gets a snapshot in place of a log that its leader cannot read', () => {
+    const scene = new Scene({ snapshotEvery: 5, limits: { committedLogTxns: 0 } });
+    scene.stop(1);
+    scene.write(...numbered('new', 6));
+    scene.readLog = (_after, _bytesMax, done) => scene.ensemble.clock.defer(() => done(new UnreadableLogError('rot')));
+    scene.start(1);
+    expect([scene.backups, scene.served]).toEqual([[], [...OLD, ...numbered('new', 6)]]);
   });
 
   test('Rule 61: a question stops a server whose store has failed for good', () => {

@@ -35,6 +35,12 @@ export class DamageLog {
     this.#warn(`is damaged, ${damage}. It repairs that from its other files. Check the disk`);
   }
 
+  /** Reports a part of the log that a running store has failed to read for a peer. */
+  onUnreadable(damage: string): void {
+    this.#count++;
+    this.#warn(`is damaged, ${damage}. A peer that needs this part of the log gets a snapshot. Check the disk`);
+  }
+
   /** Notes that the store has its whole history, and reports the repair if it was damaged. */
   onWhole(): void {
     if (!this.#awaitsRepair) return;

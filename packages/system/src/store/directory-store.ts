@@ -35,6 +35,7 @@ export function openDirectoryStore(
   const limited = withoutRepeats(log, { keyOf: (_, message) => message });
   const onNotice = (notice: Notice): void => {
     if (notice.type === 'spared') return damageLog.onSpared(describeDamage(notice.damage));
+    if (notice.type === 'unreadable') return damageLog.onUnreadable(describeDamage(notice.damage));
     if (notice.type === 'snapshotSkipped') onSkipped?.(notice.zxid);
     limited.warn({ sid, dataDir, ...noticeFields(notice) }, `store: ${notice.type}`);
   };

@@ -48,7 +48,7 @@ export function describeInput(input: Input, all: boolean, nameOf: LearnerName): 
     case 'snapshotRead':
       return `snapshot at ${formatZxid(input.zxid)} for ${nameOf(input.channel)}: ${input.bytes.length} bytes${input.last ? ', the last' : ''}`;
     case 'logRead':
-      return `log for ${nameOf(input.channel)}: ${input.runs?.map((run) => describeRun(run)).join(' ') ?? 'not there'}`;
+      return `log for ${nameOf(input.channel)}: ${input.runs?.map((run) => describeRun(run)).join(' ') ?? (input.isUnreadable === true ? 'unreadable' : 'not there')}`;
     case 'paused':
       return 'has paused';
     case 'handOver':

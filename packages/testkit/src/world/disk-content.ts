@@ -7,8 +7,8 @@
  */
 
 import { epochOf, type Zxid } from '@quorate/protocol';
-import type { Effect } from '@quorate/zab/internal';
 import {
+  type Effect,
   extendChain,
   type Gap,
   lastZxidOf,
@@ -17,6 +17,7 @@ import {
   type Salvage,
   type Snapshot,
   type StoredImage,
+  UnreadableLogError,
 } from '@quorate/zab/internal';
 
 /** A write on the ordered lane of the `Storage` port. */
@@ -264,16 +265,16 @@ export class DiskContent {
   }
 
   /**
-   * Returns up to `count` entries after a zxid. Returns undefined if the log lacks that zxid or the
-   * next entry is unreadable.
+   * Returns up to `count` entries after a zxid. Returns undefined if the log lacks that zxid, and
+   * an error if the next entry is unreadable.
    */
-  read(after: Zxid, count: number): Run[] | undefined {
+  read(after: Zxid, count: number): Run[] | UnreadableLogError | undefined {
     const at = this.#zxids.indexOf(after);
     if (at === -1 && after !== this.#base) return undefined;
     const from = at + 1;
     const rotten = this.#zxids.findIndex((zxid, i) => i >= from && this.#rottenEntries.has(zxid));
     const end = Math.min(this.#zxids.length, from + count, rotten === -1 ? Number.POSITIVE_INFINITY : rotten);
-    if (end <= from && this.#zxids.length > from) return undefined;
+    if (end <= from && this.#zxids.length > from) return new UnreadableLogError('an entry cannot be read');
     return this.#collectRuns({ above: after, end }, () => count);
   }
 }

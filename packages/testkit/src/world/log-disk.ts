@@ -9,7 +9,7 @@
 import { inspect, LogStorage } from '@quorate/log';
 import { type DiskCall, type DiskFault, MemoryDisk, VirtualClock } from '@quorate/ports';
 import { assert, type Zxid } from '@quorate/protocol';
-import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage } from '@quorate/zab/internal';
+import { type Completion, lastZxidOf, type Mark, type Storage, type StoredImage, UnreadableLogError } from '@quorate/zab/internal';
 import { type DiskOrder, givesVote, lastZxidIn, type Part } from './disk-content.js';
 import { between, chance, pick } from './random-streams.js';
 import { type DiskBackup, DiskError, type PowerLoss, ServerDisk, type ServerDiskOptions } from './server-disk.js';
@@ -128,7 +128,7 @@ export class LogDisk extends ServerDisk {
       },
       readLog: (after, bytesMax, done) =>
         storage.readLog(after, Math.min(bytesMax, between(random, 1, 4000)), (result) =>
-          done(result instanceof Error ? new DiskError(result.message) : result),
+          done(result instanceof Error && !(result instanceof UnreadableLogError) ? new DiskError(result.message) : result),
         ),
     };
   }

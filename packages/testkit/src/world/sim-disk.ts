@@ -162,7 +162,7 @@ export class SimDisk extends ServerDisk {
 
   // Reads and background snapshots
 
-  #readLog(after: Zxid, done: (result: readonly Run[] | undefined) => void, process: SimProcess): void {
+  #readLog(after: Zxid, done: (result: readonly Run[] | undefined | Error) => void, process: SimProcess): void {
     // A read sees all earlier orders, including those that are not flushed yet.
     const content = this.#lane.length === 0 ? this.#content : this.#content.copy();
     for (const { order } of this.#lane) content.perform(order);

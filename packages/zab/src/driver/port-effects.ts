@@ -10,6 +10,7 @@ import { fatalErrors } from './fatal-errors.js';
 import type { ReplicaOptions } from './replica-options.js';
 import { Timers } from './timers.js';
 import type { Turns } from './turns.js';
+import { UnreadableLogError } from './unreadable-log.js';
 
 /** The size of one read from the stored log for a learner. Each may wait for a slow disk. */
 const LOG_READ_BYTES = 1024 * 1024;
@@ -91,6 +92,8 @@ export class PortEffects {
     const isQuestion = this.#turns.peer?.state.questions.has(channel) === true;
     const done = (result: readonly Run[] | undefined | Error): void => {
       if (!(result instanceof Error)) return this.#turns.enqueue({ type: 'logRead', channel, runs: result });
+      if (result instanceof UnreadableLogError)
+        return this.#turns.enqueue({ type: 'logRead', channel, runs: undefined, isUnreadable: true });
       if (!isQuestion || fatalErrors.has(result)) return this.#fail(result);
       // An empty answer could pass for a proof of a loss. A closed channel proves nothing.
       this.channels.closeToLearner(channel, `this server cannot read its log to answer MEND: ${result.message}. Check its store`);

@@ -53,7 +53,7 @@ export function judgeAnswer(inquiry: Inquiry, { runs, end }: Found, state: PeerS
   const { log } = state;
   const first = runs[0]?.zxid;
   if (first === (subject === 'LAST' ? log.lastZxid : zxid)) return hasOtherTxn(runs, state) ? 'FORKED' : 'HAS';
-  // The server follows another, or its own store has lost txns.
+  // The server follows another, or its own store has lost txns or cannot read them.
   if (end < 0) return 'UNKNOWN';
   if (end < zxid) return 'BEHIND';
   if (subject === 'LAST') {
@@ -61,7 +61,7 @@ export function judgeAnswer(inquiry: Inquiry, { runs, end }: Found, state: PeerS
     inquiry.after = placeBefore(zxid, log);
     return undefined;
   }
-  // A log has no holes. If it reaches back before the txn, it would have had that.
+  // A log has no holes. If it reaches back before the txn, the read for COMMIT jumped over that.
   if (first !== undefined && first < zxid) return 'FORKED';
   // Either nothing is earlier, or no store could read from there, and the txn is not excluded.
   if (counterOf(after) === 0) return 'UNKNOWN';

@@ -7,7 +7,7 @@
  */
 import type { Zxid } from '@quorate/protocol';
 import { foreignReason, isForeign } from '../founding/ensemble-id.js';
-import type { ChannelId } from '../io.js';
+import type { ChannelId, Input } from '../io.js';
 import { lastZxidOf, type Run } from '../log.js';
 import type { Message } from '../messages.js';
 import type { Question } from '../peer-state.js';
@@ -35,16 +35,17 @@ export class Answering {
       state.questions.set(channel, { after, before });
       effects.push({ type: 'readLog', channel, after });
     } else {
-      this.#answer(channel, { after, before }, []);
+      this.#answer(channel, { after, before }, [], this.#lastZxidKnown);
     }
   }
 
   /** Answers the question that waited for this read. Returns false if the channel has none. */
-  onLogRead(channel: ChannelId, runs: readonly Run[] | undefined): boolean {
+  onLogRead({ channel, runs, isUnreadable }: Input & { readonly type: 'logRead' }): boolean {
     const question = this.#peer.state.questions.get(channel);
     if (question === undefined) return false;
     this.#peer.state.questions.delete(channel);
-    this.#answer(channel, question, runs ?? []);
+    // With an end, the answer would prove that this server lacks what it only cannot read.
+    this.#answer(channel, question, runs ?? [], isUnreadable === true ? (-1 as Zxid) : this.#lastZxidKnown);
     return true;
   }
 
@@ -53,7 +54,7 @@ export class Answering {
   }
 
   /** @param stored the runs read from storage. They may overlap the log in memory. */
-  #answer(channel: ChannelId, { after, before }: Question, stored: readonly Run[]): void {
+  #answer(channel: ChannelId, { after, before }: Question, stored: readonly Run[], end: Zxid): void {
     const { log, mending } = this.#peer.state;
     const answer = new Answer(after, before);
     for (const run of stored) answer.add(run);
@@ -68,7 +69,7 @@ export class Answering {
     this.#peer.effects.push({
       type: 'sendToLearner',
       channel,
-      message: { type: 'FOUND', runs, more: isPart || isFull, end: this.#lastZxidKnown },
+      message: { type: 'FOUND', runs, more: isPart || isFull, end },
     });
   }
 

@@ -62,6 +62,18 @@ test('--import takes the log from dataLogDir', async () => {
   rmSync(logs, { recursive: true });
 });
 
+test('--import does not serve an empty tree alone, unless it has --create', async () => {
+  await using trio = await Trio.make('db.autocreate=true');
+  const refusing = trio.start(1, ['--import'], []);
+  await expect(refusing.says(/serving as/)).rejects.toThrow(/it is empty \(is it mounted\?\).*--create/);
+  await trio.start(1, ['--import', '--create'], []).says(/serving as standalone/);
+  await trio.stop(1);
+  await trio.start(1, ['--import'], []).says(/serving as standalone/);
+  await trio.stop(1);
+  trio.empty(1);
+  await trio.serve(['--import']);
+});
+
 test('a member continues alone only with --abandon-voters, and the others rejoin with empty directories', async () => {
   await using trio = await Trio.make();
   await trio.serve();
@@ -122,24 +134,6 @@ test('with db.autocreate=false an empty directory founds an ensemble only if it 
   trio.empty(3);
   await trio.start(3).says(/serving as/);
   expect(await read(trio.clientAddress(3), '/orders')).toBe('kept');
-});
-
-test('a wiped member that lists only itself joins its ensemble, unless it has --create', async () => {
-  await using trio = await Trio.make('reconfigEnabled=true', 'standaloneEnabled=false');
-  await trio.serve();
-  await create(trio.clientAddress(1), '/orders');
-  await trio.stop(3);
-  trio.empty(3);
-  const joining = trio.start(3, [], [3]);
-  await joining.says(/serving as/);
-  expect(await read(trio.clientAddress(3), '/orders')).toBe('kept');
-  expect(joining.text).toMatch(/server 3, waiting: .*listens for an ensemble.*--create/);
-  expect(joining.text).toMatch(/lists this server as a member.*--create/);
-
-  await trio.stop(3);
-  trio.empty(3);
-  await trio.start(3, ['--create'], [3]).says(/serving as/);
-  expect(await read(trio.clientAddress(3), '/orders')).toBeUndefined();
 });
 
 test('two restarted in-memory servers found no new ensemble while the third still has the data', async () => {

@@ -179,7 +179,7 @@ function startOf(directory: string, state: Examination['state']): string {
   return `quorate serve zoo.cfg, with the zoo.cfg that names its voters ${voters.join(', ')}`;
 }
 
-/** An empty server that knows no other server would found a second ensemble. */
+/** An empty server that knows no other server may have an order to found a second ensemble. */
 const JOIN = 'If its zoo.cfg names no other server of its ensemble, add --join.';
 const REPLACE = `If the other servers of its ensemble serve, start this one with a new directory that has only myid: it will copy their data. ${JOIN}`;
 const ALONE =

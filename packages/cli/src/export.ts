@@ -9,7 +9,8 @@ import { ProgressLine } from './progress.js';
 export const EXPORT_HELP = `quorate export --data DIR APACHE-DIR [options]: writes a data directory for Apache ZooKeeper
 
 DIR is the store of a stopped server, and is not modified. APACHE-DIR must be empty or absent.
-Use it as dataDir in zoo.cfg. For an ensemble, add a myid file to it, and list all servers in zoo.cfg.
+Use it as dataDir in zoo.cfg. For an ensemble, copy one export to all servers, add a myid file to
+each, and list all servers in zoo.cfg.
 
   --data DIR           the store
   --progress           show progress even if stderr is not a terminal

@@ -10,7 +10,7 @@ export const FORMAT_HELP = `quorate format --data DIR --name NAME [--restore FIL
 Formatting names the ensemble. It is optional: a new ensemble starts by itself once all voters are
 reachable and none has ever belonged to an ensemble. Formatting a member's replacement disk is
 harmless, because the server copies the data of the others. A store that already has this name is
-left unchanged, so a script may format at every start.
+left unchanged, so a script may format at every start, unless zoo.cfg lists no other voter.
 
 With --restore the ensemble starts from a backup of any place (quorate backup, or GET
 /commands/snapshot on an admin port with --admin-unrestricted). First stop the servers and clients

@@ -30,7 +30,7 @@ export { digestId } from './access/digest-auth.js';
 export { AUTH_SCHEMES } from './access/sasl-options.js';
 export { zookeeperPayloads } from './apache/apache-payloads.js';
 export { apacheState } from './apache/apache-state.js';
-export { epochAfterLoss } from './fencing/first-epoch.js';
+export { epochAfterLoss, RESTORE_EPOCHS_MIN } from './fencing/first-epoch.js';
 export { spansIn, type TokenPolicy } from './fencing/token-keeper.js';
 export { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from './fencing/token-spans.js';
 export * from './index.js';

@@ -39,7 +39,7 @@ export type { LinkPort } from './server/clients/stream-link.js';
 export type { Upgrade, UpgradeRequest } from './server/clients/websocket-upgrade.js';
 export { ensembleConfigOf } from './server/config/ensemble-config.js';
 export { refuseUnknownWithin } from './server/config/inner-options.js';
-export { checkedServerConfig, checkServerConfig } from './server/config/server-config.js';
+export { checkedServerConfig, checkServerConfig, isStandalone } from './server/config/server-config.js';
 export { readJavaSettings } from './server/config/zoo-cfg.js';
 export { isOverridden } from './server/config/zoo-cfg-notes.js';
 export {

@@ -8,13 +8,13 @@ const ALL = [1, 2, 3];
 /** A tick and three seconds. */
 const LISTENING_MS = 3_100;
 
-function listeners() {
+function listeners(listens: 'first' | 'only' = 'first') {
   const signs: string[] = [];
   let starts = 0;
   const ensemble = new TextsEnsemble({
     voters: [],
     change: ({ sid }) => ({
-      founding: { id: `start ${++starts}`, listensFirst: true },
+      founding: { id: `start ${++starts}`, listens },
       onSplitSign: ({ kind }: SplitSign) => signs.push(`${sid}: ${kind}`),
     }),
   });
@@ -25,8 +25,8 @@ function listeners() {
   return { ensemble, signs, startEmpty };
 }
 
-function trio() {
-  const world = listeners();
+function trio(listens?: 'first' | 'only') {
+  const world = listeners(listens);
   for (const sid of ALL) world.ensemble.start(sid, ALL);
   world.ensemble.settle();
   world.ensemble.commit({ voters: ALL });
@@ -52,6 +52,17 @@ test.each([1, 3])('a wiped member joins the leader that calls it: server %i', (s
   ensemble.settle();
   expect([ensemble.at(sid).state.texts, signs]).toEqual([['kept'], [`${sid}: CALLED`]]);
   expect(ensemble.at(sid).replica.status).toMatchObject({ state: 'FOLLOWING', votes: true });
+});
+
+test('a server that only listens founds nothing, and joins a leader that calls much later', () => {
+  const { ensemble, startEmpty } = trio('only');
+  for (const sid of [1, 2]) ensemble.at(sid).replica.stop();
+  startEmpty(3);
+  ensemble.clock.advance(600_000);
+  expect(ensemble.at(3).replica.status.serving).toBe(false);
+  for (const sid of [1, 2]) ensemble.start(sid, ALL);
+  ensemble.settle();
+  expect(ensemble.at(3).state.texts).toEqual(['kept']);
 });
 
 test('a member without a leader prolongs the wait only while it runs', () => {

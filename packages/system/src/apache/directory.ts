@@ -7,7 +7,7 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import {
   COUNTER_MAX,
   counterOf,
@@ -75,8 +75,8 @@ interface NumberedFile {
   readonly zxid: Zxid;
 }
 
-const SNAPSHOT = /^snapshot\.([0-9a-f]{1,16})(?:\.gz|\.snappy)?$/;
-const LOG = /^log\.([0-9a-f]{1,16})$/;
+export const SNAPSHOT = /^snapshot\.([0-9a-f]{1,16})(?:\.gz|\.snappy)?$/;
+export const LOG = /^log\.([0-9a-f]{1,16})$/;
 
 /** Returns true if a directory, or its `version-2` subdirectory, holds Apache's files. */
 export function isApacheDirectory(directory: string): boolean {
@@ -89,9 +89,12 @@ export async function readApacheDirectory(options: ApacheDirectoryOptions): Prom
   const { directory, logDirectory, ignoreDigest = false, onProgress = () => {} } = options;
   const folder = folderOf(directory);
   const snapshots = await filesOf(folder, SNAPSHOT);
-  const logs = await filesOf(folderOf(logDirectory ?? directory), LOG);
+  const logFolder = folderOf(logDirectory ?? directory);
+  const logs = await filesOf(logFolder, LOG);
   const newest = snapshots[snapshots.length - 1];
-  if (newest !== undefined && logs.length === 0 && logDirectory === undefined) throw withoutLogs(folder);
+  // A folder in which Apache has never made its version-2 may be a volume that is not mounted.
+  const mayLackLogs = logDirectory !== undefined && (basename(logFolder) === 'version-2' || resolve(logFolder) === resolve(folder));
+  if (newest !== undefined && logs.length === 0 && !mayLackLogs) throw withoutLogs(folder);
   const onBytes = await progressOver([...snapshots.slice(-1), ...logsAbove(logs, newest?.zxid ?? NO_ZXID)], onProgress);
   const { found, spared } = await newestSnapshot(folder, snapshots, onBytes);
   const replay = new Replay(found);
@@ -108,18 +111,18 @@ function withoutLogs(folder: string): ApacheFileError {
   return new ApacheFileError(
     'NOT_FOUND',
     { file: folder },
-    'there is a snapshot, and no log: say where the logs are (dataLogDir; --logs), or name this directory if there are none',
+    'there is a snapshot, and no log: say where the logs are (dataLogDir; --logs) and mount them, or name this directory if there are none',
   );
 }
 
-function folderOf(directory: string): string {
+export function folderOf(directory: string): string {
   const inner = join(directory, 'version-2');
   for (const folder of [inner, directory]) if (ignoringErrors(() => statSync(folder))?.isDirectory() === true) return folder;
   throw new ApacheFileError('NOT_FOUND', { file: directory }, 'there is no such folder');
 }
 
 /** Lists the matching files, sorted by zxid. */
-async function filesOf(folder: string, pattern: RegExp): Promise<NumberedFile[]> {
+export async function filesOf(folder: string, pattern: RegExp): Promise<NumberedFile[]> {
   const files: NumberedFile[] = [];
   for (const name of await readdir(folder)) {
     const digits = pattern.exec(name)?.[1];
@@ -154,7 +157,7 @@ async function newestSnapshot(
  * Returns the logs that may hold txns after `zxid`: the last log that starts at or before
  * `zxid + 1`, and all later ones.
  */
-function logsAbove(logs: readonly NumberedFile[], zxid: Zxid): readonly NumberedFile[] {
+export function logsAbove(logs: readonly NumberedFile[], zxid: Zxid): readonly NumberedFile[] {
   const first = logs.findLastIndex((log) => log.zxid <= zxid + 1);
   return logs.slice(Math.max(0, first));
 }
@@ -253,14 +256,14 @@ export class Replay {
  * Returns the txn that a snapshot with this zxid is known to include. An Apache leader starts its
  * epoch at counter 0, which no txn has, so such a zxid says nothing about the last txn.
  */
-function lastTxn(zxid: Zxid): Zxid {
+export function lastTxn(zxid: Zxid): Zxid {
   return counterOf(zxid) === 0 ? NO_ZXID : zxid;
 }
 
 /**
  * Returns true if `zxid` directly follows `last` in its epoch, or is the first of a later epoch.
  */
-function follows(last: Zxid, zxid: Zxid): boolean {
+export function follows(last: Zxid, zxid: Zxid): boolean {
   return zxid === last + 1 ? counterOf(last) !== COUNTER_MAX : epochOf(zxid) > epochOf(last) && counterOf(zxid) === 1;
 }
 

@@ -5,7 +5,8 @@ import { join, resolve } from 'node:path';
 import { describeDamage } from '@quorate/log';
 import { DiskError } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
-import { refuseUnknown } from '@quorate/protocol/internal';
+import { epochOf, makeZxid, NO_ZXID, refuseUnknown } from '@quorate/protocol/internal';
+import { RESTORE_EPOCHS_MIN } from '@quorate/server/internal';
 import { DATA_MODE } from '../store/file-modes.js';
 import { sync, syncParents } from '../store/locked-directory.js';
 import { makeDirectory } from '../store/make-directory.js';
@@ -68,12 +69,16 @@ export async function exportApache(options: ExportOptions): Promise<Exported> {
   forgetMembers(database);
   const { lastZxid, tree, sessions } = database;
   await mkdir(folder);
-  const { acceptedEpoch, currentEpoch } = image;
-  const snapshot = join(folder, `snapshot.${lastZxid.toString(16)}`);
+  const { acceptedEpoch } = image;
+  // A restore skips epochs, so that no zxid is used again. A standalone Apache ignores the files of
+  // the epochs, and counts on from the snapshot's name. Its leaders name an epoch's start so too.
+  const hasSkipped = lastZxid !== NO_ZXID && acceptedEpoch >= epochOf(lastZxid) + RESTORE_EPOCHS_MIN;
+  const [currentEpoch, zxid] = hasSkipped ? [acceptedEpoch, makeZxid(acceptedEpoch, 0)] : [image.currentEpoch, lastZxid];
+  const snapshot = join(folder, `snapshot.${zxid.toString(16)}`);
   const onZnodes = (done: number): void => onProgress({ step: 'write', done, total: tree.nodeCount, unit: 'znodes' });
-  await writeFlushed(snapshot, apacheSnapshot(database, onZnodes));
+  await writeFlushed(snapshot, apacheSnapshot(database, onZnodes, zxid));
   // Write an empty log, so that a later import does not report the logs as missing.
-  await writeFlushed(join(folder, `log.${lastZxid.toString(16)}`), LOG_FILE_HEADER);
+  await writeFlushed(join(folder, `log.${zxid.toString(16)}`), LOG_FILE_HEADER);
   await writeFlushed(join(folder, 'acceptedEpoch'), String(acceptedEpoch));
   await writeFlushed(join(folder, 'currentEpoch'), String(currentEpoch));
   await sync(folder);

@@ -13,6 +13,7 @@ import { completed, founderMark, recovered, withStore } from '../store/store-cal
 import { forgetMembers, membersIn } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { type ApacheDirectory, type ApacheDirectoryOptions, readApacheDirectory } from './directory.js';
+import { recordImport } from './import-record.js';
 import { hasUnimportedData } from './unimported-data.js';
 
 export interface ImportOptions extends ApacheDirectoryOptions {
@@ -85,7 +86,8 @@ export async function checkEmpty(folder: string): Promise<void> {
     throw new RangeError(`${folder} is not empty, it has ${names.slice(0, 3).join(', ')}: give a folder with nothing in it`);
 }
 
-async function writeStore(source: ApacheDirectory, { dataDir, ensembleId, onProgress = () => {} }: ImportOptions): Promise<void> {
+async function writeStore(source: ApacheDirectory, options: ImportOptions): Promise<void> {
+  const { dataDir, ensembleId, onProgress = () => {} } = options;
   const { database, acceptedEpoch, currentEpoch } = source;
   const { lastZxid } = database;
   const voters = membersIn(database)?.voters ?? [];
@@ -98,6 +100,7 @@ async function writeStore(source: ApacheDirectory, { dataDir, ensembleId, onProg
   const fill = async (store: Storage): Promise<void> => {
     await recovered(store);
     await saveFormerVoters(dataDir, voters);
+    await recordImport(dataDir, options, database);
     await completed((done) => store.saveSnapshot(lastZxid, pieces, done));
     if (skipped !== undefined) throw new DiskError('NO_SPACE', `there is no room for the snapshot in ${dataDir}`);
     await completed((done) => store.saveAcceptedEpoch(acceptedEpoch, done));

@@ -7,8 +7,11 @@ const MAGIC = 0x5a4b_534e;
 const VERSION = 2;
 const NO_DATABASE = -1n;
 
-/** @param onZnodes called with the number of znodes written so far. */
-export function* apacheSnapshot(database: Database, onZnodes: (count: number) => void): Generator<Uint8Array> {
+/**
+ * @param onZnodes called with the number of znodes written so far.
+ * @param zxid the zxid in the name of the file.
+ */
+export function* apacheSnapshot(database: Database, onZnodes: (count: number) => void, zxid = database.lastZxid): Generator<Uint8Array> {
   const writer = new JuteWriter();
   const checksum = new Adler32();
   function* add(piece: Uint8Array): Generator<Uint8Array> {
@@ -28,7 +31,7 @@ export function* apacheSnapshot(database: Database, onZnodes: (count: number) =>
   for (const piece of apacheState(database, onZnodes)) yield* add(piece);
   yield* seal();
   const digest = database.tree.digest as TxnDigest;
-  writer.zxid(database.lastZxid);
+  writer.zxid(zxid);
   writer.int(digest.version);
   writer.int(digest.high);
   writer.int(digest.low);

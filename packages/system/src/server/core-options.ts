@@ -20,7 +20,7 @@ const SPLIT_GUIDE = '"After a split" in docs/operating/founding.md';
 const SPLIT_SIGNS: Record<SplitSign['kind'], string> = {
   CALLED:
     'lists this server as a member, so this server founds no ensemble of its own, and takes the data of theirs once that has a leader. ' +
-    'To begin a new ensemble instead, start it on an empty directory with --create',
+    'To begin a new ensemble instead, start it on an empty directory with the file initialize',
   LISTED:
     'belongs to another ensemble that lists this server, so two ensembles may be taking different writes. ' +
     'Either this server has lost its directory, or the other ensemble is obsolete. ' +

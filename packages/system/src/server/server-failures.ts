@@ -5,7 +5,7 @@ import type { ServerConfig } from './config/server-config.js';
 
 const BEGIN_ANEW =
   'If it is a member of a larger ensemble, name the others in its zoo.cfg, or start it with join, or --join. ' +
-  'If a new server is to begin in an empty directory, without any earlier write, say so by autocreate: true, or by --create';
+  'If a new server is to begin in an empty directory, without any earlier write, say so once by a file named initialize in it, or by autocreate: true, or by --create';
 
 /** Returns the error of an only voter that has lost its store. */
 export function lostStoreError({ dataDir = 'the store' }: ServerConfig, advice = BEGIN_ANEW): Error {

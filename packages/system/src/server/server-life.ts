@@ -14,7 +14,7 @@ import {
   type TokenPolicy,
   type Transport,
 } from '@quorate/server/internal';
-import { diskObstacleOf, hasHandOverEnded, linkObstacleOf } from '@quorate/zab/internal';
+import { diskObstacleOf, hasHandOverEnded, linkObstacleOf, type SplitSign } from '@quorate/zab/internal';
 import { DiskLog } from '../logging/disk-log.js';
 import { type Logger, loggerOf } from '../logging/logger.js';
 import { waitingText } from '../logging/waiting-text.js';
@@ -34,9 +34,10 @@ import { FULL_VERSION } from './reports/server-version.js';
 import { addAdvice, lostStoreError } from './server-failures.js';
 import type { ServerJoin } from './server-join.js';
 import { ServerPorts } from './server-ports.js';
-import { foundingOf, removeInitializeFile } from './store/founding.js';
+import { foundingOf, listeningText, removeInitializeFile } from './store/founding.js';
 import { LastCopy } from './store/last-copy.js';
 import { ServerStore } from './store/server-store.js';
+import { calledError, noteSplit } from './store/split-guard.js';
 import { sizesOf } from './store/store-files.js';
 
 const TICK_TIME_MS = 2_000;
@@ -168,7 +169,7 @@ export class ServerLife {
   get status(): RunningStatus {
     const { leader, epoch, serving, sick } = this.#server.status;
     const { noLeaderReasons } = this.#server;
-    const waitingFor = noLeaderReasons && waitingText(noLeaderReasons, this.config.voters.length);
+    const waitingFor = noLeaderReasons ? waitingText(noLeaderReasons, this.config.voters.length) : this.#endlessListening;
     return {
       sid: this.sid,
       mode: modeOf(this.#view),
@@ -179,6 +180,13 @@ export class ServerLife {
       ...(sick && { sick }),
       ...(this.#isRemoved && { removed: true }),
     };
+  }
+
+  /** The text of a wait that only a leader's call or the operator can end. */
+  get #endlessListening(): string | undefined {
+    const { found } = this.#store;
+    const waits = this.#founding.listens === 'only' && found?.isEmpty === true && found.mark === undefined && this.config.version === 0;
+    return waits ? listeningText(this.#config, 'only') : undefined;
   }
 
   /** @internal The reason why this server is sick, if its disk is not the cause. */
@@ -355,6 +363,12 @@ export class ServerLife {
         this.#lastCopy.saveIfNeeded(this.#server);
       },
       saveLostTxns: this.#config.dataDir === undefined ? undefined : (lost, done) => this.#lastCopy.saveLost(this.#server, lost, done),
+      onSplitSign:
+        configured.onSplitSign &&
+        ((sign) => {
+          configured.onSplitSign?.(sign);
+          this.#checkCall(sign);
+        }),
       onReadOnly: () => this.#onStatus(),
       onDiskTrouble: () => {
         this.#statusLog.poll();
@@ -453,6 +467,13 @@ export class ServerLife {
     const begins = found.mark !== undefined || (found.isEmpty && this.#founding.fromNothing !== false);
     if (begins && found.damage === undefined) return;
     this.#onFailure(lostStoreError(this.#config, this.#adviceIfLost));
+  }
+
+  /** Stops an only voter that another ensemble lists, unless its operator has chosen this one. */
+  #checkCall({ kind, peer }: SplitSign): void {
+    if (kind !== 'LISTED' || this.#store.outranksCallers || this.config.voters.join() !== String(this.sid)) return;
+    noteSplit(this.#config).catch((err) => this.#log.warn({ sid: this.sid, err }, 'the split cannot be noted: do not restart this server'));
+    this.#onFailure(calledError(this.#config, peer));
   }
 
   #onFailure(error: Error): void {

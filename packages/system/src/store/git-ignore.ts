@@ -24,7 +24,7 @@ const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged|outdate
 
 /** The files that are neither sockets nor those of a store, and those that a system adds. */
 const FILES =
-  /^(?:instance\.(?:json|terms)|backup|former-voters|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|desktop\.ini|lost\+found)(?:\.new)?$/;
+  /^(?:instance\.(?:json|terms)|backup|former-voters|abandon-voters-spent|founded-by-order|split-found|imported-from-apache|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|desktop\.ini|lost\+found)(?:\.new)?$/;
 
 /** The names of the sockets besides the locks. On Windows they are plain files. */
 const SOCKETS = /^(?:clients|reports|guest|s[0-9a-z]{11})$/;

@@ -1,6 +1,6 @@
 /**
  * An empty server that lists only itself may be a member that has lost its store. With
- * `listensFirst`, it founds an ensemble only after no voter has called it for a while.
+ * `listens`, it founds an ensemble only after no voter has called it for a while, or never.
  *
  * It writes nothing meanwhile. It joins only a leader: a voter that looks for one may belong to an
  * ensemble that is being deleted, so its calls just prolong the wait.
@@ -37,7 +37,7 @@ export function endsListening(peer: RoleHost, from: Sid, notification: Notificat
 export function foundAfterListening(peer: RoleHost): void {
   const { state } = peer;
   const mark = state.postponedMark;
-  if (mark === undefined) return;
+  if (mark === undefined || peer.founding?.listens === 'only') return;
   state.postponedMark = undefined;
   state.ensembleId = mark.ensembleId;
   state.failedTries = 0;

@@ -117,13 +117,19 @@ export interface ServerConfig extends ChosenOptions {
    * standalone server, because an unmounted directory also looks empty.
    */
   readonly autocreate?: boolean | undefined;
-  /** @internal True if `autocreate` is only the default of a zoo.cfg, and nobody's order. */
-  readonly autocreateIsDefault?: boolean | undefined;
+  /**
+   * @internal True if an empty only voter listens for an ensemble that lists it. Without
+   * `autocreate`, it then waits instead of failing.
+   */
+  readonly listensFirst?: boolean | undefined;
+  /** @internal The `dataLogDir` that belongs to Apache's files in `dataDir`. */
+  readonly apacheLogDir?: string | undefined;
   /**
    * True to start although `servers` omits voters that the store knows and that could have formed a
    * quorum without this server. Use it only if they are lost forever: writes that only they have
    * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
-   * A recorded configuration is dropped if `servers` omits any of its voters, so set this once.
+   * A recorded configuration is dropped if `servers` omits any of its voters. With `dataDir`, the
+   * option is ignored while every start repeats it with the same voters.
    */
   readonly abandonVoters?: boolean | undefined;
   /**
@@ -213,7 +219,8 @@ function rulesOf(config: ServerConfig): Record<Exclude<keyof ServerConfig, keyof
     createDataDir: checkBoolean,
     memory: checkBoolean,
     autocreate: checkBoolean,
-    autocreateIsDefault: checkBoolean,
+    listensFirst: checkBoolean,
+    apacheLogDir: (name, value) => checkOption(typeof value === 'string', name, 'the path of a directory', value),
     abandonVoters: checkBoolean,
     client: (name, value) =>
       checkOption(value === false || (typeof value === 'object' && value !== null), name, 'an object or false', value),

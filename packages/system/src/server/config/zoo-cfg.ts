@@ -29,9 +29,14 @@ export interface ZooCfg {
    * there.
    */
   readonly apacheLogDir?: string;
+  /** @internal True if it names a `dynamicConfigFile` that Apache has not written itself. */
+  readonly hasOwnDynamicFile?: boolean;
   /** One line for each setting that has no effect or differs from ZooKeeper, with the reason. */
   readonly notes: readonly string[];
 }
+
+/** Apache appends the version of the configuration to each dynamic file that it writes. */
+const WRITTEN_BY_APACHE = /\.dynamic\.[0-9a-f]+$/;
 
 const ANY_NUMBER = 0x7fff_ffff;
 const TICKS_MAX = 10_000;
@@ -78,7 +83,8 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
   };
   takeFixed(keys);
   keys.finish();
-  return { config, ...(isElsewhere && { apacheLogDir: dataLogDir }), notes: keys.notes };
+  const hasOwnDynamicFile = dynamic !== undefined && !WRITTEN_BY_APACHE.test(dynamic.value);
+  return { config, ...(isElsewhere && { apacheLogDir: dataLogDir }), ...(hasOwnDynamicFile && { hasOwnDynamicFile }), notes: keys.notes };
 }
 
 /**

@@ -11,30 +11,46 @@ import { isStandalone, type ServerConfig } from '../config/server-config.js';
  * The file with which an operator marks a directory as intentionally empty
  * (`zkServer-initialize.sh`).
  */
-const INITIALIZE_FILE = 'initialize';
+export const INITIALIZE_FILE = 'initialize';
 
 /**
  * Returns the options for founding an ensemble. As in ZooKeeper, a file named `initialize` marks
  * the directory as intentionally empty.
  */
 export function foundingOf(config: ServerConfig, random: Random): FoundingOptions {
-  const { autocreate, memory = false, abandonVoters = false } = config;
-  const isAlone = ensembleConfigOf(config).voters.length === 1;
   const digits = (): string => random.uint32().toString(16).padStart(8, '0');
+  const listens = listeningOf(config);
   return {
     id: (digits() + digits()).slice(0, 12),
-    fromNothing: memory || hasInitializeFile(config) || (autocreate ?? !isAlone),
-    abandonsVoters: abandonVoters,
-    listensFirst: listensFirst(config),
+    fromNothing: listens !== undefined || mayFound(config),
+    abandonsVoters: config.abandonVoters === true,
+    listens,
   };
 }
 
-/** Returns true if an empty sole voter waits for a call. A standalone one has no port for that. */
-export function listensFirst(config: ServerConfig): boolean {
-  return config.autocreateIsDefault === true && !hasInitializeFile(config) && config.reconfigEnabled === true && !isStandalone(config);
+function mayFound(config: ServerConfig): boolean {
+  return config.memory === true || hasInitializeFile(config) || (config.autocreate ?? ensembleConfigOf(config).voters.length > 1);
 }
 
-function hasInitializeFile({ dataDir }: ServerConfig): boolean {
+/** Returns how an empty only voter waits for a call. A standalone one has no port for that. */
+export function listeningOf(config: ServerConfig): FoundingOptions['listens'] {
+  const { sid = 1, listensFirst = false, reconfigEnabled = false } = config;
+  if (!listensFirst || !reconfigEnabled || config.join !== undefined || isStandalone(config) || hasInitializeFile(config)) return undefined;
+  if (ensembleConfigOf(config).voters.join() !== String(sid)) return undefined;
+  return mayFound(config) ? 'first' : 'only';
+}
+
+/** Says what a server waits for while it listens. */
+export function listeningText({ dataDir }: ServerConfig, listens: 'first' | 'only'): string {
+  const text = 'this server is empty, and listens for an ensemble that lists it';
+  if (listens === 'first' || dataDir === undefined) return `${text} before it founds one`;
+  return (
+    `${text}. If it had data, check that ${dataDir} is mounted. Only to found a new ensemble, create the file ` +
+    `${join(dataDir, INITIALIZE_FILE)}, and start it again. That order acts once, unlike --create`
+  );
+}
+
+export function hasInitializeFile({ dataDir }: ServerConfig): boolean {
   return dataDir !== undefined && existsSync(join(dataDir, INITIALIZE_FILE));
 }
 

@@ -9,7 +9,7 @@ import { hostPort, type MemberAddress } from '@quorate/protocol/internal';
 import type { Config, StoredImage } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
 import { PEER_CONNECT_TIMEOUT_MS } from '../../net/limits.js';
-import { readFormerVoters, readSurvivors, removeNote, saveSurvivors } from '../../store/former-voters.js';
+import { readFormerVoters, readSurvivors, removeVotersNote, saveSurvivors } from '../../store/former-voters.js';
 import { ensembleConfigOf } from '../config/ensemble-config.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 
@@ -55,7 +55,7 @@ export async function checkSurvivor({ mark, damage }: StoredImage, recorded: rea
   if (survivors.length === 0) return false;
   const hasFoundedStatic = mark?.isPending !== true && !reconfigEnabled;
   if (recorded.length > 0 || mark === undefined || hasFoundedStatic) {
-    removeNote(dataDir);
+    removeVotersNote(dataDir);
     return false;
   }
   const { voters } = ensembleConfigOf(config);

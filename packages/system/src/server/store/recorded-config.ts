@@ -8,17 +8,13 @@ import { type Config, configReader, epochAfterLoss, type Snapshot, type Storage,
 import { configsOf, nameOf } from '@quorate/zab/internal';
 import { silent, warnAloud } from '../../logging/logger.js';
 import { saveSurvivors } from '../../store/former-voters.js';
-import { refuseMachine } from '../../store/refuse-machine.js';
 import { completed, founderMark } from '../../store/store-calls.js';
 import { databaseOf, forgetMembers } from '../../store/stored-database.js';
 import { ensembleConfigOf } from '../config/ensemble-config.js';
 import { isStandalone, type ServerConfig } from '../config/server-config.js';
 import { abandonWarning, halvingWarning, leavingWarning } from './abandon-warning.js';
-import { listensFirst } from './founding.js';
+import { listeningOf, listeningText } from './founding.js';
 import { checkAbandoned, checkFounder, checkSurvivor } from './lone-founder.js';
-
-const LISTENING =
-  'this server is empty, and listens for an ensemble that lists it before it founds one. To found one at once, give --create';
 
 /** Returns the configuration in force and any pending one. A static ensemble has neither. */
 export function recordedConfigs({ snapshot, runs }: StoredImage, { reconfigEnabled = false }: ServerConfig): readonly Config[] {
@@ -32,7 +28,6 @@ export function recordedConfigs({ snapshot, runs }: StoredImage, { reconfigEnabl
  * @throws Error if the server could not reach the recorded members, or might split their ensemble.
  */
 export async function imageAtStart(storage: Storage, image: StoredImage, config: ServerConfig, log = silent): Promise<StoredImage> {
-  refuseMachine(image, config.dataDir ?? 'the store');
   const recorded = recordedConfigs(image, config);
   const leavesFormerVoters = checkFounder(image, config, log) || (await checkSurvivor(image, recorded, config));
   const obstacle = obstacleOf(recorded, config);
@@ -49,8 +44,8 @@ export async function imageAtStart(storage: Storage, image: StoredImage, config:
   }
   if (abandonVoters) warnAloud(log, { sid }, leavesFormerVoters ? leavingWarning(voters) : abandonWarning(image, recorded, voters));
   const choosesVoters = recorded.length === 0 && config.join === undefined && config.transport === undefined;
-  if (choosesVoters && image.mark === undefined && voters.join() === String(sid) && listensFirst(config))
-    log.info({ sid, waitsFor: 'a call' }, LISTENING);
+  const listens = choosesVoters && image.mark === undefined ? listeningOf(config) : undefined;
+  if (listens !== undefined) log.info({ sid, waitsFor: 'a call' }, listeningText(config, listens));
   const halving = choosesVoters && !leavesFormerVoters ? halvingWarning(image, sid, voters) : undefined;
   if (halving !== undefined) warnAloud(log, { sid }, halving);
   // Zab itself abandons the voters of a static ensemble, which only the mark names.

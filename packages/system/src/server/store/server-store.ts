@@ -6,16 +6,20 @@ import { type Clock, type Disk, realClock } from '@quorate/ports';
 import { borrowing, borrowingLike, type Zxid } from '@quorate/protocol/internal';
 import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
 import { CheckedStorage } from '@quorate/zab/internal';
+import { checkNotOvertaken } from '../../apache/import-record.js';
 import { DamageLog } from '../../logging/damage-log.js';
 import type { Logger } from '../../logging/logger.js';
 import { openDirectoryStore } from '../../store/directory-store.js';
 import { DiskCalls } from '../../store/disk-calls.js';
 import { awaitRelease } from '../../store/hung-disk.js';
+import { refuseMachine } from '../../store/refuse-machine.js';
 import { recovered } from '../../store/store-calls.js';
 import type { ServerConfig } from '../config/server-config.js';
 import { CommitNote } from './commit-note.js';
 import { meteredStorage } from './metered-storage.js';
-import { imageAtStart } from './recorded-config.js';
+import { imageAtStart, recordedConfigs } from './recorded-config.js';
+import { spendAbandon, withoutSpentAbandon } from './spent-abandon.js';
+import { checkSplit } from './split-guard.js';
 import { snapshotTimeOf } from './store-files.js';
 
 /** Receives the timings of a store. */
@@ -56,6 +60,8 @@ export class ServerStore {
   readonly released: Promise<void>;
   /** A summary of the store at startup; undefined until it has been recovered. */
   found: (Pick<StoredImage, 'mark' | 'damage'> & { readonly isEmpty: boolean }) | undefined;
+  /** True if the server goes on as an only voter although another ensemble lists it. */
+  outranksCallers = false;
   /** The last snapshot; undefined if there is none yet. */
   lastSnapshot: LastSnapshot | undefined;
   readonly #config: ServerConfig;
@@ -129,7 +135,14 @@ export class ServerStore {
   }
 
   async #recover(): Promise<StoredImage> {
-    const image = await imageAtStart(this.#metered, await recovered(this.#metered), this.#config, this.#log);
+    const stored = await recovered(this.#metered);
+    const { dataDir, apacheLogDir } = this.#config;
+    refuseMachine(stored, dataDir ?? 'the store');
+    if (dataDir !== undefined) await checkNotOvertaken(dataDir, stored, apacheLogDir);
+    const config = withoutSpentAbandon(stored, recordedConfigs(stored, this.#config), this.#config, this.#log);
+    const image = await imageAtStart(this.#metered, stored, config, this.#log);
+    this.outranksCallers = await checkSplit(image, config);
+    await spendAbandon(config);
     const { mark, damage, snapshot, runs } = image;
     this.found = { mark, isEmpty: snapshot === undefined && runs.length === 0, ...(damage !== undefined && { damage }) };
     return this.commitNote === undefined || this.found.isEmpty ? image : { ...image, notedCommit: this.commitNote.read() };

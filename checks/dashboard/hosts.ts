@@ -19,7 +19,7 @@ const isAdmin = ({ headers }: Request | FastifyRequest): boolean => headers.cook
 
 export async function inExpress(coordinator: Coordinator): Promise<Served> {
   const app = express().use(express.json());
-  app.use('/ops/quorate', dashboard(coordinator, { allowChanges: (request: Request) => isAdmin(request) }));
+  app.use('/ops/quorate', dashboard(coordinator, { allow: () => true, allowChanges: (request: Request) => isAdmin(request) }));
   const server = app.listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/ops/quorate`;
@@ -28,7 +28,7 @@ export async function inExpress(coordinator: Coordinator): Promise<Served> {
 
 export async function inFastify(coordinator: Coordinator): Promise<Served> {
   const app = Fastify({ forceCloseConnections: true });
-  app.all('/api/quorate*', dashboard(coordinator, { allowChanges: (request: FastifyRequest) => isAdmin(request) }));
+  app.all('/api/quorate*', dashboard(coordinator, { allow: () => true, allowChanges: (request: FastifyRequest) => isAdmin(request) }));
   return { url: `${await app.listen({ host: '127.0.0.1', port: 0 })}/api/quorate`, [Symbol.asyncDispose]: () => app.close() };
 }
 

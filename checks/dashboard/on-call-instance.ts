@@ -40,7 +40,7 @@ if (nowMs !== undefined) {
   };
   while (!(await isRecorded())) await new Promise((resolve) => setTimeout(resolve, 50));
 }
-const server = createServer(dashboard(coordinator)).listen(0, '127.0.0.1');
+const server = createServer(dashboard(coordinator, { allow: () => true })).listen(0, '127.0.0.1');
 await once(server, 'listening');
 process.on('SIGTERM', () => {});
 process.on('message', () => void coordinator.close().then(() => process.exit()));

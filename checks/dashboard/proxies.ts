@@ -46,7 +46,7 @@ export async function checkProxies(page: Page, folder: string): Promise<void> {
   const sasl = { mechanism: 'DIGEST-MD5', username: 'shop', password: 'secret' } as const;
   await using client = await connect(server.clientAddress as string, { sasl, sessionTimeoutMs: 30_000 });
   await client.create('/config/flags', FLAGS, { parents: true });
-  const service = createServer(dashboard(client, { hosts, allowChanges: () => true }));
+  const service = createServer(dashboard(client, { hosts, allow: () => true, allowChanges: () => true }));
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const [mounted, admin] = [`127.0.0.1:${(service.address() as AddressInfo).port}`, server.adminAddress as string];
   const tls = await writeCertificate(folder);

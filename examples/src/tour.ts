@@ -125,7 +125,8 @@ const token = await new Promise<number>((resolve) => {
 });
 say(`a lock is held with the fencing token ${token}`);
 
-const web = createServer(dashboard(await ensemble.connect()));
+// The tour has no secrets. A service would check the caller's login in `allow`.
+const web = createServer(dashboard(await ensemble.connect(), { allow: () => true }));
 await once(web.listen(0, HOST), 'listening');
 const page = `http://${HOST}:${(web.address() as AddressInfo).port}/`;
 const { mayFail } = (await (await fetch(`${page}api/health`)).json()) as { mayFail: number };

@@ -44,7 +44,9 @@ export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
 
   await using reached = await reach(place, values, io);
   const blueprint = blueprintOf(reached);
-  const host = openDashboard({ blueprint: () => blueprint }, { allowChanges: mayChange ? () => true : undefined, hosts }, '--hosts');
+  // The secret in the address decides who is admitted.
+  const options = { allow: () => true, allowChanges: mayChange ? () => true : undefined, hosts };
+  const host = openDashboard({ blueprint: () => blueprint }, options, '--hosts');
   await using handler = handlerOf(host);
   const base = Buffer.from(mayChange || reached.isPrivileged ? `/${randomBytes(16).toString('hex')}/` : '/');
   const server = createServer((request, response) => {

@@ -8,7 +8,7 @@ import { ApiError } from './api-error.js';
 import { HealthMonitor } from './health/health-monitor.js';
 import { SessionProbes } from './health/session-probes.js';
 import { isLoopback, namesKnownHost } from './http/foreign-pages.js';
-import { type AnyRequest, type DashboardHandler, type Host, handlerOf } from './http/handler.js';
+import { type AnyRequest, type DashboardHandler, type Host, handlerOf, rawOf } from './http/handler.js';
 import { Inspector } from './inspector.js';
 
 /** A `Coordinator` of `quorate/service`, or a `Client`. */
@@ -26,7 +26,9 @@ export interface Inspection {
 }
 
 export interface DashboardOptions<Request extends AnyRequest = AnyRequest> {
-  /** Returns true if the caller of a request may make changes. Without it, nobody may. */
+  /** Returns true if the caller of a request may see the dashboard. */
+  readonly allow: (request: Request) => boolean | Promise<boolean>;
+  /** Returns true if such a caller may make changes too. Without it, nobody may. */
   readonly allowChanges?: ((request: Request) => boolean | Promise<boolean>) | undefined;
   /**
    * The host names under which the dashboard is served, beside IP addresses, `localhost` and the
@@ -36,27 +38,34 @@ export interface DashboardOptions<Request extends AnyRequest = AnyRequest> {
   readonly hosts?: readonly string[] | undefined;
 }
 
+const NO_ALLOW =
+  'dashboard needs the option allow, because it shows all that its client may read: give { allow: (request) => request.user.isStaff }, ' +
+  'or { allow: () => true } if a login in front of it keeps everybody else out';
+
 const READ_ONLY = 'this dashboard is read-only: its host must give the option allowChanges, or --allow-changes';
 
 /**
  * Returns a request handler that serves the dashboard below any path. It shows what the ACLs allow
- * the coordinator or the client to see, to everybody who reaches it: mount it behind your login.
+ * the coordinator or the client to see, to every caller whom `allow` admits.
  *
  * @throws TypeError if an argument is wrong.
  *
  * @example
- * app.use('/quorate', requireLogin, dashboard(coordinator));
+ * app.use('/quorate', dashboard(coordinator, { allow: (request) => isStaff(request) }));
  */
 export function dashboard<Request extends AnyRequest = AnyRequest>(
   source: DashboardSource,
-  options: DashboardOptions<Request> = {},
+  options: DashboardOptions<Request>,
 ): DashboardHandler<Request> {
-  checkOptions('dashboard', options, ['allowChanges', 'hosts']);
-  const { allowChanges, hosts = [] } = options;
+  const inspection = inspectionOf(source);
+  if (Object(options).allow === undefined) throw new TypeError(NO_ALLOW);
+  checkOptions('dashboard', options, ['allow', 'allowChanges', 'hosts']);
+  const { allow, allowChanges, hosts = [] } = options;
+  checkFunction('allow', allow, 'a function that decides for each request, like (request) => request.user.isStaff');
   if (allowChanges !== undefined)
     checkFunction('allowChanges', allowChanges, 'a function that decides for each request, like (request) => request.user.isAdmin');
   checkOption(Array.isArray(hosts) && hosts.every(isHostName), 'hosts', 'host names without ports', hosts);
-  return handlerOf(openDashboard(inspectionOf(source), options as DashboardOptions));
+  return handlerOf(openDashboard(inspection, options as DashboardOptions));
 }
 
 export function isHostName(host: string): boolean {
@@ -70,7 +79,7 @@ export function isHostName(host: string): boolean {
  */
 export function openDashboard(
   inspection: Inspection,
-  { allowChanges, hosts }: DashboardOptions,
+  { allow, allowChanges, hosts }: Partial<DashboardOptions>,
   setting = 'the option hosts',
 ): Host & { readonly monitor: HealthMonitor } {
   const { blueprint } = inspection;
@@ -94,9 +103,11 @@ export function openDashboard(
   return {
     monitor,
     hosts: { names: hosts ?? [], setting },
-    checkRequest(request) {
+    async checkRequest(given) {
+      const request = rawOf(given);
       if ((hosts !== undefined || isLoopback(request)) && !namesKnownHost(request.headers, names))
         throw new ApiError('FORBIDDEN', `the Host header does not name this server: use its IP address, or add the name to ${setting}`);
+      if ((await allow?.(given)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to see the dashboard');
       checkOpen();
     },
     async checkChange(request) {

@@ -12,12 +12,12 @@ import { type DashboardOptions, dashboard } from '../src/index.js';
 
 const SET = { path: '/config', text: 'green', version: 0 };
 
-async function served(options: DashboardOptions<IncomingMessage> = {}) {
+async function served(options: Partial<DashboardOptions<IncomingMessage>> = {}) {
   const ensemble = await Ensemble.start({ servers: 1 });
   const logged: unknown[] = [];
   const client = await ensemble.connect({ logger: { info() {}, warn() {}, error: (fields) => void logged.push(fields) } });
   await client.create('/config', 'blue');
-  const server = createServer(dashboard(client, options));
+  const server = createServer(dashboard(client, { allow: () => true, ...options }));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() =>
     client
@@ -39,6 +39,25 @@ test('the page is found below any path, and a redirect stays there', async () =>
   expect((await fetched(`${base}//javascript:x`)).headers.location).toBe('./javascript:x/');
   for (const [name, type] of Object.entries({ '': 'text/html', 'dashboard.js': 'text/javascript', 'dashboard.css': 'text/css' }))
     expect(await fetched(`${base}/${name}`)).toMatchObject({ status: 200, headers: { 'content-type': `${type}; charset=utf-8` } });
+});
+
+test('a caller gets nothing unless allow says true', async () => {
+  const answers: Record<string, () => unknown> = { yes: async () => true, no: () => false, late: async () => false, text: () => 'yes' };
+  const { base, call, stored, logged } = await served({
+    allow: ({ headers }) => (answers[String(headers.cookie)] as () => boolean)(),
+    allowChanges: () => true,
+  });
+  for (const [cookie, status] of Object.entries({ no: 403, late: 403, text: 403, throws: 500 })) {
+    for (const path of ['', 'dashboard.js', ...[...reads.keys()].map((route) => `api/${route}?path=/config`)])
+      expect(await fetched(`${base}/${path}`, { headers: { cookie } })).toMatchObject({
+        status,
+        text: expect.not.stringContaining('blue'),
+      });
+    const post = posting(SET);
+    expect(await call('set', { ...post, headers: { ...post.headers, cookie } })).toMatchObject({ status });
+  }
+  expect([await stored(), logged.length > 0]).toEqual(['blue', true]);
+  expect(await call('znode?path=/config', { headers: { cookie: 'yes' } })).toMatchObject({ status: 200 });
 });
 
 test('nothing changes without the option, or if the host does not say true', async () => {
@@ -125,7 +144,7 @@ test.each<[Record<string, string>, number]>([
 
 test('over HTTP/2, the authority is checked as the Host is', async () => {
   const { client, stored } = await served();
-  const server = http2.createServer(dashboard(client, { allowChanges: () => true, hosts: ['ops.example'] }) as never);
+  const server = http2.createServer(dashboard(client, { allow: () => true, allowChanges: () => true, hosts: ['ops.example'] }) as never);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const session = http2.connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   onTestFinished(() => session.close(() => server.close()));
@@ -225,9 +244,12 @@ test('no answer has a password or its hash, and known data is not sent again', a
 
 test('the dashboard ends with its client, and wrong arguments are refused', async () => {
   const { client, call } = await served();
-  expect(() => dashboard(Promise.resolve(client) as never)).toThrow('the result of await openCoordinator');
-  expect(() => dashboard(client, { allowChanges: true as never })).toThrow('a function that decides for each request');
-  expect(() => dashboard(client, { hosts: ['a:80'] })).toThrow('host names without ports');
+  expect(() => dashboard(Promise.resolve(client) as never, { allow: () => true })).toThrow('the result of await openCoordinator');
+  expect(() => dashboard(client, { allow: () => true, allowChanges: true as never })).toThrow('a function that decides for each request');
+  for (const options of [undefined, {}, { allowChanges: () => true }])
+    expect(() => dashboard(client, options as never)).toThrow('dashboard needs the option allow');
+  expect(() => dashboard(client, { allow: true as never })).toThrow('allow must be a function');
+  expect(() => dashboard(client, { allow: () => true, hosts: ['a:80'] })).toThrow('host names without ports');
   await client.close();
   expect(await call('health')).toMatchObject({ status: 503 });
 });

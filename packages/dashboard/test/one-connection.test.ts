@@ -11,7 +11,9 @@ test('allowChanges decides anew for each request of a connection', async () => {
   await using ensemble = await Ensemble.start({ servers: 1 });
   await using client = await ensemble.connect();
   await client.create('/config', 'initial');
-  const server = createServer(dashboard(client, { allowChanges: ({ headers }: IncomingMessage) => headers['x-user'] === 'admin' }));
+  const server = createServer(
+    dashboard(client, { allow: () => true, allowChanges: ({ headers }: IncomingMessage) => headers['x-user'] === 'admin' }),
+  );
   await once(server.listen(0, '127.0.0.1'), 'listening');
   let connections = 0;
   server.on('connection', () => connections++);

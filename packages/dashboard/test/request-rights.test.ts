@@ -14,11 +14,11 @@ import { BRACKETS_MAX, readBody } from '../src/http/request-body.js';
 import { Transfers } from '../src/http/transfers.js';
 import { type DashboardOptions, dashboard } from '../src/index.js';
 
-async function started(options: DashboardOptions = {}) {
+async function started(options: Partial<DashboardOptions> = {}) {
   const ensemble = await Ensemble.start({ servers: 1 });
   onTestFinished(() => ensemble.close());
   const client = await ensemble.connect();
-  return { ensemble, client, host: openDashboard({ blueprint: () => client.blueprint }, options) };
+  return { ensemble, client, host: openDashboard({ blueprint: () => client.blueprint }, { allow: () => true, ...options }) };
 }
 
 test.each([
@@ -62,7 +62,7 @@ test('a change that is allowed only after the close opens no session', async () 
 
 test("the dashboard outlives its client's session", async () => {
   const { ensemble, client } = await started();
-  const call = await servedHandler(dashboard(client));
+  const call = await servedHandler(dashboard(client, { allow: () => true }));
   ensemble.expireSession(client);
   await expect.poll(() => client.state, { timeout: 20_000 }).toBe('EXPIRED');
   expect((await call('znode?path=/')).status).toBe(200);
@@ -70,7 +70,7 @@ test("the dashboard outlives its client's session", async () => {
 
 test('a misspelt list of hosts is not ignored', async () => {
   const { client } = await started();
-  expect(() => dashboard(client, { host: ['ops.example'] } as never)).toThrow('host is not an option');
+  expect(() => dashboard(client, { allow: () => true, host: ['ops.example'] } as never)).toThrow('host is not an option');
 });
 
 test('a page over HTTPS is the own one, unless the browser says otherwise', () => {

@@ -31,8 +31,8 @@ export interface DashboardHandler<Request extends AnyRequest = AnyRequest> exten
 export interface Host {
   /** The names under which the operator serves the page, and the setting that lists them. */
   readonly hosts: { readonly names: readonly string[]; readonly setting: string };
-  /** Checks every request. */
-  checkRequest(request: IncomingMessage): void;
+  /** Checks every request. It is the framework's. */
+  checkRequest(request: AnyRequest): void | Promise<void>;
   /** Checks a change, or any if no route is named. The request is the framework's. */
   checkChange(request: AnyRequest, route?: string): void | Promise<void>;
   /** Returns the monitor that says what the caller may know. */
@@ -92,7 +92,7 @@ export function rawOf(request: AnyRequest): IncomingMessage {
 
 async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTurn: () => Promise<void>): Promise<Answer> {
   const request = rawOf(given);
-  host.checkRequest(request);
+  await host.checkRequest(given);
   // Express takes the mount path out of `url`.
   const [, path = '', query = ''] = /^([^?]*)(.*)$/s.exec(Reflect.get(request, 'originalUrl') ?? request.url) ?? [];
   const name = /\/api\/([\w-]+)$/.exec(path)?.[1];

@@ -66,7 +66,8 @@ export function adminDashboard(view: ServerView): DashboardHandler {
       const visitor = visitorOf(view, request);
       return 'ids' in visitor && visitor.isAdministrator ? monitor : publicMonitor;
     },
-    checkRequest(request) {
+    checkRequest(given) {
+      const request = rawOf(given);
       if ((config.admin?.unrestricted === true || isLoopback(request)) && !namesThisServer(request.headers, config))
         throw new ApiError('FORBIDDEN', FOREIGN_HOST);
       checkOpen();

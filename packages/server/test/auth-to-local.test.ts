@@ -22,6 +22,16 @@ it.each<[string, SaslServerOptions, string | undefined]>([
   expect(idOf(name, options)).toBe(id);
 });
 
+it('Kerberos needs a default realm only if ids are shortened by the default rule', () => {
+  const mechanism = { name: 'GSSAPI' } as SaslServerOptions['mechanism'];
+  for (const options of [{ removeRealmFromPrincipal: true }, { removeHostFromPrincipal: true, authToLocal: 'RULE:[2:$1] DEFAULT' }])
+    expect(() => new SaslIds({ mechanism, ...options })).toThrow('set default_realm in krb5.conf');
+  expect(idOf('ann@HOME', { mechanism })).toBe('ann@HOME');
+  expect(idOf('ann@HOME', { mechanism, ...SHORT })).toBe('ann');
+  expect(idOf('ann@HOME', { mechanism, removeRealmFromPrincipal: true, authToLocal: 'RULE:[1:$1]' })).toBe('ann');
+  expect(idOf('ann', { mechanism: { name: 'DIGEST-MD5' } as typeof mechanism, removeRealmFromPrincipal: true })).toBe('ann');
+});
+
 it.each([
   ['RULE:[2:$1@$0](rs@AWAY)s/.*/hbase/ DEFAULT', 'rs/h1@AWAY', 'hbase'],
   ['RULE:[2:$1@$0](rs@AWAY)s/.*/hbase/DEFAULT', 'rs@HOME', 'rs'],

@@ -44,6 +44,10 @@ export function shortName(rules: AuthToLocal, { primary, host, realm }: Principa
   return undefined;
 }
 
+export function needsDefaultRealm(rules: AuthToLocal): boolean {
+  return rules.includes(defaultRule);
+}
+
 function defaultRule([realm, primary]: readonly string[], defaultRealm: string | undefined): string | undefined {
   return realm === defaultRealm ? primary : undefined;
 }

@@ -42,7 +42,7 @@ export function tlsFiles<Files extends TlsFiles>(files: Files): { readonly [Name
   const names = (['key', 'cert', 'ca'] as const).filter((name) => files[name] !== undefined);
   const parts = names.map((name) => {
     const path = absolute(files[name] as string);
-    return renewed(path, (bytes) => ({ [name]: pemText(bytes, path) }), readFileSync);
+    return renewed([path], (bytes) => ({ [name]: pemText(bytes, path) }), readFileSync);
   });
   return identityOf(parts, names.map((name) => files[name]).join(', ')) as ReturnType<typeof tlsFiles<Files>>;
 }
@@ -53,30 +53,36 @@ function absolute(path: string): string {
   return typeof path === 'string' && !isAbsolute(path) ? process.cwd() + sep + path : path;
 }
 
-/** Returns the part of an identity that one file holds; the same object until the file changes. */
+/** Returns the part of an identity that one file holds now. */
 export type TlsPart = () => TlsIdentity;
 
 /**
  * Reads a key or certificate file, and reloads it when it changes. If a reload fails, for example
  * on a half-written file, the previous content stays in use and the process emits a warning.
  *
+ * @param paths the file, and any that it depends on, such as that of its password.
  * @throws any error of `read` or `parse` on the first read.
  */
-export function renewed(path: string, parse: (bytes: Uint8Array) => TlsIdentity, read: (path: string) => Uint8Array): TlsPart {
-  let bytes = read(path);
-  let part = parse(bytes);
+export function renewed<Part>(
+  paths: readonly string[],
+  parse: (...files: Uint8Array[]) => Part,
+  read: (path: string) => Uint8Array,
+): () => Part {
+  const readAll = (): readonly Uint8Array[] => paths.map((path) => read(path));
+  let files = readAll();
+  let part = parse(...files);
   let complaint: string | undefined;
   return () => {
     try {
-      const now = read(path);
-      if (Buffer.compare(now, bytes) !== 0) {
-        bytes = now;
-        part = parse(now);
+      const now = readAll();
+      if (now.some((bytes, index) => Buffer.compare(bytes, files[index] as Uint8Array) !== 0)) {
+        files = now;
+        part = parse(...now);
       }
       complaint = undefined;
     } catch (error) {
       const { message } = error as Error;
-      if (message !== complaint) warnOfRenewal(`${path}: ${message}`);
+      if (message !== complaint) warnOfRenewal(`${paths[0]}: ${message}`);
       complaint = message;
     }
     return part;

@@ -4,37 +4,53 @@
  */
 
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
+import { certificatesIn } from '@quorate/connect/internal';
 import { lenientFileText } from '@quorate/protocol/internal';
-import type * as Forge from 'node-forge';
-import { loadForge, loadJks } from '../../libraries.cjs';
+import { ignoringErrors } from '../../ignoring-errors.js';
+import { loadJks } from '../../libraries.cjs';
 import { elements } from '../../net/tls/der.js';
-
-/** An unencrypted private key and its certificate chain, leaf first, as PEM. */
-export interface KeyAndCertificates {
-  readonly key: string;
-  readonly cert: string;
-}
+import { type KeyChoice, keyChoice } from './key-choice.js';
+import { readPkcs12 } from './pkcs12.js';
 
 const PEM = '-----BEGIN ';
+const PEM_KEY = /-----BEGIN ([A-Z\d ]*PRIVATE KEY)-----[\s\S]*?-----END \1-----\n/g;
 
 /** @throws Error that says what is wrong with the file or its password. */
-export function readKeyStore(file: Uint8Array, password: string | undefined): KeyAndCertificates {
-  const text = lenientFileText(file);
-  if (text.includes(PEM)) return { key: withoutPassword(text, password), cert: text };
-  const { keys, certificates } = entriesOf(file, password);
-  const key = keys[0]?.();
-  if (key === undefined) throw new Error('there is no private key in it');
-  const all = certificates.map(({ certificate }) => certificate);
-  const own = all.find((certificate) => certificate.checkPrivateKey(createPrivateKey(key)));
-  if (own === undefined) throw new Error('there is no certificate for its private key in it');
-  return { key, cert: chainOf(own, all).join('') };
+export function readKeyStore(file: Uint8Array, password: string | undefined): KeyChoice {
+  const text = pemIn(file);
+  if (text === undefined) {
+    const { keys, certificates } = entriesOf(file, password);
+    return keyChoice(
+      readableKeys(keys),
+      certificates.map(({ certificate }) => certificate),
+    );
+  }
+  const keys = text.match(PEM_KEY) ?? [];
+  if (keys.length > 1)
+    return keyChoice(
+      readableKeys(keys.map((key) => () => withoutPassword(key, password))),
+      certificatesIn('cert', text).map((certificate) => new X509Certificate(certificate)),
+    );
+  const only = { key: withoutPassword(text, password), cert: text };
+  return () => only;
 }
 
-/** Returns a certificate, its issuer, and so on. A store may hold unrelated certificates too. */
-function chainOf(certificate: X509Certificate, all: readonly X509Certificate[]): readonly X509Certificate[] {
-  const others = all.filter(({ raw }) => !raw.equals(certificate.raw));
-  const issuer = others.find((other) => certificate.checkIssued(other));
-  return issuer === undefined ? [certificate] : [certificate, ...chainOf(issuer, others)];
+/** Leaves out the keys that have another password, as Java does, unless none remains. */
+function readableKeys(keys: Entries['keys']): readonly string[] {
+  const [first] = keys;
+  if (first === undefined) throw new Error('there is no private key in it');
+  const readable = keys.flatMap((key) => ignoringErrors(key) ?? []);
+  return readable.length > 0 ? readable : [first()];
+}
+
+/**
+ * Returns the text of a PEM file; undefined for another format. OpenSSL needs each mark on a line
+ * of its own, but ZooKeeper does not, and `cat` joins files that lack their last line end.
+ */
+function pemIn(file: Uint8Array): string | undefined {
+  const text = lenientFileText(file);
+  if (!text.includes(PEM)) return undefined;
+  return text.replace(/(?<=\S)-----(?:BEGIN|END) /g, '\n$&').replace(/(-----END [A-Z\d ]+-----)(?:\r?\n)?/g, '$1\n');
 }
 
 /**
@@ -44,8 +60,8 @@ function chainOf(certificate: X509Certificate, all: readonly X509Certificate[]):
  * @throws the same errors as `readKeyStore`.
  */
 export function readTrustStore(file: Uint8Array, password: string | undefined): string {
-  const text = lenientFileText(file);
-  if (text.includes(PEM)) return text;
+  const text = pemIn(file);
+  if (text !== undefined) return text;
   const trusted = entriesOf(file, password).certificates.filter(({ isTrusted }) => isTrusted);
   if (trusted.length === 0)
     throw new Error('no certificate in it is marked as trusted: add one by keytool -importcert, or give a PEM file');
@@ -114,28 +130,11 @@ function jksKey(encrypted: Uint8Array, password: string): string {
   return pemOf(Buffer.from(key));
 }
 
-/** The attribute by which Java marks a trusted certificate in PKCS12. */
-const TRUSTED_KEY_USAGE = '2.16.840.1.113894.746875.1.1';
-
 function pkcs12Entries(file: Uint8Array, password: string): Entries {
-  const { asn1, pkcs12, pki } = loadForge();
-  // The library drops the attributes that it has no name for.
-  pki.oids[TRUSTED_KEY_USAGE] ??= 'trustedKeyUsage';
-  const trustMark = pki.oids[TRUSTED_KEY_USAGE];
-  const store = pkcs12.pkcs12FromAsn1(asn1.fromDer(Buffer.from(file).toString('binary')), password);
-  const bags = store.safeContents.flatMap(({ safeBags }) => safeBags);
-  const derOf = (value: Forge.asn1.Asn1): Buffer => Buffer.from(asn1.toDer(value).getBytes(), 'binary');
-  // The library parses only RSA keys and certificates, and returns others as raw ASN.1.
+  const { keys, certificates } = readPkcs12(file, password);
   return {
-    keys: bags
-      .filter(({ type }) => type === pki.oids.keyBag || type === pki.oids.pkcs8ShroudedKeyBag)
-      .map((bag) => () => pemOf(derOf(bag.key ? pki.wrapRsaPrivateKey(pki.privateKeyToAsn1(bag.key)) : bag.asn1))),
-    certificates: bags
-      .filter(({ type }) => type === pki.oids.certBag)
-      .map((bag) => ({
-        certificate: new X509Certificate(derOf(bag.cert ? pki.certificateToAsn1(bag.cert) : bag.asn1)),
-        isTrusted: trustMark in bag.attributes,
-      })),
+    keys: keys.map((key) => () => pemOf(key())),
+    certificates: certificates.map(({ der, isTrusted }) => ({ certificate: new X509Certificate(der), isTrusted })),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
 
 import { identityOf, renewed, type TlsIdentity, type TlsPart, tlsOptionsOf } from '@quorate/connect/internal';
+import { realClock } from '@quorate/ports';
 import { fileText } from '@quorate/protocol/internal';
 import type { PeerTls, QuorumTls } from '../../net/peers/peer-tls.js';
 import type { ClientTls } from '../../net/tls/client-tls.js';
@@ -93,34 +94,48 @@ export function takeTlsKeys(keys: ZooCfgKeys, prefix: string): TlsKeys {
 interface Store {
   readonly location: Setting;
   readonly password: string | undefined;
+  /** The file with the password. It overrides `password`. */
+  readonly passwordPath: string | undefined;
 }
+
+type ParseStore<Content> = (bytes: Uint8Array, password: string | undefined) => Content;
 
 function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
   const location = keys.take(`${name}.location`);
   // The type is detected from the content.
   keys.take(`${name}.type`);
-  const password = keys.take(`${name}.password`)?.value;
+  const password = keys.take(`${name}.password`)?.value || undefined;
   const passwordPath = keys.take(`${name}.passwordPath`);
   if (location === undefined) return undefined;
   const file = passwordPath && keys.bytes(passwordPath.value, passwordPath);
-  if (passwordPath === undefined || file === undefined) return { location, password: password || undefined };
-  return { location, password: keys.attempt(() => fileText(file, passwordPath.value).trim()) || undefined };
+  const isReadable = passwordPath && file && keys.attempt(() => fileText(file, passwordPath.value)) !== undefined;
+  return { location, password, passwordPath: isReadable ? passwordPath.value : undefined };
 }
 
 /** Reads both stores. If one is unusable, records an error and returns undefined. */
 function readIdentity(keys: ZooCfgKeys, keyStore: Store, trustStore: Store | undefined): PeerTls | undefined {
   const parts = [
-    readPart(keys, keyStore, (bytes) => readKeyStore(bytes, keyStore.password)),
-    ...(trustStore ? [readPart(keys, trustStore, (bytes) => ({ ca: readTrustStore(bytes, trustStore.password) }))] : []),
+    readPart(keys, keyStore, readKeyStore, (choose) => choose(realClock.wallNow())),
+    ...(trustStore ? [readPart(keys, trustStore, readTrustStore, (ca) => ({ ca }))] : []),
   ];
   if (!parts.every((part) => part !== undefined)) return undefined;
   const files = [keyStore, trustStore].flatMap((store) => store?.location.value ?? []);
   return identityOf(parts, files.join(', ')) as PeerTls;
 }
 
-function readPart(keys: ZooCfgKeys, { location }: Store, parse: (bytes: Uint8Array) => TlsIdentity): TlsPart | undefined {
+function readPart<Content>(
+  keys: ZooCfgKeys,
+  { location, password, passwordPath }: Store,
+  parse: ParseStore<Content>,
+  partOf: (content: Content) => TlsIdentity,
+): TlsPart | undefined {
   try {
-    const part = renewed(location.value, parse, (path) => keys.bytesNow(path));
+    const content = renewed(
+      [location.value, passwordPath].filter((path) => path !== undefined),
+      (bytes, secret?) => (secret ? withPasswordFile(parse, bytes, fileText(secret, passwordPath as string)) : parse(bytes, password)),
+      (path) => keys.bytesNow(path),
+    );
+    const part = (): TlsIdentity => partOf(content());
     tlsOptionsOf(part());
     return part;
   } catch (error) {
@@ -128,5 +143,16 @@ function readPart(keys: ZooCfgKeys, { location }: Store, parse: (bytes: Uint8Arr
     const { message } = (error instanceof TypeError ? (error.cause ?? error) : error) as Error;
     keys.refuse(location, `${location.value} cannot be used: ${message}`);
     return undefined;
+  }
+}
+
+/** Blanks around a password are usually a slip, but ZooKeeper removes only the last line end. */
+function withPasswordFile<Content>(parse: ParseStore<Content>, bytes: Uint8Array, text: string): Content {
+  const exact = text.replace(/\r?\n$/, '');
+  try {
+    return parse(bytes, text.trim() || undefined);
+  } catch (error) {
+    if (exact === text.trim()) throw error;
+    return parse(bytes, exact);
   }
 }

@@ -1,0 +1,75 @@
+/** The key stores of zoo.cfg: what is read, which key is chosen, and their renewal. */
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createSecureContext } from 'node:tls';
+import { realClock } from '@quorate/ports';
+import { afterEach, expect, test, vi } from 'vitest';
+import { Authority } from '../../../checks/harness/certificates.ts';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
+import { readZooCfg } from '../src/index.js';
+
+afterEach(() => vi.restoreAllMocks());
+
+const authority = await Authority.found('ours');
+const stored = (name: string): Buffer => readFileSync(join(import.meta.dirname, 'java-key-stores', name));
+const subjectOf = (pem: string | undefined): string => new X509Certificate(pem as string).subject;
+
+type Files = Record<string, string | Uint8Array>;
+
+/** Returns the function that gives the keys for the next handshake. The files may change. */
+function identityIn(files: Files) {
+  const stores = [
+    'keyStore.location=keys',
+    'keyStore.passwordPath=password',
+    'trustStore.location=trust',
+    'trustStore.passwordPath=password',
+  ];
+  const fixed: Files = { 'zoo.cfg': `dataDir=/d\nsecureClientPort=1\nssl.${stores.join('\nssl.')}`, trust: authority.cert, password: '' };
+  const { config } = readZooCfg('zoo.cfg', (path) => files[path] ?? fixed[path] ?? '');
+  return () => config.secureClient?.tls.current?.() ?? {};
+}
+
+// Each has a key for 2020, one only for clients, and one for 2021.
+test.each(['years.jks', 'years-and-secret.p12'])('of the keys in %s, the one that is valid at each handshake is chosen', (name) => {
+  const now = vi.spyOn(realClock, 'wallNow').mockReturnValue(Date.parse('2020-12-30'));
+  const current = identityIn({ keys: stored(name), password: 'password' });
+  expect(subjectOf(current().cert)).toBe('CN=2020');
+  now.mockReturnValue(Date.parse('2021-01-03'));
+  expect(subjectOf(current().cert)).toBe('CN=2021');
+});
+
+test('of the keys in a PEM file, a valid one is chosen, with its chain', async () => {
+  const middle = await authority.delegate('middle');
+  const [old, valid] = [await authority.issue('a', { isExpired: true }), await middle.issue('a')];
+  expect(identityIn({ keys: old.key + old.cert + valid.key + valid.cert })().cert).toBe(valid.cert);
+});
+
+test('the parts of a PEM file need no line ends', async () => {
+  const { key, cert } = await authority.issue('a');
+  const joined = (...parts: readonly string[]): string => parts.join('').replace(/\n(?=-----|$)/g, '');
+  const identity = identityIn({ keys: joined(key, cert), trust: joined(cert, authority.cert) })();
+  expect(identity).toEqual({ key: key + cert, cert: key + cert, ca: cert + authority.cert });
+  expect(() => createSecureContext(identity)).not.toThrow();
+});
+
+test('a signature by RSA-PSS stays valid, and a password may end in a blank', () => {
+  const certificate = new X509Certificate(identityIn({ keys: stored('pss.p12'), password: 'ends in a blank \n' })().cert as string);
+  expect(certificate.verify(certificate.publicKey)).toBe(true);
+});
+
+test('blanks around a password may also be a slip, but a wrong password is refused', () => {
+  expect(subjectOf(identityIn({ keys: stored('key.p12'), password: '\ufeffpassword \r\n\r\n' })().cert)).toBe('CN=zk1');
+  expect(() => identityIn({ keys: stored('key.p12'), password: 'passwort' })).toThrow('its password is wrong');
+});
+
+test.each(['keys', 'password'])('a renewal may bring a new password, with the file "%s" first', (first) => {
+  const files: Files = { keys: stored('pss.p12'), password: 'ends in a blank ' };
+  const renewal: Files = { keys: stored('key.p12'), trust: stored('trust.p12'), password: 'password' };
+  const current = identityIn(files);
+  expectWarnings(/the previous one stays in use: keys: its password is wrong/);
+  files[first] = renewal[first] as string;
+  expect(subjectOf(current().cert)).toBe('CN=pss');
+  Object.assign(files, renewal);
+  expect([subjectOf(current().cert), subjectOf(current().ca)]).toEqual(['CN=zk1', 'CN=zk1']);
+});

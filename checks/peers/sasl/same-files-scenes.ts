@@ -26,8 +26,6 @@ const TURNED_AWAY = 'ping: -124, closed';
 const REFUSED = 'login: -115, closed';
 const NOBODY = 'is nobody; uses nothing';
 
-const PREFIXED = ['superUser=bob', 'letAnySaslUserDoX=all', 'SASLAuthenticationProvider.superPassword=new', 'allowSaslFailedClients=true'];
-
 const all = (outcome: string, callers: readonly string[]) => Object.fromEntries(callers.map((name) => [name, outcome]));
 
 export const SCENES: Readonly<Record<string, Scene>> = {
@@ -101,22 +99,6 @@ export const SCENES: Readonly<Record<string, Scene>> = {
       'bob, then super': 'is sasl:bob; uses bob',
       'a wrong password, then bob': NOBODY,
     },
-  },
-  'prefixed keys count only here, with a note': {
-    section: 'Passwords',
-    lines: [SASL_PROVIDER, ...PREFIXED.map((line) => `zookeeper.${line}`)],
-    expected: {
-      bob: 'is sasl:bob; uses bob all others',
-      'super, new': 'is sasl:super; uses bob all',
-      'wrong password': NOBODY,
-    },
-    atApache: {
-      bob: 'is sasl:bob; uses bob',
-      'super, old': 'is sasl:super; uses bob all',
-      ...all(REFUSED, ['super, new', 'wrong password', 'unknown user']),
-      ...all(REFUSED, ['bob, then a wrong password', 'bob, then super', 'a wrong password, then bob']),
-    },
-    notes: PREFIXED.map((line) => new RegExp(`zookeeper.${line.split('=')[0]} in line \\d+ counts here, but ZooKeeper ignores it`)),
   },
   'no principal, and a keytab with the key of another service': {
     section: 'Unbound',

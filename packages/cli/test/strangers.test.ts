@@ -1,5 +1,5 @@
 /** The command admits nobody whom its operator has meant to keep out. */
-import { chmodSync, createWriteStream, mkdtempSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, createWriteStream, mkdtempSync, openSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
@@ -50,6 +50,63 @@ test('--host opens no plain port beside a port with TLS, unless --port asks for 
   expect(await serve(lines, '--host', '127.0.0.1')).toMatch(/secureClientPortAddress there instead, or add --port 2181/);
   expect(await serve(lines)).not.toMatch(/^clients 127/m);
   expect(await serve(lines, '--host', '127.0.0.1', '--port', '0')).toMatch(/^clients 127.*\nclients by TLS/m);
+});
+
+const LOGIN = '-Dzookeeper.enforce.auth.enabled=true -Dzookeeper.enforce.auth.schemes=x509';
+const PLAIN = ['clientPort=1', 'clientPortAddress=127.0.0.1'];
+const serveBeside = (name: string, script: string, lines: readonly string[] = []): Promise<string> => {
+  file(name, script);
+  return serve([...PLAIN, ...lines], '--port', '0');
+};
+
+test.each([
+  ['java.env', `export SERVER_JVMFLAGS="-Xmx1g ${LOGIN}"`],
+  ['java.env', `\ufeff# It's ours.\r\nJVMFLAGS='-Dmark=#1\r\n  ${LOGIN}'\r\n`],
+  ['zookeeper-env.sh', 'CLIENT_JVMFLAGS=-Xmx1g;SERVER_JVMFLAGS=-Xmx1g\\ \\\n-Dzookeeper.enforce.auth.enabled="TRUE" # a login'],
+  ['environment', 'JAVA_OPTS="-Dzookeeper.enforce.auth.enabled=$SECURE"'],
+])('a restriction in %s refuses the start, until the server has it too: %j', async (name, script) => {
+  expect(await serveBeside(name, script)).toContain(
+    `${name}: -Dzookeeper.enforce.auth.enabled restricts access, but flags are not applied`,
+  );
+  expect(await serveBeside(name, script, ['enforce.auth.enabled=true', 'enforce.auth.schemes=x509'])).toContain('serving as');
+  vi.stubEnv('SERVER_JVMFLAGS', LOGIN);
+  expect(await serveBeside(name, script)).toContain('serving as');
+});
+
+test('a flag that switches the restriction off does not count, but a line does, as in ZooKeeper', async () => {
+  vi.stubEnv('JVMFLAGS', '-Dzookeeper.enforce.auth.enabled=false');
+  expect(await serveBeside('java.env', `JVMFLAGS="${LOGIN}"`)).toContain('restricts access');
+  expect(await serveBeside('java.env', `JVMFLAGS="${LOGIN}"`, ['enforce.auth.enabled=false'])).toContain('serving as');
+});
+
+test('a restriction in another variable of Java refuses the start', async () => {
+  vi.stubEnv('KAFKA_OPTS', '-Dzookeeper.ssl.crl=true');
+  expect(await serveBeside('java.env', '')).toContain('KAFKA_OPTS: -Dzookeeper.ssl.crl restricts access, but revocation is not checked');
+  vi.stubEnv('KAFKA_OPTS', '');
+  vi.stubEnv('JVMFLAGS', '-Dcom.sun.net.ssl.checkRevocation=true');
+  expect(await serveBeside('java.env', '')).toContain('JVMFLAGS: -Dcom.sun.net.ssl.checkRevocation: revocation is not checked');
+});
+
+test.each([
+  `# SERVER_JVMFLAGS="${LOGIN}"\nJVMFLAGS="-Xmx2g -Dzookeeper.log.dir=/log" # ${LOGIN}`,
+  'export CLIENT_JVMFLAGS="-Xmx1g -Dzookeeper.ssl.ciphersuites=TLS_AES_256_GCM_SHA384"',
+  'JVMFLAGS="-Dzookeeper.enforce.auth.enabled=false -Dzookeeper.ssl.crl=false -Dzookeeper.admin.serverAddress=127.0.0.1"',
+])('a script that restricts nothing here is no obstacle: %j', async (script) => {
+  expect(await serveBeside('java.env', script)).toContain('serving as');
+});
+
+test('--admin-port does not open a port that zoo.cfg wants behind HTTPS without it', async () => {
+  const { key, cert } = await (await Authority.found('ours')).issue();
+  const lines = [...PLAIN, 'admin.forceHttps=true', `ssl.quorum.keyStore.location=${file('keys.pem', key + cert)}`];
+  const ports = ['--port', '0', '--admin-port', '127.0.0.1:0'];
+  expect(await serve(lines, ...ports)).toContain('would open the port without admin.forceHttps: set admin.enableServer=true');
+  expect(await serve([...lines, 'admin.enableServer=true'], ...ports)).toContain('admin https://127.0.0.1');
+  expect(await serve(lines, '--port', '0')).toContain('serving as');
+});
+
+test.runIf(IS_POSIX)('a script that cannot be read refuses the start', async () => {
+  symlinkSync('java.env', join(root, 'java.env'));
+  expect(await serve(PLAIN, '--port', '0')).toContain('java.env may restrict access, but cannot be read');
 });
 
 test.runIf(IS_POSIX)('export-tree closes its file to others', async () => {

@@ -50,11 +50,10 @@ async function logIn(mechanism: SaslMechanism | undefined, username: string, pas
 describe('zoo.cfg', () => {
   test('of a secured Hadoop cluster is accepted', () => {
     const lines = [PROVIDER, 'jaasLoginRenew=3600000', 'requireClientAuthScheme=sasl', 'kerberos.removeHostFromPrincipal=true'];
-    const { config, notes } = read([...lines, 'kerberos.removeRealmFromPrincipal=TRUE', 'superUser=zk', 'zookeeper.superUser.b=ops']);
+    const { config, notes } = read([...lines, 'kerberos.removeRealmFromPrincipal=TRUE', 'superUser=zk', 'superUser.b=ops']);
     expect(config.sasl).toMatchObject({ removeHostFromPrincipal: true, removeRealmFromPrincipal: false, superUsers: ['zk', 'ops'] });
     expect(config.enforceAuth).toBeUndefined();
     expect(notes.map((note) => note.split(' ')[0])).toEqual([
-      'zookeeper.superUser.b',
       'kerberos.removeRealmFromPrincipal',
       'requireClientAuthScheme',
       'jaasLoginRenew',

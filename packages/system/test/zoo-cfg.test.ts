@@ -39,21 +39,69 @@ describe('a key with the prefix zookeeper.', () => {
   test.each([
     ...['superUser=admin', 'superUser.ops=ops', 'letAnySaslUserDoX=all', 'X509AuthenticationProvider.superUser=CN=root'],
     ...['DigestAuthenticationProvider.superDigest=super:canary/00000000000000000000=', 'SASLAuthenticationProvider.superPassword=canary'],
-    ...['allowSaslFailedClients=true', 'security.auth_to_local=DEFAULT', 'kerberos.removeRealmFromPrincipal=true'],
-    ...['4lw.commands.whitelist=*', 'admin.enableServer=true', 'admin.snapshot.enabled=true', 'ssl.clientAuth=none'],
-    ...['ssl.quorum.hostnameVerification=false', 'sessionRequireClientSASLAuth=false', 'reconfigEnabled=true'],
-  ])('is noted without its value: %s', (line) => {
+    ...['allowSaslFailedClients=true', 'security.auth_to_local=RULE:[1:canary]', 'kerberos.removeRealmFromPrincipal=true'],
+    ...['4lw.commands.whitelist=*', 'admin.snapshot.enabled=true', 'ssl.clientAuth=none', 'client.portUnification=true'],
+    ...['ssl.quorum.hostnameVerification=false', 'reconfigEnabled=true', 'ssl.trustStore.location=/t'],
+  ])('is refused without its value if it grants access: %s', (line) => {
     const [key] = line.split('=');
-    const added = read(`${CFG}zookeeper.${line}`).notes.filter((note) => !read(CFG + line).notes.includes(note));
-    expect(added).toEqual([
-      `zookeeper.${key} in line 3 counts here, but ZooKeeper ignores it: remove the line, or write ${key} if it is meant`,
-    ]);
+    const reading = (): ZooCfg => read(`${CFG}zookeeper.${line}`);
+    expect(reading).toThrow(
+      `zoo.cfg:3: ZooKeeper ignores zookeeper.${key}, but here it would grant access: remove the line, or write ${key}`,
+    );
+    expect(reading).not.toThrow('canary');
+  });
+
+  test.each(['allowSaslFailedClients=false', 'ssl.clientAuth=NEED', 'admin.enableServer=false', 'enforceQuota=true'])(
+    'is only noted otherwise: %s',
+    (line) => expect(read(`${CFG}zookeeper.${line}`).notes.join()).toContain('in line 3 counts here, but ZooKeeper ignores it'),
+  );
+
+  test('overrides no setting that ZooKeeper obeys', () => {
+    const [on, off] = ['enforce.auth.enabled=true\nenforce.auth.schemes=x509\n', 'zookeeper.enforce.auth.enabled=false\n'];
+    expect(() => read(CFG + on + off)).toThrow('here it would override line 3');
+    expect(read(CFG + off + on).config.enforceAuth).toEqual(['x509']);
+    const properties = new Map([['zookeeper.enforce.auth.enabled', 'true']]);
+    expect(() => readZooCfg('zoo.cfg', () => CFG + off, { properties })).toThrow('it would override -Dzookeeper.enforce.auth.enabled');
   });
 
   test('is not noted if it is a system property, or changes nothing here either', () => {
     const properties = new Map([['zookeeper.superUser', 'admin']]);
     const { notes } = readZooCfg('zoo.cfg', () => `${CFG}zookeeper.skipACL=yes`, { properties });
     expect(notes.join()).not.toContain('counts here');
+  });
+});
+
+describe('a system property that restricts access', () => {
+  const configWith = (lines: string, ...flags: readonly string[]) =>
+    readZooCfg('zoo.cfg', (path) => (path === 'zoo.cfg' ? `dataDir=/d\nclientPort=1\n${lines}` : PEM), {
+      properties: new Map(flags.map((flag) => `zookeeper.${flag}`.split('=') as [string, string])),
+    }).config;
+
+  test.each(['ssl.crl=true', 'ssl.quorum.ocsp=true', 'ssl.authProvider=own', 'DigestAuthenticationProvider.enabled=false'])(
+    'is refused if it cannot be applied: %s',
+    (flag) => expect(() => configWith('', flag)).toThrow(`JVMFLAGS: -Dzookeeper.${flag.split('=')[0]}: `),
+  );
+
+  test('is harmless if it is off, or if zoo.cfg overrides it', () => {
+    expect(configWith('ssl.ocsp=false', 'ssl.crl=false', 'ssl.ocsp=true', 'electionAlg=0')).toEqual(configWith(''));
+  });
+
+  test('is applied to the port with TLS, unlike one that would admit more', () => {
+    const lines = 'secureClientPort=2\nssl.keyStore.location=/k\nssl.trustStore.location=/t';
+    const { secureClient } = configWith(
+      lines,
+      'ssl.enabledProtocols=TLSv1.3',
+      'ssl.clientHostnameVerification=true',
+      'ssl.clientAuth=none',
+    );
+    expect(secureClient?.tls).toMatchObject({ minVersion: 'TLSv1.3', verifyClientAddress: true, clientCertificates: 'REQUIRED' });
+  });
+
+  test('is applied to the admin port, but carries no unrestricted one beyond loopback', () => {
+    expect(configWith('admin.enableServer=true', 'admin.serverAddress=10.0.0.1').admin?.host).toBe('10.0.0.1');
+    expect(
+      configWith('admin.enableServer=true\nquorate.adminUnrestricted=true', 'admin.serverAddress=10.0.0.1').admin?.host,
+    ).toBeUndefined();
   });
 });
 

@@ -1,7 +1,8 @@
 /** Reads the admin port and the metrics port from zoo.cfg. */
 import type { ClientTls } from '../../net/tls/client-tls.js';
+import type { JavaSettings } from './java-settings.js';
 import type { ServerConfig } from './server-config.js';
-import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { isProperty, type Setting, type ZooCfgKeys } from './zoo-cfg-keys.js';
 import { ADMIN_CLOSED, ADMIN_LOCAL } from './zoo-cfg-notes.js';
 import { EVERY_ADDRESS } from './zoo-cfg-ports.js';
 import { type TlsKeys, takeTlsKeys } from './zoo-cfg-tls.js';
@@ -10,11 +11,13 @@ const ADMIN_PORT = 8_080;
 const METRICS_PORT = 7_000;
 
 /** @param quorumTls the keys `ssl.quorum.*`, which ZooKeeper uses for its admin port too. */
-export function takeAdmin(keys: ZooCfgKeys, quorumTls: TlsKeys): Pick<ServerConfig, 'admin'> {
+export function takeAdmin(keys: ZooCfgKeys, quorumTls: TlsKeys, { opensAdminPort }: JavaSettings): Pick<ServerConfig, 'admin'> {
   const enabled = keys.flag('admin.enableServer');
   const port = keys.number('admin.serverPort', 1, 65_535) ?? ADMIN_PORT;
-  const host = keys.take('admin.serverAddress')?.value;
+  const address = keys.take('admin.serverAddress');
   const unrestricted = keys.flag('quorate.adminUnrestricted') === true;
+  // A flag that was meant for Apache's port must not carry an unrestricted one beyond loopback.
+  const host = address === undefined || (unrestricted && isProperty(address)) ? undefined : address.value;
   const hosts = keys.take('quorate.adminHosts')?.value.split(',');
   const allowChanges = keys.flag('quorate.adminAllowChanges') === true;
   const snapshotLine = keys.take('admin.snapshot.enabled');
@@ -24,7 +27,12 @@ export function takeAdmin(keys: ZooCfgKeys, quorumTls: TlsKeys): Pick<ServerConf
     clientAuth: keys.take('admin.needClientAuth'),
   };
   if (enabled === undefined) keys.notes.push(ADMIN_CLOSED);
-  if (enabled !== true) return {};
+  if (enabled !== true) {
+    for (const entry of opensAdminPort === true ? [httpsLines.forced, httpsLines.clientAuth] : [])
+      if (entry !== undefined && keys.flagIn(entry) === true)
+        keys.refuse(entry, `--admin-port would open the port without ${entry.key}: set admin.enableServer=true in zoo.cfg too`);
+    return {};
+  }
   const snapshot = keys.flagIn(snapshotLine);
   if (unrestricted && host === undefined) keys.notes.push(ADMIN_LOCAL);
   const tls = adminTls(keys, quorumTls, httpsLines);

@@ -3,6 +3,7 @@
  * collected, so that the operator sees all of them together.
  */
 import { assert, isUndecoded, lenientFileText, UNDECODED_LINE } from '@quorate/protocol/internal';
+import { grants } from './access-keys.js';
 import { type Property, parseProperties } from './java-properties.js';
 import { KEY_TABLE, keysOf } from './zoo-cfg-table.js';
 
@@ -85,6 +86,7 @@ export class ZooCfgKeys {
       if (before !== undefined && before.value !== entry.value) {
         if (IS_SERVER.test(name))
           this.refuse(entry, `${name} is already defined in line ${before.line}: give each server a number of its own`);
+        else if (before.key === name && isPrefixed(name, entry)) this.#refusePrefixed(name, entry, `override line ${before.line}`);
         else this.notes.push(`${before.key} in line ${before.line} changes nothing: line ${entry.line} overrides it`);
       }
       this.#checkValue(entry);
@@ -94,11 +96,12 @@ export class ZooCfgKeys {
   }
 
   /** Adds a system property of ZooKeeper, unless a file has the key: the file wins there too. */
-  addProperty(key: string, value: string): void {
-    const name = key.slice(SYSTEM.length);
+  addProperty(name: string, key: string, value: string): void {
     const line = this.#entries.get(name);
     if (line !== undefined) {
-      if (line.value !== value) this.notes.push(`-D${key} changes nothing: line ${line.line} overrides it`);
+      if (line.value === value) return;
+      if (isPrefixed(name, line)) this.#refusePrefixed(name, line, `override -D${key}`);
+      else this.notes.push(`-D${key} changes nothing: line ${line.line} overrides it`);
       return;
     }
     const entry = { key, value, ...PROPERTIES };
@@ -133,14 +136,21 @@ export class ZooCfgKeys {
     return found.map(([, entry]) => entry);
   }
 
-  /**
-   * Notes a line that may wake up here. ZooKeeper makes a system property of a key that it does not
-   * know by adding the prefix, so there a line that has it already does nothing.
-   */
-  #consume(name: string, { key, line }: Setting): void {
+  /** Returns an entry that is not yet consumed. */
+  peek(key: string): Setting | undefined {
+    return this.#entries.get(key);
+  }
+
+  /** Notes a line that wakes up here, or refuses it if it would admit somebody. */
+  #consume(name: string, entry: Setting): void {
     this.#entries.delete(name);
-    if (key !== name && line !== PROPERTIES.line && !INERT_KEYS.has(name))
-      this.notes.push(`${key} in line ${line} counts here, but ZooKeeper ignores it: remove the line, or write ${name} if it is meant`);
+    if (!isPrefixed(name, entry) || INERT_KEYS.has(name)) return;
+    if (grants(name, entry.value)) this.#refusePrefixed(name, entry, 'grant access');
+    else this.notes.push(`${entry.key} in line ${entry.line} counts here, but ZooKeeper ignores it: ${prefixAdvice(name)}`);
+  }
+
+  #refusePrefixed(name: string, entry: Setting, effect: string): void {
+    this.refuse(entry, `ZooKeeper ignores ${entry.key}, but here it would ${effect}: ${prefixAdvice(name)}`);
   }
 
   number(key: string, min: number, max: number): number | undefined {
@@ -230,6 +240,23 @@ export class ZooCfgKeys {
     const others = rest.map(({ file, line, message }) => new ZooCfgError(file, line, message));
     if (first !== undefined) throw new ZooCfgError(first.file, first.line, first.message, others);
   }
+}
+
+/** Returns true for a system property, and false for a line of a file. */
+export function isProperty({ line }: Setting): boolean {
+  return line === PROPERTIES.line;
+}
+
+/**
+ * Returns true for a line that only Quorate obeys. ZooKeeper makes a system property of a key that
+ * it does not know by adding the prefix, so there a line that has it already does nothing.
+ */
+function isPrefixed(name: string, entry: Setting): boolean {
+  return entry.key !== name && !isProperty(entry) && !IGNORED_KEYS.has(name);
+}
+
+function prefixAdvice(name: string): string {
+  return `remove the line, or write ${name} if it is meant`;
 }
 
 /** Returns the key intended by a misspelling such as `datadir`, `data_dir` or `dataDr`. */

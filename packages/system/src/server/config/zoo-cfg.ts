@@ -8,11 +8,12 @@ import { readFileSync } from 'node:fs';
 import { refuseUnknown } from '@quorate/protocol/internal';
 import type { RequestThrottle } from '@quorate/server';
 import { isWildcard } from '../../net/peers/peer-address.js';
-import { addProperties, type JavaSettings, takeJaas } from './java-settings.js';
+import { restricts } from './access-keys.js';
+import { addProperties, type JavaSettings, refuseUnread, takeJaas } from './java-settings.js';
 import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
 import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
-import { type ReadFile, type Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
+import { isProperty, type ReadFile, type Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeLogins } from './zoo-cfg-logins.js';
 import { NO_RECONFIG } from './zoo-cfg-notes.js';
 import { takePeerSasl } from './zoo-cfg-peer-sasl.js';
@@ -53,13 +54,14 @@ const TICKS_MAX = 10_000;
  * const server = await startServer(readZooCfg('/etc/quorate/zoo.cfg').config);
  */
 export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync(file), java: JavaSettings = {}): ZooCfg {
-  refuseUnknown('readZooCfg', java, { jaasFile: true, properties: true });
+  refuseUnknown('readZooCfg', java, { jaasFile: true, properties: true, unread: true, opensAdminPort: true });
   const keys = new ZooCfgKeys(path, read);
   keys.add(path);
   const dynamic = keys.take('dynamicConfigFile');
   const emptyFile = dynamic !== undefined && keys.add(dynamic.value).isEmpty ? dynamic.value : undefined;
   keys.take('version');
-  addProperties(keys, java, ['datadir.autocreate', 'db.autocreate']);
+  addProperties(keys, java, (name, value) => name === 'datadir.autocreate' || name === 'db.autocreate' || restricts(name, value));
+  refuseUnread(keys, java);
   const jaas = takeJaas(keys, java);
   const dataDir = keys.take('dataDir')?.value;
   if (dataDir === undefined) keys.refuseFile(undefined, 'dataDir is missing: the directory for durable data');
@@ -76,7 +78,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     ...takePeers(keys, quorumTls),
     ...takePeerSasl(keys, jaas, ensemble.config),
     ...takePorts(keys, ensemble, emptyFile),
-    ...takeAdmin(keys, quorumTls),
+    ...takeAdmin(keys, quorumTls, java),
     ...takeMetrics(keys),
     ...takeRules(keys),
     ...takeLogins(keys, jaas, java),
@@ -201,7 +203,8 @@ function takeFixed(keys: ZooCfgKeys): void {
     const names = given(keys, group).map(({ key }) => key);
     if (names.length > 0) keys.notes.push(`${names.join(', ')} ${names.length === 1 ? 'changes' : 'change'} nothing: ${group.why}`);
   }
-  for (const group of KEY_TABLE.refused) for (const entry of given(keys, group)) keys.refuse(entry, group.why);
+  for (const group of KEY_TABLE.refused)
+    for (const entry of given(keys, group)) keys.refuse(entry, isProperty(entry) ? `-D${entry.key}: ${group.why}` : group.why);
 }
 
 /** Returns the entries whose value differs from the fixed behaviour. */
